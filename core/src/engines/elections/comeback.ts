@@ -5,9 +5,9 @@ import type { ComebackQuestion } from './questions';
 import { RegionGroup } from './region-group';
 
 /**
- * Returns how long Regions without a quorum take to serve again after their stores restart. This includes the
- * election timeout for which a restarted store refuses to vote. The time is 0 if the quorum was never lost, and
- * infinite if there is still none.
+ * Returns how long Regions without a quorum take to serve again after their stores restart. A restarted store waits one
+ * election timeout before it votes, and that wait is included. The time is 0 if the quorum was never lost, and infinite
+ * if the restarts do not restore it.
  */
 export function comebackTimes(question: ComebackQuestion): ElectionTimes {
   return simulateTrials([{ share: 1, run: (random) => simulateComeback(question, random) }]);
@@ -23,15 +23,16 @@ function simulateComeback(question: ComebackQuestion, random: RandomStream): Tri
   if (survivors + returning < majority(voters)) return { ms: Number.POSITIVE_INFINITY, events: 0 };
   const { baseTickMs, electionTicks } = settings;
   const group = new RegionGroup(voters, settings, random);
-  // The first `survivors` stores of `ids` keep running. The list starts at a random store, so store 1, which leads,
-  // may or may not be among them.
+  // The first `survivors` stores of `ids` keep running. The list starts at a random store, so the leader (store 1) may
+  // or may not survive.
   const rotation = random.below(voters);
   const ids = Array.from({ length: voters }, (_, index) => ((rotation + index) % voters) + 1);
   const lostIds = ids.slice(survivors);
   if (question.isPowerCut === true) group.cutPower(lostIds);
   else for (const id of lostIds) group.stop(id);
+  // The survivors notice the loss after 1 ms.
   for (const id of ids.slice(0, survivors)) for (const lostId of lostIds) group.noticeLoss(id, lostId, 1);
-  // The survivors notice the loss after 1 ms. A client write keeps the group from hibernating.
+  // A client write keeps the group from hibernating.
   group.write();
   // Wait for 4 to 6 election timeouts. By then a leader without a quorum has stepped down, and the candidates' timers
   // have drifted apart.

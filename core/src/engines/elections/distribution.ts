@@ -1,4 +1,4 @@
-/** Builds the distribution of the time that Regions cannot serve, from repeated simulations of one Region. */
+/** Builds the distribution of how long a Region is unavailable, by simulating one Region many times. */
 
 import { type RandomStream, randomStream } from '../../base/random';
 import { stratifiedStreams } from './even-streams';

@@ -1,6 +1,6 @@
 /**
  * Finds how long Regions have no leader: from a precomputed table for default settings, otherwise by running the Raft
- * engine. A question describes either a failure of stores, if it has the field `how`, or their restart.
+ * engine. A `Question` with the field `how` describes a failure of stores. One without it describes their restart.
  */
 
 import { type RaftstoreSettings, raftstoreDefaults } from '../raft/tikv/settings';
@@ -14,8 +14,8 @@ import type { FailoverQuestion, Question } from './questions';
 const defaultSettings = raftstoreDefaults('');
 
 /**
- * Matches the settings that the cache key omits because they do not affect elections. The store heartbeat affects
- * only a hang, so `lossKey` adds it for that case.
+ * Matches the settings that do not affect elections, so the cache key omits them. `storeHeartbeatMs` matters only when
+ * a store hangs, and `lossKey` adds it in that case.
  */
 const irrelevantSettings = /^log|^(?:maxApplyUnpersisted|maxPeerDownMs|storeHeartbeatMs)$/;
 
@@ -52,8 +52,8 @@ export function questionKey(question: Question): string {
 }
 
 /**
- * Returns the part of the key that says how stores fail. A pause shares the key of a silence, because the other
- * stores cannot tell them apart.
+ * Returns the part of the key that says how stores fail. A paused store gets the same key as a store that has gone
+ * silent, because the other stores cannot tell the two apart.
  */
 function lossKey({ how, hang, settings }: FailoverQuestion): string {
   if (hang === undefined) return how === 'pause' ? 'silence' : how;

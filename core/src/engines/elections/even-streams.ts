@@ -1,12 +1,12 @@
 import { type RandomStream, randomStream } from '../../base/random';
 
-/** The number of draws at the start of each trial that are spread evenly. Later draws have little effect on the result. */
+/** Only this many draws of each trial are stratified. Later draws have little effect on the result. */
 const stratifiedDraws = 48;
 
 /**
- * Returns one random stream for each trial, stratified as a Latin hypercube. The range from 0 to 1 is cut into as
- * many slices as there are trials. The n-th draws of all streams fall into different slices, which are shuffled anew
- * for each n. Stratified trials reach the same accuracy as several times as many independent trials.
+ * Returns one random stream for each trial, stratified as a Latin hypercube. The range from 0 to 1 is cut into as many
+ * slices as there are trials. Each stream takes its n-th draw from a different slice, and the slices are shuffled anew
+ * for each n. Independent streams would need several times more trials for the same accuracy.
  */
 export function stratifiedStreams(seed: number, streamName: string, trials: number): readonly RandomStream[] {
   const random = randomStream(seed, streamName);

@@ -5,14 +5,15 @@ import { type FailoverQuestion, lossNoticeRangeMs } from './questions';
 import { RegionGroup } from './region-group';
 
 /**
- * Returns the times in ms from the loss of a leader's store until a new leader serves. Simulates up to 200 Regions,
- * message by message. The times are infinite if the survivors are not a quorum. Compared with 100 times as many
- * trials, the error is 0.2 s at the median, 0.5 s at the 90th percentile and 1 s at the 99th.
+ * Returns the times in ms from the loss of a leader's store until a new leader serves. They are infinite if the
+ * survivors are not a quorum. Runs up to 200 trials, each of which simulates one Region message by message. Against a
+ * run with 100 times as many trials, the error is 0.2 s at the median, 0.5 s at the 90th percentile and 1 s at the
+ * 99th.
  */
 export function failoverTimes(question: FailoverQuestion): ElectionTimes {
   const { hang, idleShare = 0.5 } = question;
-  // For a hang, each call runs only half of the trials. The caller calls twice: once for the Regions that get
-  // requests, and once for those that get none.
+  // For a hanging store, this function is called twice: for the Regions that get requests, and for those that get none.
+  // Each call therefore runs half of the trials.
   const trialShare = hang === undefined ? 1 : 0.5;
   return simulateTrials([
     {
@@ -65,6 +66,7 @@ function loseStores(group: RegionGroup, failover: Failover, random: RandomStream
   const lostIds = Array.from({ length: voters - survivors }, (_, index) => index + 1);
   const failStores = () => {
     for (const id of lostIds) {
+      // A deaf store still sends messages, but receives none.
       if (how === 'deaf') group.deafen(id);
       else group.stop(id);
     }
@@ -79,13 +81,14 @@ function loseStores(group: RegionGroup, failover: Failover, random: RandomStream
     group.advanceBy(heartbeatMs + random.below(heartbeatMs));
     failStores();
   } else if (Number.isFinite(latestNoticeMs)) {
-    // The followers will notice the broken connection. Stop the leader before the group hibernates, which cuts the
-    // cost of the simulation to a third. A hibernating leader sends nothing, so the followers end in the same state.
+    // The group will hibernate, and its followers will notice the broken connection. As a shortcut, stop the leader
+    // before the group hibernates, which makes the simulation three times faster. The result is the same, because a
+    // hibernating leader sends nothing either.
     failStores();
     group.advanceUntilAsleep(2 * electionTicks * baseTickMs);
   } else {
-    // The connections stay open, so only TiKV's periodic check for stale peers wakes this group. A live leader sends
-    // a heartbeat at each of its checks, so the loss must come at a random point between two of them.
+    // The connections stay open, so only TiKV's periodic check for stale peers wakes this group. A live leader sends a
+    // heartbeat at each check, so fail the stores at a random time between two checks.
     group.advanceUntilAsleep(10 * electionTicks * baseTickMs);
     group.advanceBy(staleCheckMs + random.below(staleCheckMs));
     failStores();

@@ -1,6 +1,6 @@
 /**
- * Defines the timers that wake hibernating Regions in a hang: a store's raftstore, the threads that run Raft, is
- * stuck, but its connections stay open.
+ * Defines the timers that wake hibernating Regions when a store hangs. In a hang, the store's Raft threads (the
+ * raftstore) are stuck, but its connections stay open.
  */
 
 import { atLeast } from '../../base/facts/versions';
@@ -10,8 +10,8 @@ export interface HangTimers {
   /** When clients give up on the leader and send their requests to its followers. */
   readonly requestMs: number;
   /**
-   * When the store's slow score, its own rating of its delays, reaches the maximum of 100. PD then tells the other
-   * stores to wake the Regions that they share with it. Infinite if that never happens.
+   * When the store's slow score (a rating of its own delays) reaches the maximum of 100. PD then tells the other stores
+   * to wake their Regions that have a peer on the stuck store. Infinite if that never happens.
    */
   readonly slowMs: number;
 }
@@ -27,9 +27,8 @@ export const requestTimeoutMs = 30_000;
 export const leaderRetryLimitMs = 2 * requestTimeoutMs;
 
 /**
- * How long a stuck store sends substitute heartbeats after its last real one. A stuck raftstore sends PD no
- * heartbeats, so another thread of the store sends the substitutes. Source: tikv/tikv
- * components/raftstore/src/store/worker/pd.rs, STORE_HEARTBEAT_DELAY_LIMIT.
+ * A stuck raftstore sends PD no heartbeats, so another thread sends substitutes for this long after the last real one.
+ * Source: tikv/tikv components/raftstore/src/store/worker/pd.rs, STORE_HEARTBEAT_DELAY_LIMIT.
  */
 export const substituteHeartbeatsMs = 5 * 60_000;
 

@@ -16,7 +16,10 @@ export interface PdTimers {
   readonly leaseMs: number;
 }
 
-/** Describes etcd's election as the failover of a Region that never hibernates and has a bare majority left. */
+/**
+ * Models etcd's election as the failover of a Region. The Region never hibernates, and only a bare majority of its
+ * voters survive.
+ */
 export function pdElection({ tickMs, electionMs }: PdTimers, members: number): FailoverQuestion {
   const voters = Math.max(3, members);
   // Use 5 to 20 ticks for one election timeout. More ticks would take longer to simulate and give the same result.

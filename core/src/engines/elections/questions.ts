@@ -1,4 +1,4 @@
-/** Defines the inputs of the election engine. A "question" describes one failure or return of stores. */
+/** Defines the inputs of the election engine. A "question" describes one event: some stores fail, or they restart. */
 
 import type { RaftstoreSettings } from '../raft/tikv/settings';
 import type { HangTimers } from './hang';
@@ -9,8 +9,8 @@ import type { HangTimers } from './hang';
  * - `silence`: the hosts lose the network. Other stores notice only through unanswered pings.
  * - `power`: like `silence`, and the stores also lose unsynced writes.
  * - `pause`: the processes freeze and answer no pings. To other stores this looks like `silence`.
- * - `hang`: the raftstore is stuck, but the connections answer pings. Requests and PD wake the Regions.
- * - `deaf`: the stores send but receive nothing. A leader's heartbeats prevent elections until it steps down.
+ * - `hang`: the raftstore is stuck, but pings are answered. Hibernating Regions are woken by requests and by PD.
+ * - `deaf`: the stores can send but not receive. A leader's heartbeats prevent elections until it steps down.
  */
 export type Loss = 'crash' | 'silence' | 'power' | 'pause' | 'hang' | 'deaf';
 
@@ -47,10 +47,10 @@ export interface ComebackQuestion {
 export type Question = FailoverQuestion | ComebackQuestion;
 
 /**
- * For each kind of failure, when the Regions on the other stores notice the broken connection: an interval `[from, to)`
- * in ms after the failure. A store notices a process exit at once, but notifies its Regions one by one, which is
- * assumed to take half a second. A store pings a silent host within 10 s, and waits 3 s for the answer. Source:
- * tikv/tikv src/server/config.rs, `grpc-keepalive-time` and `grpc-keepalive-timeout`.
+ * The delay until the Regions on the surviving stores notice a failure, as an interval `[from, to)`.
+ * - A store sees a process exit at once, but notifies its Regions one by one. This is assumed to take 0.5 s.
+ * - A store pings a silent host within 10 s, and waits 3 s for the answer.
+ * Source: tikv/tikv src/server/config.rs, `grpc-keepalive-time` and `grpc-keepalive-timeout`.
  */
 export const lossNoticeRangeMs: Readonly<Record<Loss, readonly [number, number]>> = {
   crash: [1, 500],

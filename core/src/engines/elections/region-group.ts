@@ -11,10 +11,10 @@ import { type ExtraMessage, TikvPeer } from '../raft/tikv/peer';
 import { type RaftstoreSettings, raftEngineSettings } from '../raft/tikv/settings';
 import { TimeQueue } from './time-queue';
 
-/** The number of consecutive message hops that is enough for an uncontested election, or for a write. */
+/** An uncontested election or a write completes within this many message hops. */
 const hopsToSettle = 10;
 
-/** The event limit of a group. An election stays far below it, unless a tick is shorter than the latency of a message. */
+/** The limit on simulated events. An election stays far below it, unless a tick is shorter than a message's latency. */
 const maxEvents = 20_000;
 
 /** The peer on a store whose process is running. */
@@ -22,7 +22,7 @@ interface RunningPeer {
   readonly id: number;
   readonly storage: MemoryStorage;
   readonly peer: TikvPeer;
-  /** The interval between this peer's ticks, including its drift. */
+  /** The interval between this peer's ticks. It differs slightly from peer to peer. */
   readonly tickMs: number;
   /** True if the peer's next tick is scheduled. */
   isTickScheduled: boolean;
@@ -61,8 +61,8 @@ export class RegionGroup {
   private readonly raftSettings: Settings;
 
   /**
-   * Creates a group on stores 1 to `voters` that have run for a long time, each with its own clock. Store 1 is the
-   * established leader and has just committed a write.
+   * Creates a group on the stores with the ids 1 to `voters`. The stores have run for a long time, so their ticks are
+   * out of phase. Store 1 is the established leader and has just committed a write.
    */
   constructor(
     private readonly voters: number,
@@ -85,7 +85,7 @@ export class RegionGroup {
     this.advanceBy(hopsToSettle * latencyMs);
   }
 
-  /** Restarts a store from the state on its disk. The only voter of a group campaigns at once. */
+  /** Restarts a store from the state on its disk. If its peer is the only voter, it starts an election at once. */
   restart(id: number): void {
     const { baseTickMs, staleCheckMs } = this.settings;
     const running = this.startPeer(id, this.nowMs, baseTickMs, staleCheckMs);

@@ -67,10 +67,11 @@ function pickBranch<T>(test: number, yes: T, no: T): T | number {
 /** The relative tolerance of `ceil` and `floor`, so that 3 plus a rounding error does not become 4 stores. */
 const tolerance = 1e-12;
 
-/** The functions that a formula may call. Adding 0 turns a negative zero into 0. */
+/** The functions that a formula may call. */
 export const columnFunctions = {
   min: (...columns: Column[]) => columns.reduce(binary(Math.min)),
   max: (...columns: Column[]) => columns.reduce(binary(Math.max)),
+  // Adding 0 turns a negative zero into 0.
   ceil: unary((value) => Math.ceil(value - Math.abs(value) * tolerance) + 0),
   floor: unary((value) => Math.floor(value + Math.abs(value) * tolerance) + 0),
   round: unary(Math.round),

@@ -151,7 +151,7 @@ function commonDimension(
   return { ok: true, exponents: first ?? dimensionless };
 }
 
-/** Returns a failure whose problem spans a node from its first operand to its last. */
+/** Returns a failure located at `node`: its text range runs from the node's first operand to its last. */
 function failureAt(
   node: MathNode,
   { operands }: Context,

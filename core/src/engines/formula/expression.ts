@@ -68,15 +68,15 @@ function parseAndCompile(text: string): ExpressionResult {
   try {
     return { ok: true, expression: compile(mathjs().parse(symbolic.text), operands) };
   } catch (error) {
-    // mathjs gives the position of a syntax error in `position`, counted from 1.
+    // mathjs gives the position of a syntax error in `error.char`, counted from 1.
     const position = error instanceof Error && 'char' in error ? Number(error.char) : 1;
     return { ok: false, problem: syntaxProblem(text, symbolic, position - 1) };
   }
 }
 
 /**
- * Matches a missing operator in the text with symbols, as for `2 data` and `(a)(b)`. mathjs would read these as a
- * product and a call, but in a plan they are typos.
+ * Matches a missing operator after the operands have become symbols: `v0 v1` for `2 data`, and likewise `(a)(b)`.
+ * mathjs would read these as a product and a call, but in a plan they are typos.
  */
 const missingOperatorPattern = /(?<=[\d)] )[a-z(]/;
 
@@ -112,7 +112,10 @@ function withChooseCalls(node: MathNode): MathNode {
     : node.map(withChooseCalls);
 }
 
-/** Returns the problem for a syntax error at `index` in the text with symbols, located in the text that the user wrote. */
+/**
+ * Returns the problem for a syntax error. `index` is a position in the symbolic text, and is mapped back to the text
+ * that the user wrote.
+ */
 function syntaxProblem(written: string, { text, origins }: SymbolicFormula, index: number): FormulaProblem {
   const span = index < text.length ? origins[index] : undefined;
   return span === undefined

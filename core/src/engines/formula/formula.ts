@@ -1,4 +1,4 @@
-/** Defines what the sizing formulas, their inputs and their units consist of. */
+/** Defines the types of the sizing formulas, their inputs and their units. */
 
 import { cached } from '../../base/collections/maps';
 import { type Template, tr } from '../../base/messages/message';
@@ -56,7 +56,7 @@ export interface FormulaUnit {
 
 const unitCache = new Map<string, FormulaUnit>();
 
-/** Parses the unit of a formula. Throws on an unknown unit, which is a mistake in the catalogue that a test finds. */
+/** Parses the unit of a formula. Throws on an unknown unit, which is a bug in the formula's definition. */
 export function unitOf(unit: string): FormulaUnit {
   return cached(unitCache, unit, () => {
     if (dimensionlessUnits.has(unit)) return { exponents: dimensionless, factor: 1 };

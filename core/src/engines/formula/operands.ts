@@ -1,7 +1,7 @@
 /**
- * Replaces the quantities and names of a formula with symbols before mathjs parses it. The build of mathjs that we
- * use has no units, reads `1 + 20 %` as a pocket calculator does, and keeps no positions. So each symbol stands for
- * an operand that records its own value, unit and position.
+ * Replaces the operands of a formula with symbols before mathjs parses it: `data / 2 GB` becomes `v0 / v1`. The value,
+ * unit and position of each operand are kept separately. This is needed because our build of mathjs has no units, keeps
+ * no positions, and reads `x + 20 %` as `x * 1.2`.
  */
 import { dimensionless, type Exponents } from '../../base/units/dimension';
 import { numberPattern, scaleExactly } from '../../base/units/exact';
@@ -9,13 +9,13 @@ import { type Unit, units } from '../../base/units/unit';
 import { functionNames } from './columns';
 import { type FormulaProblem, formulaProblem, messages, type Span } from './problem';
 
-/** A quantity in bytes, seconds, cores and US dollars, or the name of a formula or an input. */
+/** Either a quantity or the name of a formula or input. Quantities use the base units bytes, seconds, cores and USD. */
 export type Operand = Span &
   ({ readonly value: number; readonly exponents: Exponents } | { readonly name: string });
 
 /** A formula whose operands are replaced with symbols. */
 export interface SymbolicFormula {
-  /** The text that mathjs parses: `data / 2 GB` becomes `v0 / v1`. */
+  /** The text that mathjs parses. */
   readonly text: string;
   readonly operands: ReadonlyMap<string, Operand>;
   /** For each character of `text`, the matching span in the original formula. */
@@ -60,7 +60,7 @@ export function withSymbols(formulaText: string): SymbolicFormula | FormulaProbl
   return { text: text.trimEnd(), operands, origins };
 }
 
-/** Returns a name if `word` is not a unit, and otherwise a quantity. A unit without digits means one of that unit. */
+/** Returns a quantity, or a name if `word` is not a unit. A bare unit such as `GB` means `1 GB`. */
 function operandOf(span: Span, digits: string | undefined, word = ''): Operand {
   const unit = word === '' ? noUnit : units.get(word);
   if (unit === undefined) return { ...span, name: word };

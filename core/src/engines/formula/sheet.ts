@@ -1,8 +1,8 @@
 /**
- * Implements the sheet: a set of formulas and inputs that, like a spreadsheet, evaluates each name once and explains
- * it. It uses these terms:
- * - A column is the form in which a value is computed: an array of random samples if the value is uncertain, and one
- *   number if it is certain.
+ * Implements the sheet, a set of named formulas and inputs. Like a spreadsheet, it evaluates each name once and can
+ * show how a value was computed. Terms:
+ * - A column holds a value during evaluation: an array of random samples if the value is uncertain, or one number if it
+ *   is certain.
  * - A derivation is the tree of the figures from which a value was computed.
  */
 
@@ -24,8 +24,8 @@ export interface GivenValue {
   /** The names that the value was computed from, if it was computed in code and not by an expression. */
   readonly from?: readonly string[];
   /**
-   * For a fraction, the name of the fraction that it complements. In every sample, this value is 1 minus that
-   * fraction.
+   * The name of another input, if this one is always 1 minus that input. For example, `read_share` is the rest of
+   * `write_share`.
    */
   readonly restOf?: string;
 }
@@ -57,15 +57,15 @@ export interface Value extends Interval {
 
 export type Values = Pick<Sheet, 'value'>;
 
-/** The most figures in a derivation tree. The built-in formulas need at most a few dozen. */
+/** The maximum number of figures in a derivation tree. The built-in formulas need at most a few dozen. */
 const maxDerivationSize = 300;
 
 const noExplanation = tr('');
 
 /**
  * Evaluates formulas on demand. `mid` comes from the middle value of every input. `low` and `high` cover 80 % of the
- * samples, and are computed only when they are read. A name has no value if an input is unknown or if it divides by
- * zero: an unknown figure is omitted, never guessed.
+ * samples, and are computed only when they are read. A formula has no value if it divides by zero or needs an unknown
+ * input: an unknown figure is omitted, never guessed.
  */
 export class Sheet {
   private readonly entries: ReadonlyMap<string, Entry>;
@@ -132,7 +132,7 @@ export class Sheet {
     }));
   }
 
-  /** Returns the inputs and constants that `name` depends on and that are given as ranges. */
+  /** Returns the uncertain inputs and constants on which `name` depends. Uncertain means given as a range. */
   uncertaintiesOf(name: string): string[] {
     const reached = new Set([name]);
     for (const reachedName of reached)
@@ -186,7 +186,7 @@ export class Sheet {
       name,
       ...value,
       title: format(entry?.title ?? this.inputs.get(name)?.title ?? verbatim(name)),
-      // An input that code computed from other figures has no expression, so show its source instead.
+      // If an input was computed in code, it has children but no expression. Show its source instead.
       expression: entry?.text ?? (children.length === 0 ? '' : source),
       source,
       explanation: format(entry?.explanation ?? ''),
@@ -231,7 +231,8 @@ export class Sheet {
     const unit = this.entries.get(name)?.unit ?? this.inputs.get(name)?.unit;
     const [low = Number.NaN, mid = low, high = low] =
       unit === undefined ? [] : this.rangeColumns(name, unit, mode);
-    // Random samples are drawn only if they are asked for and the name has a range and is not fixed.
+    // Use one point of the range if `sampling` fixes the name, if only the middle is wanted, or if both ends are equal.
+    // Otherwise draw random samples.
     const fixedAt =
       this.fixedPointOf(name) ?? (mode === 'middle' || Object.is(low, high) ? 'mid' : undefined);
     const column =
@@ -244,16 +245,16 @@ export class Sheet {
     return column;
   }
 
-  /**
-   * Returns where in its range `sampling` fixes a name: at the middle or at the high end. Undefined if the name
-   * varies.
-   */
+  /** Returns `mid` or `high` if `sampling` holds the name at that point of its range, or undefined if the name varies. */
   private fixedPointOf(name: string): 'mid' | 'high' | undefined {
     if (this.sampling.raised?.has(name)) return 'high';
     return this.sampling.pinned.has(name) ? 'mid' : undefined;
   }
 
-  /** Returns a name's low, middle and high column, or just one column if that is enough, or none if it is unknown. */
+  /**
+   * Returns a name's low, middle and high columns. Returns one column for a single expression, or if only the middle is
+   * needed. Returns none for an unknown name.
+   */
   private rangeColumns(name: string, unit: string, mode: 'middle' | 'samples'): Column[] {
     const entry = this.entries.get(name);
     const needsOnlyMiddle = mode === 'middle' && !this.sampling.raised?.has(name);

@@ -1,6 +1,6 @@
 /**
- * Explains why a placement rule may not use a store. Either a constraint fails, or the store has an exclusive label,
- * such as `engine`, that no constraint of the rule names.
+ * Explains why a placement rule cannot use a store. Either a constraint fails, or the store has an exclusive label.
+ * Such a label, for example `engine`, reserves the store for the rules that name the label in a constraint.
  */
 import { isExclusiveLabel, matchesConstraint, matchesConstraints } from './label-constraint';
 import type { LabelConstraint } from './model/rule';

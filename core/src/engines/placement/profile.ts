@@ -1,8 +1,8 @@
 /**
- * Lists the decisions that differ between versions of PD, with one field for each. The fields come from comparing
- * tikv/pd v8.5.7 with its master of August 2026 (after v9.0.0-beta.2), and from the features that
- * pkg/versioninfo/feature.go enables by version. Apart from those features, versions before 8.5 are assumed to decide
- * as 8.5.7 does.
+ * Defines a `Profile` of PD, with one field for each behaviour that differs between PD's versions. The fields have two
+ * sources in tikv/pd: a comparison of v8.5.7 with master of August 2026 (after v9.0.0-beta.2), and the version-gated
+ * features in pkg/versioninfo/feature.go. Apart from those features, versions before 8.5 are assumed to behave like
+ * 8.5.7.
  */
 import { atLeast } from '../../base/facts/versions';
 
@@ -32,7 +32,7 @@ export interface Profile {
   readonly tiflashComputeEngine: boolean;
   /** True if DR auto-sync counts voters by placement rules. Otherwise it uses `primary-replicas` and `dr-replicas`. */
   readonly drCountsByRules: boolean;
-  /** True if TiKV reports queries for finding hot Regions. Otherwise it reports only bytes and keys. */
+  /** True if TiKV reports query counts, which PD uses to find hot Regions. Otherwise it reports only bytes and keys. */
   readonly reportsQueries: boolean;
 }
 

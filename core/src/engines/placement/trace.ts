@@ -1,8 +1,4 @@
-/**
- * Defines the trace of one of PD's decisions: the filters that refused stores, and the scores that decided among the
- * rest. The `scope` of an entry names the checker or scheduler that made it. Entries are built only if the caller has
- * asked for a trace.
- */
+/** Defines the trace of one of PD's decisions: which filters refused stores, and how the remaining stores scored. */
 
 /** Whether a store is considered for giving up a peer or a leader (`source`), or for receiving one (`target`). */
 export type Direction = 'source' | 'target';
@@ -80,6 +76,7 @@ export type FailureCode =
  */
 export type Figures = Readonly<Record<string, number | string | boolean | null>>;
 
+/** One entry, built only if the caller asks for a trace. `scope` names the checker or scheduler that made it. */
 export type TraceEntry =
   | {
       readonly what: 'refused';
@@ -101,7 +98,6 @@ export type TraceEntry =
   | {
       readonly what: 'chosen';
       readonly scope: string;
-      /** `source` if the store gives up a copy, and `target` if it receives one. */
       readonly direction: Direction;
       readonly storeIds: readonly number[];
     }

@@ -1,6 +1,10 @@
 /**
- * Handles a Raft leader's responses from the members of its group, and reports about them. The leader keeps a
- * `Progress` for each member, whose `match` is the last index that the member is known to have.
+ * Handles the responses that a Raft leader receives from its group's members. Also handles the application's reports on
+ * snapshots and lost messages. The leader keeps a `Progress` for each member. Its `match` is the last index that the
+ * member is known to have, and its state is one of:
+ * - `Probe`: the leader sends one append at a time, to find where the logs agree.
+ * - `Replicate`: the leader sends appends without waiting for answers.
+ * - `Snapshot`: the leader waits for the member to install a snapshot.
  */
 
 import { maybeCommit } from './commit';
@@ -45,16 +49,16 @@ export function handleAppendResponse(
 }
 
 /**
- * Returns true if a member that was sent a snapshot has all entries up to it. In raft-rs a member may request a
- * snapshot of entries that it already has, and its acknowledgement then repeats the match index.
+ * Returns true if a member in the `Snapshot` state has reached the snapshot's index. This can happen without `match`
+ * advancing, because in raft-rs a member may request a snapshot of entries that it already has.
  */
 function isSnapshotInstalled({ state, match, pendingSnapshot }: Progress): boolean {
   return state === ProgressState.Snapshot && match >= pendingSnapshot;
 }
 
 /**
- * Updates the state of a member that has accepted entries up to `index`. It moves to `Replicate`, in which appends do
- * not wait for answers. If it is there already, the acknowledged appends stop counting as in flight.
+ * Moves a member to `Replicate` after it has accepted entries up to `index`. If it is in that state already, the
+ * acknowledged appends stop counting as in flight.
  */
 function resumeReplication(node: RaftNode, progress: Progress, index: number): void {
   switch (progress.state) {
@@ -62,8 +66,8 @@ function resumeReplication(node: RaftNode, progress: Progress, index: number): v
       progress.becomeReplicate();
       break;
     case ProgressState.Snapshot:
-      // The member leaves this state as soon as the leader has the entries that follow its log, even if it got there
-      // by another snapshot than the one in flight.
+      // The member leaves this state as soon as it can continue from the leader's log, even if it caught up through a
+      // different snapshot.
       if (progress.match + 1 < node.log.firstIndex) break;
       node.settings.observer?.({ id: node.id, kind: 'snapshot-recovered', peer: progress });
       progress.becomeProbe();
@@ -82,7 +86,10 @@ function broadcastsCommit(node: RaftNode, leadership: Leadership): boolean {
   return !node.settings.skipCommitBroadcast || leadership.pendingConfIndex > node.log.applied;
 }
 
-/** Returns true if a member whose answer commits nothing still needs an append, possibly an empty one. */
+/**
+ * Returns true if a member needs an append, possibly an empty one, although its answer did not advance the commit
+ * index.
+ */
 function needsAppend(node: RaftNode, progress: Progress, wasPaused: boolean): boolean {
   return node.settings.skipCommitBroadcast ? wasPaused : progress.canBumpCommit(node.log.committed);
 }

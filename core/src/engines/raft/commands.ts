@@ -1,7 +1,4 @@
-/**
- * Defines the commands that an application gives to a Raft node, which is one member of a Raft group.
- * `node.leadership` is null unless the node leads, and `node.lead` is the id of its leader, or `none`.
- */
+/** Defines the commands that an application gives to a Raft node. */
 
 import { handleSnapshotStatus, handleUnreachable } from './acks';
 import { committedInTerm, maybeCommit } from './commit';
@@ -29,6 +26,7 @@ export function proposeConfChange(node: RaftNode, change: ConfChange, v1 = false
 /** Proposes several entries atomically. */
 export function proposeEntries(node: RaftNode, entries: readonly Entry[]): StepResult {
   if (entries.length === 0) return StepResult.Malformed;
+  // `leadership` is null unless this node is the leader.
   if (node.leadership !== null) return leaderPropose(node, node.leadership, entries);
   const message = newMessage(MessageType.Prop, node.id);
   message.from = node.id;

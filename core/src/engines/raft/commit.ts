@@ -3,9 +3,9 @@ import type { Leadership, RaftNode } from './node';
 import { jointIndex } from './quorum';
 
 /**
- * Returns the greatest index that a quorum has, whatever its term. With group commit, members of two commit groups,
- * such as two zones, must also have it. `incoming` are the voters, and `outgoing` are the old voters during a joint
- * membership change.
+ * Returns the greatest log index that is replicated on a quorum, regardless of the entry's term. With group commit, it
+ * must also be replicated in two commit groups, such as two zones. `incoming` are the voters, and `outgoing` are the
+ * old voters during a joint membership change.
  */
 function replicatedIndex(node: RaftNode, { incoming, outgoing }: Leadership): number {
   const { groupCommit } = node.extras;

@@ -8,7 +8,7 @@ import type { Settings } from './settings';
 
 /** The options for starting or restarting a Raft node, which is one member of a Raft group. */
 export interface NodeOptions {
-  /** A positive id. 0 means no node, and negative ids stand for the storage threads. */
+  /** A positive id. Other ids are reserved: 0 means no node, and negative ids address a node's own storage threads. */
   readonly id: number;
   readonly settings: Settings;
   readonly storage: Storage;
@@ -43,7 +43,7 @@ export function createNode({ id, settings, storage, applied = 0 }: NodeOptions):
     throw new RangeError(`applied ${applied} is not between ${log.applied} and ${log.committed}`);
   }
   becomeFollower(node, node.term, none);
-  // This state came from storage, so the node must not report it to the application as a change to write.
+  // Mark this state as saved, because it came from storage. Otherwise the node would ask the application to write it.
   node.acceptedTerm = node.term;
   node.acceptedVote = node.vote;
   node.acceptedCommit = log.committed;

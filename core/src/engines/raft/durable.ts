@@ -1,4 +1,4 @@
-/** Handles the application's reports that it has written a Raft node's entries to disk, or has applied them. */
+/** Updates a Raft node after the application has written its entries to disk, or has applied them. */
 
 import { encodedBytesOf, payloadBytesOf } from './log/entry';
 import type { Snapshot } from './log/snapshot';

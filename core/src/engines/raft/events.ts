@@ -1,7 +1,7 @@
 /**
- * Defines the events that a Raft node, one member of a Raft group, reports to an optional observer. Each event
- * matches a log line of etcd-io/raft, and `tools/conformance/raft` formats it as that line to compare the two
- * implementations. Entries are "unstable" until they are on disk, and "stable" afterwards.
+ * Defines the events that a Raft node reports to an optional observer. Each event matches a log line of etcd-io/raft,
+ * which lets `tools/conformance/raft` compare the two implementations. Entries are "unstable" until they are on disk,
+ * and "stable" afterwards.
  */
 
 import type { EntryType } from './log/entry';
@@ -41,14 +41,16 @@ interface SnapshotEvent {
 }
 
 /**
- * Why a leader ignores a membership change: another is not applied yet, or a joint configuration (with both old and
- * new voters) must end first, or the change ends a joint configuration and there is none.
+ * Why a leader ignores a membership change:
+ * - `unapplied-change`: an earlier change is not applied yet.
+ * - `joint`: the current joint configuration must end first.
+ * - `not-joint`: the change would end a joint configuration, but there is none.
  */
 export type ConfChangeObjection = 'unapplied-change' | 'joint' | 'not-joint';
 
 /**
- * An event inside the node `id`. Its `message` and its `peer`, the leader's record of a member's progress, are
- * mutable, so read them at once and do not keep them.
+ * An event inside the node `id`. Some events carry a `message`, or a `peer` with the leader's record of a member's
+ * progress. Both objects are mutable, so read them at once and do not keep them.
  */
 export type RaftEvent = { readonly id: number } & (
   | {

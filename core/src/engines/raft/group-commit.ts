@@ -1,7 +1,6 @@
 /**
  * Implements group commit: voters are assigned to commit groups, such as their zones, and an entry is committed only
- * when two groups have it. TiKV's replication mode DR Auto-Sync uses it, so that losing a zone loses no data. An
- * `Ack` gives the last index (`match`) that a voter has acknowledged.
+ * when two groups have it. TiKV's replication mode DR Auto-Sync uses group commit so that losing a zone loses no data.
  */
 
 import { majority } from '../../base/facts/majority';
@@ -23,6 +22,7 @@ export type CommitGroups = ReadonlyMap<number, number>;
  */
 export function groupMajorityIndex(acks: readonly Ack[], groups: CommitGroups): GroupIndex {
   if (acks.length === 0) return { index: Number.POSITIVE_INFINITY, byGroups: true };
+  // `match` is the last index that a voter has acknowledged.
   const fastestFirst = [...acks].sort((one, other) => other.match - one.match);
   // The slowest voter of the fastest majority. Its index is the one that plain Raft would commit.
   const quorum = fastestFirst[majority(acks.length) - 1] ?? { id: 0, match: 0 };

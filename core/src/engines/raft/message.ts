@@ -2,10 +2,10 @@ import { type Entry, noEntries } from './log/entry';
 import type { Snapshot } from './log/snapshot';
 
 /**
- * The type of a Raft message, named as in etcd-io/raft without the prefix `Msg`. `Hup` starts an election, `Beat`
- * makes a leader send heartbeats, `Prop` proposes entries, `App` appends them, and `Snap` carries a snapshot. The
- * values are numbers that the bundler inlines, for speed, because every message passes several `switch` statements.
- * Source: etcd-io/raft raftpb/raft.proto.
+ * The type of a Raft message, named as in etcd-io/raft without the prefix `Msg`. `Hup` starts an election, `Beat` makes
+ * a leader send heartbeats, `Prop` proposes entries, `App` appends them, and `Snap` carries a snapshot. Every message
+ * passes several `switch` statements, so for speed the values are numbers that the bundler inlines. Source:
+ * etcd-io/raft raftpb/raft.proto.
  */
 export enum MessageType {
   Hup,
@@ -36,10 +36,7 @@ export enum MessageType {
 
 /** The id that means no node, for example no leader or no vote. */
 export const none = 0;
-/**
- * The id of the local thread that writes the log, the term, the vote and snapshots. A "storage message" goes to or
- * comes from `appendThread` or `applyThread`.
- */
+/** The id of the local thread that writes the log, the term, the vote and snapshots. */
 export const appendThread = -1;
 /** The id of the local thread that applies committed entries. */
 export const applyThread = -2;
@@ -71,7 +68,7 @@ export interface Message {
   index: number;
   /** The sender's commit index. */
   commit: number;
-  /** In a storage message, the vote to persist. */
+  /** In a `StorageAppend`, the vote to persist. */
   vote: number;
   reject: boolean;
   /** The index at which the rejecting follower guesses that the logs agree. */
@@ -80,7 +77,7 @@ export interface Message {
   snapshot: Snapshot | null;
   /** In a read, the requester's id for that read. In a vote request, `campaignTransfer` or null. */
   context: string | null;
-  /** In a storage message, the responses to send once the write is durable. */
+  /** In a `StorageAppend` or `StorageApply`, the responses to send once the thread has done the work. */
   responses: readonly Message[];
   /**
    * The term of the entry at `commit`, in vote requests and their rejections. This field and those below exist only

@@ -1,7 +1,6 @@
 /**
- * Defines the state of a Raft node, which is one member of a Raft group. A node does no I/O: the application
- * regularly takes a `Ready` from it. A `Ready` is a batch of entries to write or apply, and of messages to send. The
- * design follows etcd-io/raft, with additions from raft-rs, TiKV's port of it.
+ * Defines the state of a Raft node. A node does no I/O. Instead, the application regularly fetches a `Ready`: a batch
+ * of entries to write or apply, and of messages to send. The design follows etcd-io/raft, with additions from raft-rs.
  */
 
 import type { CommitGroups } from './group-commit';
@@ -66,8 +65,8 @@ export class Outbox {
 }
 
 /**
- * What the last `Ready` asked the application to write and apply. If storage writes are synchronous, the node keeps
- * it until the application calls `advance` to say that all of it is done.
+ * What the last `Ready` asked the application to write and apply. With synchronous storage writes, the node keeps this
+ * record until the application reports completion by calling `advance`.
  */
 export interface Acknowledgement {
   /** The node's responses to itself. */

@@ -1,8 +1,4 @@
-/**
- * Handles proposals on a Raft leader. A proposal is a command or a membership change. A change of several voters goes
- * through a joint configuration of the old and the new voters. A membership change with an empty list of changes ends
- * that configuration.
- */
+/** Handles proposals on a Raft leader. A proposal is a command or a membership change. */
 
 import { appendEntries } from './append';
 import type { ConfChangeObjection } from './events';
@@ -37,8 +33,8 @@ export function leaderPropose(
 }
 
 /**
- * Returns the entry to append for the proposal at position `at` in its batch. Marks a valid membership change as
- * pending, and replaces an invalid change with an empty entry.
+ * Returns the entry to append for a proposal. Marks a valid membership change as pending, and replaces an invalid
+ * change with an empty entry.
  */
 function admitProposal(node: RaftNode, leadership: Leadership, proposal: Entry, at: number): Entry {
   const { change, type } = proposal;
@@ -71,6 +67,7 @@ function objectionTo(
   { changes }: ConfChange,
 ): ConfChangeObjection | undefined {
   const isJoint = node.configuration.isJoint;
+  // An empty list of changes is the request to leave the joint configuration.
   const leavesJoint = changes.length === 0;
   if (pendingConfIndex > node.log.applied) return 'unapplied-change';
   if (isJoint && !leavesJoint) return 'joint';

@@ -13,9 +13,9 @@ import { broadcastHeartbeat } from './replicate';
 import { outboxOf, send } from './send';
 
 /**
- * Handles a request for a read index on the leader (Ongaro's Raft thesis, §6.4). The request must wait until the
- * leader has committed an entry of its term. Unlike in etcd-io/raft, this also holds for a group's only voter,
- * because a crash may have lost its latest commit index.
+ * Handles a request for a read index on the leader (Ongaro's Raft thesis, §6.4). The request must wait until the leader
+ * has committed an entry of its term. Unlike in etcd-io/raft, even a sole voter waits, because it may have lost its
+ * latest commit index in a crash.
  */
 export function handleReadOnLeader(node: RaftNode, leadership: Leadership, request: Message): void {
   if (committedInTerm(node)) {

@@ -1,6 +1,6 @@
 /**
- * Holds the reads that a Raft leader may not answer until a quorum has confirmed, by answering a heartbeat, that it
- * still leads. A string from the requester, the context, identifies each read.
+ * Queues the reads of a Raft leader. Before it answers a read, the leader must confirm that it still leads, by getting
+ * heartbeat responses from a quorum. Each read is identified by its *context*, a string that the requester chooses.
  */
 
 import type { Message } from './message';

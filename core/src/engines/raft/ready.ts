@@ -1,6 +1,6 @@
 /**
  * Hands the output of a Raft node, one member of a Raft group, to the application in batches called `Ready`. Entries
- * are "unstable" until they are on disk. The node's `accepted…` fields hold what the last batch reported.
+ * are "unstable" until they are on disk.
  */
 
 import { recordApplied, recordWritten } from './durable';
@@ -14,8 +14,8 @@ import type { Role } from './role';
 import { stepTrusted } from './step';
 
 /**
- * The state of a node that need not survive a restart: its leader's id and its role. The hard state must survive: the
- * term, the vote and the commit index.
+ * The state of a node that need not survive a restart: its leader's id and its role. By contrast, the hard state (term,
+ * vote and commit index) is kept on disk.
  */
 export interface SoftState {
   readonly lead: number;
@@ -61,8 +61,8 @@ export function hasReady(node: RaftNode): boolean {
 }
 
 /**
- * Returns the next `Ready`, whose contents are not reported again. Throws if `advance` was not called for the
- * previous one, whose entries would then never count as written. Source: etcd-io/raft rawnode.go, Ready and
+ * Returns the next `Ready`, whose contents are not reported again. Throws if `advance` was not called for the previous
+ * `Ready`, because that batch's entries would never count as written. Source: etcd-io/raft rawnode.go, Ready and
  * acceptReady.
  */
 export function takeReady(node: RaftNode): Ready {
@@ -83,6 +83,7 @@ export function takeReady(node: RaftNode): Ready {
     ? prepareAsyncWrite(node, outbox, storageTasks)
     : prepareSyncWrite(node, outbox, storageTasks, appliedBytes);
   node.outbox = null;
+  // Remember what this batch reports, so that the next batch reports only changes.
   node.acceptedSoftState = node.softState;
   node.acceptedTerm = term;
   node.acceptedVote = vote;
@@ -109,7 +110,10 @@ export function advance(node: RaftNode): void {
   recordApplied(node, appliedIndex, acknowledgement.appliedBytes, acknowledgement.appliedPayloadBytes);
 }
 
-/** Returns how many entries may be applied before they are durable. Unlimited if `advance` acknowledges both together. */
+/**
+ * Returns how many entries may be applied before they are durable. Synchronous writes need no limit, because `advance`
+ * acknowledges writing and applying together.
+ */
 function unstableApplyLimit({ settings, leadership }: RaftNode): number {
   if (!settings.asyncStorageWrites) return Number.POSITIVE_INFINITY;
   return leadership === null ? 0 : settings.maxApplyUnpersisted;
@@ -174,8 +178,8 @@ function prepareSyncWrite(
 }
 
 /**
- * Returns the messages to send if writes are asynchronous, including those to the storage threads. A message that
- * must wait for the write is attached to it, and the writing thread sends it afterwards.
+ * Returns the messages to send if writes are asynchronous, including the requests to the storage threads. Messages that
+ * must wait for the write travel inside the write request, and the writing thread sends them when it is done.
  */
 function prepareAsyncWrite(
   node: RaftNode,
@@ -212,9 +216,9 @@ function storageAppendMessage(
 }
 
 /**
- * Returns the response that the writing thread sends to the node after a write. It names the last entry that is not
- * yet durable, even if an earlier write holds that entry. The node ignores responses from older terms, so a later
- * response must make up for them. Source: etcd-io/raft rawnode.go, newStorageAppendRespMsg.
+ * Returns the response that the writing thread sends to the node after a write. The node ignores responses from older
+ * terms, so an earlier write may go unacknowledged. Each response therefore acknowledges all unstable entries,
+ * including those of earlier writes. Source: etcd-io/raft rawnode.go, newStorageAppendRespMsg.
  */
 function storageAppendResponse(node: RaftNode, snapshot: Snapshot | null): Message {
   const { log } = node;

@@ -1,6 +1,6 @@
 /**
- * Handles the appends and heartbeats that a Raft follower receives from its leader. A follower that has requested a
- * snapshot, to repair its data, answers both by repeating that request.
+ * Handles the appends and heartbeats that a Raft follower receives from its leader. A follower can request a snapshot
+ * to repair its data. While it waits, it answers every append and heartbeat by repeating the request.
  */
 
 import { noMatch, overwritesCommitted } from './log/log';
@@ -32,7 +32,7 @@ export function receiveAppend(node: RaftNode, message: Message): StepResult {
   return StepResult.Ok;
 }
 
-/** Tells the leader `to` that this log matches its own up to `index`. */
+/** Tells the leader that their logs match up to `index`. */
 export function acknowledgeAppend(node: RaftNode, to: number, index: number): void {
   const answer = newMessage(MessageType.AppResp, to);
   answer.index = index;

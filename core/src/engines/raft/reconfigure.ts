@@ -9,8 +9,8 @@ import { broadcastAppend, broadcastEntries } from './replicate';
 import { becomeFollower } from './roles/become';
 
 /**
- * Puts a committed membership change into effect, when the application applies it. Returns the new configuration, or
- * the reason why the change is invalid and was ignored. Source: etcd-io/raft raft.go, applyConfChange.
+ * Applies a committed membership change. Returns the new configuration, or the reason why the change is invalid and was
+ * ignored. Source: etcd-io/raft raft.go, applyConfChange.
  */
 export function applyConfChange(node: RaftNode, change: ConfChange): Configuration | ChangeRefusal {
   const result = configurationAfter(node.configuration, change);
@@ -20,8 +20,8 @@ export function applyConfChange(node: RaftNode, change: ConfChange): Configurati
 }
 
 /**
- * Switches a Raft node to a membership. A leader also updates its record of each member's replication, and starts a
- * new record for each of `addedIds`. Source: etcd-io/raft raft.go, switchToConfig.
+ * Switches a Raft node to a new configuration. A leader also updates the replication progress that it tracks for each
+ * member, and starts tracking `addedIds`. Source: etcd-io/raft raft.go, switchToConfig.
  */
 export function switchTo(node: RaftNode, configuration: Configuration, addedIds: ReadonlySet<number>): void {
   const { id, leadership, settings } = node;

@@ -63,9 +63,8 @@ function sendEntries(
 }
 
 /**
- * Adds entries to an append message for the member `to` that is still in the outbox. Returns false if there is no
- * such message, or if the entries do not directly follow those in the message. Source: tikv/raft-rs raft.rs,
- * try_batching.
+ * Adds entries to the member's unsent append message in the outbox. Returns false if there is no such message, or if
+ * the entries do not directly follow those in the message. Source: tikv/raft-rs raft.rs, try_batching.
  */
 function addToUnsentAppend(node: RaftNode, to: number, next: number, entries: readonly Entry[]): boolean {
   const unsent = node.outbox?.unsentTo(to);
@@ -79,8 +78,8 @@ function addToUnsentAppend(node: RaftNode, to: number, next: number, entries: re
 }
 
 /**
- * Sends a snapshot to a member, and returns true if it did. The member must have responded recently, and a snapshot
- * must be ready that is at least as new as the member requested. Source: etcd-io/raft raft.go, maybeSendSnapshot;
+ * Sends a snapshot to a member, and returns true if it did. Sends nothing if the member has not responded recently, if
+ * no snapshot is ready, or if the member has requested a newer one. Source: etcd-io/raft raft.go, maybeSendSnapshot;
  * Raft paper, §7.
  */
 function sendSnapshot(node: RaftNode, { snapshotRequests }: Leadership, progress: Progress): boolean {
@@ -121,9 +120,9 @@ export function broadcastEntries(node: RaftNode, leadership: Leadership): void {
 }
 
 /**
- * Sends all other members a heartbeat. The heartbeat carries the id of a read, so that the responses confirm the
- * leader for that read. The id is `context`, or by default that of the newest pending read. Source: etcd-io/raft
- * raft.go, bcastHeartbeat.
+ * Sends a heartbeat to all other members. A ReadIndex request needs proof that this node still leads, so the heartbeat
+ * carries the request's id and the responses serve as that proof. The id is `context`, or by default that of the newest
+ * pending request. Source: etcd-io/raft raft.go, bcastHeartbeat.
  */
 export function broadcastHeartbeat(node: RaftNode, leadership: Leadership, context?: string): void {
   const readContext = context ?? leadership.reads?.newest ?? null;

@@ -8,9 +8,10 @@ export function outboxOf(node: RaftNode): Outbox {
 }
 
 /**
- * Queues a message, and fills in the sender and the term. Votes and their responses keep the term that the caller has
- * set, and proposals and reads have none. Responses to votes and appends, including refusals, wait in `afterAppend`
- * until the node's state is durable. Source: etcd-io/raft raft.go, send; Ongaro's Raft thesis, §3.8.
+ * Queues a message and fills in its sender and term. Source: etcd-io/raft raft.go, send.
+ * - A vote request or response keeps the term that the caller has set. A proposal or a read request has no term.
+ * - A response to a vote or an append, even a refusal, waits in `afterAppend` until the node's state is durable
+ *   (Ongaro's Raft thesis, §3.8).
  */
 export function send(node: RaftNode, message: Message): void {
   if (message.from === none) message.from = node.id;

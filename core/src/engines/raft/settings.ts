@@ -6,8 +6,8 @@ import type { Observer } from './events';
  */
 export interface Settings {
   /**
-   * The length of the leader's lease: a follower refuses votes for this long after a message from its leader. It is
-   * also the interval of the quorum check.
+   * The length of the leader's lease. For this long after a message from its leader, a follower rejects all vote
+   * requests. The quorum check runs at the same interval.
    */
   readonly electionTicks: number;
   readonly heartbeatTicks: number;
@@ -23,8 +23,8 @@ export interface Settings {
   /** True if the leader serves reads under its lease, without asking a quorum. Requires `checkQuorum`. */
   readonly leaseReads: boolean;
   /**
-   * True if separate threads write and apply entries, and report that by messages. Otherwise the application does
-   * both itself and then calls `advance`.
+   * True if separate threads write and apply entries, and send a message when they are done. Otherwise the application
+   * does both itself and then calls `advance`.
    */
   readonly asyncStorageWrites: boolean;
   /** The size limit of an append. An append may always hold one entry. */
@@ -45,7 +45,10 @@ export interface Settings {
   readonly skipCommitBroadcast: boolean;
   /** raft-rs: true if new entries are added to an unsent append, regardless of its size. */
   readonly batchAppend: boolean;
-  /** raft-rs: true if vote requests and refusals carry the commit index, which the receiver adopts. */
+  /**
+   * raft-rs: true if a vote request, or its rejection, carries the sender's commit index. The receiver adopts that
+   * index.
+   */
   readonly commitByVote: boolean;
   /** raft-rs: true if a read before the first commit of the term is refused instead of queued. */
   readonly rejectEarlyReads: boolean;

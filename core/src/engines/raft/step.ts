@@ -21,12 +21,12 @@ import { StepResult } from './step-result';
 import { isWellFormed } from './wellformed';
 
 /**
- * Handles one message to a Raft node, which is one member of a Raft group. Any responses wait in the node's outbox.
- * Never throws, whatever the message contains. Types that are "local" may come only from the node's own storage
- * threads. Source: etcd-io/raft rawnode.go, Step.
+ * Handles one incoming message, and queues any responses in the node's outbox. Never throws, whatever the message
+ * contains. Source: etcd-io/raft rawnode.go, Step.
  */
 export function step(node: RaftNode, message: Message): StepResult {
   const { type, from } = message;
+  // Only the node's own storage threads may send "local" message types.
   if (!isLocalThread(from)) {
     if (isLocalType(type)) return StepResult.LocalMessage;
     if (isResponseType(type) && !isMember(node, from)) return StepResult.PeerNotFound;
@@ -63,8 +63,9 @@ export function stepTrusted(node: RaftNode, message: Message): StepResult {
 }
 
 /**
- * Makes the node a follower in a message's later term. Returns false, without doing so, if the message is a vote
- * request that the node ignores because its leader's lease is still running. A leader transfer overrides the lease.
+ * Handles a message from a newer term, normally by becoming a follower in that term. Returns false if the message must
+ * be ignored. This happens to a vote request during the current leader's lease, unless the request is part of a leader
+ * transfer.
  */
 function enterTerm(node: RaftNode, message: Message): boolean {
   const { type, from, term } = message;
@@ -97,14 +98,15 @@ function reportIgnoredVote(node: RaftNode, message: Message): void {
 }
 
 /**
- * Handles a message from an older term. With `checkQuorum` or `preVote`, this node's vote requests may never make a
- * stale leader raise its term, so that leader gets a response that shows the new term. A stale pre-vote gets a
- * refusal. Source: etcd-io/raft raft.go, Step.
+ * Handles a message from an older term. A stale pre-vote is refused, and most other messages are dropped. Source:
+ * etcd-io/raft raft.go, Step.
  */
 function stepOld(node: RaftNode, message: Message): StepResult {
   const { checkQuorum, preVote, observer } = node.settings;
   const { type, from } = message;
   if ((checkQuorum || preVote) && (type === MessageType.Heartbeat || type === MessageType.App)) {
+    // Reply so that the stale leader learns the new term. With these settings, it may never learn the term from this
+    // node's vote requests.
     send(node, newMessage(MessageType.AppResp, from));
   } else if (type === MessageType.PreVote) {
     refuseOldPreVote(node, message);

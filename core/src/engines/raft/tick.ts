@@ -5,8 +5,8 @@ import { startCampaign } from './roles/election';
 import { checkQuorum } from './roles/leader';
 
 /**
- * Advances a Raft node's clock by one tick. A node that does not lead campaigns when its election timeout has passed,
- * if it may become the leader (`promotable`). Source: etcd-io/raft raft.go, tickElection and tickHeartbeat.
+ * Advances a Raft node's clock by one tick. When the election timeout of a non-leader has passed, it starts a campaign,
+ * provided that it may become the leader (`promotable`). Source: etcd-io/raft raft.go, tickElection and tickHeartbeat.
  */
 export function tick(node: RaftNode): void {
   node.electionElapsed++;

@@ -1,7 +1,6 @@
 /**
- * Defines the formulas for the cores that queries need, and for how much of its limits each component uses. A plan
- * chooses one of two profiles, `textbook` or `physical`. Expressions also use the names of formulas and inputs from
- * the other files in this folder.
+ * Defines the formulas for the cores that queries need, and for each component's utilisation. Expressions also refer to
+ * formulas and inputs from the other files in this folder.
  */
 import { tr } from '../../../base/messages/message';
 import { assumedSource, derivedSource, type Formula } from '../formula';

@@ -41,8 +41,8 @@ export const costFormulas: readonly Formula[] = [
   {
     name: 'billed_traffic',
     unit: 'B/s',
-    // The first term is the mean traffic of queries between zones. The second adds the copies of new data, as far as
-    // the data grows faster than the mean write rate.
+    // The first term is the mean traffic of queries between zones. If the data grows faster than the mean write rate,
+    // the second term adds the traffic that replicates the excess.
     expression:
       'crossing_traffic * load_factor * mean_load + crossing_share * replicas * \
 max(new_data * growth_factor - write_rate * load_factor * mean_load, 0 B/s)',

@@ -65,7 +65,9 @@ export const sharedDiskFormulas: readonly Formula[] = [
   },
 ];
 
-/** The `textbook` profile uses the fixed factors of "the text", TiDB's guidance on capacity planning. */
+/**
+ * The `textbook` profile uses the fixed factors of TiDB's capacity-planning text. The explanations call it "the text".
+ */
 export const textbookDiskFormulas: readonly Formula[] = [
   {
     name: 'stored_copies',

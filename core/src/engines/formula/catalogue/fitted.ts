@@ -11,8 +11,8 @@ export const fittedSource = tr('fitted to {count} benchmark reports in TiDB’s 
 });
 
 /**
- * Returns the formula of one fitted coefficient, as an exact value. The uncertainty of the fit is a separate formula,
- * which `fittedError` builds and several coefficients share.
+ * Returns the formula of one fitted coefficient, as an exact value. Its uncertainty is a separate formula, shared by
+ * several coefficients: see `fittedError`.
  */
 export function fittedCoefficient(name: string, value: number, unit: string, title: Template): Formula {
   return {

@@ -1,6 +1,6 @@
 /**
- * Lists the general inputs of the sizing formulas: the named values that come from the plan and the topology, or that
- * code computes from them. Inputs of a single topic are in the file of that topic.
+ * Lists the general inputs of the sizing formulas. They are read or computed from the plan and the topology. Inputs
+ * that belong to a single topic are in that topic's file.
  */
 
 import { type SizedRole, sizedRoles } from '../../../base/facts/hardware';

@@ -44,8 +44,8 @@ export const latencyFormulas: readonly Formula[] = [
   {
     name: 'queue_length',
     unit: 'factor',
-    // Batches grow with the load, so `coefficients.batching` keeps the queue finite up to full use. Beyond that, the
-    // deliberate division by zero leaves the latency without a value.
+    // Batches grow with the load, so `coefficients.batching` keeps the queue finite as CPU use nears 100 %. From 100 %
+    // on, the expression divides by zero on purpose, so that the latency has no value.
     expression: `busiest_cpu_use / (busiest_cpu_use < 1 ? 1 + ${coefficients.batching} - busiest_cpu_use : 0)`,
     title: tr('Queue before the CPUs'),
     explanation: tr('It holds up to full use. Beyond that, queues grow without end.'),

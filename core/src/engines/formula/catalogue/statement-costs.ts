@@ -1,6 +1,6 @@
 /**
- * Defines the formulas for the CPU time, here called cost, of each class of statement on TiDB and TiKV. Expressions
- * also use the names of formulas and inputs from the other files in this folder.
+ * Defines the formulas for the cost of each class of statement, which is its CPU time on TiDB and on TiKV. The
+ * expressions also use formulas and inputs from the other files in this folder.
  */
 
 import { queryFactors } from '../../../base/facts/query-costs';

@@ -38,10 +38,7 @@ export const engineInputs: readonly Input[] = [
  */
 const diskClasses = ['500 GB', '750 GB', '1 TB', '1.5 TB', '2 TB', '3 TB', '4 TB'] as const;
 
-/**
- * Returns an expression for the smallest disk class that holds the value of the formula `sizeFormula`, or for the
- * largest class if none does.
- */
+/** Returns an expression that rounds the value of `sizeFormula` up to the next disk class, or caps it at the largest. */
 function smallestClassExpression(sizeFormula: string, [first = '', ...rest]: readonly string[]): string {
   return rest.length === 0
     ? first
@@ -49,8 +46,8 @@ function smallestClassExpression(sizeFormula: string, [first = '', ...rest]: rea
 }
 
 /**
- * Returns an expression for the low, middle or high estimate of the share of its size that data keeps after
- * compression. `compressedShare` holds for Zstandard, and a weaker codec loses the share `codec_loss` of the saving.
+ * Returns an expression for compressed size ÷ original size. `compressedShare` is that ratio for Zstandard. A weaker
+ * codec saves less space: `codec_loss` is the fraction of Zstandard's saving that it gives up.
  */
 function compressedShareExpression(estimate: keyof Interval): string {
   return `${compressedShare[estimate]} + ${1 - compressedShare[estimate]} * codec_loss`;

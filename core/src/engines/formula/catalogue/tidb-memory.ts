@@ -1,7 +1,6 @@
 /**
- * Defines the formulas for the memory of one TiDB server. A "plan" is a statement's execution plan here, except in
- * "set it in the plan", which means the user's plan file. Expressions also use the names of formulas and inputs from
- * the other files in this folder.
+ * Defines the formulas for the memory of one TiDB server. Cached "plans" are the execution plans of statements. Names
+ * that are not defined here come from the other files in this folder.
  */
 import { tr } from '../../../base/messages/message';
 import { assumedSource, derivedSource, type Formula } from '../formula';

@@ -1,6 +1,6 @@
 /**
- * Defines the formulas for TiFlash's CPU use, the size of the first of a node's data disks, and the caches of Compute
- * Nodes. Expressions also use the names of formulas and inputs from the other files in this folder.
+ * Defines the formulas for TiFlash: its CPU use, the size of a node's first data disk, and the caches of Compute Nodes.
+ * Expressions also use the names of formulas and inputs from the other files in this folder.
  */
 import { tr } from '../../../base/messages/message';
 import { derivedSource, type Formula, type Input } from '../formula';

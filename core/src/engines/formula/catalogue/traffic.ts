@@ -221,6 +221,7 @@ export const trafficFormulas: readonly Formula[] = [
   {
     name: 'disk_traffic',
     unit: 'B/s',
+    // Each read that misses the block caches fetches a block of 32 KiB.
     expression: 'write_rate * replicas * disk_work + disk_reads * 32 KiB',
     title: tr('What TiKV’s disks read and write'),
     explanation: tr('All stores together.'),

@@ -51,8 +51,8 @@ export function improveLocation(check: RuleCheck, ruleFit: RuleFit): Attempt {
 }
 
 /**
- * Returns true if the rule holds all of the Region's peers, and every pair of them differs in the coarsest label,
- * which gives the maximum score for a pair. No store can then be further away.
+ * Returns true if no store can improve the isolation: all of the Region's peers belong to this rule, and every pair of
+ * peers has the maximum score. A pair has that score if it differs in the coarsest label, such as `zone`.
  */
 function isFurthestApart({ region }: RuleCheck, { rule, stores, isolationScore }: RuleFit): boolean {
   const pairs = (stores.length * (stores.length - 1)) / 2;

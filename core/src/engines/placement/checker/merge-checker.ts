@@ -25,7 +25,7 @@ export interface MergeMemory {
   readonly runningMs: number;
 }
 
-/** The size limit of a target is `targetSizeFactor` times the maximum Region size, but no less than this. */
+/** A target may have up to `targetSizeFactor` times the maximum Region size, or up to this size if that is more. */
 const minTargetLimitMib = 500;
 const targetSizeFactor = 4;
 const keysPerMib = 10_000;
@@ -118,8 +118,11 @@ function canReceiveData(view: ClusterView, storeId: number): boolean {
 }
 
 /**
- * Returns true if two Regions may merge: they are adjacent, no placement rule or Region label starts or ends inside
- * the joined range, neither has the label `merge_option=deny`, and they are in one table if PD requires that.
+ * Returns true if two Regions may merge. All of these must hold:
+ * - They are adjacent.
+ * - No placement rule or Region label starts or ends inside the joined range.
+ * - Neither has the label `merge_option=deny`.
+ * - They are in the same table, if PD's settings require it.
  */
 export function allowsMerge(view: ClusterView, region: Region, adjacent: Region): boolean {
   const range = joinedRange(region, adjacent);

@@ -87,7 +87,10 @@ function substituteOrphan(check: RuleCheck, orphan: Peer, downPeer: Peer): Attem
   return undefined;
 }
 
-/** Removes one of two or more orphans: an unhealthy one, or a surplus one as long as a healthy orphan remains. */
+/**
+ * Removes an orphan if there are at least two. An unhealthy orphan may always be removed. A healthy one is removed only
+ * if the Region has more peers than its rules need, and another healthy orphan remains.
+ */
 function removeSurplus(check: RuleCheck): Attempt {
   const { fit } = check;
   const orphans = fit.orphanPeers;

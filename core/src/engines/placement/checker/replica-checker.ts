@@ -1,6 +1,6 @@
 /**
- * Repairs a Region if placement rules are off. The goal is `max-replicas` copies on stores that are up, as far apart
- * as the location labels allow. Source: tikv/pd pkg/schedule/checker/replica_checker.go.
+ * Repairs a Region when placement rules are disabled. The goal is `max-replicas` copies on stores that are up, as far
+ * apart as the location labels allow. Source: tikv/pd pkg/schedule/checker/replica_checker.go.
  */
 import type { Choose } from '../choice';
 import { type ClusterView, regionStores } from '../model/cluster-view';
@@ -69,8 +69,8 @@ class ReplicaCheck {
   }
 
   /**
-   * Replaces a down peer once its store has sent no heartbeat for `max-store-down-time`. The down time that the
-   * Region's leader reports for the peer does not count.
+   * Replaces a down peer once its store has sent no heartbeat for `max-store-down-time`. The Region's leader also
+   * reports how long the peer has been down, but that is ignored.
    */
   private fixDown(): Attempt {
     for (const { peerId } of this.region.downPeers) {

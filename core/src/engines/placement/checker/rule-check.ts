@@ -16,7 +16,10 @@ import type { Selection, Strategy } from './strategy';
 
 /** The state that PD's rule checker keeps between Regions. */
 export interface RuleCheckerMemory {
-  /** The number of leaders that each store has received because the leader's peer was replaced, by store id. */
+  /**
+   * When the checker replaces a leader's peer, it moves the leadership to another store. This counts those moves by the
+   * id of the receiving store.
+   */
   readonly offlineLeaders: ReadonlyMap<number, number>;
 }
 
@@ -98,8 +101,8 @@ export function plannedPeer(storeId: number, rule: Rule, isWitness: boolean): Pe
 }
 
 /**
- * Records why the Region waits after a selection that found no store. `blocked` means that the best stores are
- * temporarily unavailable. Such a temporary reason takes precedence over another rule's lack of a store.
+ * Records why the Region waits after a selection that found no store. A `blocked` selection means that the best stores
+ * are temporarily unavailable. Once any rule has recorded 'temporary', a later rule does not change it to 'no-store'.
  */
 export function noteWaiting({ sideResults }: RuleCheck, selection: Selection): void {
   const isTemporary = selection.kind === 'blocked' || sideResults.waiting === 'temporary';

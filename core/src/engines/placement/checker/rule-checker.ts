@@ -1,7 +1,7 @@
 /**
  * Repairs a Region according to placement rules. It starts from the Region's "fit", which assigns the peers to the
- * rules. Orphans, the peers that no rule needs, come first; then it goes rule by rule. A failure for one rule does
- * not stop the next from being tried. Source: tikv/pd pkg/schedule/checker/rule_checker.go.
+ * rules. It first handles the orphans, the peers that no rule needs, and then each rule in turn. If one rule cannot be
+ * repaired, the next is still tried. Source: tikv/pd pkg/schedule/checker/rule_checker.go.
  */
 import type { Choose } from '../choice';
 import { fitRegion } from '../fit/fit-region';
@@ -76,7 +76,7 @@ function firstRepair(check: RuleCheck): CheckResult['operator'] {
  * better location.
  */
 function fixRule(check: RuleCheck, ruleFit: RuleFit): Attempt {
-  // `swap` allows freeing a store that a peer of another rule occupies.
+  // With `swap`, another rule's peer may be moved away to free a store.
   if (ruleFit.peers.length < ruleFit.rule.count) return addRulePeer(check, ruleFit, 'swap');
   for (const peer of ruleFit.peers) {
     const repair = fixDownOrOfflinePeer(check, ruleFit, peer);
@@ -90,8 +90,8 @@ function fixRule(check: RuleCheck, ruleFit: RuleFit): Attempt {
 }
 
 /**
- * Returns the repair for a peer that is down or on an offline store, which is a store that is being removed. Returns
- * `well` if the peer needs no repair.
+ * Returns the repair for a peer that is down, or whose store is being removed (offline). Returns `well` if the peer
+ * needs no repair.
  */
 function fixDownOrOfflinePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer): Attempt | 'well' {
   const { view, region } = check;
@@ -117,8 +117,8 @@ function fixDownOrOfflinePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer): A
 }
 
 /**
- * Returns another peer that is a witness and not down. A witness votes but holds no data. It can be turned into a
- * full copy without waiting for `max-store-down-time`.
+ * Returns a witness that can stand in for `downPeer`. PD turns it into a full copy without waiting for
+ * `max-store-down-time`.
  */
 function availableWitness({ view, region }: RuleCheck, downPeer: Peer): Peer | undefined {
   return region.peers.find(

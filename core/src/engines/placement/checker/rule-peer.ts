@@ -22,8 +22,8 @@ import {
 import { selectStoreToAdd, selectStoreToFix } from './strategy';
 
 /**
- * Adds a peer for a rule. If no store is suitable and `swap` is `'swap'`, it moves away a peer of another, satisfied
- * rule instead. That frees a suitable store for a later attempt.
+ * Adds a peer for a rule. All suitable stores may be occupied by the peers of other rules. With `'swap'`, one of those
+ * peers is then moved away, which frees its store for a later attempt.
  */
 export function addRulePeer(check: RuleCheck, ruleFit: RuleFit, swap: 'swap' | 'no-swap'): Attempt {
   const { rule } = ruleFit;
@@ -40,7 +40,7 @@ export function addRulePeer(check: RuleCheck, ruleFit: RuleFit, swap: 'swap' | '
   return attemptOf(withPriority(built, 'high'));
 }
 
-/** Moves away a peer of another, satisfied rule from a store that matches the constraints of `ruleFit`. */
+/** Frees a store that suits `ruleFit`, by moving another rule's peer away from it. That other rule must be satisfied. */
 function freeStoreOfOtherRule(check: RuleCheck, ruleFit: RuleFit): Attempt {
   for (const peer of check.region.peers) {
     const store = check.view.store(peer.storeId);
@@ -131,9 +131,8 @@ function isFastFailover(
 }
 
 /**
- * Chooses the leader for a Region whose leader's peer is replaced. It returns the eligible peer whose store has
- * received the fewest leaders in earlier replacements (`offlineLeaders`). The first peer wins a tie. The replaced
- * peer is eligible too.
+ * Chooses the next leader when the leading peer is replaced. It prefers the store that has received the fewest leaders
+ * in earlier replacements (`offlineLeaders`). The first peer wins a tie. The replaced peer is eligible too.
  */
 function newLeader(check: RuleCheck, replaced: Peer): Peer | undefined {
   const { region, memory } = check;

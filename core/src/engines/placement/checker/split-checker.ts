@@ -1,6 +1,6 @@
 /**
- * Splits a Region if a placement rule or a Region label, such as `merge_option=deny`, starts or ends inside its key
- * range. Source: checker/split_checker.go.
+ * Splits a Region that crosses a boundary of a placement rule or of a Region label. A Region label, such as
+ * `merge_option=deny`, applies to a key range, as a rule does. Source: checker/split_checker.go.
  */
 import type { ClusterView } from '../model/cluster-view';
 import type { Key } from '../model/key';

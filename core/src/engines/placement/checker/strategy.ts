@@ -48,8 +48,8 @@ export type Selection =
 const none: Selection = { kind: 'none' };
 
 /**
- * Says which of several equally good stores PD takes: the first if it iterates a list (`ordered`), or `any` of them
- * if it iterates a hash map.
+ * How PD breaks a tie between equally good stores. `ordered`: PD iterates over a list and takes the first. `any`: PD
+ * iterates over a hash map, so any store may win.
  */
 export type TieBreak = 'ordered' | 'any';
 
@@ -79,6 +79,7 @@ function targetFilters(
 export function selectStoreToAdd(strategy: Strategy, coStores: readonly Store[], old?: Store): Selection {
   const { view, region, wanted, fastFailover } = strategy;
   const scoreToExceed = old === undefined ? -1 : distinctScore(wanted.locationLabels, coStores, old);
+  // The precomputed table is faster, but cannot record a trace of the decision.
   const tiedStores =
     view.trace === undefined
       ? targetTable(view, wanted, fastFailover).find(region, coStores, scoreToExceed)
@@ -175,8 +176,8 @@ export function selectStoreToImprove(
 }
 
 /**
- * Returns the stores without `id`. If `id` is absent, the first store is dropped instead, because PD swaps the store
- * to the front and then cuts off the front.
+ * Returns the stores without `id`. If `id` is absent, the first store is dropped instead. This mirrors PD, which swaps
+ * a matching store to the front and then always drops the first element.
  */
 export function withoutStore(stores: readonly Store[], id: number): readonly Store[] {
   const foundIndex = stores.findIndex((store) => store.id === id);

@@ -9,8 +9,8 @@ export interface WantedLocation {
   readonly locationLabels: readonly string[];
   readonly isolationLevel: string;
   /**
-   * The labels that a store must have. An empty list still refuses a store that a label such as `engine` reserves for
-   * special rules, whereas undefined checks nothing.
+   * The labels that a store must have. Undefined checks nothing. An empty list still refuses reserved stores, such as
+   * those with an `engine` label.
    */
   readonly labelConstraints?: readonly LabelConstraint[];
 }

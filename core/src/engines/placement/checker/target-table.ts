@@ -1,8 +1,8 @@
 /**
- * Precomputes the Region-independent facts about the stores that could take a copy. The table finds the same targets
- * as the filters and rankings of `strategy.ts`, but faster and without a trace. The best target is the furthest from
- * the existing copies, and among those the emptiest. A "distance" is PD's distinct score, and a "load" is its region
- * score.
+ * Finds the best target stores for a new copy. `strategy.ts` finds the same stores and can trace its reasons. This
+ * table is faster, because it precomputes everything that does not depend on the Region.
+ * The best target is the furthest from the existing copies, and among those the emptiest. A "distance" is PD's distinct
+ * score: another zone is further than another rack. A "load" is PD's region score.
  */
 
 import { mapped } from '../../../base/collections/mapped';
@@ -19,7 +19,10 @@ import { ApartTargets, type Candidate } from './apart-targets';
 import { constraintFilters, lastingFilters, strictFilter, type WantedLocation } from './target-filters';
 
 export class TargetTable {
-  /** The stores that no lasting reason, such as a full disk, rules out. The other arrays use the same indexes. */
+  /**
+   * The possible targets, without stores that have a lasting problem such as a full disk. The other arrays use the same
+   * indexes.
+   */
   private readonly stores: readonly Store[];
   /** Encodes a location as one number for each label, from coarse to fine. 0 stands for a missing label. */
   private readonly encoder: LocationCodes;
@@ -75,12 +78,12 @@ export class TargetTable {
   }
 
   /**
-   * Returns the equally good stores for a new copy. Their distance from `coStores`, the stores of the existing
-   * copies, must exceed `distanceToExceed`. Returns an empty list if all of the best stores are temporarily blocked,
-   * and undefined if there is no such store.
+   * Returns the best stores for a new copy. `coStores` are the stores of the existing copies. Returns undefined if no
+   * store is further from them than `distanceToExceed`. Returns an empty list if the best stores are all temporarily
+   * blocked.
    */
   find(region: Region, coStores: readonly Store[], distanceToExceed: number): readonly Store[] | undefined {
-    // Most Regions are already as far apart as possible.
+    // In most Regions, the copies are already as far apart as possible.
     if (distanceToExceed >= coStores.length * this.encoder.maxScore) return undefined;
     // PD's isolation filter refuses every store if there is no copy to compare with.
     if (this.isolationKeys !== undefined && coStores.length === 0) return undefined;
@@ -89,7 +92,8 @@ export class TargetTable {
     if (apartStores.length > 0) return apartStores;
     const bound = this.maxDistanceFrom(copyCodes);
     if (bound <= distanceToExceed) return undefined;
-    // A store that reaches the upper bound is among the furthest. With an isolation level, only the full search is valid.
+    // Try a shortcut: a store at the upper bound must be among the furthest. The shortcut cannot check an isolation
+    // level.
     const best = this.isolationKeys === undefined ? this.emptiestAt(bound, region, copyCodes) : [];
     if (best.length > 0) return best;
     const takenIsolationKeys =

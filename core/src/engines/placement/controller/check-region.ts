@@ -61,8 +61,8 @@ function repairOf({ view, region, choose, running, memory }: RegionCheck): Regio
 }
 
 /**
- * Converts a checker's result. It copies field by field, because in V8 a rest pattern would take as long as matching
- * the Region's peers to its rules.
+ * Converts a checker's result. Copies field by field for speed: in V8, `...rest` here would cost as much as computing
+ * the Region's fit.
  */
 function resultOf({ operator, waiting, offlineLeaderTo }: CheckResult): RegionCheckResult {
   const operators = operator === undefined ? [] : [operator];

@@ -8,7 +8,7 @@ const tokensPerSmallRegion = 200;
 const smallRegionMib = 20;
 const emptyRegionMib = 1;
 
-/** A store limit of at least this value, or of 0, means no limit. PD sets it to drain a store that is being removed. */
+/** PD sets this store limit to drain a store that is being removed. It means no limit, as do higher values and 0. */
 export const unlimitedPeersPerMinute = 1e8;
 
 /** Returns the store-limit tokens that moving a Region costs: fewer for a small Region, and none for an empty one. */

@@ -78,8 +78,8 @@ function votersByRules({ primary, dr }: DrSites, rules: readonly Rule[]): VoterA
 }
 
 /**
- * Returns the number of a rule's voters that remain in a site, assuming that each matching store that is down held
- * one of those voters.
+ * Returns how many of a rule's voters remain in a site. It assumes the worst case: every down store that matches the
+ * rule held one voter.
  */
 function votersLeft({ count, labelConstraints }: Rule, { up, down }: DrSite): number {
   const matching = (stores: readonly Store[]) =>

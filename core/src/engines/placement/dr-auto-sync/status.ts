@@ -8,13 +8,13 @@ export type DrState = 'sync' | 'async_wait' | 'async' | 'sync_recover';
 export interface DrStatus {
   readonly state: DrState;
   /**
-   * Identifies one switch of state. Stores and Regions report it back to confirm the switch. PD takes it from its id
-   * allocator, and this model uses a counter.
+   * Identifies one switch of state. Stores and Regions report the id back to confirm the switch. The real PD uses its
+   * id allocator, and this model uses a counter.
    */
   readonly stateId: number;
   /**
-   * The ids of the stores that keep serving without the other data center in the states `async_wait` and `async`,
-   * ascending.
+   * In `async_wait` and `async`: the ids of the stores that keep serving without the other data center, in ascending
+   * order.
    */
   readonly availableStores: readonly number[];
   /** When the state `async` began. Null in the other states. */

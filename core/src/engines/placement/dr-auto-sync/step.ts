@@ -1,8 +1,8 @@
 /**
  * Implements PD's state machine for DR auto-sync, which replicates from a primary data center to a second one for
- * disaster recovery (DR). Replication is synchronous while every Region has a voter in both data centers (`canSync`).
- * This file does not model how stores and Regions react to a state. Source: tikv/pd
- * pkg/replication/replication_mode.go, tickUpdateState.
+ * disaster recovery (DR). The usual cycle is `sync` → `async_wait` → `async` → `sync_recover` → `sync`. This file does
+ * not model how stores and Regions react to a state. Source: tikv/pd pkg/replication/replication_mode.go,
+ * tickUpdateState.
  */
 import type { Store } from '../model/store';
 import { type DrSettings, sitesOf, type VoterAvailability, voterAvailabilityOf } from './sites';
@@ -36,7 +36,8 @@ export function stepDrAutoSync(status: DrStatus, input: DrInput): DrStatus {
 }
 
 const transitions: Readonly<Record<DrState, (observation: Observation) => DrStatus>> = {
-  // The state also stays `sync` if the voters have no majority, because asynchronous replication would not help.
+  // `canSync` means that every Region has a live voter in both data centers. PD leaves `sync` when that ends, but only
+  // if a majority of voters is up. Without a majority, asynchronous replication would not help.
   sync: ({ status, canSync, hasMajority, available }) =>
     canSync || !hasMajority ? status : switchedDrStatus(status, 'async_wait', { availableStores: available }),
   // Writes wait until every store that keeps serving has confirmed the state.

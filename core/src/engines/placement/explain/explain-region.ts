@@ -99,13 +99,14 @@ function targetsForMissingPeer(strategy: Strategy, stores: readonly Store[]): Om
 }
 
 /**
- * Evaluates all stores as targets for replacing the first peer that must be replaced. `stores` hold the current
- * peers. A target's distance by location labels is measured from the peers that stay, or from the replaced peer if
- * there is no other.
+ * Finds the first peer that must be replaced, and evaluates all stores as targets for its replacement. `stores` hold
+ * the current peers.
  */
 function targetsForReplacement(strategy: Strategy, stores: readonly Store[]): Omit<RuleTargets, 'rule'> {
   const { view, region } = strategy;
   const replacedId = stores.find(({ id }) => mustReplacePeer(view, region, id))?.id;
+  // A target's location is compared with those of the peers that stay. If none stays, it is compared with that of the
+  // replaced peer.
   const comparedStores =
     replacedId === undefined || stores.length < 2 ? stores : withoutStore(stores, replacedId);
   return { replaces: replacedId, stores: evaluateTargets(strategy, comparedStores) };

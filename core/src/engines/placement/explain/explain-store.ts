@@ -8,8 +8,8 @@ import { leaderScore } from '../score/leader';
 import { regionScore } from '../score/region';
 
 /**
- * A store's scores, by which PD balances leaders and Regions, and the refusals for each kind of move. An empty list
- * of refusals means that the move is allowed.
+ * A store's scores, and PD's reasons to reject the store for each kind of move. An empty list means that the move is
+ * allowed.
  */
 export interface StoreExplanation {
   readonly leaderScore: number;

@@ -5,9 +5,9 @@ import { locationOf } from '../store/label';
 import { anySource, type StoreFilter } from './store-filter';
 
 /**
- * Returns a filter that refuses a target whose labels down to the isolation level equal those of one of `coStores`,
- * the stores that have a copy. An isolation level that is not a location label counts as the coarsest label. If
- * `coStores` is empty, the filter refuses every target, as in PD.
+ * Returns a filter that keeps a new copy away from `coStores`, the stores that already have one. With the isolation
+ * level `rack`, it refuses every target in their racks. If the level is not a location label, the coarsest label is
+ * used. If `coStores` is empty, the filter refuses every target, as in PD.
  */
 export function isolationFilter(
   isolationLevel: string,
@@ -20,8 +20,8 @@ export function isolationFilter(
 }
 
 /**
- * Returns the isolation filter for the locations that already have a copy. Each location must end at the isolation
- * level. The filter's `figures` are the details that an explanation shows for a refusal.
+ * Returns the isolation filter for the locations that already have a copy. Each location must list only the label
+ * values down to the isolation level.
  */
 export function takenLocationsFilter(
   locationLabels: readonly string[],
@@ -37,6 +37,7 @@ export function takenLocationsFilter(
       const key = isolationKey(locationOf(store, locationLabels), depth - 1);
       return depth > 0 && takenKeys.has(key) ? 'isolation' : undefined;
     },
+    // The details with which a refusal is explained.
     figures: (_, store) => ({
       isolationLevel: locationLabels[depth - 1] ?? '',
       place: locationOf(store, locationLabels)

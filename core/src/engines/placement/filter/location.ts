@@ -1,6 +1,7 @@
 /**
- * Checks that a target keeps the copies at least as far apart as the source. The measure is PD's distinct score,
- * which is higher for a store that is further from the other copies. Source: filters.go, distinctScoreFilter.
+ * Checks that moving a copy from a source store to a target store does not bring a Region's copies closer together. The
+ * measure is PD's distinct score, which is higher for a store that is further from the other copies. Source:
+ * filters.go, distinctScoreFilter.
  */
 import type { Store } from '../model/store';
 import { distinctScore } from '../score/distinct';

@@ -61,7 +61,10 @@ export function regionWitnessFilter(storeId: number): RegionFilter {
   };
 }
 
-/** Refuses a Region whose leader's store, which sends the snapshot, is busy or at its limit for sending snapshots. */
+/**
+ * Refuses a Region if its leader cannot send a snapshot now, because the leader's store is busy or at its snapshot
+ * limit.
+ */
 export const snapshotSenderFilter: RegionFilter = {
   name: 'snapshot-sender',
   select: (view, { leader }) => {

@@ -1,6 +1,6 @@
 /**
- * Checks that the target of a move suits the placement rules as well as the source does. A Region's "fit" is the
- * assignment of its peers to its rules. Source: filters.go, ruleFitFilter and related filters.
+ * Checks that the target store of a move fits the placement rules no worse than the source store. Source: filters.go,
+ * ruleFitFilter and related filters.
  */
 import { fitRegion } from '../fit/fit-region';
 import { canReplace, type RegionFit, replaceableBy, replacedScore, ruleFitOfStore } from '../fit/region-fit';
@@ -44,7 +44,10 @@ export function ruleLeaderFitFilter(
   };
 }
 
-/** Returns the filter that protects placement: by rules if they are on, otherwise by the configured location labels. */
+/**
+ * Returns the filter that keeps a move from worsening a Region's placement. It uses the placement rules if they are
+ * enabled, and otherwise the location labels.
+ */
 export function placementSafeguard(
   view: ClusterView,
   region: Region,
@@ -69,8 +72,8 @@ export function leaderSafeguard(
 }
 
 /**
- * Returns the details that explain a refusal: the source's rule, and how far apart its peers are before and after the
- * move.
+ * Returns the details that explain why a target is rejected: the rule of the moving peer, and how far apart that rule's
+ * peers are before and after the move.
  */
 function replacementFigures(fit: RegionFit, sourceId: number, store: Store): Figures {
   const sourceRuleFit = ruleFitOfStore(fit, sourceId);

@@ -49,15 +49,15 @@ export const specialUseKey = 'specialUse';
 const specialUses: readonly string[] = ['hotRegion', 'reserved'];
 
 /**
- * Returns a filter that refuses the stores that are reserved for a use that is not in `allowed`. A reserved store may
- * still be a source if it is low on space.
+ * Returns a filter that refuses reserved stores, unless their use is in `allowed`. A reserved store may still be a
+ * source if it is low on space.
  */
 export function specialUseFilter(...allowed: readonly string[]): StoreFilter {
   const values = specialUses.filter((use) => !allowed.includes(use));
   return constraintRefusingFilter({ key: specialUseKey, op: 'in', values });
 }
 
-/** Returns the special-use filter that refuses the stores that match `constraint`. */
+/** Returns a special-use filter that treats every store matching `constraint` as reserved. */
 export function constraintRefusingFilter(constraint: LabelConstraint): StoreFilter {
   const isReserved = (store: Store) => matchesConstraint(store, constraint);
   return {
@@ -70,8 +70,8 @@ export function constraintRefusingFilter(constraint: LabelConstraint): StoreFilt
 }
 
 /**
- * Returns a filter for a rule's label constraints. It also refuses a store with an exclusive label, such as `engine`,
- * unless a constraint names that label.
+ * Returns a filter for a rule's label constraints. Some labels, such as `engine`, are *exclusive*: a store with such a
+ * label is refused unless a constraint names the label.
  */
 export function labelConstraintFilter(constraints: readonly LabelConstraint[]): StoreFilter {
   const refusalOf = (store: Store) =>

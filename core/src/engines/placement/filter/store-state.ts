@@ -61,7 +61,7 @@ const conditions = {
 
 type StateCode = keyof typeof conditions;
 
-/** Returns true if the reason for a refusal is expected to pass soon. */
+/** Returns true if the reason for a refusal is expected to go away soon. */
 export function isTemporary(code: RefusalCode): boolean {
   return code in conditions && conditions[code as StateCode].isTemporary;
 }

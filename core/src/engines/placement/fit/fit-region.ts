@@ -96,7 +96,10 @@ function sortedPeers(region: Region): readonly Peer[] {
   return sorted;
 }
 
-/** Fills the search's row for one rule: which peers suit the rule, which have another role, and their distances. */
+/**
+ * Fills the search's row for one rule: which peers suit the rule, which have the wrong role for it, and how far apart
+ * their stores are.
+ */
 function fillSearchRow(
   ruleIndex: number,
   rule: Rule,
@@ -145,8 +148,8 @@ function fillInDistances(
 }
 
 /**
- * Reads the search's result for one rule. The rule's row of `search.chosen` starts with the indexes of its peers, and
- * `search.sizes` has their number.
+ * Reads the search's result for one rule. `search.sizes` says how many peers the rule got. Their indexes are at the
+ * start of the rule's row in `search.chosen`.
  */
 function ruleFitOf(
   ruleIndex: number,

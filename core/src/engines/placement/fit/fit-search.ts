@@ -6,8 +6,8 @@
  */
 
 /**
- * The limit on tried subsets. Only a Region with dozens of peers reaches it, and then gets the best assignment so
- * far. PD has no limit and would hang.
+ * The maximum number of subsets to try. At this limit, the search keeps the best assignment so far. Only a Region with
+ * dozens of peers reaches it. PD has no limit and would hang.
  */
 const maxSubsets = 1 << 16;
 
@@ -119,12 +119,12 @@ export class FitSearch {
   }
 
   /**
-   * Advances to the next subset of the same size, and returns false if there is none. It moves up the lowest pick
-   * that has a free position above it, and resets the picks below. That is PD's order: ascending bit masks, with the
-   * first candidate as the lowest bit.
+   * Advances to the next subset of the same size, and returns false if there is none. The order is PD's, that of
+   * ascending bit masks: {0,1}, {0,2}, {1,2}, {0,3}, and so on.
    */
   private nextPicks(rowStart: number, size: number, candidateCount: number): boolean {
     const { picks } = this;
+    // Find the lowest pick whose next position is free. Move it there, and reset all lower picks.
     let pickToMove = 0;
     while (pickToMove < size) {
       const upperBound = pickToMove + 1 < size ? (picks[rowStart + pickToMove + 1] ?? 0) : candidateCount;

@@ -15,8 +15,8 @@ export interface RegionLabelRule {
 }
 
 /**
- * Returns the lookup of the labels. It cuts the key space wherever a rule's range starts or ends, so that the labels
- * are constant within each segment.
+ * Returns an object that looks up a Region's labels. The key space is cut wherever a rule's range starts or ends, so
+ * that the labels are constant within each segment.
  */
 export function regionLabels(rules: readonly RegionLabelRule[]): RegionLabels {
   const sorted = [...rules].sort((a, b) => a.index - b.index);

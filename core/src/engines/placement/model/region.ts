@@ -58,8 +58,8 @@ export function isDown(region: Region, peer: Peer): boolean {
 }
 
 /**
- * Returns a copy with another leader, and optionally other peers. It lists the fields instead of spreading `region`. V8
- * gives the results of repeated spreads new hidden classes, which slows down all reads of Regions.
+ * Returns a copy with another leader, and optionally other peers. It lists the fields instead of using `...region`,
+ * because repeated spreads create new hidden classes in V8. That would slow down all reads of Regions.
  */
 export function withLeader(region: Region, leader: Peer | null, peers = region.peers): Region {
   const { id, startKey, endKey, pendingPeers, downPeers, approximateSizeMib, approximateKeys } = region;

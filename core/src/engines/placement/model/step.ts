@@ -1,7 +1,6 @@
 /**
- * Defines the steps that an operator of PD tells TiKV to perform on a Region. All numbers are ids of stores, except
- * for `fromRegion` and `toRegion`. A step with `isLight` does not count against the store's rate limit. Source:
- * tikv/pd pkg/schedule/operator/step.go.
+ * Defines the steps of a PD operator, which TiKV performs on a Region. Stores and Regions are given by their ids.
+ * Source: tikv/pd pkg/schedule/operator/step.go.
  */
 import type { Key } from './key';
 
@@ -19,6 +18,7 @@ export type Step =
   | {
       readonly type: 'AddPeer' | 'AddLearner';
       readonly toStore: number;
+      /** True if the step does not count against the store limit. */
       readonly isLight: boolean;
       readonly isWitness: boolean;
     }
@@ -30,7 +30,7 @@ export type Step =
       readonly isDownStore: boolean;
       readonly isLight: boolean;
     }
-  // Enters or leaves joint consensus.
+  // Enters or leaves joint consensus. The lists hold store ids.
   | {
       readonly type: 'ChangePeerV2Enter' | 'ChangePeerV2Leave';
       readonly promote: readonly number[];

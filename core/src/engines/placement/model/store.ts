@@ -1,8 +1,10 @@
 /** Defines a store as PD knows it from its registration, its last heartbeat and PD's own statistics. */
 
 /**
- * PD's name for the stage of a store's life. `Preparing` and `Serving` are in service, `Removing` is being drained,
- * and of a `Removed` store only the record remains. Older clients see these as `Up`, `Offline` and `Tombstone`.
+ * PD's name for the stage of a store's life. Older clients see the names in parentheses.
+ * - `Preparing` and `Serving` (`Up`): in service.
+ * - `Removing` (`Offline`): being drained.
+ * - `Removed` (`Tombstone`): only the store's record remains.
  */
 export type NodeState = 'Preparing' | 'Serving' | 'Removing' | 'Removed';
 

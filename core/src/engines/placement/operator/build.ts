@@ -14,7 +14,10 @@ export interface OperatorRequest {
   readonly view: ClusterView;
   readonly region: Region;
   readonly description: string;
-  /** The kinds that the operator counts as for the schedule limits. `buildOperator` adds the kinds of its steps. */
+  /**
+   * The operator's kinds, which decide the schedule limits that apply to it. `buildOperator` adds further kinds
+   * according to the steps.
+   */
   readonly kinds?: readonly OperatorKind[];
 }
 

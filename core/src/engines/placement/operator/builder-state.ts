@@ -166,8 +166,8 @@ function remainingChangesOf(
         todo,
         usesJointConsensus,
       );
-      // A peer that keeps its store also keeps its id. If the wanted peer has another id, PD changes only a temporary
-      // duplicate of it, so `target` stays as it is.
+      // As in PD, `target` is updated only if the ids match. Otherwise PD works on a temporary clone of `wanted` with
+      // the old id, because a peer that stays on its store keeps its id.
       if (hasSameId) target.set(before.storeId, interimPeer);
     }
   }
@@ -181,8 +181,8 @@ function remainingChangesOf(
 }
 
 /**
- * Records the changes of one peer in `todo`. Returns `wanted`, except for a witness that becomes a full voter: that
- * peer must be a learner first, so the function returns this learner.
+ * Records the changes of one peer in `todo`, and normally returns `wanted`. A witness must be a learner before it can
+ * become a full voter, so in that case the interim learner is returned.
  */
 function recordPeerChanges(
   before: Peer,

@@ -63,7 +63,7 @@ function needsJoint({ todo, target }: BuilderState): boolean {
   return changesLeft(todo) > 1 || todo.demote.size > 0 || (todo.remove.size === 1 && target.size === 1);
 }
 
-/** Builds the operator that leaves joint consensus, with a leader that will still be a voter afterwards. */
+/** Builds the operator that exits joint consensus. It chooses a leader that will still be a voter afterwards. */
 export function buildLeaveJointState(view: ClusterView, region: Region, description: string): BuildResult {
   const intent = { description, kinds: [], changes: [], allowsJointState: true, ignoresRules: true };
   const drafted = draftOf(view, region, intent);
@@ -76,7 +76,7 @@ export function buildLeaveJointState(view: ClusterView, region: Region, descript
   const leader = builder.current.get(builder.currentLeader);
   // If the last argument of `allowsLeader` or `chosenLeader` is true, the function ignores store states and rules.
   const canKeepLeader = leader !== undefined && allowsLeader(builder, leader, true);
-  // TiKV refuses to demote its leader, so another peer must take over even if none is allowed to lead.
+  // TiKV refuses to demote its leader, so another peer must take over, even against store states and rules.
   builder.targetLeader = canKeepLeader
     ? builder.currentLeader
     : chosenLeader(builder, false) || chosenLeader(builder, true);

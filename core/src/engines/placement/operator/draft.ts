@@ -1,7 +1,7 @@
 /**
- * Computes the "draft" of an operator: the Region's peers and leader after the changes that a caller wants, which are
- * its "intent". The steps are planned later. Source: tikv/pd pkg/schedule/operator/builder.go, NewBuilder and the
- * calls that record changes.
+ * Applies an *intent*, the changes that a caller wants to make to a Region. The result is a *draft* of an operator: it
+ * has the Region's final peers and leader, but no steps yet. Source: tikv/pd pkg/schedule/operator/builder.go,
+ * NewBuilder and the calls that record changes.
  */
 
 import type { ClusterView } from '../model/cluster-view';
@@ -15,10 +15,11 @@ import type { Change, Intent } from './intent';
 export type PeersByStore = ReadonlyMap<number, Peer>;
 
 export interface Draft {
-  /** The peers before the operator. `target` holds the peers after it. */
+  /** The peers before the operator. */
   readonly origin: PeersByStore;
   /** The store id of the leader before the operator. */
   readonly originLeader: number;
+  /** The peers after the operator. */
   readonly target: PeersByStore;
   /** The store id of the leader after the operator, or 0 if the intent leaves the choice open. */
   readonly targetLeader: number;

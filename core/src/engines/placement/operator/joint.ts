@@ -1,7 +1,6 @@
 /**
  * Builds an operator's steps with joint consensus: adds every new peer as a learner, changes all roles at once, and
- * then removes the old peers. No intermediate majority is smaller than the one before or after. `builder.todo` holds
- * the remaining changes, and `builder.draft` the peers before (`origin`) and after (`target`). A leader is given as
+ * then removes the old peers. No intermediate majority is smaller than the one before or after. A leader is given as
  * its store id, or 0 for none. Source: tikv/pd pkg/schedule/operator/builder.go, buildStepsWithJointConsensus.
  */
 import { isLearner, type Peer } from '../model/region';
@@ -10,6 +9,7 @@ import { type BuilderState, sortedByStoreId, sortedStoreIds } from './builder-st
 import { chosenLeader } from './leader';
 
 export function buildJointly(builder: BuilderState, forcesLeader: boolean): BuildError | undefined {
+  // `todo` holds the remaining changes, and `draft.origin` the peers before the operator.
   const { todo, draft } = builder;
   for (const peer of sortedByStoreId(todo.add)) {
     if (!isLearner(peer)) todo.promote.set(peer.storeId, peer);
@@ -23,7 +23,8 @@ export function buildJointly(builder: BuilderState, forcesLeader: boolean): Buil
   const leaderChanges = draft.originLeader !== builder.targetLeader;
   const newLeaderAtStart = draft.origin.get(builder.targetLeader);
   const oldLeaderAtEnd = builder.target.get(draft.originLeader);
-  // A transfer needs both leaders to be voters. That holds before the role change, after it, or only in the joint state.
+  // A transfer needs the old and the new leader to be voters at the same time. The three branches transfer before the
+  // role change, after it, and inside the joint state.
   if (newLeaderAtStart !== undefined && !isLearner(newLeaderAtStart)) {
     if (leaderChanges) builder.transferLeader(builder.targetLeader);
     changeRoles(builder);

@@ -15,8 +15,8 @@ export type MergeResult =
   | { readonly ok: false; readonly error: BuildError };
 
 /**
- * Creates the operators that merge the source, which is the request's Region, into `target`. The source's operator
- * first moves its peers to the target's stores. The target's operator is passive: it only waits.
+ * Creates the operators that merge `request.region` (the source) into `target`. The source's operator first moves its
+ * peers to the target's stores. The target's operator is passive: it only waits.
  */
 export function createMergeRegion(request: OperatorRequest, target: Region): MergeResult {
   const { view, region, description, kinds = [] } = request;

@@ -8,7 +8,7 @@ import { labelValue } from '../store/label';
 import { type BuilderState, sortedByStoreId } from './builder-state';
 import { allowsLeader, isOnUpStore } from './leader';
 
-/** The changes of one round. Each optional field names the peer that undergoes that change. */
+/** The changes of one round. For example, `add` is the peer to add, and `witness` is the peer to turn into a witness. */
 export interface StepPlan {
   /** The ids of the stores that must lead during the addition and during the removal. 0 means any store. */
   readonly leaderBeforeAdd: number;
@@ -25,8 +25,8 @@ type PeerChanges = Omit<StepPlan, 'leaderBeforeAdd' | 'leaderBeforeRemove'>;
 const anyLeader = { leaderBeforeAdd: 0, leaderBeforeRemove: 0 } as const;
 
 /**
- * Returns the next step plan in PD's order, which prefers plans that keep the number of voters and learners. Returns
- * undefined if no plan is possible, for example if none of the remaining peers may lead.
+ * Returns the next step plan. Like PD, it tries replacements first, because they keep the number of voters and
+ * learners. Returns undefined if no plan is possible, for example if none of the remaining peers may lead.
  */
 export function nextPlan(builder: BuilderState): StepPlan | undefined {
   const { todo } = builder;
@@ -150,7 +150,10 @@ function isBetter(builder: BuilderState, candidate: StepPlan, bestSoFar: StepPla
   return false;
 }
 
-/** Returns the number of leading location labels on which the stores of two peers have exactly the same values. */
+/**
+ * Counts the location labels, from the coarsest, that the stores of two peers share before they first differ. Values
+ * are compared exactly.
+ */
 function sharedLabelCount({ view }: BuilderState, a: Peer, b: Peer): number {
   const left = view.store(a.storeId);
   const right = view.store(b.storeId);
@@ -172,7 +175,7 @@ function oldPeersLead(
   { addedAt, steps }: BuilderState,
   { add, leaderBeforeAdd, leaderBeforeRemove }: StepPlan,
 ): number {
-  // `addedAt` has the number of steps after which each added peer exists. An original peer counts as 0.
+  // `addedAt` maps the store of each added peer to the number of the step that added it. An original peer counts as 0.
   const addedAtStep = (id: number) => addedAt.get(id) ?? 0;
   const isAddedByPlan = add !== undefined && add.storeId === leaderBeforeRemove;
   return -addedAtStep(leaderBeforeAdd) - (isAddedByPlan ? steps.length + 1 : addedAtStep(leaderBeforeRemove));

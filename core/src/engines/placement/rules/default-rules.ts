@@ -6,8 +6,8 @@ import type { ReplicationConfig } from '../model/config';
 import type { Rule, RuleGroup } from '../model/rule';
 
 /**
- * Returns the rule `pd/default` for the replication settings. If witnesses, which vote but hold no data, are allowed
- * and there are at least three copies, a second rule turns half of the copies, rounded down, into witnesses.
+ * Returns the rule `pd/default` for the replication settings. If witnesses are allowed and there are at least three
+ * copies, a second rule makes half of the copies (rounded down) witnesses.
  */
 export function defaultRules(
   { maxReplicas, locationLabels, isolationLevel }: ReplicationConfig,

@@ -1,7 +1,7 @@
 /**
  * Applies a change of the replication settings. While placement rules are on, the settings are mirrored in the rule
- * `pd/default`, and PD accepts a change only if that rule still matches them. Source: tikv/pd server/server.go,
- * SetReplicationConfig.
+ * `pd/default`, and PD accepts a change only if that rule still matches the old settings. Source: tikv/pd
+ * server/server.go, SetReplicationConfig.
  */
 import type { ReplicationConfig } from '../model/config';
 import type { Rule } from '../model/rule';

@@ -21,8 +21,8 @@ export interface RuleRange {
 export type RuleList = readonly RuleRange[];
 
 /**
- * Returns the ranges of the rules, or the reason why PD refuses the rules. Like PD, it accepts keys without a rule
- * before the first range.
+ * Returns the ranges of the rules, or the reason why PD refuses the rules. As in PD, the keys before the first range
+ * need no rule.
  */
 export function ruleList(rules: readonly Rule[], groups: Groups): RuleResult<RuleList> {
   if (rules.length === 0)

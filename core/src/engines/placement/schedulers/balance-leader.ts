@@ -1,7 +1,7 @@
 /**
  * Implements PD's balance-leader scheduler, which moves leaders from stores with a high leader score to stores with a
- * low one. It alternates between moving a leader out of the fullest store and into the emptiest. The scores include
- * the "influence": the changes that running operators will still make. Source: tikv/pd
+ * low one. It alternates between two moves: a leader out of the fullest store, and a leader into the emptiest store.
+ * The scores include the "influence": the changes still to come from unfinished operators. Source: tikv/pd
  * pkg/schedule/schedulers/balance_leader.go.
  */
 import { mapped } from '../../../base/collections/mapped';
@@ -123,7 +123,7 @@ function transferOut(round: Round, source: Store): Operator | undefined {
   });
 }
 
-/** Transfers to `target` the leader of a Region that has a follower there, if that improves the balance. */
+/** Makes one of the followers on `target` the leader of its Region, if that improves the balance. */
 function transferIn(round: Round, target: Store): Operator | undefined {
   const { scheduling, evaluator } = round;
   const likelySource = round.lists[0].current;

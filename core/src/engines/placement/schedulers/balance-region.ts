@@ -35,12 +35,13 @@ const storeFilters = [storeStateFilter({ moveRegion: true }), specialUseFilter()
 /** The order in which PD tries peers. Pending peers come first, because their disk may be too slow. */
 const peerClasses: readonly PeerClass[] = ['pending', 'follower', 'leader', 'learner'];
 
+/** The state of one search for a move from a source store to a target store. */
 interface Round {
   readonly scheduling: Scheduling;
   readonly evaluator: MoveEvaluator;
   /**
-   * The stores that pass the source filters and have not been tried as a source, in groups of equal score, the
-   * emptiest first. Targets are taken from them too.
+   * The possible sources that have not been tried yet, in groups of equal score, the emptiest first. A move's target
+   * must also be one of these stores.
    */
   readonly untriedGroups: readonly (readonly Store[])[];
   /** The stores that pass the target filters. */
@@ -80,7 +81,8 @@ export class RegionBalancer {
    */
   next(): Operator | undefined {
     const { scheduling, evaluator, targets, scoredSources } = this;
-    // `choose` picks one of several equal stores. `exhaustedSourceIds` has the sources that had no move before.
+    // `choose` picks one of several equal stores. A source is exhausted if an earlier round found nothing to move off
+    // it.
     const { choose, exhaustedSourceIds } = scheduling;
     const emptiestTarget = scoredSources.find(({ item }) => targets.has(item))?.item;
     const fullestSource = scoredSources.at(-1)?.item;
@@ -122,7 +124,10 @@ export class RegionBalancer {
   }
 }
 
-/** Returns an operator that moves a peer off `source`. It searches only the first peer class with a movable Region. */
+/**
+ * Returns an operator that moves a peer off `source`. The search stops after the first of `peerClasses` that has a
+ * movable Region.
+ */
 function moveFrom(round: Round, source: Store): Operator | undefined {
   const targets = improvingTargets(round, source);
   if (targets.length === 0) return undefined;

@@ -1,7 +1,8 @@
 /**
- * Decides whether moving a leader or a peer between two stores improves their balance. The stores' scores include the
- * "influence", which is what running operators will still change. A move is judged as if it moved an amount called the
- * "tolerance". It improves the balance only if the source still has a higher score than the target afterwards.
+ * Decides whether moving a leader or a peer between two stores improves their balance. It does if the source still has
+ * a higher score than the target afterwards. Two terms come from PD:
+ * - The "influence" is the change that running operators have yet to make to a store. Scores include it.
+ * - The "tolerance" is the size that is assumed for every move, instead of its real size.
  */
 
 import { rememberedPair } from '../../../base/collections/remembered';

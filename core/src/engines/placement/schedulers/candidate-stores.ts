@@ -1,5 +1,5 @@
 /**
- * Keeps stores sorted by a score that changes as PD creates operators, with a cursor into the list. Source: tikv/pd
+ * A list of stores sorted by score, with a cursor. The scores change as PD creates operators. Source: tikv/pd
  * pkg/schedule/schedulers/balance_leader.go, candidateStores.
  */
 import type { Store } from '../model/store';

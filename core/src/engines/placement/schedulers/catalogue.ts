@@ -8,8 +8,8 @@ import { atLeast, introducingRelease } from '../../../base/facts/versions';
 export interface DefaultVersions {
   readonly since: string;
   /**
-   * The first release of each release branch that no longer runs it by default. The last entry also covers all later
-   * branches.
+   * The releases that dropped the scheduler from the defaults, one for each release branch. The last entry also covers
+   * all later branches.
    */
   readonly until?: readonly string[];
 }

@@ -65,8 +65,7 @@ export class RegionIndex {
       after.pendingPeers === indexed.pendingPeers
     )
       return;
-    // Add the position to the lists that only the new Region belongs in, and remove it from those that only the old
-    // Region belonged in.
+    // Update only the lists that differ between the old Region and the new one.
     const staleLists = this.countPeersAndGetLists(indexed, -1);
     for (const list of this.countPeersAndGetLists(after, 1)) {
       const staleIndex = staleLists.indexOf(list);

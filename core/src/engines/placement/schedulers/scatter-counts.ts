@@ -1,6 +1,6 @@
 /**
- * Counts the peers and leaders that each store has received while PD scatters a group of Regions, such as those of
- * one table, over the stores.
+ * Keeps the counts that PD uses to scatter a group of Regions, such as those of one table: how many peers and leaders
+ * each store has received so far.
  */
 
 import { noSpecialEngine } from '../filter/simple';

@@ -37,7 +37,7 @@ export type ScatterResult =
 export interface ScatterInput {
   readonly view: ClusterView;
   readonly choose: Choose;
-  /** The peers and leaders of the group that each store has received so far. */
+  /** How many of the group's peers and leaders each store has received so far. */
   readonly counts: GroupCounts;
 }
 
@@ -76,7 +76,9 @@ export function scatterRegion(region: Region, input: ScatterInput): ScatterResul
   };
 }
 
-/** The new placement of one Region. The constructor scatters the peers on TiKV, whose engine is the empty string. */
+/**
+ * The new placement of one Region. The constructor scatters only the peers on TiKV. The engine name '' stands for TiKV.
+ */
 class Placement {
   /** The peers after scattering, by store id. */
   readonly targets = new Map<number, Peer>();
@@ -158,7 +160,8 @@ class Placement {
       const chosen = this.onStoreWithFewestPeers(peer, filters, engine);
       this.targets.set(chosen.storeId, chosen);
       this.takenStoreIds.add(chosen.storeId);
-      // The chosen store already holds another peer of the Region. That peer stays, and this one is placed again.
+      // If the chosen store already holds another peer of the Region, that peer stays there. Try another store for
+      // `peer`.
       if (chosen.storeId !== peer.storeId && peers.some(({ storeId }) => storeId === chosen.storeId))
         continue;
       this.takenStoreIds.add(peer.storeId);
@@ -169,7 +172,7 @@ class Placement {
 
   /**
    * Returns a new peer on the eligible store with the fewest peers of the group. Returns `peer` itself if no eligible
-   * store has fewer than its own.
+   * store has fewer than the peer's current store.
    */
   private onStoreWithFewestPeers(peer: Peer, filters: readonly StoreFilter[], engine: string): Peer {
     const { view, counts, choose } = this.input;

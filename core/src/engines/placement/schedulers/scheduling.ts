@@ -1,7 +1,4 @@
-/**
- * Defines the context that all of PD's schedulers share, and how they pick one of several equally eligible Regions. A
- * peer's "class" is leader, follower, learner, witness or pending.
- */
+/** Defines the context that all of PD's schedulers share, and how they pick one of several equally eligible Regions. */
 import { mapped } from '../../../base/collections/mapped';
 import type { Choose } from '../choice';
 import { type RegionFilter, regionRefusal } from '../filter/region-filter';
@@ -26,7 +23,7 @@ export type RegionSearch = (
 /** Tries every Region, and chooses among all resulting operators. */
 export const searchAll: RegionSearch = (regions, choose, attempt) => choose(regions.flatMap(attempt));
 
-/** The number of Regions that PD draws on one store before it turns to the next store. */
+/** How many random Regions PD tries on one store before it turns to the next store. */
 export const maxRegionDraws = 10;
 
 /** Draws at most `maxRegionDraws` random Regions, with repetition, as PD does. It may therefore miss a suitable Region. */
@@ -59,7 +56,9 @@ export interface Scheduling {
 
 export const allKeys: readonly KeyRange[] = [{ startKey: '', endKey: '' }];
 
-/** Returns the Regions that have a peer of this class on the store, and that pass every filter. */
+/**
+ * Returns the Regions whose peer on the store is of `peerClass`, such as leader or pending, and that pass every filter.
+ */
 export function regionsOn(
   { view, regions, ranges }: Pick<Scheduling, 'view' | 'regions' | 'ranges'>,
   storeId: number,

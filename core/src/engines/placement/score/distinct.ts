@@ -31,8 +31,8 @@ export function isolationScore(stores: readonly Store[], locationLabels: readonl
 }
 
 /**
- * Returns a function that gives the isolation score if its argument replaces the store `replacedId`. The locations
- * are encoded only once, because schedulers try many replacements for one Region.
+ * Returns a function that computes the isolation score with another store in place of `replacedId`. The locations are
+ * encoded only once, because schedulers try many replacements for one Region.
  */
 export function isolationScoreWith(
   stores: readonly Store[],

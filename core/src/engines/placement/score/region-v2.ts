@@ -38,11 +38,9 @@ export function lowSpaceFloorBytes(capacityBytes: number, lowSpaceRatio: number)
   return Math.max(50 * gib, capacityBytes * (1 - lowSpaceRatio));
 }
 
-/**
- * Evaluates PD's formula, which calls `base` K, `slope` M and `lowSpacePenalty` B. `size` is in MiB, and the other
- * arguments are in GiB.
- */
+/** Evaluates PD's formula. `size` is in MiB, and the other arguments are in GiB. */
 function scoreOf(size: number, capacity: number, available: number, lowSpaceFloor: number): number {
+  // PD calls these three constants K, M and B.
   const base = 1;
   const slope = 256;
   const lowSpacePenalty = 1e10;

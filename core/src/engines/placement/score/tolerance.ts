@@ -68,8 +68,8 @@ export function shouldBalance(config: Config, question: BalanceQuestion): Balanc
 }
 
 /**
- * Returns a store's score after it gives (-1) or receives (1) a move. The source is assumed to lose the influence and
- * the tolerance, and the target to gain them, so that both argue against the move.
+ * Returns a store's score after a move. `sign` is -1 for the source and 1 for the target. The influence and the
+ * tolerance are subtracted from the source and added to the target, so both make a move less likely.
  */
 export function scoreOnceMoved(
   config: Config,

@@ -22,7 +22,7 @@ export function* balanceSample(rows: Rows, load: SampleLoad, dice: Dice): Genera
   }
 }
 
-/** Offers each copy one random store, and returns the number of copies that moved. */
+/** Tries to move each copy to one random store, and returns the number of copies that moved. */
 function sweepOnce(rows: Rows, load: SampleLoad, dice: Dice): number {
   const candidatesByRule = new Map<SlotRule, Int32Array>();
   for (const rule of rows.rules) candidatesByRule.set(rule, candidatesByScore(rule, load));
@@ -37,8 +37,8 @@ function sweepOnce(rows: Rows, load: SampleLoad, dice: Dice): number {
       const random = dice.unit();
       const to = emptiestFirst[Math.floor(random * random * emptiestFirst.length)] ?? from;
       if (!load.isWorthMoving(from, to) || !rows.mayMove(row, slot, from, to)) continue;
-      // If the move brings the copy nearer to the copies of other rules, look for a better location afterwards, as
-      // PD's rule checker does. `meetsOthers` is true if the copies of other rules count for this rule's distances.
+      // With `meetsOthers`, the copy must also stay apart from the copies of other rules. If the move brings it nearer
+      // to them, look for a better location afterwards, as PD's rule checker does.
       const isNearer = rule?.meetsOthers === true && rows.isNearer(row, slot, from, to);
       rows.put(row, slot, to);
       load.add(from, -1);

@@ -11,8 +11,8 @@ import { noStore, type Rows } from './rows';
 const maxSweeps = 12;
 
 /**
- * Returns the slot of each row's leader, or -1 (`noStore`) if no copy may lead. Each sweep gives every row's
- * leadership to its store with the fewest leaders, and then yields.
+ * Returns the slot of each row's leader, or -1 (`noStore`) if no copy may lead. It sweeps over the rows several times,
+ * and yields after each sweep. In each row, it picks the copy whose store has the fewest leaders for its weight.
  */
 export function* chooseLeaders(rows: Rows, view: ClusterView, dice: Dice): Generator<void, Int8Array> {
   const filter = storeStateFilter({ transferLeader: true });

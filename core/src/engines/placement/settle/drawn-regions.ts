@@ -5,9 +5,8 @@ import { type PeerClass, RegionIndex } from '../schedulers/region-index';
 import { maxRegionDraws } from '../schedulers/scheduling';
 
 /**
- * An index of Regions whose method `on` returns only a few of the matching Regions of a store, drawn at random with
- * repetition. That is how PD's schedulers see the Regions of a store. Source: tikv/pd pkg/core/region_tree.go,
- * RandomRegions.
+ * A `RegionIndex` that returns only a few of a store's matching Regions, as PD does for its schedulers. It makes
+ * `maxRegionDraws` random draws and drops the duplicates. Source: tikv/pd pkg/core/region_tree.go, RandomRegions.
  */
 export class DrawnRegions extends RegionIndex {
   constructor(

@@ -1,20 +1,23 @@
 /**
- * Adjusts a sample to the peer counts of a dump if those counts rule out PD's best placement. That happens while PD
- * is still moving copies after a change of labels, and when the disks of one zone are full. A "row" is a sampled
- * Region, and a "slot" holds the store of one of its copies.
+ * Adjusts a sample to the peer counts in a dump. These counts can differ from PD's best placement: PD may still be
+ * moving copies after a change of labels, or the disks of one zone may be full. A "row" is a sampled Region, and a
+ * "slot" holds the store of one of its copies.
  */
 import { sum } from '../../../base/collections/sum';
 import type { SampleLoad } from './load';
 import { setStore } from './place';
 import { noStore, type Rows, type SlotRule } from './rows';
 
-/** The counts of balanced stores differ by less than this share: Regions differ in size, and a moving copy counts twice. */
+/**
+ * Even balanced stores may differ in their peer counts by this fraction, because Regions differ in size and a moving
+ * copy counts twice.
+ */
 export const countTolerance = 0.1;
 
 /**
  * Moves voters from stores above their share of `peerCounts` to stores below it, keeping copies as far apart as
- * possible. It skips a rule whose stores may also hold copies of other rules (`meetsOthers`), because the counts mix
- * them.
+ * possible. Skips a rule that shares stores with other rules (`meetsOthers`), because the counts are not broken down by
+ * rule.
  */
 export function followCounts(rows: Rows, load: SampleLoad, peerCounts: readonly number[]): void {
   for (const rule of rows.rules)
@@ -28,7 +31,7 @@ function followCountsForRule(
   { candidates, first, count }: SlotRule,
 ): void {
   const storeIndexes = [...candidates];
-  // Converts the dump's counts to the size of the sample. It is NaN if the dump has no peers here, and then nothing
+  // The factor from the dump's counts to the sample's. If the dump has no peers on these stores, it is NaN and nothing
   // moves.
   const scale =
     sum(storeIndexes.map((storeIndex) => load.copies[storeIndex] ?? 0)) /
@@ -41,7 +44,7 @@ function followCountsForRule(
   const sources = new Set(storeIndexes.filter((storeIndex) => surplus(storeIndex) >= 1));
   const isSource = (storeIndex: number) =>
     storeIndex !== noStore && sources.has(storeIndex) && surplus(storeIndex) > 0;
-  // A store may get a little more than its count. Otherwise the last moves would put two copies on one machine.
+  // A store may get a little more than `wantedCopies`. Otherwise the last moves would put two copies on one machine.
   const canTake = (row: number, slot: number, storeIndex: number) =>
     surplus(storeIndex) < countTolerance * wantedCopies(storeIndex) &&
     !rows.has(row, storeIndex) &&

@@ -13,12 +13,12 @@ interface Scored {
   scoreWith(copies: number): number;
 }
 
-/** A score above that of any store that should have copies. It keeps copies off the stores that should have none. */
+/** The score of a store that should get no copies. It is higher than any normal score. */
 const unwantedScore = 1e9;
 
 /**
- * Scores a store whose number of copies is known from a dump. The score is the fraction of that number received so
- * far.
+ * Scores a store whose final number of copies is known from a dump. The score is the fraction of those copies that the
+ * store has received so far.
  */
 class Filling implements Scored {
   constructor(private readonly wantedCopies: number) {}

@@ -1,8 +1,8 @@
 /**
- * Shuffles a sample to remove the bias of the placement order. Two Regions swap copies of the same rule if neither
- * placement gets worse. Every store keeps its number of copies, and all equally good placements become equally
- * likely, as after years of splits, merges and moves. A "row" is a sampled Region, and a "slot" holds the store of
- * one of its copies.
+ * Shuffles a sample to remove the bias from the order in which its Regions were placed. Two Regions swap the stores of
+ * two copies, if both copies belong to the same rule and neither placement gets worse. Every store keeps its number of
+ * copies, and all equally good placements become equally likely, as after years of splits, merges and moves. A "row" is
+ * a sampled Region, and a "slot" holds the store of one of its copies.
  */
 import type { Dice } from './dice';
 import { noStore, type Rows } from './rows';
@@ -19,7 +19,10 @@ export function* shuffleSample(rows: Rows, dice: Dice): Generator<void, void> {
   }
 }
 
-/** Swaps the store in a slot with the store of a random copy of the same rule, unless a placement would get worse. */
+/**
+ * Picks a random copy under the same rule as `slot`, and swaps the two copies' stores unless a placement would get
+ * worse.
+ */
 function trySwap(rows: Rows, row: number, slot: number, dice: Dice): void {
   const rule = rows.ruleOf[slot];
   if (rule === undefined) return;

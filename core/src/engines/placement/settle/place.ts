@@ -1,17 +1,20 @@
 /**
- * Places the copies of a sample as PD's rule checker does: in the best location, and there on the emptiest store. A
- * "row" is a sampled Region, and a "slot" holds the store index of one copy that a rule requires.
+ * Places the copies of a sample as PD's rule checker does: as far apart as possible, and among equally distant stores
+ * on the emptiest. A "row" is a sampled Region, and a "slot" holds the store index of one copy that a rule requires.
  */
 import type { Dice } from './dice';
 import type { SampleLoad } from './load';
 import { noStore, type Rows, type SlotRule } from './rows';
 
-/** The number of stores that are drawn before a full search. With many stores, a nearly emptiest one is good enough. */
+/**
+ * The number of random stores to try before searching all of them. In a large cluster, the emptiest of a few is good
+ * enough.
+ */
 const drawCount = 12;
 
 /** Chooses stores for empty slots. Source: tikv/pd pkg/schedule/checker/replica_strategy.go, SelectStoreToAdd. */
 export class Placer {
-  /** For each slot, the greatest distance from the other copies that any row has achieved, or -1 before the first row. */
+  /** For each slot, the best distance between its copy and the row's other copies, over all rows so far. Initially -1. */
   private readonly bestDistances: Float64Array;
 
   constructor(
@@ -62,8 +65,8 @@ export class Placer {
   }
 
   /**
-   * Returns the emptiest of a few random stores that are at the best known distance. Returns `noStore` if no drawn
-   * store is that far away, or if there are too few stores for drawing to save time.
+   * Draws a few random stores, and returns the emptiest one that reaches the slot's best distance so far. Returns
+   * `noStore` if none does, or if there are too few stores for drawing to save time.
    */
   private drawStore(row: number, slot: number): number {
     const { rows, load, dice, bestDistances: farthest } = this;
@@ -153,7 +156,7 @@ function improveRule(rows: Rows, load: SampleLoad, row: number, rule: SlotRule, 
   return true;
 }
 
-/** Returns the rule's slot whose copy is nearest to its other copies, or -1 (`noStore`) if all its slots are empty. */
+/** Returns the slot of the copy that is nearest to the rule's other copies, or -1 (`noStore`) if the rule has no copy. */
 function nearestSlot(rows: Rows, { scores }: SampleLoad, row: number, { first, count }: SlotRule): number {
   let nearest = noStore;
   let minDistance = 0;

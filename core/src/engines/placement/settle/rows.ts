@@ -24,16 +24,16 @@ export interface SlotRule {
   /** The same stores as flags: 1 at the index of each candidate. */
   readonly matching: Uint8Array;
   /**
-   * 1 for each store that matches this rule, or another rule with the same role. PD's rule checker keeps a copy apart
-   * from all copies on these stores.
+   * 1 for each store that matches this rule or any other rule with the same role. PD's rule checker keeps this rule's
+   * copies apart from all copies on these stores.
    */
   readonly compared: Uint8Array;
-  /** True if another rule matches a store in `compared`, so that its copies count for the distances too. */
+  /** True if another rule can place copies on a store in `compared`. Those copies then count for the distances too. */
   readonly meetsOthers: boolean;
-  /** The distance of every pair of stores, row by row. Undefined if the rule has no location labels. */
+  /** The distance of every pair of stores, at `a * storeCount + b`. Undefined if the rule has no location labels. */
   readonly distances: PairMatrix | undefined;
   /**
-   * For each store, the number of its failure domain on the rule's isolation level. A domain may hold only one of the
+   * For each store, the id of its failure domain on the rule's isolation level. A domain may hold only one of the
    * rule's copies. Undefined if the rule has no isolation level.
    */
   readonly isolationDomains: Int32Array | undefined;
@@ -141,8 +141,8 @@ export class Rows {
   }
 
   /**
-   * Returns the stores of all copies that the rule checker keeps the slot's copy apart from, including copies of
-   * other rules. Source: checker/rule_checker.go, getBetterLocation.
+   * Returns the stores of the copies from which the slot's copy must be kept apart. They may include copies of other
+   * rules. Source: checker/rule_checker.go, getBetterLocation.
    */
   storesToKeepApartFrom(row: number, slot: number): readonly number[] {
     const { meetsOthers, compared, first, count } = this.ruleOf[slot] ?? this.emptyRule;
@@ -168,10 +168,7 @@ export class Rows {
     return sum;
   }
 
-  /**
-   * Returns true if moving the slot's copy from `from` to `to` brings it closer to the copies that it must be kept
-   * apart from.
-   */
+  /** Returns true if `to` is closer than `from` to the slot's `storesToKeepApartFrom`. */
   isNearer(row: number, slot: number, from: number, to: number): boolean {
     const others = this.storesToKeepApartFrom(row, slot);
     return this.distanceTo(others, slot, to) < this.distanceTo(others, slot, from);

@@ -22,8 +22,8 @@ import { noStore, Rows } from './rows';
 
 export interface SampleSpec {
   /**
-   * The cluster. Its stores' sizes include only the data that this sample does not represent. A store without a
-   * capacity is scored only by the size of its Regions.
+   * The cluster. The sizes of its stores exclude the data that this sample represents. A store without a capacity is
+   * scored only by the size of its Regions.
    */
   readonly view: ClusterView;
   /** The rules that apply to the data, in PD's order. There is a single rule if placement rules are off. */
@@ -83,8 +83,8 @@ export function* sampling(spec: SampleSpec): Generator<void, Sample> {
 }
 
 /**
- * Places every row, and then tries to move copies to better locations. It tries the rows whose isolation score is
- * below the best, or all rows if several rules share stores.
+ * Places every row, and then tries to improve the rows with less than the best isolation score. That score measures how
+ * far apart a row's copies are. If several rules share stores, all rows are tried.
  */
 function* placeAll(rows: Rows, load: SampleLoad, placer: Placer, dice: Dice): Generator<void, void> {
   let bestScore = 0;
@@ -111,6 +111,7 @@ function sharesOf(rows: Rows, leaders: Int8Array): Pick<Sample, 'peerShares' | '
   };
   for (const storeIndex of rows.storeIndexes) increment(peerCounts, storeIndex);
   leaders.forEach((slot, row) => {
+    // `noStore` is -1, which here marks a row without a leader.
     if (slot !== noStore) increment(leaderCounts, rows.at(row, slot));
   });
   const share = (regionCount: number) => regionCount / Math.max(1, rows.count);

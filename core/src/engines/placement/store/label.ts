@@ -43,7 +43,7 @@ export function engineOf(store: Store, profile: Profile): Engine | undefined {
 }
 
 /**
- * The PD releases since which `strictly-match-label` ignores the labels that TiFlash sets itself. Each list has the
+ * TiFlash sets these labels itself, so newer releases of PD exempt them from `strictly-match-label`. Each list has the
  * first such release of every release branch. Source: tikv/pd, `checkStoreLabels` at each tag; pull requests 8486 and
  * 9849.
  */

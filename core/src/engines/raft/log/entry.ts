@@ -6,8 +6,8 @@
 import type { ConfChange } from '../membership/conf-change';
 
 /**
- * The type of a log entry. Both `ConfChange` types change the membership, and the first is the older form, with
- * exactly one change.
+ * The type of a log entry. `ConfChange` and `ConfChangeV2` both change the membership. `ConfChange` is the older form,
+ * and holds exactly one change.
  */
 export enum EntryType {
   Normal,
@@ -59,8 +59,8 @@ function changeBytes(change: ConfChange): number {
 }
 
 /**
- * Returns the encoded size of an entry: 2 bytes for its type, and a tag byte and a value each for the term, the index
- * and the payload with its length. Source: etcd-io/raft raftpb, Entry.Size.
+ * Returns the encoded size of an entry. The type takes 2 bytes. The term, the index and the payload each take a tag
+ * byte plus their value, and the payload also has a length prefix. Source: etcd-io/raft raftpb, Entry.Size.
  */
 export function encodedBytes(entry: Entry): number {
   const headerBytes = 2 + 1 + varintBytes(entry.term) + 1 + varintBytes(entry.index);
@@ -75,7 +75,7 @@ export function encodedBytesOf(entries: readonly Entry[]): number {
   return bytes;
 }
 
-/** Returns the total size of the payloads, which flow control and the limit on uncommitted entries count. */
+/** Returns the total size of the payloads. It is used for flow control and for the limit on uncommitted entries. */
 export function payloadBytesOf(entries: readonly Entry[]): number {
   let bytes = 0;
   for (const entry of entries) bytes += entry.bytes;

@@ -11,18 +11,18 @@ export const noMatch = -1;
 export const overwritesCommitted = -2;
 
 /**
- * A Raft log: the entries in storage, followed by the unstable ones, which are not on disk yet. The base class holds
- * those in `tail`, from the index `offset` on, and holds a received snapshot that is not on disk yet in `arriving`.
- * Inheriting saves an object, since a hundred thousand groups may exist at once. Entries are "handed out" to the
- * application, which applies them and then acknowledges that. Invariant: applied ≤ applying ≤ committed ≤ last index.
- * Source: etcd-io/raft log.go.
+ * A Raft log: the entries in storage, followed by the unstable entries, which are not on disk yet. Committed entries
+ * are "handed out" to the application, which applies and then acknowledges them. Source: etcd-io/raft log.go.
+ * `Unstable` is a base class rather than a field, to save one object in each of up to 100,000 groups. It provides:
+ * - `tail`: the unstable entries, which start at the index `offset`.
+ * - `arriving`: a received snapshot that is not on disk yet.
  */
 export class RaftLog extends Unstable {
   /** The greatest index that a quorum is known to hold. */
   committed: number;
   /** The greatest index that was handed out to be applied. */
   applying: number;
-  /** The greatest index that is known to be applied. */
+  /** The greatest index that is known to be applied. Invariant: applied ≤ applying ≤ committed ≤ last index. */
   applied: number;
   /** The encoded size of the entries between `applied` and `applying`. */
   applyingBytes = 0;
@@ -70,7 +70,7 @@ export class RaftLog extends Unstable {
     return this.termAt(index) === term;
   }
 
-  /** Returns true if a log with this last entry is at least as up to date as this log (Raft paper, §5.4.1). */
+  /** Returns true if another log, given by its last entry, is at least as up to date as this one (Raft paper, §5.4.1). */
   isUpToDate(lastIndex: number, lastTerm: number): boolean {
     const own = this.lastTerm;
     return lastTerm > own || (lastTerm === own && lastIndex >= this.lastIndex);
@@ -115,8 +115,9 @@ export class RaftLog extends Unstable {
   }
 
   /**
-   * Returns the greatest index up to `index` whose term is at most `term` or unknown. That is the last point at which
-   * this log can match a log with `term` at `index`. Source: etcd-io/raft log.go, findConflictByTerm.
+   * Searches backwards from `index` for an entry whose term is at most `term` or unknown, and returns its index. If
+   * another log has `term` at `index`, the two logs cannot match beyond the result. Source: etcd-io/raft log.go,
+   * findConflictByTerm.
    */
   findConflictByTerm(index: number, term: number): number {
     for (let candidate = index; candidate > 0; candidate--)

@@ -39,7 +39,10 @@ export class MemoryStorage implements Storage {
     return this.baseIndex + (this.storedEntries === null ? 0 : this.storedEntries.length);
   }
 
-  /** Returns the term of an entry, or the negative code `compacted` or `unavailable` if it is before or after the log. */
+  /**
+   * Returns the term of an entry, or a negative code: `compacted` for an index before the log, `unavailable` for one
+   * after it.
+   */
   term(index: number): number {
     if (index === this.baseIndex) return this.baseTerm;
     if (index < this.baseIndex) return compacted;
@@ -72,7 +75,9 @@ export class MemoryStorage implements Storage {
     }
   }
 
-  /** Replaces the log with a snapshot. Returns false without a change unless it is newer than the stored snapshot. */
+  /**
+   * Replaces the log with a snapshot. If the snapshot is not newer than the stored one, does nothing and returns false.
+   */
   applySnapshot(snapshot: Snapshot): boolean {
     if (this.latestSnapshot !== null && snapshot.index <= this.latestSnapshot.index) return false;
     this.latestSnapshot = snapshot;

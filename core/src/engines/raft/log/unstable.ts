@@ -26,7 +26,7 @@ export class Unstable {
 
   constructor(
     readonly id: number,
-    /** The settings of the Raft node `id`. The node replaces them as a whole to change its election priority. */
+    /** The settings of the Raft node `id`. The field is mutable because the node can change its election priority. */
     public settings: Settings,
     public offset: number,
   ) {

@@ -1,7 +1,7 @@
 /**
  * Computes the membership ("configuration") of a Raft group after a change. A change of several voters goes through a
  * joint configuration, in which a decision needs a majority of the old voters (the outgoing half) and of the new ones
- * (the incoming half). With `autoLeave`, the leader ends the joint configuration by itself.
+ * (the incoming half).
  */
 
 import { ChangeType, type ConfChange, isLeaveJoint, jointOptionsOf, type SingleChange } from './conf-change';
@@ -53,8 +53,8 @@ export function applySimpleChange(
 }
 
 /**
- * Enters a joint configuration: the current voters become the outgoing half, and the changes apply to the incoming
- * half (Ongaro's Raft thesis, §4.3).
+ * Enters a joint configuration: the current voters become the outgoing half, and the changes apply to the incoming half
+ * (Ongaro's Raft thesis, §4.3). With `autoLeave`, the leader ends the joint configuration by itself.
  */
 export function enterJointConfiguration(
   configuration: Configuration,
@@ -75,8 +75,9 @@ export function leaveJointConfiguration(configuration: Configuration): ChangedCo
 }
 
 /**
- * Rebuilds the configuration that a snapshot or storage records, by replaying it as changes to its outgoing voters.
- * Refuses it if the result differs from the record. Source: etcd-io/raft confchange/restore.go.
+ * Rebuilds a configuration from the `state` saved in a snapshot or in storage. Starts with the outgoing voters and
+ * applies the changes that lead to `state`. Refuses if the result differs from `state`. Source: etcd-io/raft
+ * confchange/restore.go.
  */
 export function restoreConfiguration(state: ConfState): Configuration | ChangeRefusal {
   if (state instanceof Configuration) return state;

@@ -1,5 +1,5 @@
 /**
- * Defines the requests that change the membership of a Raft group. Several voters change through a joint
+ * Defines the requests that change the membership of a Raft group. A change of several voters goes through a joint
  * configuration: an intermediate state in which a decision needs a majority of both the old and the new voters.
  */
 
@@ -28,7 +28,7 @@ export interface SingleChange {
   readonly id: number;
 }
 
-/** A membership change. With no changes and the `Auto` transition, it leaves the joint configuration. */
+/** A membership change. Empty `changes` with the `Auto` transition are the request to exit the joint configuration. */
 export interface ConfChange {
   readonly transition: Transition;
   readonly changes: readonly SingleChange[];

@@ -17,8 +17,8 @@ export function becomeFollower(node: RaftNode, term: number, lead: number): void
 }
 
 /**
- * Makes the node a pre-candidate, which tests whether it would win without changing its term or vote (Ongaro's Raft
- * thesis, §9.6).
+ * Makes the node a pre-candidate. It keeps its term and vote, and only tests whether it would win an election (Ongaro's
+ * Raft thesis, §9.6).
  */
 export function becomePreCandidate(node: RaftNode): void {
   assertRoleIsNot(node, Role.Leader);

@@ -14,7 +14,7 @@ import { adoptCommitFromVote, campaignNow, countVote } from './election';
  */
 export function stepCandidate(node: RaftNode, message: Message): StepResult {
   const { id, term, role, settings } = node;
-  // The type of the responses that count in this role.
+  // Only responses of this type count in this role.
   const answer = role === Role.PreCandidate ? MessageType.PreVoteResp : MessageType.VoteResp;
   switch (message.type) {
     case MessageType.Prop:
@@ -43,7 +43,7 @@ export function stepCandidate(node: RaftNode, message: Message): StepResult {
 function handleVoteResponse(node: RaftNode, message: Message): void {
   const result = countVote(node, message);
   if (result === 'lost') {
-    // Follow in the node's own term, not in that of the message: a pre-vote response may carry a later term.
+    // Keep the node's own term, because a pre-vote response may carry a later term.
     becomeFollower(node, node.term, none);
   } else if (result === 'won') {
     handleWin(node);
@@ -52,7 +52,7 @@ function handleVoteResponse(node: RaftNode, message: Message): void {
   if (node.settings.commitByVote) adoptCommitFromVote(node, message);
 }
 
-/** Starts the real election after a won pre-vote, or takes the lead after a won election. */
+/** Starts the real election if the node has won a pre-vote. Otherwise the node becomes the leader. */
 function handleWin(node: RaftNode): void {
   if (node.role === Role.PreCandidate) {
     campaignNow(node, 'vote');

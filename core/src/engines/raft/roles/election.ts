@@ -1,4 +1,4 @@
-/** Runs the elections of a Raft group: requests, grants and counts votes. A node is one member of the group. */
+/** Runs the elections of a Raft group. A node is one member of the group. */
 
 import { campaignTransfer, type Message, MessageType, newMessage, none } from '../message';
 import type { RaftNode } from '../node';
@@ -14,8 +14,8 @@ import { becomeCandidate, becomeFollower, becomePreCandidate } from './become';
 export type Campaign = 'pre-vote' | 'vote' | 'transfer';
 
 /**
- * Starts a campaign, unless the node leads, may not lead, or has a committed membership change that it has not
- * applied. Source: etcd-io/raft raft.go, hup.
+ * Starts a campaign. Does not campaign if the node is the leader, is not eligible to lead, or has yet to apply a
+ * committed membership change. Source: etcd-io/raft raft.go, hup.
  */
 export function startCampaign(node: RaftNode, campaign: Campaign): void {
   const { id, term, log } = node;
@@ -82,7 +82,6 @@ function responseTypeOf(requestType: MessageType): MessageType {
 export function answerVote(node: RaftNode, message: Message): void {
   const { id, term, vote, log, settings } = node;
   const { lastIndex, lastTerm } = log;
-  // The node is free to vote if it has not voted in this term and knows no leader.
   const free = vote === none && node.lead === none;
   // A pre-vote for a future term does not conflict with a vote in this term.
   const future = message.type === MessageType.PreVote && message.term > term;
@@ -146,8 +145,9 @@ function attachCommit(node: RaftNode, message: Message): void {
 }
 
 /**
- * Adopts the commit index of a vote request or refusal. A candidate that thereby commits a membership change steps
- * down, because it counted votes by the old membership. Source: tikv/raft-rs raft.rs, maybe_commit_by_vote.
+ * Adopts the commit index that comes with a vote request or its rejection. If this commits a membership change, a
+ * candidate steps down, because it counted votes by the old membership. Source: tikv/raft-rs raft.rs,
+ * maybe_commit_by_vote.
  */
 export function adoptCommitFromVote(node: RaftNode, message: Message): void {
   const { log } = node;

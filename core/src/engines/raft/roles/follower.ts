@@ -40,8 +40,8 @@ export function stepFollower(node: RaftNode, message: Message): StepResult {
     case MessageType.TimeoutNow: {
       const { id, term, settings } = node;
       settings.observer?.({ id, kind: 'timeout-now', from: message.from, term });
-      // The leader is handing over to this node. Skip the pre-vote, which only keeps a node that is cut off from
-      // disturbing the group: this node has just heard from the leader.
+      // The leader is handing over to this node, so skip the pre-vote. A pre-vote protects the group from isolated
+      // nodes, and this node has just heard from the leader.
       startCampaign(node, 'transfer');
       return StepResult.Ok;
     }
@@ -82,9 +82,9 @@ function forward(
 }
 
 /**
- * Forgets the leader, so that the follower may vote at once. Otherwise it refuses to vote for an election timeout
- * after it has heard from the leader. Does nothing with `leaseReads`, because the leader's lease relies on that
- * refusal.
+ * Forgets the leader, so that the follower may vote at once. Normally a follower does not vote until one election
+ * timeout after the leader's last message. The leader's lease relies on that wait, so with `leaseReads` this does
+ * nothing.
  */
 function forgetLeader(node: RaftNode): void {
   const { id, lead, term, settings } = node;

@@ -5,9 +5,8 @@ import { send } from '../send';
 import type { Progress } from '../tracker/progress';
 
 /**
- * Starts to hand the leadership of a Raft group to the transferee, which the message names as its sender. Brings the
- * transferee's log up to date, then tells it to campaign. `progress.match` is the last index that the transferee has.
- * Source: etcd-io/raft raft.go, MsgTransferLeader; Ongaro's Raft thesis, §3.10.
+ * Starts to hand the leadership of a Raft group to another member, the transferee. Brings the transferee's log up to
+ * date, then tells it to campaign. Source: etcd-io/raft raft.go, MsgTransferLeader; Ongaro's Raft thesis, §3.10.
  */
 export function startLeaderTransfer(
   node: RaftNode,
@@ -37,6 +36,7 @@ export function startLeaderTransfer(
   // The transfer must finish within one election timeout from now.
   node.electionElapsed = 0;
   leadership.transferee = transferee;
+  // `match` is the last log index that the transferee has.
   if (progress.match === log.lastIndex) {
     sendTimeoutNow(node, transferee);
     settings.observer?.({ id, kind: 'transfer-up-to-date', transferee, term });

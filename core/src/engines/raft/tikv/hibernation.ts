@@ -18,9 +18,9 @@ import { jointVote } from '../quorum';
 export type GroupState = 'ordered' | 'idle' | 'pre-chaos' | 'chaos';
 
 /**
- * Tracks whether a peer hibernates. A leader asks the other members first, and hibernates only if all that are not
- * down have agreed and form a quorum. Not modelled: in a cluster with stores older than 5.0, a leader does not ask.
- * Source: tikv/tikv components/raftstore/src/store/hibernate_state.rs, maybe_hibernate.
+ * Tracks whether a peer hibernates. A leader asks the other members first. It hibernates only if all live members
+ * agree, and they form a quorum. Not modelled: in a cluster with stores older than 5.0, a leader does not ask. Source:
+ * tikv/tikv components/raftstore/src/store/hibernate_state.rs, maybe_hibernate.
  */
 export class Hibernation {
   state: GroupState = 'ordered';

@@ -3,7 +3,7 @@
 import type { RaftNode } from '../node';
 import { Role } from '../role';
 
-/** An uncommitted entry, and the time `at` which it was proposed. */
+/** An uncommitted entry. */
 interface Proposal {
   readonly index: number;
   readonly term: number;
@@ -11,11 +11,10 @@ interface Proposal {
 }
 
 /**
- * Renews a leader's lease whenever a quorum responds. The lease then counts from when the leader proposed the entry
- * that is now committed, or requested the read that is now confirmed. Not modelled: TiKV renews no lease during a
- * split, a merge, forced leadership or a flashback, and stops trusting the lease when it commits a merge. Source:
- * tikv/tikv components/raftstore/src/store/peer.rs, handle_raft_committed_entries, apply_reads,
- * maybe_renew_leader_lease.
+ * Renews a leader's lease whenever a quorum commits an entry or confirms a read. The new lease starts at the time of
+ * the proposal or the read request. Not modelled: TiKV renews no lease during a split, a merge, forced leadership or a
+ * flashback, and stops trusting the lease when it commits a merge. Source: tikv/tikv
+ * components/raftstore/src/store/peer.rs, handle_raft_committed_entries, apply_reads, maybe_renew_leader_lease.
  */
 export class LeaseKeeper {
   readonly lease: LeaderLease;
@@ -41,7 +40,7 @@ export class LeaseKeeper {
       this.proposals = [];
       this.recordProposal(node, now);
     }
-    // The time from which the lease is renewed: that of the newest proposal of this term that is now committed.
+    // Renew the lease from the time of this term's newest committed proposal.
     let renewed: number | undefined;
     while ((this.proposals[0]?.index ?? Number.POSITIVE_INFINITY) <= node.log.committed) {
       const proposal = this.proposals.shift();
@@ -77,11 +76,11 @@ export class LeaseKeeper {
 type LeaseState = 'valid' | 'suspect' | 'expired';
 
 /**
- * A leader's lease, whose length is `max`. A quorum that has answered a message refuses votes for an election
- * timeout, so no other node can be elected within `max` of sending that message. The timeout is counted in ticks, and
- * the first tick may come at once, so `max` must not exceed the timeout minus one tick. Times are on the leader's
- * clock, in any unit. Source: tikv/tikv components/raftstore/src/store/util.rs, Lease; `raft-store-max-leader-lease`,
- * 9 s.
+ * A leader's lease. After a follower hears from the leader, it grants no vote until an election timeout has passed. So
+ * once a quorum has answered a message, no other node can be elected for that long. The timeout is counted in ticks,
+ * and the first tick may come at once, so `max` must not exceed the timeout minus one tick. Times are on the leader's
+ * clock, in any unit. Source: tikv/tikv components/raftstore/src/store/util.rs, Lease; `raft-store-max-leader-lease`, 9
+ * s.
  */
 class LeaderLease {
   /** The time at which the lease ends. */
@@ -90,7 +89,7 @@ class LeaderLease {
 
   constructor(readonly max: number) {}
 
-  /** Extends the lease after a quorum has answered an append or a read's heartbeat that was sent at `sentAt`. */
+  /** Extends the lease after a quorum has answered a message sent at `sentAt`. */
   renew(sentAt: number): void {
     const bound = sentAt + this.max;
     if (bound < this.bound) return;

@@ -16,8 +16,8 @@ import { LeaseKeeper } from './lease-keeper';
 import { peerDownMs, type RaftstoreSettings } from './settings';
 
 /**
- * The kinds of TiKV's extra messages, which peers exchange outside Raft. PD makes a store send `awaken` to its peers
- * while another store is slow.
+ * The kinds of TiKV's extra messages, which peers exchange outside Raft. When one store is slow, PD tells the other
+ * stores to `awaken` their peers.
  */
 export type ExtraKind = 'hibernate request' | 'hibernate response' | 'awaken' | 'check stale peer';
 
@@ -43,7 +43,7 @@ export interface ExtraMessage {
  * These behaviours of TiKV are not modelled:
  * - A peer does not tick while it applies a snapshot.
  * - A member that has caught up wakes its leader, which reports to PD.
- * - A membership change wakes a follower that it leaves without a leader.
+ * - A follower wakes if a membership change removes its leader.
  *
  * Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs, on_raft_base_tick, on_raft_message, on_extra_message,
  * on_significant_msg and on_check_peer_stale_state_tick.
@@ -56,7 +56,7 @@ export class TikvPeer {
   extras: ExtraMessage[] = [];
   /** The ticks that were counted during hibernation. They are passed to the Raft node when the peer wakes. */
   private missingTicks = 0;
-  /** The time of the first check after the leader's last message, or null if there was none yet. */
+  /** The time at which a periodic check first missed the leader. A message from the leader resets it to null. */
   private leaderMissingSinceMs: number | null = null;
   /** On a leader, the time of the last message from each member. */
   private readonly lastHeardMs = new Map<number, number>();
@@ -110,8 +110,8 @@ export class TikvPeer {
   }
 
   /**
-   * Returns true if all members that are not down have agreed to hibernate. Otherwise it sends the other members a
-   * request to hibernate, and returns false. Source: peer.rs, collect_down_peers.
+   * Returns true if all live members have agreed to hibernate. Otherwise asks the other members to agree, and returns
+   * false. Source: peer.rs, collect_down_peers.
    */
   private askToSleep(nowMs: number): boolean {
     const { configuration, id } = this.node;
@@ -180,7 +180,10 @@ export class TikvPeer {
     else if (id === this.node.lead) this.wake('chaos');
   }
 
-  /** Runs every `peer-stale-state-check-interval`. A hibernating follower that hears no leader wakes on the third check. */
+  /**
+   * Checks for a missing leader, and must be called every `peer-stale-state-check-interval`. If the leader stays
+   * silent, a hibernating follower wakes on the third check.
+   */
   staleTick(nowMs: number): void {
     const { node, settings } = this;
     if (settings.hibernateRegions) this.stepTowardsWaking();
@@ -189,9 +192,9 @@ export class TikvPeer {
   }
 
   /**
-   * Returns true if the leader has been missing so long that this peer asks the others whether it is stale, that is,
-   * removed from the Region. The time counts from the first check after the leader's last message. Source:
-   * components/raftstore/src/store/peer.rs, check_stale_state.
+   * Returns true if the leader has been missing for so long that this peer may be stale (removed from the Region). The
+   * time counts from the first check after the leader's last message. Source: components/raftstore/src/store/peer.rs,
+   * check_stale_state.
    */
   private isLeaderLongMissing(nowMs: number): boolean {
     const { abnormalLeaderMissingMs, maxLeaderMissingMs } = this.settings;
@@ -206,8 +209,8 @@ export class TikvPeer {
   }
 
   /**
-   * Moves a follower one step from `idle` towards campaigning. A hibernating leader sends heartbeats, which reset its
-   * followers.
+   * Moves a follower one step along `idle` → `pre-chaos` → `chaos` → ticking. A hibernating leader sends heartbeats
+   * instead, which return its followers to `ordered`.
    */
   private stepTowardsWaking(): void {
     const { state } = this.hibernation;
@@ -224,7 +227,7 @@ export class TikvPeer {
     this.ticking = true;
   }
 
-  /** Wakes the peer and discards its missed ticks, because the leader is known to be alive. */
+  /** Wakes the peer and discards its deferred ticks, because the leader is known to be alive. */
   private wakeWithLiveLeader(): void {
     this.missingTicks = 0;
     this.wake('ordered');
@@ -244,11 +247,11 @@ export class TikvPeer {
 }
 
 /**
- * Returns true if a restarted store drops a vote request. The store does not remember its last leader and must not
- * break that leader's lease, so for one election timeout it drops all vote and pre-vote requests, even those of a
- * leader transfer. The dropped requests still wake the Region. Source: tikv/tikv
- * components/raftstore/src/store/peer.rs, step, and fsm/store.rs, maybe_in_unsafe_vote_period; the setting
- * `allow-unsafe-vote-after-start` is false. The TiKV version that added this behaviour is not known.
+ * Returns true if the message is a vote or pre-vote request that arrives within one election timeout after a restart.
+ * TiKV drops such requests, even during a leader transfer, because a vote could break the lease of a leader that the
+ * store has forgotten. A dropped request still wakes the Region.
+ * Source: tikv/tikv components/raftstore/src/store/peer.rs, step, and fsm/store.rs, maybe_in_unsafe_vote_period, with
+ * `allow-unsafe-vote-after-start` off. The TiKV version that added this behaviour is not known.
  */
 export function refusesVoteAfterStart(
   { type }: Message,

@@ -45,9 +45,9 @@ export interface RaftstoreContext {
 }
 
 /**
- * Returns the default limits at which a Raft log is truncated. The size limit is three quarters of the size at which
- * a Region splits, and the count limit is that size divided by 1 KiB. Before v6.1.0 the default split size applies
- * even if another is set. Source: tikv/tikv components/raftstore/src/store/config.rs, optimize_for and validate.
+ * Returns the default limits at which a Raft log is truncated. The byte limit is 3/4 of the Region split size. The
+ * count limit is the byte limit divided by 1 KiB. Before v6.1.0, TiKV uses the default split size here, even if another
+ * is configured. Source: tikv/tikv components/raftstore/src/store/config.rs, optimize_for and validate.
  */
 function logLimits(
   version: string,
@@ -89,8 +89,8 @@ export function raftstoreDefaults(version: string, context: RaftstoreContext = {
 }
 
 /**
- * Returns true if TiKV accepts these settings at start-up. It is not known since which version TiKV refuses a
- * `leader-transfer-max-log-lag` below 10. Source: the same config.rs, Config::validate, of master in August 2026.
+ * Returns true if TiKV accepts these settings at start-up. Source: tikv/tikv components/raftstore/src/store/config.rs,
+ * Config::validate, of master in August 2026.
  */
 export function areValidSettings(settings: RaftstoreSettings): boolean {
   const { baseTickMs, heartbeatTicks, electionTicks, staleCheckMs, abnormalLeaderMissingMs } = settings;
@@ -108,6 +108,7 @@ export function areValidSettings(settings: RaftstoreSettings): boolean {
     staleCheckMs >= 2 * electionMs &&
     abnormalLeaderMissingMs >= staleCheckMs &&
     settings.maxLeaderMissingMs >= abnormalLeaderMissingMs &&
+    // It is unknown which version of TiKV added this check.
     settings.leaderTransferMaxLogLag >= 10
   );
 }
@@ -132,10 +133,9 @@ export function peerDownMs({ hibernateRegions, maxPeerDownMs, staleCheckMs }: Ra
 
 /**
  * Converts raftstore settings to those of the Raft engine. `random` returns an integer below its bound.
- *
- * One behaviour of TiKV is not modelled. A new leader first applies the log that it had when its term began. Until it
- * has done so, it applies only durable entries, and announces every commit at once. Source:
- * components/raftstore/src/store/peer.rs, maybe_update_apply_unpersisted_log_state, on_role_changed.
+ * Not modelled: until a new leader in TiKV has applied the log from before its term, it applies only durable entries
+ * and announces every commit at once. Source: components/raftstore/src/store/peer.rs,
+ * maybe_update_apply_unpersisted_log_state, on_role_changed.
  */
 export function raftEngineSettings(
   raftstore: RaftstoreSettings,

@@ -39,10 +39,10 @@ export const failedStoreSilenceMs = 20_000;
 export const recoveryTimeoutMs = 300_000;
 
 /**
- * Returns the needed stages in order. If any leader was forced, the stage `exit force leaders` returns it to normal
- * Raft. Not modelled: PD repeats the first stages once no voter is left to demote, and a failing recovery runs
- * `exit force leaders` before it reports failure. Source: tikv/pd pkg/unsaferecovery/unsafe_recovery_controller.go,
- * generatePlan and handleErr.
+ * Returns the needed stages in order. The stage `exit force leaders` returns the forced leaders to normal Raft. Source:
+ * tikv/pd pkg/unsaferecovery/unsafe_recovery_controller.go, generatePlan and handleErr. Two things are not modelled:
+ * - PD repeats the first stages once no voter is left to demote.
+ * - A failing recovery runs `exit force leaders` before it reports failure.
  */
 export function recoveryStages(needs: RecoveryNeeds): readonly RecoveryStage[] {
   const forcesLeaders = needs.merging > 0 || needs.withoutQuorum > 0;
@@ -83,9 +83,9 @@ export function chooseForcedLeader(survivors: readonly Survivor[]): Survivor | u
 }
 
 /**
- * Returns the time in ms until a surviving copy is forced to lead. If Regions hibernate, a voter first waits for the
- * old leader until its election timeout ends. The copy then gathers votes for one election timeout minus one tick.
- * Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs, on_enter_pre_force_leader and check_force_leader.
+ * Returns the time in ms until a surviving copy is forced to lead. If Regions hibernate, a voter first waits out its
+ * election timeout, in case the old leader is alive. Gathering the votes then takes one election timeout minus one
+ * tick. Source: tikv/tikv components/raftstore/src/store/fsm/peer.rs, on_enter_pre_force_leader and check_force_leader.
  */
 export function forceLeaderMs(settings: RaftstoreSettings, isLearner: boolean): number {
   const [, maxTicks] = electionRange(settings);

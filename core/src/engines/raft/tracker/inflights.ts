@@ -1,7 +1,7 @@
 /**
- * The window of one follower: the appends that the Raft leader has sent it and that it has not acknowledged. It holds
- * the last log index and the payload bytes of each, oldest first. A window is created with its first append, and its
- * owner drops it when it is empty. Source: etcd-io/raft tracker/inflights.go.
+ * The window of append messages that the Raft leader has sent to one follower and that are not yet acknowledged. For
+ * each message, oldest first, the window holds the last log index and the payload bytes. The leader creates a window
+ * with the first append, and drops it once it is empty. Source: etcd-io/raft tracker/inflights.go.
  */
 export class Inflights {
   /** A flat list of (index, bytes) pairs. The pairs before `head` have been freed. */

@@ -136,8 +136,8 @@ export class Progress {
   }
 
   /**
-   * Returns true if sending the commit index `commit` can raise the follower's. A follower cannot commit beyond the
-   * entries that were sent to it.
+   * Returns true if sending `commit` can raise the follower's commit index. A follower cannot commit beyond the entries
+   * that were sent to it.
    */
   canBumpCommit(commit: number): boolean {
     return commit > this.sentCommit && this.sentCommit < this.next - 1;

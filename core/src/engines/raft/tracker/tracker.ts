@@ -19,9 +19,9 @@ export class Tracker {
   }
 
   /**
-   * Adopts a membership. Members keep their progress unless they are in `addedIds`. New members are sent entries from
-   * the index `next` on, and count as active, because a quorum check could come before their first response. Source:
-   * etcd-io/raft confchange/confchange.go, initProgress.
+   * Adopts a membership. Members keep their progress unless they are in `addedIds`. Replication to a new member starts
+   * at the index `next`. A new member counts as active, because a quorum check could come before its first response.
+   * Source: etcd-io/raft confchange/confchange.go, initProgress.
    */
   adopt(configuration: Configuration, next: number, addedIds: ReadonlySet<number>): void {
     this.progress = configuration.members.map((id) => {

@@ -1,7 +1,6 @@
 /**
  * Selects the source and target stores for PD's hot-region scheduler. A store's "expected" load is the mean of all
- * stores. Its `low` and `high` loads are the lower and the higher of its load now and its load after the pending
- * moves. A `Problem` holds the inputs of one search. Source: hot_region_solver.go, filterSrcStores and pickDstStores.
+ * stores. A `Problem` holds the inputs of one search. Source: hot_region_solver.go, filterSrcStores and pickDstStores.
  */
 
 import { remembered } from '../../../../base/collections/remembered';
@@ -32,6 +31,7 @@ export function sourcesOf(problem: Problem): readonly LoadDetail[] {
     return holdsNowAndInHistory(
       problem,
       detail,
+      // The load now or after the pending moves, whichever is lower.
       detail.low.loads,
       (load, expected) => load > factor * expected,
     );
@@ -54,6 +54,7 @@ const belowExpected = remembered((problem: Problem): readonly LoadDetail[] =>
     return holdsNowAndInHistory(
       problem,
       detail,
+      // The load now or after the pending moves, whichever is higher.
       detail.high.loads,
       (load, expected) => load * factor < expected,
     );
@@ -105,9 +106,9 @@ function toleranceOf({ isTiflash }: LoadDetail): number {
 }
 
 /**
- * Returns true if `check` passes for the current `loads` in some dimension, such as bytes or keys, and also for every
- * sample of the history in some dimension. The two dimensions may differ. The dimensions are those in `priorities`,
- * but when leaders are balanced, only the first of them counts.
+ * Returns true if `check` passes both for the current `loads` and throughout the history. Each of the two needs to pass
+ * in only one dimension, such as bytes or keys. When leaders are balanced, only the dimension with the highest priority
+ * counts.
  */
 function holdsNowAndInHistory(
   problem: Problem,

@@ -3,7 +3,6 @@
  * - A solution moves a hot peer (`main`) from a source store to a target, and may move another peer back (`revert`).
  * - A dimension is a kind of load: bytes, keys or queries. The scheduler balances two of them (`priorities`).
  * - A solution has a score for each of the two dimensions, and a rank for both together. Higher is better.
- * - A store has a load now and a load after the pending moves. `low` is the lower of the two, and `high` the higher.
  *
  * Source: tikv/pd hot_region_rank_v2.go, betterThan, and hot_region_solver.go.
  */
@@ -18,7 +17,7 @@ export interface RankedSolution extends Solution {
   readonly ranked: Ranked;
 }
 
-/** The step size in which the moved loads are compared, so that small differences do not count. */
+/** Moved loads are compared in whole steps of this size, so that small differences do not count. */
 const rateStep: Readonly<Record<Dimension, number>> = { byte: 100, key: 10, query: 10 };
 
 /** Returns true if `candidate` is strictly better than `best`. */
@@ -78,15 +77,16 @@ function wholeSteps(value: number, step: number, zero = 0): number {
   return step > 0 ? Math.trunc((value - zero) / step) : 0;
 }
 
-/** Returns a negative number if `a` is the better source: it has more load, or else less pending change. */
+/** Returns a negative number if `a` is the better source. More load wins, and on a tie the smaller pending change. */
 function compareSources(problem: Problem, a: LoadDetail, b: LoadDetail): number {
   if (a === b) return 0;
+  // A store has a load now and a load after the pending moves. `low` is the lower of the two, and `high` the higher.
   return (
     -compareLoads(problem, a.low, b.low, extremesOf(problem).highest) || comparePendingChanges(problem, a, b)
   );
 }
 
-/** Returns a negative number if `a` is the better target: it has less load, or else less pending change. */
+/** Returns a negative number if `a` is the better target. Less load wins, and on a tie the smaller pending change. */
 function compareTargets(problem: Problem, a: LoadDetail, b: LoadDetail): number {
   if (a === b) return 0;
   return (

@@ -1,8 +1,7 @@
 /**
- * Tracks the write-hot peers of a cluster from the reports in the Regions' heartbeats. A report is hot if its load
- * reaches a threshold of the store, and cool otherwise. Each hot peer has a record. The record's `hotDegree` rises with
- * each hot report and falls with each cool one. Its `antiCount` is the number of cool reports left until the record is
- * dropped. Source: tikv/pd pkg/statistics/hot_peer_cache.go.
+ * Tracks the write-hot peers of a cluster. Each Region heartbeat carries a load report. A report is hot if the load
+ * reaches one of the store's thresholds, and cool otherwise. Each hot peer has a record, whose `hotDegree` rises with
+ * each hot report and falls with each cool one. Source: tikv/pd pkg/statistics/hot_peer_cache.go.
  */
 import { mapped } from '../../../../base/collections/mapped';
 import type { Region } from '../../model/region';
@@ -13,7 +12,7 @@ import { fullAntiCount, type HotPeer, newHotPeer, nextHotPeer, type RecordOrigin
 /** The minimum loads of a hot peer, even on an idle store. */
 const minThresholds: Loads = { byte: 1024, key: 32, query: 32 };
 
-/** Once a store has this many records, its thresholds rise to `topShare` of the load of its 60th busiest peer. */
+/** Once a store has 60 records, its thresholds rise to 80 % of the load of its 60th busiest peer. */
 const topPeers = 60;
 const topShare = 0.8;
 const thresholdTtlMs = 8000;
@@ -32,7 +31,10 @@ export class HotPeerCache {
     return [...this.byStore.values()].flatMap((peers) => [...peers.values()]);
   }
 
-  /** Returns the peers whose degree is at least `minHotDegree`, and whose `antiCount` shows no recent cool report. */
+  /**
+   * Returns the peers with at least `minHotDegree` and no recent cool report. Each cool report lowers `antiCount`, and
+   * the record is dropped at 0.
+   */
   hotPeers(minHotDegree: number): readonly HotPeer[] {
     return this.records.filter(
       ({ hotDegree, antiCount }) => hotDegree >= minHotDegree && antiCount === fullAntiCount,
@@ -107,8 +109,8 @@ export class HotPeerCache {
   }
 
   /**
-   * Returns the record of another peer of the Region, from which a peer without a record starts. It is the first
-   * record that may be inherited. Failing that, it is the record on the last store that is checked, if there is one.
+   * Returns a starting record for a peer that has none, taken from another peer of the Region. Prefers the first
+   * heritable record, and falls back to the last store's record, if any.
    */
   private recordToInherit(region: Region): HotPeer | undefined {
     const storeIds = new Set([...this.storesOf(region.id), ...region.peers.map(({ storeId }) => storeId)]);

@@ -1,7 +1,7 @@
 /**
- * Tracks the record of one write-hot peer across its Region's reports. A report is hot if the writes reach a
- * threshold, and otherwise cool. Each hot report raises the peer's degree, and several cool reports drop the record.
- * Source: tikv/pd pkg/statistics/hot_peer.go and hot_peer_cache.go.
+ * Keeps PD's record of a peer with many writes. A Region reports its writes periodically. A report is *hot* if the
+ * writes reach a threshold, and otherwise *cool*. After several cool reports, the record is dropped. Source: tikv/pd
+ * pkg/statistics/hot_peer.go and hot_peer_cache.go.
  */
 import { type Dimension, dimensions, type Loads, mapLoads, noLoads, reportSeconds } from './dimension';
 import { emptyWindow, type Flow, type FlowWindow, smoothedRate, withFlow } from './flow-window';
@@ -44,7 +44,7 @@ export interface PeerReport {
 const noFlow: Flow = { seconds: 0, amounts: noLoads };
 const newlyHotFields = { hotDegree: 1, antiCount: fullAntiCount, isHeritable: true };
 
-/** Returns the record of a peer that has just become hot. It counts as hot at once if the report covers a whole interval. */
+/** Returns a peer's first record. The report counts toward `hotDegree` only if it covers a whole report interval. */
 export function newHotPeer({ flow, nowMs, ...peer }: PeerReport): HotPeer {
   const coversInterval = flow.seconds >= reportSeconds;
   const window = withFlow(emptyWindow, flow, reportSeconds);

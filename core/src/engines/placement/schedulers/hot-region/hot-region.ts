@@ -1,7 +1,9 @@
 /**
- * Runs a round of PD's hot-region scheduler, which balances the writes of hot Regions between stores. A round
- * balances one "resource": either peers or leaders. Its "solution" moves one hot peer, and in a swap also moves a
- * second one back, which PD calls a revert. Source: tikv/pd pkg/schedule/schedulers/hot_region.go.
+ * Runs a round of PD's hot-region scheduler, which balances the writes of hot Regions between stores. PD's terms:
+ * - The "resource" is what a round balances: peers or leaders.
+ * - A "solution" moves one hot peer, or swaps two.
+ * - The "revert" is the second move of a swap, from the target back to the source.
+ * Source: tikv/pd pkg/schedule/schedulers/hot_region.go.
  */
 
 import type { Operator } from '../../model/operator';
@@ -68,7 +70,8 @@ export function runHotRegionRound(
   });
   const { solution, operators = [] } = solve(problem) ?? {};
   const moves = solution === undefined ? [] : movesOf(problem, solution);
-  // A solution of rank 2 improves the first dimension of the load but worsens the second, which a swap could avoid.
+  // PD balances two dimensions of the load, such as bytes and keys. A solution of rank 2 improves the first but worsens
+  // the second. A swap could avoid that.
   const searchesReverts =
     solution === undefined || solution.ranked.rank === 2 || solution.revert !== undefined;
   return {

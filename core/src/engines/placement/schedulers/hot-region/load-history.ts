@@ -1,7 +1,7 @@
 /**
- * Keeps a ring buffer of a store's load, sampled every 30 s for five minutes. PD's hot-region scheduler moves load
- * only between stores that were above or below the mean in every sample. The first sample fills the rest of the ring
- * with zeros, which fail that test, so from then on nothing moves until the ring is full. Source: tikv/pd
+ * Keeps a ring buffer of a store's load, sampled every 30 s for five minutes. PD's hot-region scheduler moves load only
+ * if the source was above the mean in every sample, and the target below it. After the first sample, the unused slots
+ * hold zeros. Zeros fail that test, so nothing moves until the ring is full. Source: tikv/pd
  * pkg/statistics/store_load.go, storeHistoryLoad.
  */
 import { type Loads, noLoads } from './dimension';

@@ -1,8 +1,7 @@
 /**
  * Computes each store's write load for PD's hot-region scheduler: the current load, the load after the pending moves,
- * and the "expected" load, which is the mean of all stores with the same engine. The `resource` says whether the
- * scheduler balances peers or leaders. Source: tikv/pd pkg/statistics/store_hot_peers_infos.go, store_load.go and
- * collector.go.
+ * and the "expected" load, which is the mean of all stores with the same engine. Source: tikv/pd
+ * pkg/statistics/store_hot_peers_infos.go, store_load.go and collector.go.
  */
 
 import { mapped } from '../../../../base/collections/mapped';
@@ -53,7 +52,10 @@ type OwnLoad = Omit<LoadDetail, 'expected' | 'deviation' | 'expectedHistory'>;
 
 const noPeers: readonly HotPeer[] = [];
 
-/** Returns the load details by store id. TiKV stores and TiFlash stores are balanced separately. */
+/**
+ * Returns the load details by store id. `resource` says whether peers or leaders are balanced. TiKV stores and TiFlash
+ * stores are balanced separately.
+ */
 export function loadDetails(input: LoadInput, resource: HotResource): ReadonlyMap<number, LoadDetail> {
   const peersByStore = groupBy(
     input.peers.filter(({ isLeader }) => isLeader || resource === 'write-peer'),
@@ -92,8 +94,8 @@ function ownLoadOf(
 }
 
 /**
- * Returns true if a store takes part in balancing. Leader moves exclude TiFlash, and stores whose leader transfers
- * are paused.
+ * Returns true if a store takes part in balancing. When leaders are balanced, TiFlash stores and stores with paused
+ * leader transfers do not.
  */
 function takesPartInBalancing(store: Store, isTiflash: boolean, resource: HotResource): boolean {
   if (resource === 'write-peer') return true;
@@ -138,7 +140,10 @@ function extreme(pick: (a: number, b: number) => number, a: StoreLoad, b: StoreL
   };
 }
 
-/** Adds the mean load of these stores, its standard deviation and the mean history to each store's own load. */
+/**
+ * Completes each store's details with the statistics of all these stores: mean load, standard deviation and mean
+ * history.
+ */
 function withExpectation(ownLoads: readonly OwnLoad[]): readonly LoadDetail[] {
   const count = ownLoads.length;
   const mean = (list: readonly Loads[]) => {

@@ -7,9 +7,9 @@ import type { Problem } from './problem';
 import type { HotMove, Solution } from './solution';
 
 /**
- * Returns the operators for a solution of the hot-region scheduler. It moves the peer `main` to the target and, in a
- * swap, the peer `revert` back. Returns none if an operator cannot be built or a Region is too large to move. PD may
- * split such a Region instead, which is not modelled.
+ * Returns the operators for a solution of the hot-region scheduler. A solution moves one peer (`main`) from the source
+ * store to the target, and may move another (`revert`) the opposite way. The result is empty if an operator cannot be
+ * built or a Region is too large to move. PD may split such a Region instead, which is not modelled.
  */
 export function operatorsOf(problem: Problem, solution: Solution): readonly Operator[] {
   const { source, target, main, revert } = solution;

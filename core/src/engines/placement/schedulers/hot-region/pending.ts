@@ -1,6 +1,6 @@
 /**
- * Tracks the load that the hot-region scheduler's operators will move, or have moved so recently that the stores'
- * statistics do not show it yet. Source: tikv/pd pkg/schedule/schedulers/hot_region.go, calcPendingInfluence.
+ * Tracks moves of the hot-region scheduler whose effect is not in the stores' load statistics yet, because they are
+ * still running or have just ended. Source: tikv/pd pkg/schedule/schedulers/hot_region.go, calcPendingInfluence.
  */
 import { mapped } from '../../../../base/collections/mapped';
 import type { Loads } from './dimension';

@@ -29,8 +29,8 @@ export interface Problem {
   /** The granularity of comparisons: loads within one step count as equal. */
   readonly step: { readonly loads: Loads; readonly hotPeers: number };
   /**
-   * True if the search also tries swaps, in which a second peer moves back (a "revert"), because the last search
-   * found no good single move.
+   * True if the search also tries to swap two peers. PD calls the second move a "revert". Set after a search that found
+   * no good single move.
    */
   readonly searchesReverts: boolean;
 }

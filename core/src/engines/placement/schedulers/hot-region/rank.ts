@@ -1,7 +1,7 @@
 /**
- * Rates a move of PD's hot-region scheduler with its formula v2. The load has two balanced dimensions, such as bytes
- * and keys. A move gets a score for each, and a rank for both together. Two stores are "even" if their loads are
- * nearly equal. Source: tikv/pd pkg/schedule/schedulers/hot_region_rank_v2.go.
+ * Rates a move of PD's hot-region scheduler with PD's formula v2. The scheduler balances two dimensions of the load,
+ * such as bytes and keys. A move gets a score for each, and a rank for both together. Two stores are "even" if their
+ * loads are equal within a tolerance. Source: tikv/pd pkg/schedule/schedulers/hot_region_rank_v2.go.
  */
 
 import type { Dimension } from './dimension';
@@ -38,23 +38,20 @@ export interface Ranked {
   readonly second: Score;
 }
 
-/** The minimum ratios of the lower to the higher load at which two stores count as even, and as nearly even. */
+/** Thresholds for `lower load / higher load`. Two stores that reach one count as even or as nearly even. */
 interface EvenRatios {
   readonly even: number;
   readonly nearlyEven: number;
 }
 
 interface Ratios {
-  /**
-   * The thresholds for the loads after the move. They are stricter than `before`, so that a move makes a real
-   * difference.
-   */
+  /** The thresholds for the loads after the move. */
   readonly after: EvenRatios;
-  /** The thresholds for the loads before the move. */
+  /** The thresholds for the loads before the move. They are looser, so that a move must make a real difference. */
   readonly before: EvenRatios;
-  /** A move is noticeable if it carries this share of the load that would make the stores even. */
+  /** A move is large enough to count if it carries this share of the load that would make the stores even. */
   readonly perceived: number;
-  /** A move is also noticeable if it carries this share of the less loaded store's load. */
+  /** A move also counts if it carries this share of the lower of the two loads. */
   readonly minHot: number;
 }
 
@@ -149,7 +146,7 @@ interface BoundsInput {
   readonly low: number;
   readonly ratios: Ratios;
   readonly minRate: number;
-  /** The load of the fuller store's tenth-hottest peer. Moving at least that much is always noticeable. */
+  /** The load of the fuller store's tenth-hottest peer. A move of that size is always large enough to count. */
   readonly tenthHottestLoad: number;
   /** The least and the most load that a move can carry to make the stores even. */
   readonly minToEven: number;
@@ -192,10 +189,10 @@ function hasPending({ source, target }: Solution, dimension: Dimension): boolean
   return pendingLoad(source, dimension) + pendingLoad(target, dimension) >= 1;
 }
 
-/** The base factor by which pending loads are amplified. The amplification grows as the two loads get closer. */
+/** A safety factor for the load of pending moves. It is scaled up as the two stores' loads get closer. */
 const pendingFactor = 2;
 
-/** Returns true if the fuller store stays fuller even if the pending moves, amplified, all narrow the gap. */
+/** Returns true if the fuller store stays fuller in the worst case, where every pending move narrows the gap. */
 function gapOutlastsPending(
   { source, target }: Solution,
   dimension: Dimension,

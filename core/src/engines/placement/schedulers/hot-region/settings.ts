@@ -12,8 +12,8 @@ export const hotSettings = {
   /** The minimum load that a move must transfer in at least one of the two dimensions. */
   minRate: { byte: 100, key: 10, query: 10 },
   /**
-   * The number of report intervals for which a finished move still counts as pending, until the stores' statistics
-   * show it. PD calls such a move a zombie.
+   * A finished move counts as pending for this many report intervals, because the stores' statistics lag behind. PD
+   * calls such a move a zombie.
    */
   maxZombieRounds: 3,
   /** The maximum number of hot peers that are considered on one store. */

@@ -1,7 +1,6 @@
 /**
  * Defines a "solution" of PD's hot-region scheduler: the move of a hot peer from one store to another, optionally
- * swapped with a second peer. A store's `low` and `high` loads are the lower and the higher of its load now and its
- * load after the pending moves.
+ * swapped with a second peer.
  */
 import type { Region } from '../../model/region';
 import type { Dimension } from './dimension';
@@ -30,8 +29,9 @@ export function movedRate({ main, revert }: Solution, dimension: Dimension): num
 }
 
 /**
- * Returns pessimistic loads of the two stores, which make this move look least useful: the low load of the store that
- * gives, and the high load of the store that receives.
+ * Returns the loads that make this move look least useful. Each store has two loads: the current one, and the one after
+ * its pending moves. Uses the lower (`low`) for the store that sheds load, and the higher (`high`) for the store that
+ * gains it.
  */
 export function cautiousLoads(
   solution: Solution,

@@ -40,7 +40,8 @@ export function solve(problem: Problem): SolutionWithOperators | undefined {
         search.tryTargets(source, { peer, region });
     }
   }
-  // `choose` picks among equally good solutions, because PD keeps whichever its hash map yields first.
+  // Among equally good solutions, PD keeps whichever its hash map yields first. `choose` stands in for that arbitrary
+  // pick.
   return problem.choose(search.best);
 }
 
