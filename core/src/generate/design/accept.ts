@@ -56,8 +56,8 @@ const messages = {
 const untilMs = 5 * 60_000;
 
 /**
- * Checks the files of a design, and returns them with their analysis, or the first reason to refuse them. Warnings in
- * `knownCodes`, which the cluster already had, do not refuse the design.
+ * Checks the files of a design, and returns them with their analysis, or the first reason to refuse them. `knownCodes`
+ * lists the warnings that the cluster already had. They are no reason to refuse the design.
  */
 export function* acceptOrRefuse(
   files: readonly InputFile[],
@@ -90,13 +90,14 @@ export function* acceptOrRefuse(
   const sizingHeadline = localized(() => sizing.outcome.headline);
   const short = sizing.needs.filter((need) => need.short !== null);
   if (short.length > 0) return { cause: 'other', reason: sizingHeadline, short };
-  // A use has a `month` if its resource runs out. An order has `larger` if only a larger machine would help.
+  // In `uses`, `month` is set if the resource runs out. In `needs`, `larger` is set if only a larger machine would
+  // help.
   const isPdSmall = sizing.uses.some(
     ({ component, resource, month }) => component === 'pd' && resource === 'memory' && month !== null,
   );
   if (isPdSmall || sizing.needs.some(({ larger }) => larger !== null))
     return { cause: 'machine', reason: sizingHeadline, role: 'pd' };
-  // Other machines cannot fix these conditions, so they are reported before the reasons below.
+  // No choice of machines can fix a hot Region or an overloaded PD, so report those before the remaining reasons.
   const isUnfixable = outcome.conditions.some(
     ({ what, status }) => status === 'failed' && ['hot-region', 'pd-load'].includes(what),
   );
@@ -118,16 +119,16 @@ export function* acceptOrRefuse(
   const blockingFinding = findings.find(
     ({ severity, code }) => severity === 'error' || (severity === 'warning' && !knownCodes.has(code)),
   );
-  // A lack of resources is reported before the slower test of survival. Other findings are reported after that test,
-  // because the test explains better why a cluster does not survive.
+  // Report a lack of resources now, before the slow survival test. Other findings wait until after the test, which
+  // gives a better explanation if the cluster does not survive.
   const memoryShortage = memoryShortageOf(cluster, horizon);
   if (blockingFinding?.code.startsWith('resources/'))
     return { ...refusalOf(blockingFinding), ...memoryShortage };
   if (memoryShortage !== undefined) return { cause: 'machine', reason: sizingHeadline, ...memoryShortage };
   const survivalRefusal = wish.isTrial ? undefined : yield* missedSurvival(cluster);
   if (survivalRefusal !== undefined) return survivalRefusal;
-  // A late recovery in the simulation is reported before the findings and the verdict, because they only estimate the
-  // time of a recovery.
+  // If the simulation recovers too late, report that first. The findings and the verdict of `size` only estimate the
+  // recovery time.
   const simulated = wish.isTrial ? null : yield* simulateWorst(cluster, wish);
   const isRefused = simulated !== null && 'cause' in simulated;
   if (isRefused && simulated.cause === 'rto') return simulated;

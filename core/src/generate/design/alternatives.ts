@@ -1,6 +1,6 @@
 /**
- * Explains the alternatives that `design` tries but never chooses: a lower isolation level, and shared machines that
- * the plan does not allow. Each alternative is compared with a candidate, which is the cheapest new cluster.
+ * Explains two alternatives that `design` tries but never chooses: a lower isolation level, and sharing machines
+ * although the plan forbids it. Each is compared with `candidate`, the cheapest design of a new cluster.
  */
 
 import { type Message, message, tr } from '../../base/messages/message';
@@ -45,8 +45,8 @@ export function* alternativesOf(wish: Wish, candidate: Candidate | undefined): S
  */
 function* withoutIsolation(wish: Wish, candidate: Candidate): Steps<Rejection[]> {
   const { level, domains, replicas, nodes } = candidate;
-  // `domains` are the failure domains that hold the copies. Isolation costs machines only if there is exactly one for
-  // each copy: with more, PD repairs into a spare domain, and with fewer, the design sets no isolation.
+  // Isolation costs machines only if there are exactly as many failure domains as copies. With more domains, PD repairs
+  // into a spare one. With fewer, the design sets no isolation.
   if (level === 'host' || domains.length !== replicas) return [];
   const wishWithSameMachine = { ...wish, machines: [nodes.tikv.machine] };
   const choice = yield* new MachineSearch(
@@ -62,7 +62,7 @@ function* withoutIsolation(wish: Wish, candidate: Candidate): Steps<Rejection[]>
   return [rejection(message(messages.noIsolation, { level }), reason)];
 }
 
-/** Reports what PD on TiDB's machines would save, if the plan does not allow that. */
+/** Reports the saving from running PD on TiDB's machines. Reports nothing if the plan already allows it. */
 function* withPdShared(wish: Wish, candidate: Candidate): Steps<Rejection[]> {
   if (mayShare(wish, 'pd')) return [];
   const sharedChoice = yield* new MachineSearch(
@@ -81,7 +81,7 @@ function* withPdShared(wish: Wish, candidate: Candidate): Steps<Rejection[]> {
   return saved < 0.01 ? [] : [rejection(message(messages.pd), message(messages.saves, { cost }))];
 }
 
-/** Reports that TiKV's machine is large enough for several stores, if the plan does not allow them. */
+/** Reports that TiKV's machine is large enough for several stores, unless the plan already allows several. */
 function withSeveralStores(wish: Wish, { nodes }: Candidate): Rejection[] {
   const { machine } = nodes.tikv;
   const stores = storesFor(machine);

@@ -1,7 +1,7 @@
 /**
- * Builds the form that an editor shows beside the designs, and turns the user's answers into changes of the plan. A
- * row is the definition of one field: a `FieldDefinition` or a `KeyQuestion`. Its function `entries` converts an
- * answer to the keys and values to write into the plan.
+ * Builds the form that an editor shows beside the designs, and turns the user's answers into changes of the plan. Each
+ * field is defined by a *row*: a `FieldDefinition` or a `KeyQuestion`. A row has a function named `entries`, which
+ * converts an answer to the keys and values to write into the plan.
  */
 
 import { syntaxFindings } from '../../base/findings/syntax';
@@ -28,7 +28,7 @@ import { type PlanChanges, planLines } from './plan-lines';
 
 export interface AnsweredPlan {
   readonly fields: readonly AnswerField[];
-  /** The options that the answers give for `designing`, the search for designs. Undefined if an answer is invalid. */
+  /** The options for the design search, as given by the answers. Undefined if an answer is invalid. */
   readonly options?: { readonly platform: Platform; readonly changes: PlanChanges };
 }
 
@@ -55,7 +55,7 @@ const messages = {
 
 /**
  * Returns the form's fields for a plan. `answers` is keyed by field id; a field without an answer keeps the plan's
- * value. Returns undefined if the plan itself has an error, which `designing` reports with its line.
+ * value. Returns undefined if the plan itself has an error; the design search reports that error with its line.
  */
 export function answerPlan(
   file: InputFile,

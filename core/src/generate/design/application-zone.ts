@@ -27,9 +27,9 @@ export function exampleZones({ plan, options }: Wish, count: number): string[] {
 }
 
 /**
- * Returns how many machines to spread evenly over the zones, so that the fullest zone gets as many as it has in
- * `smallest`, the smallest cluster that carries the load. Returns undefined without `workload.zone`, and for
- * components other than TiKV and TiDB.
+ * Returns a component's machine count for a design that spreads machines evenly over the zones. `smallest` is the
+ * smallest cluster that carries the load, and may be uneven. The count is high enough that its fullest zone loses no
+ * machine. Returns undefined without `workload.zone`, and for components other than TiKV and TiDB.
  */
 export function evenlySpreadCount(
   { plan }: Wish,

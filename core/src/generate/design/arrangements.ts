@@ -38,7 +38,7 @@ export interface TiFlashNodes {
   readonly computeNodes: number;
 }
 
-/** The most failure domains that are tried. More of them save almost nothing. */
+/** The maximum number of failure domains to try. Using more saves almost nothing. */
 const maxDomains = 9;
 
 /** TiDB's documentation asks for two TiFlash nodes in production. A single Compute Node would not survive a failure. */
@@ -73,6 +73,7 @@ export function domainsOf(wish: Wish, level: Arrangement['level']): readonly Dom
     name === undefined ? [] : [regionSites],
   );
   if (level === 'region') return sitesByRegion.map(([first]) => first);
+  // If the plan names the application's zone, that zone is `sites[0]`. Consider only its region.
   const usableRegions = wish.plan.workload.zone
     ? sitesByRegion.filter(([first]) => first === sites[0])
     : sitesByRegion;
@@ -136,7 +137,7 @@ export function versionOf({ plan }: Wish): string {
   return plan.version?.value.replace(/^(?=\d)/, 'v') ?? newestLts;
 }
 
-/** Returns the roles whose machines are searched for. The monitoring machine is derived from the result. */
+/** Returns the roles for which the search chooses machines. The monitoring machine is chosen after the search. */
 export function rolesOf({ isPdShared, tiflash, companions = [] }: Arrangement): Role[] {
   return [
     'tikv',

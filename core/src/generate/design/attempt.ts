@@ -45,7 +45,7 @@ export interface Accepted {
   readonly findings: readonly Finding[];
 }
 
-/** A design that a search has found. The omitted fields are computed later, and only for designs that are shown. */
+/** A design that a search has found. The fields in `Omit` are computed later, and only for designs that are shown. */
 export interface FoundDesign extends Accepted {
   readonly design: Omit<
     Design,

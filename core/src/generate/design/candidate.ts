@@ -1,6 +1,6 @@
 /**
- * Defines a candidate, which is a new cluster that may be proposed: its machines, their nodes and their cost. It
- * extends an arrangement, which fixes the failure domains, the replicas and the components.
+ * Defines a *candidate*: a possible new cluster, with its machines, nodes and cost. A candidate starts from an
+ * `Arrangement` (the failure domains, replicas and components) and adds a choice of machines.
  */
 
 import { scheduledNodes } from '../../answers/size/machines';

@@ -26,10 +26,7 @@ export function costOf({ price, cpuCores, memoryBytes, diskBytes }: CatalogueMac
   return price === undefined ? cpuCores + memoryBytes / (8 * gib) + diskBytes / 250e9 : price * hoursPerMonth;
 }
 
-/**
- * The disk of a TiDB machine in GB. It holds logs and the data that ADD INDEX and IMPORT INTO sort, which need up to
- * 137 GB.
- */
+/** The disk of a TiDB machine in GB. Logs and the temporary sort files of ADD INDEX and IMPORT INTO need up to 137 GB. */
 export const tidbGigabytes = 150;
 
 /**

@@ -1,4 +1,4 @@
-/** Handles `new` without a number of machines, by letting the search of `design` count them. */
+/** Handles `new` when the user gives no number of machines. The search behind `design` then finds that number. */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { toEnd } from '../../base/steps';
@@ -28,7 +28,7 @@ const messages = {
 };
 
 /**
- * The files, or a problem. `flag` is the command-line flag that caused the problem. If it is absent, the message
+ * The files, or a problem. `flag` is the command-line flag that caused the problem. It is omitted if the message
  * already names the flag.
  */
 export type CountedStart =
@@ -36,20 +36,21 @@ export type CountedStart =
   | { readonly flag?: string; readonly problem: Message };
 
 /**
- * Returns the files of the cheapest design on generic machines. Returns undefined if the design is not needed or not
- * possible and no QPS was given; the caller then asks the usual questions of `new`.
+ * Returns the files of the cheapest design on generic machines. Returns undefined if the caller should ask the usual
+ * questions of `new` instead.
  */
 export function countedStart(
   answers: Answers & { readonly qps?: string },
   { language, name }: StarterOptions,
 ): CountedStart | undefined {
   const { qps } = answers;
-  // Only a design can use the QPS, so giving it is an error if no design is made.
+  // Returns the result for cases in which no design is made. Only a design can use the QPS, so a given QPS is then an
+  // error.
   const withoutDesign = (reason: Template) =>
     qps === undefined ? undefined : { flag: 'qps', problem: message(reason) };
   if (answers.machines !== undefined || (answers.data ?? qps) === undefined)
     return withoutDesign(messages.machines);
-  // The number of machines is still unknown, so the other answers are checked against the largest number.
+  // The number of machines is still unknown, so assume the maximum when validating the other answers.
   const machines = { count: maxStarterMachines };
   const platform = readPlatform(answers.platform ?? questions.platform({}).suggested);
   if (!platform.ok) return { flag: 'platform', problem: platform.problem };

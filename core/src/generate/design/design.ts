@@ -122,9 +122,9 @@ function readTask(plan: InputFile | undefined, options: DesignOptions): Result<T
 }
 
 /**
- * Searches for a new cluster. The main search tries three and five replicas, so that it can report both. A search for
- * comparison (`isTrial`) or for spare capacity (`odds`) tries five replicas, which cost more, only if three replicas
- * fail for a reason other than the budget.
+ * Searches for a new cluster. The main search tries both three and five replicas, so that it can report both. Secondary
+ * searches, for a comparison (`isTrial`) or for spare capacity (`odds`), start with three. They try five only if three
+ * fail, and not if the budget is the reason, because five cost more.
  */
 function* searchNewCluster(wish: Wish): Steps<Attempt> {
   if (!wish.isTrial && wish.odds === undefined) return yield* designNewCluster(wish);
@@ -135,8 +135,9 @@ function* searchNewCluster(wish: Wish): Steps<Attempt> {
 }
 
 /**
- * Returns a design that survives the next wider level that the plan's `sites` allow, or else one with five replicas.
- * It meets the other objectives, including the budget, and is at least as likely to last as the other designs.
+ * Returns a design that survives a wider failure: a zone instead of a host, or a region instead of a zone. If there is
+ * none, tries five replicas. The design meets the other objectives, including the budget, and is at least as likely to
+ * last as the other designs.
  */
 function* saferDesign(
   wish: Wish,
@@ -148,6 +149,7 @@ function* saferDesign(
     holdingShareOf(cheapest.cluster, horizon),
     holdingShareOf(recommended.cluster, horizon),
   );
+  // Accept machines that are fit only for tests if the recommended design also misses the wanted grade of machines.
   const grade = gradeProblemsOf(wish, recommended).length === 0 ? wantedGrade(wish) : 'tests';
   function* withReplicas(variant: Wish, replicas: number): Steps<FoundDesign | undefined> {
     return (yield* lastingDesign({ ...variant, grade }, cheapest, minLikelihood, (searchedWish) =>
@@ -232,8 +234,8 @@ function waysToSound({ wish, search }: Task, cheapest: FoundDesign, attempt: Att
       ? { rejected: [{ cause: 'machine', what: gradeProblem.reason, reason: gradeProblem.reason }] }
       : tried;
   };
-  // If the budget is the limit, let the search give TiDB more or fewer servers than its own load needs, where that is
-  // cheaper. The search then finds the lowest sufficient budget.
+  // If the budget was exceeded, the search must find the lowest sufficient budget. So let it vary the number of TiDB
+  // servers wherever that lowers the cost.
   const tradesTidb = attempt.rejected[0]?.cause === 'budget';
   return suggestChangesForSoundDesign(wish, requireFitMachines(wish, attempt), function* (variant) {
     return requireFitMachines(variant, yield* soundDesign({ ...variant, tradesTidb }, cheapest, search));

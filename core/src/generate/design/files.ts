@@ -1,4 +1,4 @@
-/** Writes the files of a candidate, which is a proposed new cluster, and describes the cluster in them. */
+/** Writes the files of a candidate, which is a proposed new cluster, and reads them back into a `Description`. */
 
 import { hoursPerMonth } from '../../answers/size/machines';
 import { companionRoles } from '../../base/facts/hardware';
@@ -57,7 +57,8 @@ export function candidateFiles(
   const choices = choicesOf(candidate);
   // A Kubernetes manifest names its zones but not their regions, so the plan lists them under `sites`.
   const sites = candidate.domains.map(({ zone, region = '' }) => ({ zone, region }));
-  // The written plan is the user's plan without the keys that only steer the search. Undefined removes a key.
+  // Copy the user's plan and override these keys. The keys that only guide the search for a design are set to
+  // undefined, which removes them.
   const plan = [
     ...priceComments(wish),
     ...planLines(wish.plan.root, {
@@ -130,7 +131,7 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
         zone,
         rack,
         region: hasRegions ? region : undefined,
-        // PD runs on the first machines of a domain, which are TiDB's if PD has none of its own.
+        // PD runs on the first machines of a domain. If there are no dedicated PD machines, those are TiDB machines.
         pd: index < evenShare(replicas, domains.length, domainIndex),
         tidb: component === 'tidb',
         tikv: component === 'tikv',

@@ -1,6 +1,6 @@
 /**
- * Implements `design --from`: adds the nodes that the `size` command orders to today's cluster. The files keep their
- * comments and the sequence of their entries.
+ * Implements `design --from`: grows today's cluster by the nodes that `size` says to buy. The files keep their comments
+ * and the sequence of their entries.
  */
 
 import { addNodes } from '../../answers/size/add-nodes';
@@ -112,15 +112,15 @@ export function wishFor(wish: Wish, { plan }: Today): Wish {
 }
 
 /**
- * Adds the nodes that the wish needs. Rejects the result if it fails a check, or exceeds the available machines, the
- * plan's `sites` or the budget.
+ * Adds the nodes that the wish needs. Rejects the result if it fails a check, needs more machines than are available,
+ * uses a zone outside the plan's `sites`, or costs too much.
  */
 export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   const what = message(messages.what, { path: today.cluster.path });
   const reject = (cause: Rejection['cause'], reason: Message): Attempt => ({
     rejected: [{ cause, what, reason }],
   });
-  // Returns today's files and the new plan, which has these prices and no keys that only steer the search.
+  // Returns today's files plus the new plan. The plan gets `prices`, and loses the keys that only `design` reads.
   const filesWith = (prices: Readonly<Record<string, string | undefined>>) => {
     const lines = planLines(wish.plan.root, {
       ...newCompanionHardware(wish, today.cluster),
@@ -160,8 +160,8 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   const verdict = yield* acceptOrRefuse(files, wish, today.knownCodes);
   if ('cause' in verdict)
     return reject(verdict.cause === 'machine' ? 'other' : verdict.cause, verdict.reason);
-  // A component without a price makes the cost unknown. The exception is a companion of which no nodes must be
-  // bought: it is left out of the cost, as in the `size` command.
+  // A component without a price makes the cost unknown. The exception is a companion that needs no new nodes: it is
+  // left out of the cost, as in the `size` command.
   const withoutPrice = orders.find(
     ({ component, short: shortage }) =>
       machines.get(component)?.price === undefined && (!isCompanion(component) || shortage !== null),
@@ -230,9 +230,8 @@ function describeFiles(files: readonly InputFile[]): Description | undefined {
 }
 
 /**
- * Returns the cheapest catalogue machine that matches `each`, the hardware of one of today's nodes. For a Pod, it is
- * enough that the part of the machine that a Pod may use matches. Falls back to a machine named `current` with
- * today's hardware.
+ * Returns the cheapest catalogue machine that matches the hardware of today's nodes (`each`). A Pod gets only a part of
+ * a machine, so for Pods that part may match instead. Falls back to a machine named `current` with today's hardware.
  */
 function machineLike(
   { machines, plan }: Wish,
@@ -303,7 +302,7 @@ function isZone(level: string): boolean {
   return rankOf(level) === rankOf('zone');
 }
 
-/** Returns a note that lists the keys of today's plan that the new plan lacks. */
+/** Returns a note on the keys that are in today's plan but not in the new one. */
 function droppedKeysNote({ plan: { root } }: Wish, { plan }: Today): Message[] {
   const keys = (plan?.root === undefined ? [] : entries(plan.root)).flatMap(
     ({ key: { text: name }, value }) => {

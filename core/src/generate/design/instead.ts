@@ -1,7 +1,6 @@
 /**
- * Suggests changes to the wish that make a design possible, for the case that no design meets it. An `Attempt` is the
- * result of a search, and its first rejection names the limit that blocked it. A search with `isTrial` is faster,
- * because it simulates no failure.
+ * When no design meets a wish, suggests changes to the wish that make a design possible. An `Attempt` is the result of
+ * a search. Its first rejection, the `blocker`, names the limit that made the search fail.
  */
 
 import { modelledLatency } from '../../answers/objectives/latency';
@@ -44,7 +43,7 @@ const messages = {
 /** A wish with one limit removed or relaxed. */
 interface Loosened {
   readonly wish: Wish;
-  /** Describes the new limit that a design found for this wish needs, such as its budget. */
+  /** Describes the new limit for the user, given the design that was found. Example: "a budget of 9000 USD/month". */
   readonly changes: (found: FoundDesign) => readonly Message[];
   /**
    * Returns the plan keys that set the new limit. It is present only if a second search must confirm that a design
@@ -98,6 +97,7 @@ function* withFewerQueries(wish: Wish, { rejected: [blocker] }: Attempt, search:
     return { wish: withPlanChanges(wish, { 'workload.qps': text }), changes };
   };
   function* isCarried(steps: number): Steps<boolean> {
+    // A search with `isTrial` is faster, because it simulates no failure.
     return (yield* search({ ...lowered(steps).wish, isTrial: true })).found !== undefined;
   }
   const steps = yield* fewestInSteps(isCarried, loadSteps / 2, loadSteps - 1);
@@ -158,8 +158,8 @@ function* withLessTraffic(wish: Wish, { rejected: [blocker] }: Attempt, search: 
 }
 
 /**
- * Suggests the shortest round time for `objectives.restore` that a design meets. The restore time of the cheapest
- * design without the objective is the upper bound.
+ * Suggests the shortest `objectives.restore` that a design meets, as a round number. The upper bound is the restore
+ * time of the design that is found without this objective.
  */
 function* withSlowerRestore(wish: Wish, search: Search): Steps<Message[]> {
   const goalMs = wish.plan.objectives.restore?.value.mid;
@@ -296,7 +296,7 @@ function withThreeSites(wish: Wish): Loosened {
   };
 }
 
-/** Returns the wish with an unlimited number of each machine. */
+/** Returns the wish with no limit on how many machines of each type are available. */
 function withoutStock(wish: Wish): Loosened {
   return {
     wish: { ...wish, machines: wish.machines.map(({ available: _, ...machine }) => machine) },

@@ -37,11 +37,12 @@ const messages = {
 const fileNames = { rules: 'leaders.json', script: 'leaders.sh' } as const;
 
 /**
- * Returns the placement rules and a script that applies them. Returns no files without `workload.zone`, or if the
- * cluster has a single zone. The application's zone is the first in the layout. The copies in the other zones are
- * voters, so they take over if that zone fails.
+ * Returns the placement rules and a script that applies them. The rules put the leader in the application's zone, and
+ * voters in the other zones, which can take over after a failure. Returns no files if the plan has no `workload.zone`,
+ * or if the cluster has a single zone.
  */
 export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[] {
+  // The layout lists the application's zone first.
   const zone = plan.workload.zone && layout.hasZones ? layout.zones[0] : undefined;
   if (zone === undefined) return [];
   const { platform, language } = options;
@@ -58,8 +59,7 @@ export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[
     location_labels: [...(region === undefined ? [] : ['region']), 'zone', 'host'].map(labelKeyOf),
     isolation_level: labelKeyOf(layout.isolation),
   });
-  // If the cluster must survive a region, the voters stay out of the leader's whole region and not only out of its
-  // zone.
+  // To survive the loss of a cloud region, the other voters must be outside the leader's region, not only its zone.
   const excludedRegion = plan.objectives.survive?.value.endsWith('region') ? region : undefined;
   const rules = [
     rule('leader', 'leader', 1, 'zone', 'in', zone),
@@ -116,8 +116,8 @@ function p99Of(cluster: Description): number | null {
 }
 
 /**
- * Returns notes on how to apply the leader files, and on the gain. A cluster without these files gets a note on its
- * latency if it spans regions.
+ * Returns notes on how to apply the leader files, and on the latency that they save. If there are no such files and the
+ * cluster spans cloud regions, returns a note on its latency instead.
  */
 export function leaderNotes({ leaders }: Pick<Design, 'leaders'>, cluster: Description): Message[] {
   if (!leaders) return widestLevel(cluster.demand.subject) === 'region' ? [crossRegionNote(cluster)] : [];

@@ -1,8 +1,8 @@
 /**
- * Finds the cheapest machine for one role of an arrangement. This file uses three terms:
- * - An arrangement fixes the failure domains and the replicas of a design.
- * - A seed is the smallest cluster with some hardware. The search of the `size` command runs on the seed to count the
- *   machines.
+ * Finds the cheapest machine type for one role of a design. This file uses three terms:
+ * - An arrangement is a design's choice of failure domains and replicas.
+ * - A seed is the smallest cluster with given hardware. To count the needed machines, the `size` command's search grows
+ *   the seed until it is enough.
  * - A reserve is a function that raises the demand to leave spare capacity.
  */
 
@@ -43,7 +43,7 @@ const messages = {
   cost: tr('It takes at least {count} machines, for {cost}'),
 };
 
-/** The result of counting the machines with one hardware. */
+/** The result of counting how many machines with the given hardware are needed. */
 interface Trial {
   readonly hardware: Hardware;
   /** The number of machines. Infinite if no number is enough. */
@@ -62,7 +62,7 @@ interface Counted extends Omit<Trial, 'hardware'> {
   readonly storeBytes?: number;
 }
 
-/** A machine of the catalogue. `bound` is the best lower bound on its count that the trials have given. */
+/** A machine type that competes in the search. `bound` is the best known lower bound on how many are needed. */
 interface Contender {
   readonly machine: CatalogueMachine;
   readonly hardware: Hardware;
@@ -74,21 +74,21 @@ interface Contender {
 }
 
 /**
- * The catalogue size above which `hardwareToTry` adds imaginary machines. In a larger catalogue, they save more
- * trials than they cost.
+ * In a catalogue with more machines than this, the search first tries a few imaginary, oversized machines. Their counts
+ * rule out many real machines at once. In a smaller catalogue, the extra trials do not pay off.
  */
 const probeThreshold = 16;
 
 /**
- * The safety factor for a bound taken from another disk, because the usable share of a disk varies slightly with its
- * size.
+ * The total disk size that one trial needs is reused as a lower bound for other disks. It is first reduced by this
+ * factor, because the usable share of a disk varies slightly with its size.
  */
 const diskBoundFactor = 0.9;
 
 /**
- * A branch-and-bound search. It tries machines in the order of their lower bound on cost, and stops at the first
- * whose real cost equals that bound. The bounds come from trials: if a machine has no more of any resource than a
- * tried one, at least as many machines are needed.
+ * A branch-and-bound search. It tries machine types in the order of their lower bound on cost, and stops at the first
+ * whose real cost equals its bound. The bounds come from trials: if 6 machines of one type are needed, then a type that
+ * is no larger in any resource needs at least 6.
  */
 export class MachineSearch {
   private readonly machines: readonly CatalogueMachine[];
@@ -116,7 +116,7 @@ export class MachineSearch {
     });
   }
 
-  /** Returns the reserve that `cheapest` counts for. */
+  /** Returns the reserve that the search applies by default. */
   get reserve(): Reserve {
     return this.wish.reserve ?? noReserve;
   }
@@ -142,7 +142,7 @@ export class MachineSearch {
     costLimit = Number.POSITIVE_INFINITY,
   ): Steps<Choice | undefined> {
     for (;;) {
-      // Find the contender with the lowest bound on cost. Of equal ones, take that with fewer machines.
+      // Find the contender with the lowest bound on cost. On a tie, prefer fewer machines.
       let best: Contender | undefined;
       for (const contender of this.contenders) {
         const { machine, cost } = contender;
@@ -177,8 +177,8 @@ export class MachineSearch {
   }
 
   /**
-   * Returns the machine and, if the role's disks do not affect the count, all others with the same cores and memory
-   * that cost no less. Trying those other machines gains nothing.
+   * Returns `machine` and the machines that are pointless to try after it. If the role's disks do not affect the count,
+   * those are the machines with the same cores and memory and no lower cost.
    */
   equivalentsOf(machine: CatalogueMachine): CatalogueMachine[] {
     if (!this.ignoresDisks || machine.available !== undefined) return [machine];
@@ -191,13 +191,13 @@ export class MachineSearch {
   }
 
   /**
-   * Records that the whole cluster needs more machines of this kind than the role alone did, or cannot use them at
-   * all.
+   * Corrects a machine's count after a check of the whole cluster has shown that it is too low. An infinite `count`
+   * rules the machine out.
    */
   correct(machine: CatalogueMachine, count: number, reason: Message): void {
     const hardware = this.hardwareOf(machine);
-    // Only for PD does the correction bound smaller machines too. A store, for example, may be refused for being too
-    // large, which says nothing about smaller stores.
+    // For PD, the new count is also a lower bound for smaller machines. For other roles it is not: a store may be
+    // refused for being too large, which says nothing about smaller stores.
     this.record({ hardware, count, reason, isOnlyForThisHardware: this.role !== 'pd' });
   }
 
@@ -246,7 +246,9 @@ export class MachineSearch {
     }
   }
 
-  /** Raises the bounds by the size of the data. That rules out most small disks without describing a cluster for each. */
+  /**
+   * Raises each bound to the number of disks that `storeBytes` needs. This rules out most small disks without a trial.
+   */
   private boundByDisks(storeBytes: number): void {
     const { domains, replicas } = this.arrangement;
     for (const contender of storeBytes > 0 ? this.contenders : []) {
@@ -258,9 +260,9 @@ export class MachineSearch {
   }
 
   /**
-   * Returns the hardware to try, in order. A large catalogue starts with three imaginary machines. Each has this
-   * machine's disk, cores or memory, and the catalogue's maximum of the other two, so its count is a bound for many
-   * real machines. The machine itself comes last.
+   * Returns the hardware to try, ending with `machine` itself. In a large catalogue, three imaginary machines come
+   * first. Each keeps one resource of `machine` (disk, cores or memory) and has the catalogue's maximum of the other
+   * two, so its count is a lower bound for many real machines.
    */
   private hardwareToTry(machine: CatalogueMachine): Hardware[] {
     if (this.machines.length <= probeThreshold) return [this.hardwareOf(machine)];
@@ -367,8 +369,8 @@ function tooSmall(resource: keyof typeof resourceNames): Omit<Trial, 'hardware'>
 }
 
 /**
- * The seeds for each plan. They are cached because the searches for lower latency, more reserve and the safer design
- * try the same hardware again.
+ * The seeds for each plan. The same hardware is tried again when searching for lower latency, more reserve or a safer
+ * design.
  */
 const seedCache = remembered((_: Wish['plan']) => new Map<string, Description>());
 

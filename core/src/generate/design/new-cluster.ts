@@ -90,8 +90,8 @@ const measuredKeys = [
 ] as const;
 
 /**
- * The most refusals in one search. Each refusal rules out one machine or count, so a wish that needs more has a
- * problem that other machines do not solve.
+ * The maximum number of refused proposals to correct in one search. Each refusal rules out one machine type or count.
+ * After this many, the problem is unlikely to be the machines.
  */
 const maxRefusals = 24;
 
@@ -122,8 +122,7 @@ export function newClusterProblem(wish: Wish): Message | undefined {
 
 /** Searches for the cheapest new cluster. `replicaCounts` lists the numbers of replicas to try. */
 export function* designNewCluster(wish: Wish, replicaCounts: readonly number[] = [3, 5]): Steps<Attempt> {
-  // Each contender holds its proposer's latest result. That is a proposal if it has a `cost`, and otherwise a
-  // rejection.
+  // `last` is the proposer's latest result. Only a proposal has a `cost`.
   const contenders: { readonly proposer: Proposer; last: Proposal | Rejection }[] = [];
   for (const arrangement of arrangementsOf(wish, replicaCounts)) {
     const proposer = new Proposer(wish, withWriteNodes(wish, arrangement));
@@ -136,7 +135,7 @@ export function* designNewCluster(wish: Wish, replicaCounts: readonly number[] =
   for (let refusals = 0; ; refusals++) {
     const best = contenders.reduce((a, b) => (proposedCost(b) < proposedCost(a) - 1e-6 ? b : a));
     const { proposer, last } = best;
-    // Returns the result of the search. It lists as rejected the other arrangements, and the machines that the best
+    // Returns the result of the search. `rejected` lists the losing arrangements, and the machine types that the best
     // arrangement did not choose.
     const finish = (found?: FoundDesign, leadingRejections: readonly Rejection[] = []): Attempt => ({
       ...(found && { found }),
@@ -165,15 +164,12 @@ export function* designNewCluster(wish: Wish, replicaCounts: readonly number[] =
   }
 }
 
-/**
- * Tells the proposer's searches which machines or counts were refused. Returns false if no other machine or count
- * would help.
- */
+/** Tells the proposer which machine types or counts were refused. Returns false if no other type or count would help. */
 function applyRefusal(wish: Wish, proposer: Proposer, { candidate }: Proposal, refused: Refused): boolean {
   const { nodes, domains, isPdShared } = candidate;
-  // `role` is a role that needs another machine. `short` has the components for which `size` orders more nodes.
+  // `role`, if set, needs a different machine type. `short` lists the components that have too few nodes.
   const { role, memoryBytes, needsStores, short = [], reason } = refused;
-  // The new minimum number of machines for each role. Infinity rules the machine out.
+  // The new minimum number of machines for each role. Infinity rules out the role's current machine type.
   const minCounts = new Map<Role, number>();
   for (const { component, count } of short)
     if (component !== 'pd' && component !== 'tiflash-write' && component !== 'tiflash-compute')

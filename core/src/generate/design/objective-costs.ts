@@ -1,4 +1,4 @@
-/** Computes the cost of each objective, by comparing the cheapest design with the cheapest design without that objective. */
+/** Computes the cost of each objective, by comparing two cheapest designs: one with the objective and one without it. */
 
 import { cents, costIn } from '../../answers/size/bill';
 import { sum } from '../../base/collections/sum';
@@ -22,19 +22,19 @@ const messages = {
   larger: tr('other machines'),
 };
 
-/** Returns one cost for each objective in the plan. An objective is left out if no design is found without it. */
+/** Returns the cost of each objective in the plan. Skips an objective if the search finds no design to compare with. */
 export function* objectiveCosts(wish: Wish, found: FoundDesign, search: Search): Steps<ObjectiveCost[]> {
   const costs: ObjectiveCost[] = [];
   const level = survivedLevelOf(wish);
   for (const objective of ['survive', 'p99', 'rto', 'restore'] as const) {
     if (wish.plan.objectives[objective] === undefined || (objective === 'survive' && level === 'none'))
       continue;
-    // The objective `survive` is lowered to `host`, or from `host` to `none`. Removing it would not do, because a
-    // design must survive the loss of a host by default. The other objectives are removed.
+    // Relax the objective by removing it. `survive` would then default to `host`, so it is lowered instead: `host`
+    // becomes `none`, and any other level becomes `host`.
     const relaxedValue = objective === 'survive' ? (level === 'host' ? 'none' : 'host') : undefined;
     const relaxedWish = withPlanChanges(wish, { [`objectives.${objective}`]: relaxedValue });
-    // Search as a trial, which skips the simulation, unless an `rto` (recovery time objective) remains. Only a
-    // simulation can check that objective.
+    // A trial search skips the simulation. If the plan still has a recovery time objective (`rto`), the simulation is
+    // needed to check it.
     const baseline = (yield* search({
       ...relaxedWish,
       isTrial: relaxedWish.plan.objectives.rto === undefined,

@@ -39,7 +39,7 @@ const messages = {
   earlierWarnings: tr('The topology had warnings before, and still has them. `regionwise check` lists them.'),
 };
 
-/** Returns true for a finding about a limit that more nodes do not raise, such as PD's limit on Regions. */
+/** Returns true for a finding about PD's limit on Regions. Adding nodes does not raise that limit. */
 export function isAboutRegionLimit({ code }: Finding): boolean {
   return code === 'resources/region-heartbeats';
 }
@@ -62,7 +62,7 @@ export function risksOf(wish: Wish, found: FoundDesign): Message[] {
   ];
 }
 
-/** Returns the reasons, other than the risks, why the verdict is not `ok`. */
+/** Returns further reasons why the verdict is not `ok`, beyond those of `risksOf`. */
 export function doubtsOf({ size: { outcome }, cluster, findings }: FoundDesign): Message[] {
   return [
     ...(outcome.status === 'ok'
@@ -102,8 +102,8 @@ export function designOutcome(wish: Wish, found: FoundDesign): AnswerOutcome {
       : undefined;
   const likelihood = holdingShareOf(cluster, horizon);
   const unlikelyHeadline = message(messages.unlikelyToLast, { share: printLikelihood(likelihood), horizon });
-  // The headlines for machines that are not fit for production. They are milder if the wish accepts such machines, as
-  // the wish for a test cluster does.
+  // The headlines for machines that are not fit for production. The wording is milder if the user accepts such
+  // machines, for example for a test cluster.
   const unfitHeadlines =
     unacceptedGradeProblems(wish, found).length > 0
       ? [message(messages.unfit)]

@@ -13,12 +13,12 @@ export type PlanChanges = Readonly<Record<string, string | undefined>>;
  * are lost.
  */
 export function planLines(root: MapNode | undefined, changes: PlanChanges): string[] {
-  // The YAML of each section: one text, or a text for each of its keys. An empty map is not written.
+  // Maps a section's name to its YAML, either as one string or key by key. A section with no keys is not written.
   const sections = new Map<string, string | Map<string, string>>();
   for (const { key, value } of pairsWithValues(root)) {
     if (Object.hasOwn(changes, key.text)) {
-      // The loop below replaces this section, so store an empty placeholder that keeps its position. That saves
-      // copying the old value, which may be a long catalogue of machines.
+      // `changes` replaces this whole section, so a placeholder is enough to keep its position. The old value may be a
+      // long catalogue of machines, which is slow to copy.
       sections.set(key.text, '');
       continue;
     }

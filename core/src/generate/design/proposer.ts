@@ -1,6 +1,6 @@
 /**
- * Proposes the cheapest machines for all roles of one arrangement, which fixes the failure domains, the replicas and
- * the components. The result, a candidate, stays within the available machines and meets the latency objective.
+ * Proposes the cheapest machines for all roles of one *arrangement*: a choice of failure domains, replicas and
+ * components. The proposed *candidate* needs no more machines than are available, and meets the latency objective.
  */
 
 import { modelledLatency } from '../../answers/objectives/latency';
@@ -43,8 +43,8 @@ export interface Proposal {
 }
 
 /**
- * The search can lower the latency by reducing the CPU limit, so that more of each CPU stays idle. One step takes
- * 1/20 off the full limit. After the maximum of 18 steps, 1/10 of the limit is left.
+ * The CPU limit is the highest CPU utilisation that a design allows. To lower the latency, the search reduces it in
+ * steps of 1/20 of the full limit, down to 1/10 after 18 steps.
  */
 const [stepsInFullLimit, maxSteps] = [20, 18];
 
@@ -117,8 +117,8 @@ export class Proposer {
   }
 
   /**
-   * Returns the cheapest machines with the CPU limit reduced by `step` steps. If several roles together need more of
-   * a machine than is available, one role takes another machine.
+   * Returns the cheapest machines with the CPU limit reduced by `step` steps. If several roles choose the same machine
+   * type and together exceed its stock, one role switches to another type.
    */
   *cheapest(step: number, banned: Banned = {}): Steps<Candidate | undefined> {
     const { wish, roles } = this;
@@ -146,8 +146,8 @@ export class Proposer {
   private *choices(step: number, banned: Banned): Steps<(Choice | undefined)[]> {
     const { odds, tradesTidb } = this.wish;
     const searches = this.roles.map((role) => [this.searchOf(role, step), banned[role] ?? []] as const);
-    // `odds` sets in how many futures the design may run short of a resource. That number covers all roles, so they
-    // are chosen together. Without `odds`, each role gets its own cheapest machines.
+    // Without `odds`, each role gets its own cheapest machines. `odds` limits the number of futures in which any role
+    // runs short of a resource, so with it the roles must be chosen together.
     if (odds === undefined)
       return yield* mapInSteps(searches, ([search, bannedMachines]) =>
         search.cheapest(new Set(bannedMachines)),

@@ -1,6 +1,6 @@
 /**
- * Builds a seed: the smallest cluster that uses a given type of machine. The search of the `size` command runs on a
- * seed to count the machines that a design needs.
+ * Builds a seed: the smallest cluster that uses a given type of machine. To count the machines that a design needs, the
+ * seed is sized as in the `size` command.
  */
 
 import { countersOf } from '../../answers/size/count-nodes';
@@ -40,9 +40,8 @@ export function seedCluster(
 }
 
 /**
- * Returns the arrangement with enough TiFlash Write Nodes for the writes, assuming the usable machine with the fewest
- * cores. The design search does not vary their number, so it is computed for the high estimate, which covers most
- * futures.
+ * Returns the arrangement with enough TiFlash Write Nodes for the writes. The design search never changes this count,
+ * so it is cautious. It assumes the high estimate of the load, and the usable machine with the fewest cores.
  */
 export function withWriteNodes(wish: Wish, arrangement: Arrangement): Arrangement {
   const { tiflash } = arrangement;

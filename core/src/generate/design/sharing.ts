@@ -9,12 +9,12 @@ export function mayShare({ plan, options }: Wish, role: 'pd' | 'tikv'): boolean 
   return plan.sharing.includes(role) && options.platform !== 'kubernetes';
 }
 
-/** The most stores on one machine: their ports begin at 20160, and their status ports at 20180. */
+/** The limit of stores on one machine. Their ports begin at 20160, and would run into the status ports at 20180. */
 const maxStores = 20;
 
 /**
- * Returns the number of stores for one machine: the fewest that have at most 4 TB of its disk each, but no more than
- * its cores and memory allow in production.
+ * Returns how many stores to run on one machine: just enough that each has at most 4 TB of disk. The number is capped
+ * so that each store still gets the cores and memory advised for production.
  */
 export function storesFor({ cpuCores, memoryBytes, diskBytes }: Hardware): number {
   const advisedStore = advisedShapes.physical.tikv;

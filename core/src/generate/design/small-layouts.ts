@@ -27,15 +27,15 @@ const messages = {
 };
 
 /**
- * Returns the offers. There are none if the load makes the recommended design use more than the minimum number of
- * machines for any role.
+ * Returns the offers. Returns none if the recommended design needs more than the minimum number of machines for any
+ * role.
  */
 export function* smallLayouts(wish: Wish, { candidate, design }: FoundDesign): Steps<Message[]> {
-  // Only the design of a new cluster has a candidate, which holds its machines.
+  // `candidate` lists the design's machines. It is undefined unless the design is for a new cluster.
   const hasMinimumCounts =
     candidate && choicesOf(candidate).every(({ role, count }) => count <= minMachineCount(candidate, role));
   if (!hasMinimumCounts || isForTests(wish)) return [];
-  // The failures of a trial design are neither examined nor simulated.
+  // Design the alternatives as trials, which skip the analysis and the simulation of failures.
   const trial = { ...wish, isTrial: true };
   const testDesign =
     wish.plan.catalogue.length === 0
@@ -59,8 +59,9 @@ export function* smallLayouts(wish: Wish, { candidate, design }: FoundDesign): S
 }
 
 /**
- * Returns the cost of three of the design's TiKV machines that each run TiKV, TiDB and PD. Returns undefined if that
- * layout does not suit the design or would not last. Source: TiDB documentation, three-nodes-hybrid-deployment.
+ * Returns the cost of the shared layout: three machines of the type chosen for TiKV, each running TiKV, TiDB and PD.
+ * Returns undefined if that layout does not suit the design or would not last. Source: TiDB documentation,
+ * three-nodes-hybrid-deployment.
  */
 function* sharedCost(wish: Wish, candidate: Candidate, isPriced: boolean): Steps<number | undefined> {
   const { level, domains, tiflash, companions = [] } = candidate;

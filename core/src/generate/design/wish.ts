@@ -57,7 +57,7 @@ export interface DesignOptions {
   readonly horizon?: number | undefined;
   /** The files of today's cluster, to which nodes are added. */
   readonly from?: readonly InputFile[] | undefined;
-  /** True to return only the cheapest design by the middle estimates. The other designs take most of the time. */
+  /** True to return only the design that is cheapest under the middle estimates. This skips most of the computation. */
   readonly onlyCheapest?: boolean;
 }
 
@@ -76,11 +76,11 @@ export interface Wish {
    */
   readonly reserve?: Reserve;
   /**
-   * The number of futures in which a new cluster may run short of any resource. If this is set, `reserve` lets each
-   * single resource run short in that same number of futures.
+   * The sampled futures, and in how many of them a new cluster is allowed to run short. `odds` applies that limit to
+   * all resources together, while `reserve` applies the same limit to each resource separately.
    */
   readonly odds?: Odds;
-  /** True if TiDB may have more or fewer servers than its own load needs, where that meets `odds` at a lower cost. */
+  /** True if the search may add or remove TiDB servers to meet `odds` at a lower total cost. */
   readonly tradesTidb?: boolean;
   /** The lowest grade that a new cluster's machines may have. By default, any machine is allowed. */
   readonly grade?: Grade;
@@ -146,6 +146,7 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
   const machines = plan.catalogue.length > 0 ? plan.catalogue : builtInMachines(plan);
   const { horizon = defaultHorizon, platform = 'tiup' } = options;
   const baseWish = { plan, machines, options: { ...options, horizon, platform }, problemAt };
+  // With `--from`, the list prices are added later, so that the prices in today's plan take precedence.
   const wish = options.from === undefined ? withListPrices(baseWish) : baseWish;
   if (survivalOf(wish).unit === 'nothing' && plan.objectives.rto !== undefined)
     return { ok: false, problem: problemAt(({ objectives }) => objectives.rto?.at, message(messages.rto)) };
@@ -155,10 +156,7 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
     : { ok: false, problem: problemAt(({ objectives }) => objectives.budget?.at, message(messages.budget)) };
 }
 
-/**
- * Returns the wish with changed keys in its plan. Its machines stay the same, and the built-in prices that it needs
- * are chosen again.
- */
+/** Applies `changes` to the wish's plan. Keeps the machines, but decides again which list prices the plan needs. */
 export function withPlanChanges(wish: Wish, changes: PlanChanges): Wish {
   const listPriceRemovals = Object.fromEntries(
     (wish.listPrices ?? []).map((key) => [`prices.${key}`, undefined]),
@@ -188,10 +186,7 @@ export function isOnAws({ plan }: Pick<Wish, 'plan'>): boolean {
   return plan.catalogueName?.value === 'aws';
 }
 
-/**
- * Adds the AWS list prices of traffic and S3, if the cluster needs them and the plan lacks them. With `--from`, this
- * happens only after the prices of today's plan were copied, so that today's prices take precedence.
- */
+/** Adds the AWS list prices of traffic and S3, if the cluster needs them and the plan lacks them. */
 function withListPrices(wish: Wish): Wish {
   if (!isOnAws(wish)) return wish;
   const { plan, options } = wish;

@@ -69,7 +69,7 @@ export function askWorkload(
   if (answers[dataQuestion.id] === 'machines') {
     const next = beginCluster(answers, options);
     if ('files' in next) return next;
-    // Count one more step, because the user has already answered the question about the data, with `machines`.
+    // Add 1 to the step numbers, because `new` does not count the data question that led here.
     const { step, steps } = next.question;
     return { question: { ...next.question, step: step + 1, steps: steps + 1 } };
   }

@@ -36,7 +36,7 @@ const messages = {
   keptMore: tr('{path} keeps {count} more values that differ from the output.'),
 };
 
-/** The most conflicting values of one file that get a warning of their own. */
+/** The maximum number of warnings per file about values that differ from the output. */
 const maxKeptWarnings = 5;
 /** Matches the comment that an import writes at the top of its files, in English or Chinese. */
 const importHeading = /^# (?:Imported by Regionwise|由 Regionwise 导入)/m;
@@ -65,8 +65,8 @@ export function addToImport(
   });
   const unrelated = (template: Template) =>
     ({ ok: false, isUnrelated: true, problem: message(template, { path: folder.topology }) }) as const;
-  // An imported file is recognised by its heading. The user may have deleted that, so a second comment counts too: the
-  // list of the facts that the import could not see (`shown.unseen`).
+  // An imported file is recognised by its heading. If the user has deleted the heading, another generated comment is
+  // enough: the list of facts that the import could not see, parsed into `shown.unseen`.
   const hasImportHeading = importHeading.test(
     textOf(folder.topology) ?? textOf(planPath(folder.topology)) ?? '',
   );
@@ -75,7 +75,7 @@ export function addToImport(
 
   const after = importFiles(files, { ...options, earlier: stillValid(earlier, newInventories) });
   if (!after.ok) return after;
-  // Generates the files of an import from facts that were read back, without new output.
+  // Runs an import on facts read from existing files, without the new output.
   const reimport = ({ nodes, dumps }: EarlierFacts, otherFacts: Inventory = {}) => {
     const answer = importFiles([], { ...options, earlier: [otherFacts, nodes, { dumps }] });
     return answer.ok ? answer.result : undefined;
@@ -103,8 +103,8 @@ export function addToImport(
     }
   }
 
-  // Import again with all facts in the old files and in the merged ones. That shows which generated comments are
-  // outdated, and what is still missing.
+  // Run two more imports with all facts: one from the old files and one from the merged files. Comparing them shows
+  // which generated comments are outdated. The second also shows what is still missing.
   const mergedImport = readEarlier({
     ...folder,
     files: [...written, ...folder.files.filter(({ path }) => written.every((one) => one.path !== path))],
@@ -152,8 +152,8 @@ function textIn(imported: Imported | undefined, name: string): string {
 }
 
 /**
- * Returns true if the output has nodes of components that the topology also has, but none of these nodes is in the
- * topology.
+ * Returns true if the output lists nodes and the topology has none of them. Nodes of components that the topology lacks
+ * are ignored.
  */
 function isOtherCluster({ cluster }: EarlierFacts, newInventories: readonly Inventory[]): boolean {
   if (cluster === undefined) return false;
@@ -214,9 +214,9 @@ const mergeRules: MergeRules = {
 };
 
 /**
- * Merges a YAML file document by document; a manifest has a document for each TidbCluster. `edited` is the user's text,
- * and `before` and `after` are the generated texts without and with the new output. Adds a warning for each value of
- * the user that is kept. Returns undefined if the edited text is invalid.
+ * Merges a YAML file one document at a time; a manifest has a document for each TidbCluster. `edited` is the user's
+ * text. `before` is generated without the new output, and `after` with it. On a conflict, the user's value stays and a
+ * warning is added. Returns undefined if `edited` is invalid.
  */
 function mergeDocuments(
   path: string,
@@ -263,8 +263,8 @@ function mergeDocuments(
 }
 
 /**
- * Appends the statements of `text` that `edited` lacks, one on each line. If several statements set a table's TiFlash
- * replicas, only the last counts as present.
+ * Appends the statements of `text` that `edited` lacks, one on each line. If `edited` sets a table's TiFlash replicas
+ * several times, only its last statement is compared, because that overrides the others.
  */
 function withNewStatements(edited: string, text: string): string {
   const lastLineByTarget = new Map(

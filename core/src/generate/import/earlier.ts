@@ -1,6 +1,6 @@
 /**
- * Reads the files of an earlier import back into inventories. An inventory holds facts about a cluster in the form in
- * which an import's sources give them.
+ * Reads the files of an earlier import back into `Inventory` objects, the form in which `import` collects facts from
+ * its sources.
  */
 
 import { tr } from '../../base/messages/message';
@@ -29,7 +29,7 @@ export interface EarlierFacts {
   /** Only the identities and states of the nodes. Everything else in the topology may have been written by the user. */
   readonly nodes: Inventory;
   readonly dumps: readonly ImportedDump[];
-  /** The other facts in the files. They only decide what is reported as still missing. */
+  /** The other facts in the files. They are used only to tell the user what is still missing. */
   readonly otherFacts: Inventory;
 }
 
@@ -60,15 +60,14 @@ export function readEarlier({ topology, files }: EarlierImport): EarlierFacts {
   };
 }
 
-/**
- * Returns the nodes of the topology. `cluster.shown` holds the states that the import recorded in comments. A node
- * without a recorded state is up if the states of all nodes of its role were seen.
- */
+/** Returns the nodes of the topology. */
 function nodesOf(cluster: Cluster, plan: Plan | undefined): Inventory {
   const { instances, kubernetes, name, tiupName, shown } = cluster;
   const machines = new Map<string, Labels>();
   const nodes = instances.map((instance): ImportedNode => {
     const { role, id, tiflashMode } = instance;
+    // `shown` holds the states that the earlier import recorded in comments. If that import saw the states of a whole
+    // role, a node without a comment was up.
     const state = shown?.states.get(id)?.word ?? (shown?.seenRoles.has(role) ? 'Up' : undefined);
     // On Kubernetes, the plan's `hosts` hold the location of each Pod.
     const labels = kubernetes && plan?.hosts.get(id)?.labels;

@@ -27,11 +27,9 @@ export function dumpPath(kind: DumpKind): string {
   return `state/${baseNames[kind]}.json`;
 }
 
-/**
- * The facts about a cluster that one dump gives. An `Inventory` has the facts that any imported output can give, and
- * these fields add those that only a dump has. `config` holds PD's settings.
- */
+/** The facts about a cluster from one dump: those common to all imports (`Inventory`), plus those specific to dumps. */
 export interface DumpFacts extends Inventory {
+  /** PD's settings. */
   readonly config?: MapNode;
   /** True if a TiFlash holds Regions, which proves that placement rules exist. */
   readonly hasTiflashRules?: true;

@@ -1,6 +1,6 @@
 /**
- * Implements `import`: turns pasted output, a schema or a running cluster into a topology, its plan and its dumps.
- * Each source is read into `Inventory` objects, called parts, which hold its facts. The parts are then merged.
+ * Implements `import`: turns pasted output, a schema or a running cluster into a topology, its plan and its dumps. The
+ * facts of each source are read into one or more parts (`Inventory` objects). All parts are then merged.
  */
 
 import { roleName } from '../../base/facts/roles';
@@ -117,8 +117,8 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
   // Give all records of one Pod the same id, so that they can be merged.
   const pods = namePods(parts);
   if (pods.problem !== undefined) return { ok: false, problem: pods.problem };
-  // Several TidbClusters may form one cluster, so all parts from Kubernetes count under the name of the first such
-  // part. A part is from Kubernetes if it has a namespace.
+  // Refuse parts of different clusters. On Kubernetes, several TidbClusters with different names may form one cluster,
+  // so only the first of those names counts.
   const kubernetesPart = parts.find(({ namespace }) => namespace !== undefined);
   const clusterNames = new Set(
     parts.flatMap(({ name, namespace }) => (namespace === undefined ? name : kubernetesPart?.name) ?? []),

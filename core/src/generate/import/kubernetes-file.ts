@@ -22,8 +22,8 @@ interface TidbCluster extends PodOwner {
 }
 
 /**
- * Returns one document for each TidbCluster. The first is the one with PD, if there is any. The others join it, which
- * means that they use its PD.
+ * Returns one YAML document for each TidbCluster. The TidbCluster that runs PD comes first. The others *join* it: they
+ * use its PD.
  */
 export function kubernetesFile(merged: MergedImport, language: Language): string {
   const nodes = merged.nodes.filter(

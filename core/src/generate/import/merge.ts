@@ -85,9 +85,9 @@ export function isTombstoneNode({ state }: ImportedNode): boolean {
 }
 
 /**
- * Decides which of TiFlash's ports is which. `tiup cluster display` lists them in an order that depends on its
- * version, so a node has two interpretations, `ports` and `alternativePorts`. The one that matches more of the service
- * ports from PD and SQL wins.
+ * Decides which of TiFlash's ports is which. The order in `tiup cluster display` depends on TiUP's version, so each
+ * node has two interpretations: `ports` and `alternativePorts`. Picks the interpretation that agrees more often with
+ * the service ports reported by PD and SQL.
  */
 function withPortsInOrder(nodes: readonly ImportedNode[]): readonly ImportedNode[] {
   const keyOf = (address: string, port = hostAndPort(address).port) => `${hostAndPort(address).host} ${port}`;
@@ -141,7 +141,7 @@ function portsOf({ component, address, ports = {} }: ImportedNode): number[] {
   return port === undefined ? [] : [port, ...others];
 }
 
-/** Merges two records of one node. The record with more ports wins, except that the worse state always counts. */
+/** Merges two records of one node. Where they differ, the record with more ports wins. Of two states, the worse wins. */
 function mergeRecords(one: ImportedNode, other: ImportedNode): ImportedNode {
   const [firstDefined, second] = portsOf(other).length > portsOf(one).length ? [other, one] : [one, other];
   const state = isWorse(stateOfWord(second.state), stateOfWord(firstDefined.state))

@@ -39,8 +39,8 @@ const mergers: Partial<Record<DumpKind, (dumps: readonly (Json | undefined)[]) =
 };
 
 /**
- * Merges settings field by field, and lists entry by entry. If dumps differ, the first wins, except that the worse
- * state of a node always counts. If dumps cannot be merged, the first is kept.
+ * Returns one dump of each kind. Settings are merged field by field, and lists are merged entry by entry. In a conflict
+ * the first dump wins, but a node always gets its worst state. If dumps cannot be merged, the first is kept.
  */
 export function mergedDumps(dumps: readonly ImportedDump[]): ImportedDump[] {
   return [...groupBy(dumps, ({ kind }) => kind).values()].map(

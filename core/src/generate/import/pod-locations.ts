@@ -5,7 +5,10 @@ import type { ImportedNode, Labels } from '../../input/import/inventory';
 
 const hostnameKey = 'kubernetes.io/hostname';
 
-/** The label of a Kubernetes Node that TiDB Operator reads for each short location label (pkg/manager/member/node.go). */
+/**
+ * Maps each short location label to the Node label from which TiDB Operator takes its value
+ * (pkg/manager/member/node.go).
+ */
 const kubernetesKeys: Labels = {
   region: 'topology.kubernetes.io/region',
   zone: 'topology.kubernetes.io/zone',
@@ -13,9 +16,9 @@ const kubernetesKeys: Labels = {
 };
 
 /**
- * Sets the `place` of each Pod whose Kubernetes Node is known. Here a place is a location. It uses the label keys of
- * PD and the stores, so that a PD member and a store on one Node are in the same failure domains. `machines` has the
- * labels of each Node, and `levels` are PD's location labels, if known.
+ * Sets `machineLocation` on each Pod whose Kubernetes Node is known. All Pods get the same label keys as the stores, so
+ * a PD member and a store on one Node are in the same failure domains. `machines` has the labels of each Node, and
+ * `levels` are PD's location labels, if known.
  */
 export function withPodLocations(
   nodes: readonly ImportedNode[],

@@ -1,6 +1,6 @@
 /**
- * Identifies the Pod that each source of an import refers to, and the Pod's owner, which is the TidbCluster that the
- * Pod belongs to. Some sources give only a Pod's name, and others add its namespace and its DNS domain.
+ * Matches up the Pods that the sources of an import mention. Some sources give only a Pod's name, and others add its
+ * namespace and its DNS domain. Also finds each Pod's owner: the TidbCluster that it belongs to.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -132,18 +132,16 @@ export function ownerName(owner: PodOwner | undefined): string {
   return [owner?.namespace, owner?.name].filter(Boolean).join('/');
 }
 
-/**
- * Returns a problem if the Pods form several clusters. A TidbCluster without PD joins another TidbCluster, so only
- * the TidbClusters with PD are counted, if there are any. `members` are the Pods that PD or TiDB lists. All
- * TidbClusters with such a Pod together count as one cluster.
- */
+/** Returns a problem if the Pods form several clusters. `members` are the Pods that PD or TiDB lists. */
 function severalClusters(
   nodes: readonly ImportedNode[],
   members: ReadonlySet<ImportedNode>,
 ): Message | undefined {
   const tidbClusters = [...groupBy(nodes, ({ owner }) => ownerName(owner))].filter(([name]) => name !== '');
+  // A TidbCluster without PD joins another TidbCluster, so it does not count, unless none has PD.
   const withPd = tidbClusters.filter(([, pods]) => pods.some(({ component }) => component === 'pd'));
   const counted = withPd.length > 0 ? withPd : tidbClusters;
+  // The TidbClusters that contain members form one cluster together. Each of the others is a separate cluster.
   const withoutMembers = counted.filter(([, pods]) => !pods.some((pod) => members.has(pod)));
   const clusterCount = withoutMembers.length + (withoutMembers.length < counted.length ? 1 : 0);
   const names = counted.map(([name]) => name).join(', ');

@@ -1,6 +1,6 @@
 /**
- * Writes the placement policies and TiFlash replicas of an imported schema into a SQL file, which commands read
- * beside the topology.
+ * Writes the placement policies and TiFlash replicas of an imported schema into a SQL file. The other commands read
+ * that file together with the topology.
  */
 
 import { filled, formatIn, type Language, tr } from '../../base/messages/message';

@@ -1,8 +1,9 @@
 /**
- * Updates the generated comments of an imported file, and keeps the user's own comments. There are two kinds:
+ * Updates the generated comments of an imported file. The user's own comments are kept. Generated comments are of two
+ * kinds:
  * - A note is a comment for people.
- * - A directive is a comment `# regionwise: …` that records what the import's sources showed. A parsed cluster has
- *   these facts in its field `shown`.
+ * - A directive is a comment `# regionwise: …` that records a fact from the import's sources, such as a node's state.
+ *   Parsing puts these facts into `cluster.shown`.
  */
 
 import { lineBreakOf } from '../../base/text/edit/edit';
@@ -26,14 +27,12 @@ export function withoutOutdatedNotes(text: string, before: string, after: string
     .join('\n');
 }
 
-/**
- * Copies the directives `name`, `unknown`, `seen-states`, `pd-leader` and `state` from the newly generated topology
- * `after` into the user's topology `text`. `unknown` lists the facts that the sources did not show (`shown.unseen`).
- * A fact stays in that list only if both topologies list it, because the user may have supplied it meanwhile.
- */
+/** Copies the directives from a newly generated topology (`after`) into the user's topology (`text`). */
 export function withRenewedDirectives(after: string, text: string): string {
   const [userCluster, newCluster] = [clusterOf(text), clusterOf(after)];
   if (userCluster === undefined || newCluster === undefined) return text;
+  // The directive `unknown` lists the facts that the sources did not show. Keep a fact in it only if both topologies
+  // list it, because the user may have supplied it meanwhile.
   const unknown = [...(userCluster.shown?.unseen ?? [])].filter((word) => newCluster.shown?.unseen.has(word));
   const withNewStates = withStates(text, userCluster, after, newCluster);
   const withName =
@@ -77,8 +76,8 @@ function withStates(text: string, userCluster: Cluster, after: string, newCluste
     }
     const directive =
       newState && stateDirective.exec(newLines[lineAt(after, absolute(newState.at).from)] ?? '')?.[0];
-    // The directive follows the first line of a server. A Pod has no line of its own, so its directive goes below the
-    // key of its section.
+    // A server's directive goes at the end of its first line. A Pod has no line of its own, so its directive goes below
+    // the key of its section.
     const place =
       host === undefined ? userCluster.sections.find((section) => section.role === role)?.key : head;
     if (directive === undefined || place === undefined) continue;

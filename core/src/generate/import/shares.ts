@@ -1,6 +1,6 @@
 /**
- * Separates a process's share of a machine from the whole machine. This is needed because TiDB's table
- * CLUSTER_HARDWARE reports only what each process may use.
+ * Infers the size of a machine, and the limits of each process on it. TiDB's table CLUSTER_HARDWARE reports only what
+ * each process may use.
  */
 
 import { sum } from '../../base/collections/sum';
@@ -21,22 +21,20 @@ const wholeMemoryShare = 0.9;
 const threadsPerCore = [1, 2, 4, 8];
 
 /**
- * Returns true if a process can use all cores of its machine. TiKV reports the logical cores that NUMA binding and
- * its quota leave it, but the physical cores of the whole machine (TiKV, diagnostics/sys.rs). An unlimited process
- * therefore reports a whole number of threads for each physical core.
+ * Returns true if a process can use all cores of its machine. In TiKV's report, NUMA binding and quotas reduce the
+ * logical cores, while the physical cores are always those of the whole machine (TiKV, diagnostics/sys.rs). An
+ * unlimited process therefore reports a whole number of threads for each physical core.
  */
 function seesAllCores({ cores, physicalCores }: ImportedNode): boolean {
   return physicalCores === undefined || threadsPerCore.some((threads) => cores === threads * physicalCores);
 }
 
-/**
- * Returns the cores and memory of the machine that these processes run on. The cores are those of a process that can
- * use all of them. If every process is limited, the machine is assumed to have two threads for each physical core,
- * provided that the limits add up to more than that number of threads. Otherwise the cores stay unknown.
- */
+/** Returns the cores and memory of the machine that these processes run on. */
 export function machineOf(processes: readonly ImportedNode[]): CoresAndMemory {
   const maxOf = (values: readonly (number | undefined)[]) =>
     Math.max(0, ...values.map((value) => value ?? 0));
+  // An unlimited process reports the machine's cores. If every process is limited, guess two threads per physical core.
+  // The guess is used only if the limits add up to more; otherwise the cores stay unknown.
   const assumedThreads = 2 * maxOf(processes.map(({ physicalCores }) => physicalCores));
   const isOverbooked = sum(processes.map(({ cores = 0 }) => cores)) > assumedThreads;
   const cores =

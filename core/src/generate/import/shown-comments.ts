@@ -14,7 +14,7 @@ const unknownFactsNote = tr(
   'The import could not see these. Each is unknown until this file or a dump in the folder state gives it.',
 );
 
-/** Returns the facts that no source gives, and that a topology would otherwise fill with defaults. */
+/** Returns the facts that no source gives. Unless they are marked as unknown, they would get default values. */
 export function unseenIn(merged: MergedImport): Unseen[] {
   const { dumps, namespace, nodes } = merged;
   const hasRole = (role: string) => nodes.some(({ component }) => component === role);
@@ -58,9 +58,8 @@ export function sourceRecordLines(merged: MergedImport, language: Language): str
 }
 
 /**
- * Returns the state comment for a node that is not up, or an empty list. The comment is omitted if a saved dump has
- * the same state or a worse one. The state then comes only from the dump, so a newer dump can change it. `pod` is the
- * Pod's name in the manifest.
+ * Returns the state comment for a node that is not up, or an empty list. If a saved dump has the same state or a worse
+ * one, the comment is omitted so that a newer dump can change the state. `pod` is the Pod's name in the manifest.
  */
 export function stateComments({ state: word = '', dumpedState }: ImportedNode, pod?: string): string[] {
   const state = stateOfWord(word);

@@ -58,7 +58,7 @@ export function tiupFile(merged: MergedImport, language: Language): string {
   ].join('\n');
 }
 
-/** Returns the lines of one server. `share` is the part of its machine to which the process is limited. */
+/** Returns the lines of one server. */
 function nodeLines(node: ImportedNode, ports: Ports, share: CoresAndMemory): string[] {
   const { component, name, dataDir, deployDir, labels = {}, tiflashMode } = node;
   const hasField = (key: string) => sectionOfRole(component)?.fields.some((field) => field.name === key);
@@ -121,7 +121,7 @@ function splitDirectories(directories: string | undefined): string[] {
   return directories?.split(',').map((path) => path.trim()) ?? [];
 }
 
-/** Returns true if a path is absolute, does not contain `defaultRoot`, and overlaps none of the others. */
+/** Returns true if a path is absolute, is neither `defaultRoot` nor above it, and overlaps none of the others. */
 function isValidDirectory(path: string, others: readonly string[]): boolean {
   return path.startsWith('/') && !isUnder(defaultRoot, path) && !others.some((other) => overlap(path, other));
 }

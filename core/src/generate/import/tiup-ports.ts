@@ -8,8 +8,8 @@ import { sectionOfRole } from '../../input/schemas/tiup/topology';
 import { hostAndPort, hostOf, tiflashPorts } from './merge';
 
 /**
- * The ports to write, by TiUP's keys: those of the monitoring exporters, and those of each node. Ports that have
- * their default value are omitted.
+ * The ports to write for the monitoring exporters and for each node, keyed by TiUP field such as `status_port`. Default
+ * ports are omitted.
  */
 export interface WrittenPorts {
   readonly exporters: Ports;
@@ -61,9 +61,9 @@ function portsInUse(node: ImportedNode): number[] {
 }
 
 /**
- * Returns the ports of a node that differ from their defaults, and adds the guessed ones to `taken`. An unknown port
- * is guessed to be as far from its default as the first known port is: if 20160 became 20161, then 20180 becomes
- * 20181. If that port is taken, the next free one is used.
+ * Returns a node's non-default ports. Unknown ports are guessed and added to `taken`. The guess applies the same offset
+ * from the default as the first known port has: with 20161 instead of 20160, it is 20181 instead of 20180. If the guess
+ * is taken, the next free port is used.
  */
 function portsOf(node: ImportedNode, taken: Set<number>): Ports {
   const { mainPort = 'port', ports: keys = [], fields = [] } = sectionOfRole(node.component) ?? {};

@@ -27,8 +27,8 @@ const sourceComment = /^([ \t]+)(# (?:From |来源：)?(?:PD|Prometheus)[,，][^
 /** The keys that are measured together, and are meaningful only as a set. */
 const cpuKeys = ['observed.qps', 'observed.tidbCpu', 'observed.tikvCpu'];
 /**
- * For each plan key, the keys that are *tied* to it: its alternatives, or the keys that are measured with it. A key is
- * not written if the user has set one of its tied keys.
+ * For each plan key, the keys that are *tied* to it. Two keys are tied if they are alternatives or are measured
+ * together. The update skips a key if the user has set one of its tied keys.
  */
 const tiedKeys: Readonly<Record<string, readonly string[]>> = {
   'workload.data': ['workload.innodbSize', 'workload.exportSize', 'workload.sizeOnDisk'],
@@ -54,8 +54,8 @@ export function updatePlan(path: string, oldText: string, newText: string): Plan
     if (measured === undefined) continue;
     const { value, comment } = measured;
     const tied = [key, ...(tiedKeys[key] ?? [])];
-    // The update of a key is blocked by a tied key that the user wrote, or by a stale one. A key is stale if the plan
-    // has an old measurement of it and the new import has none.
+    // Do not update the key if it or a tied key is user-written or stale. Stale means that the old plan has a
+    // measurement of it but the new import has none.
     const isStale = (tiedKey: string) =>
       measuredAt(text, tiedKey) !== undefined && measuredAt(newText, tiedKey) === undefined;
     const blockingKey =
@@ -108,8 +108,8 @@ function measuredAt(text: string, key: string) {
 }
 
 /**
- * Returns the key if the user has set its value. Returns an ancestor of the key if the user wrote that in a form that
- * cannot be edited line by line, such as a flow map. Otherwise returns undefined.
+ * Returns the user-written key that prevents an update of `key`, or undefined if there is none. This is either `key`
+ * itself, or an ancestor that cannot be edited line by line, such as a flow map.
  */
 function userWrittenKey(text: string, key: string): string | undefined {
   if (measuredAt(text, key) !== undefined) return undefined;

@@ -42,11 +42,11 @@ const messages = {
 };
 
 /**
- * The most tables that a plan lists. `design` reads the plan again for each cluster that it tries, and small tables
- * matter little.
+ * The maximum number of tables in a plan. A longer list would slow down `design`, which reads the plan again for each
+ * cluster that it tries. Small tables matter little.
  */
 const maxListedTables = 500;
-/** The most tables that one warning names. */
+/** The maximum number of table names in one warning. */
 const maxNamedTables = 5;
 
 /**
@@ -99,15 +99,15 @@ function logicalBytes({
   const allRowBytes = rows === undefined || rowBytes === undefined ? undefined : rows * rowBytes;
   const reportedBytes = dataBytes ?? allRowBytes;
   if (reportedBytes === undefined) return undefined;
-  // `dataBytes` includes the indexes. If it clearly exceeds the rows alone, a table whose indexes are unknown is
-  // assumed to have one.
+  // `dataBytes` includes the indexes. If the number of indexes is unknown and `dataBytes` clearly exceeds the size of
+  // the rows, assume one index.
   const hasIndexBytes = allRowBytes !== undefined && reportedBytes > allRowBytes * 1.01;
   const indexEntries = (rows ?? 0) * (indexes ?? (hasIndexBytes ? 1 : 0));
   const unreportedIndexBytes = times(exactly(dataBytes === undefined ? indexEntries : 0), indexEntryBytes);
   if (countedBy === 'innodb')
     return sumIntervals([times(exactly(reportedBytes), otherSizes.innodbSize.factor), unreportedIndexBytes]);
-  // Each row has a key, and so has each index entry that `dataBytes` counts. If the number of rows is unknown, a row
-  // is assumed to have 200 bytes.
+  // The reported size lacks TiKV's keys, so add one key per row. If that size includes the indexes, also add one key
+  // per index entry. If the number of rows is unknown, assume 200 bytes per row.
   const keyCount = (rows ?? reportedBytes / 200) + (dataBytes === undefined ? 0 : indexEntries);
   return sumIntervals([exactly(reportedBytes), times(exactly(keyCount), keyBytes), unreportedIndexBytes]);
 }

@@ -38,7 +38,10 @@ const messages = {
   ),
 };
 
-/** Reads the answers in order, and returns the first question whose answer is missing or invalid, or else the files. */
+/**
+ * Reads the answers in order, and returns the first question whose answer is missing or invalid. If all are valid,
+ * returns the files.
+ */
 export function beginCluster(answers: Answers, options: StarterOptions): Beginning {
   const { language } = options;
   const ask = (

@@ -12,7 +12,7 @@ import { explanationLines } from './messages';
 import { locationLabelsText, tiupFile } from './tiup-file';
 import type { Platform, Purpose } from './wishes';
 
-/** All that the two files need beside the layout of the machines. */
+/** The inputs for the two files, apart from the layout of the machines. */
 export interface ClusterFileInputs {
   readonly platform: Platform;
   /** The file name of the topology. The name of the plan is derived from it. */
@@ -46,7 +46,10 @@ export function clusterFiles(
   ];
 }
 
-/** Returns the plan's section `hosts`, which locates the machines without a store. Stores have labels in the topology. */
+/**
+ * Returns the plan's `hosts` section, with the location of each machine that runs no store. Stores have labels in the
+ * topology.
+ */
 function hostLines(machines: readonly Machine[], language: Language): readonly string[] {
   const lines = machines
     .filter(({ tikv, tiflash }) => !tikv && !tiflash)

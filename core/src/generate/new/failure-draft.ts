@@ -57,7 +57,7 @@ export function failureDraft(failure: SimulatedFailure, file: string, language: 
   return { name, title, text: `${lines.join('\n')}\n` };
 }
 
-/** The most failure domains that appear in the file's name. */
+/** The maximum number of failure domains in the file's name. */
 const maxNamedDomains = 3;
 
 /** Returns the expectations as upper limits, so that a better cluster passes too. */

@@ -27,8 +27,7 @@ export interface StarterFile {
 export type StarterFiles =
   | { readonly ok: true; readonly topology: StarterFile; readonly plan: StarterFile }
   /**
-   * The data needs more machines. `machines` is the number that is enough, or undefined if `new` does not lay out
-   * that many.
+   * The data does not fit. `machines` is the number of machines needed, or undefined if it exceeds the limit of `new`.
    */
   | { readonly ok: false; readonly machines: number | undefined };
 
@@ -118,14 +117,15 @@ function machinesFor(wishes: StarterRequirements): number | undefined {
 }
 
 /**
- * Returns the size in bytes of the smallest disk that is enough even if the data compresses badly. To be enough, a
- * disk must also have room for the repair after a failure. If no size is enough, returns the largest one, provided
- * that it is enough at the typical compression. Otherwise returns undefined: the cluster needs more stores.
+ * Chooses a disk size that holds the data and leaves room for the repair after a failure. Returns:
+ * - the smallest size that is enough even if the data compresses badly, or else
+ * - the largest size, if it is enough at the typical compression, or else
+ * - undefined, which means that the cluster needs more stores.
  */
 function diskBytesFor(wishes: StarterRequirements): number | undefined {
   const isEnough = (diskBytes: number, end: End) => {
     const cluster = describeWritten(filesFor(wishes, defaultTopologyNames.tiup, diskBytes, 'en'));
-    // Only limits that more nodes would relieve count. At the high end of the estimates, only disk space counts.
+    // Ignore a limit unless adding nodes would help. For the high estimate, check only disk space.
     const isRelevant = (usage: Usage) =>
       needsNodes(usage) && (end === 'mid' || usage.resource === 'disk-space');
     return (

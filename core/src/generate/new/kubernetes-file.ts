@@ -16,8 +16,8 @@ const zoneKey = 'topology.kubernetes.io/zone';
 const hostKey = 'kubernetes.io/hostname';
 
 /**
- * Returns PD's location label for a level. Close reads (reads from the replica in TiDB's own zone) need the short
- * name `zone`, which TiDB Operator translates to the Node's label.
+ * Returns PD's location label for a level. If TiDB reads from the replica in its own zone (`readsClose`), the label
+ * must have the short name `zone`. TiDB Operator translates short names to the Node's labels.
  */
 export function storeLabel({ readsClose }: Layout, level: string): string {
   if (readsClose) return level;
@@ -50,7 +50,6 @@ export function kubernetesFile(
   // Returns the lines of a comment, by its key in `messages.ts`, indented to `column`.
   const commentLines = (key: Parameters<typeof explanationLines>[0], column: number, args = {}) =>
     explanationLines(key, language, column, args);
-  // `replicas` is the default number of copies, 3. With fewer stores than that, the cluster keeps one copy.
   const hasOneCopy = stores < replicas;
   const count = (role: SizedRole) => machines.filter((machine) => machine[role]).length;
   const spreadKeys = hasZones ? [zoneKey, hostKey] : [hostKey];

@@ -25,8 +25,8 @@ export interface Layout {
   readonly machines: readonly Machine[];
   readonly zones: readonly string[];
   /**
-   * True if the copies are spread over the zones, which all have the same number of stores. With fewer than three
-   * zones, one zone always holds a majority of the copies, so zone labels would promise a safety that does not exist.
+   * True if the copies are spread over the zones. Each zone then has the same number of stores. False with fewer than
+   * three zones: one zone would hold a majority of the copies, so zone labels would give a false sense of safety.
    */
   readonly hasZones: boolean;
   /** True if TiDB reads from the replica in its own zone. */
@@ -40,7 +40,7 @@ export interface Layout {
   /** The level at which PD never puts two copies together. */
   readonly isolation: 'host' | 'rack' | 'zone' | 'region';
   readonly version: string;
-  /** The hardware of a TiKV machine, and the number of stores that divide it. Set only if that is more than one. */
+  /** Set only if each TiKV machine runs several stores: the machine's hardware, and its number of stores. */
   readonly split?: (Omit<CatalogueMachine, 'name'> & { readonly stores: number }) | undefined;
   /** The memory limit of a TiDB server on a machine that also runs PD. */
   readonly tidbMemoryBytes?: number | undefined;
@@ -54,7 +54,7 @@ export const gracefulSeconds = 15;
 /** One in this many machines serves SQL, and the others hold data. */
 const machinesPerTidb = 4;
 
-/** Lays out one or more machines. There must not be more zones than machines. */
+/** Assigns a zone, an address and components to each machine. Requires at least one machine per zone. */
 export function layOut({
   platform,
   machines,
@@ -71,7 +71,7 @@ export function layOut({
   const positions = zoneSizes.flatMap((size, zoneIndex) =>
     Array.from({ length: size }, (_, indexInZone) => ({ zone: zoneIndex, at: indexInZone })),
   );
-  // PD and TiDB run on machines without data, unless too few machines would remain for the copies.
+  // PD and TiDB share machines with TiKV only if there are too few machines to keep them apart.
   const isShared = hasZones ? smallestZoneSize < 2 : machines.count < 2 * replicas;
   // The number of machines without data: in each zone if the copies are spread over zones, else in the whole cluster.
   const tidbMachineCount = hasZones
@@ -121,8 +121,8 @@ export function exampleZone(platform: StarterRequirements['platform'], index: nu
 }
 
 /**
- * Returns the size of the part at `index` if `total` is divided into `parts` as evenly as possible, with the larger
- * parts first.
+ * Divides `total` into `parts` as evenly as possible, and returns the part at `index`. Larger parts come first: 7 in 3
+ * parts is 3, 2, 2.
  */
 export function evenShare(total: number, parts: number, index: number): number {
   return Math.floor(total / parts) + (index < total % parts ? 1 : 0);

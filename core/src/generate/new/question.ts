@@ -1,4 +1,6 @@
-/** Defines a question with choices, as `new` and `design` declare it and as a client shows it. */
+/**
+ * Defines a multiple-choice question. The commands `new` and `design` declare such questions, and a client shows them.
+ */
 import {
   type Language,
   type Message,
@@ -19,7 +21,6 @@ export interface Choice<Text = Template> {
   readonly detail: Text;
 }
 
-/** The definition of a question. */
 export interface QuestionRow<Text = Template> {
   /** The key of the answer. */
   readonly id: string;

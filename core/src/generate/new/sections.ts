@@ -17,7 +17,7 @@ export function hostLine(host: string): string {
   return `  - host: ${stringText(host)}`;
 }
 
-/** Returns the first lines of a TiDB Operator 1 object, up to its name and namespace. */
+/** Returns the first lines of an object for TiDB Operator v1, up to its name and namespace. */
 export function objectHead(kind: 'TidbCluster' | 'TidbMonitor', name: string, namespace: string): string[] {
   const head = [
     'apiVersion: pingcap.com/v1alpha1',

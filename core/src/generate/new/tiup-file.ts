@@ -1,6 +1,6 @@
 /**
- * Writes the topology for TiUP, with a comment on the reason for each setting. The constant `replicas` is the default
- * number of copies, 3. A layout with fewer stores keeps only one copy.
+ * Writes the topology for TiUP, with a comment on the reason for each setting. The imported constant `replicas` is 3,
+ * the default number of copies. A layout with fewer than 3 stores keeps only one copy.
  */
 
 import { shellWord } from '../../answers/actions/shell';
@@ -16,7 +16,7 @@ import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3'
 import { type Purpose, replicas } from './wishes';
 
 export function tiupFile(layout: Layout, purpose: Purpose, name: string, language: Language): string {
-  // `split` is set if each TiKV machine runs several stores. It has their number and the machine's hardware.
+  // `split` is set if each TiKV machine runs several stores. It holds the number of stores and the machine's hardware.
   const { machines, hasZones, copies, version, split: splitMachine, tidbMemoryBytes } = layout;
   const hasFullCopyInEachZone = hasZones && layout.zones.length <= copies;
   const hasProxy = machines.some(({ tiproxy }) => tiproxy);
@@ -33,7 +33,7 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
     );
   const labelsLine = (machine: Machine, host: string) =>
     `      server.labels: { ${hasZones || machine.rack ? `${locationLabelsText(machine)}, ` : ''}host: ${host} }`;
-  // Returns the memory limit of a TiDB that shares its machine with TiKV or PD, and else a falsy value.
+  // Returns TiDB's memory limit if the machine also runs TiKV or PD. Otherwise returns a falsy value.
   const tidbMemoryLimit = ({ tikv, pd }: Machine) =>
     tikv ? '24G' : pd && tidbMemoryBytes !== undefined && `${Math.floor(tidbMemoryBytes / mib)}M`;
   return [
@@ -144,8 +144,8 @@ export function locationLabelsText({ region, zone, rack }: Machine): string {
 const mib = 1024 ** 2;
 
 /**
- * Returns the settings that divide a machine between its stores. The memory limit is 75 % of a store's share, as
- * TiKV's default is for a whole machine. Source: TiDB documentation, hybrid-deployment-topology.
+ * Returns the settings that divide a machine between its stores. By default, TiKV limits itself to 75 % of the
+ * machine's memory, so the stores share that amount. Source: TiDB documentation, hybrid-deployment-topology.
  */
 function storeShareLines({
   stores,
@@ -180,7 +180,7 @@ function modeLines({ tiflash }: Machine, layout: Layout): string[] {
   ];
 }
 
-/** Returns the location labels, widest first. */
+/** Returns the keys for PD's `location-labels`, widest first. */
 export function levelsOf({ hasZones, machines }: Layout): string[] {
   if (!hasZones) return machines[0]?.rack === undefined ? ['host'] : ['rack', 'host'];
   return [...(machines[0]?.region === undefined ? [] : ['region']), 'zone', 'host'];

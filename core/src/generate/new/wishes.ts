@@ -18,8 +18,8 @@ export interface StarterRequirements {
 }
 
 /**
- * The requirements that the opening comments of a generated topology mention. A topology from `design` may also have
- * to survive the loss of a rack or of a geographic region.
+ * The requirements that are described in the header comment of a generated topology. A topology from `design` may also
+ * have to survive the loss of a rack or of a geographic region.
  */
 export interface Purpose extends Pick<StarterRequirements, 'machines' | 'zones'> {
   readonly survive: Survival | 'rack' | 'region';

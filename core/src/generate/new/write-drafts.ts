@@ -1,6 +1,6 @@
 /**
- * Generates the two standard scenarios that simulate writes, growth and a bulk load, as lines of a scenario file.
- * Also checks that the plan has the keys that they need.
+ * Generates the lines of two standard scenarios with writes: a year of growth, and a bulk load. Also checks that the
+ * plan has the keys for simulating writes.
  */
 
 import { tr } from '../../base/messages/message';

@@ -1,5 +1,5 @@
 /**
- * Asks for what the files of a cluster do not say, and writes the answers into its plan.
+ * Asks the user for facts that a cluster's files lack, and writes the answers into the cluster's plan.
  * - A question's `id` is the plan key that it asks for.
  * - A question is *open* if the files do not answer it yet.
  * - An *entry* is a plan key with its value.
@@ -118,8 +118,9 @@ export function withEntries(
   entries: Result<readonly PlanEntry[]>,
 ): Result<string> {
   if (!entries.ok) return entries;
-  // The answer is first checked in an empty plan, because a mistake elsewhere is no reason to refuse it. An empty
-  // plan has no list items, so each list index becomes 0, and entries with the same path are merged.
+  // First validate the answer alone, in an empty plan, so that a mistake elsewhere in the plan cannot reject it. An
+  // empty plan has no list items, so every list index becomes 0. If two entries then have the same path, the last is
+  // used.
   const entriesAtIndexZero = entries.result.map(({ path: keys, yaml }) => ({
     path: keys.map(withIndexZero),
     yaml,

@@ -1,7 +1,6 @@
 /**
- * Lists the assumptions of an answer that a key of the plan can settle. A report shows each as a chip that asks for
- * the key. A verdict's condition lists the assumed facts that it rests on in `rests`, and names each fact by a plan
- * key or a dump.
+ * Lists the assumptions of an answer that a key of the plan can settle. A report shows each as a chip, which asks the
+ * user for the key's value.
  */
 
 import { assumedFill } from '../../base/facts/assumed-fill';
@@ -54,8 +53,8 @@ const messages = {
 };
 
 /**
- * The definition of a chip. `topics` are the parts of the report that show it. `settles` names the assumed facts,
- * besides `key` itself, that are settled once the user answers the chip's question.
+ * The definition of a chip. `topics` are the parts of the report that show it. Answering the chip's question settles
+ * the assumption about `key`, and also those about the keys in `settles`.
  */
 type ChipRow = readonly [
   key: string,
@@ -81,8 +80,8 @@ export function chipsOf(planned: PlannedCluster, language: Language): Chip[] {
 }
 
 /**
- * Returns the change to the plan that confirms the zones that were guessed from the machines' subnets. Returns
- * undefined if no zone is guessed or the edit fails.
+ * Returns the edit that writes the zones guessed from subnets into the plan. Returns undefined if no zone is guessed or
+ * the edit fails.
  */
 export function confirmedZones(
   { cluster, plan }: PlannedCluster,
@@ -94,7 +93,7 @@ export function confirmedZones(
   return checked.ok ? checked.result : undefined;
 }
 
-/** Returns a row for each key that can have a chip. Its label names the value that the answers use while the key is missing. */
+/** Returns a row for each key that can have a chip. Its label says what is assumed while the key is missing. */
 function rowsOf(cluster: Description): ChipRow[] {
   const { sheet, subject } = cluster.demand;
   const { knowsData, knowsQueries } = subject.workload;
@@ -229,9 +228,9 @@ export interface RankedChips {
 }
 
 /**
- * Ranks the chips of an answer, and lists each at most once. `narrowingKeys` are the plan keys that would narrow the
- * answer's ranges, best first. A chip that settles neither a condition nor such a key is listed only if it has one of
- * `topics`.
+ * Ranks the chips of an answer, and lists each at most once. First come the chips for the assumed facts that a
+ * condition `rests` on. Then come those for `narrowingKeys`, the plan keys that would narrow the answer's ranges, best
+ * first. Any other chip is listed only if it has one of `topics`.
  */
 export function rankChips(
   chips: readonly Chip[],

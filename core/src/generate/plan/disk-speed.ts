@@ -47,10 +47,7 @@ export function diskSpeedQuestions({ cluster, plan }: PlannedCluster): PlanQuest
   return [optionalQuestion(question, '20000 IOPS, 500 MB/s')];
 }
 
-/**
- * The section of the plan that lists the disks of a store, or to which they should be added. `hardware` is its
- * present content.
- */
+/** The plan section in which a store's disks are, or should be, listed. `hardware` is the section's current content. */
 interface DiskSection {
   readonly path: readonly [string, string];
   readonly hardware?: Hardware | undefined;
@@ -73,23 +70,23 @@ function hasSize(hardware: Hardware | undefined): boolean {
 }
 
 /**
- * Returns the entries that add the missing speeds to a section. A section may have one size under the key `disk`, a
- * list under `disks`, or both. Only an item of `disks` can have speeds, so a lone `disk` becomes a list with one
- * item. If the section has no disk at all, the new item gets no size, because the size of a Kubernetes volume stays
- * in its manifest.
+ * Returns the entries that add the missing speeds to a section. A section may have one size under `disk`, a list under
+ * `disks`, or both. Only the items of `disks` can have speeds.
  */
 function speedEntries({ path, hardware }: DiskSection, speed: Speed, plan: Plan | undefined): PlanEntry[] {
   const singleDiskNode = planNodeAt(plan?.root, [...path, 'disk']);
   // `hardware.disks` starts with the value of `disk`, if there is one.
   const listedDisks = hardware?.disks.slice(singleDiskNode === undefined ? 0 : 1) ?? [];
-  // Add the speeds to the items of an existing list. If the section also has `disk`, do so only if one item states
-  // nothing but a speed.
+  // Add the speeds to the items of an existing list. If the section has `disk` too, do so only if some item has neither
+  // size nor path: that item gives the speed of `disk`.
   if (listedDisks.length > 0 && (singleDiskNode === undefined || (hardware && speedAlone(hardware))))
     return listedDisks.flatMap((disk, index) =>
       (['iops', 'bandwidth'] as const).flatMap((key) =>
         disk[key] === undefined ? { path: [...path, 'disks', index, key], yaml: speed[key] } : [],
       ),
     );
+  // Otherwise write a list with one item, which replaces `disk`. Without `disk`, the item gets no size, because the
+  // size of a Kubernetes volume stays in its manifest.
   const size = singleDiskNode === undefined ? '' : `size: ${copyInFlow(singleDiskNode)}, `;
   const yaml = `[{ ${size}iops: ${speed.iops}, bandwidth: ${speed.bandwidth} }]`;
   return [{ path: [...path, 'disks'], yaml, ...(singleDiskNode && { insteadOf: 'disk' }) }];

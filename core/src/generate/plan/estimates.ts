@@ -1,6 +1,6 @@
 /**
- * Asks for the values that sizing estimates if the plan omits them. These questions are optional: they are asked only
- * if the user clicks a chip or names the plan key.
+ * Defines questions for the values that sizing would otherwise estimate. They are optional, and are asked only if the
+ * user clicks a chip or names the plan key.
  */
 
 import { unpricedMachineCount } from '../../answers/size/machines';

@@ -30,8 +30,8 @@ interface Appearance<Text> {
 }
 
 /**
- * The definition of a field. It inherits `suggested`, which here is the plan's present value, and `hint`, which here
- * tells the user where to look the value up.
+ * The definition of a field. Two inherited properties have a special meaning: `suggested` is the plan's present value,
+ * and `hint` tells the user where to look the value up.
  */
 export interface FieldDefinition extends KeyQuestion, Partial<Appearance<Template>> {
   /** True if the entries depend on other fields, so they are written even if this field's answer is unchanged. */
@@ -66,8 +66,8 @@ export function removals(...keys: readonly string[]) {
 }
 
 /**
- * Returns a text field for a question. `overrides.suggested` is the field's present value. Clearing the field removes
- * the question's own key, and every key that the present value would write as an answer.
+ * Returns a text field for a question. `overrides.suggested` is the field's present value. An answer can write several
+ * keys, so clearing the field removes all keys of the present value, as well as the question's own key.
  */
 export function textField(
   question: KeyQuestion,

@@ -1,7 +1,8 @@
 /**
- * Defines the fields of the sizing form, except those for TiFlash's data and the prices. A field's `suggested` is the
- * plan's present value, its `hint` says where to find the figure, and its `entries` returns the plan keys and values
- * to write for an answer.
+ * Defines the fields of the sizing form, which edits a plan. The fields for TiFlash's data and the prices are defined
+ * elsewhere. Each field has:
+ * - `suggested`: the plan's present value.
+ * - `entries`: a function that turns the user's answer into plan keys and values.
  */
 
 import { roleName } from '../../base/facts/roles';
@@ -178,8 +179,8 @@ function surviveField({ cluster, plan }: PlannedCluster): FieldDefinition {
 }
 
 /**
- * Returns the fields under *More*: the analytic queries, the measured memory, and each remaining question that the
- * files do not answer yet or that the plan answers.
+ * Returns the fields under *More*: the analytic queries, the measured memory, and the remaining questions. A question
+ * is shown if it is still open, or if its answer is in the plan and so can be edited.
  */
 export function rareFields(planned: PlannedCluster, answers: Answers): FieldDefinition[] {
   const { plan } = planned;
@@ -187,7 +188,7 @@ export function rareFields(planned: PlannedCluster, answers: Answers): FieldDefi
     /^(?:workload\.(?:data|qps|growth)|hardware\.\w+\.(?:disk|memory|cpu)|prices\.node)$|\]\.tiflash/;
   const questionFields = allQuestions(planned, answers).flatMap((question): FieldDefinition[] => {
     const { id, isOpen, hint, example } = question;
-    // These keys hold lists and maps, which their questions only add to, so their fields start empty.
+    // These keys hold lists and maps. An answer only adds an entry, so the field starts empty.
     const suggested = /^(?:hosts|sites|hardware)\b/.test(id) ? '' : writtenAt(plan, id);
     if (keysWithOtherFields.test(id) || !(isOpen || suggested)) return [];
     const choices = question.choices.filter(({ value }) => value !== unknownAnswer);

@@ -1,4 +1,7 @@
-/** Builds the form of *Size this cluster…*: its fields with the plan's values, and the plan's text with the answers. */
+/**
+ * Builds the form *Size this cluster…*. Fills its fields from the plan, and writes the user's answers into the plan's
+ * text.
+ */
 
 import { type Language, message, tr } from '../../base/messages/message';
 import { trialFiles } from '../../check/trial';
@@ -41,11 +44,11 @@ export function answerForm(
     const reopened = clusters.find((candidate) => clusterId(candidate) === clusterId(cluster)) ?? cluster;
     return { cluster: reopened, plan: plans.get(reopened) };
   };
-  // Writes a field's answer into `text`, and returns the field as shown. `suggested` is the text in the field. A
-  // field with `isFixed` is read-only, so its answer is ignored.
+  // Writes a field's answer into the plan's `text`, and returns the field to display.
   const applyAnswer = (field: FieldDefinition): AnswerField => {
     const answered = {
       ...field,
+      // `suggested` is the field's content. A fixed field is read-only, so its answer is ignored.
       suggested: (field.isFixed ? undefined : answers[field.id]) ?? field.suggested,
     };
     // A Chinese keyboard types digits and % in full width.

@@ -1,7 +1,7 @@
 /**
- * Defines the questions about the disks and machines of each component, and their fields in the sizing form. A
- * question is open (`isOpen`) if the files do not answer it yet. Its `entries` returns the plan keys and values to
- * write for an answer. A machine is represented by the list of its processes.
+ * Defines the questions about the disks and machines of each component, and their fields in the sizing form. A question
+ * is open (`isOpen`) if the files do not answer it yet. Its function `entries` turns an answer into the keys and values
+ * to write to the plan. A machine is represented by the list of its processes.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -74,7 +74,7 @@ const shapes = [
   [32, 128],
 ] as const;
 
-/** Returns each component with the machines that belong to it, and with the instances whose disks are asked for. */
+/** Returns each component with its machines and its `diskUsers`, the instances that need a disk size. */
 function hardwareByComponent({ instances }: Cluster) {
   const machines = [...groupBy(instances, machineOf).values()];
   const machinesByComponent = groupBy(machines, (processes) =>
@@ -103,7 +103,10 @@ export function hardwareQuestions({ cluster, plan }: PlannedCluster): PlanQuesti
   ]);
 }
 
-/** Returns the fields of each component: its machine, then its disk. TiFlash comes last, next to the field for its data. */
+/**
+ * Returns the form fields of each component: first its machine, then its disk. TiFlash comes last, because the form
+ * continues with TiFlash's data.
+ */
 export function hardwareFields({ cluster, plan }: PlannedCluster): FieldDefinition[] {
   const sortedComponents = hardwareByComponent(cluster).toSorted(
     (a, b) => Number(a.role === 'tiflash') - Number(b.role === 'tiflash'),
@@ -179,7 +182,10 @@ function isStore(role: string): boolean {
   return role === 'tikv' || role === 'tiflash';
 }
 
-/** Returns the mount points of the stores that share a machine. `isShared` is true if they all seem to use one disk. */
+/**
+ * Guesses the disk layout of machines with several stores. Returns the stores' separate mount points in `paths`, or
+ * sets `isShared` if the stores seem to use one disk.
+ */
 function disksOf(stores: readonly Instance[]) {
   const multiStoreMachines = [...groupBy(stores, machineOf).values()].filter(({ length }) => length > 1);
   const paths = [...new Set(multiStoreMachines.flatMap(likelyMounts))];
@@ -191,9 +197,8 @@ function diskQuestion({ role, name, diskUsers }: ComponentHardware, plan: Plan |
   const sizes = isStore(role) ? ['500 GB', '1 TB', '2 TB', '4 TB'] : ['100 GB', '200 GB', '500 GB', '1 TB'];
   const title = isShared ? messages.sharedDisk : messages.disk;
   const withoutSize = diskUsers.filter(({ resources }) => resources.diskBytes === undefined);
-  // In the plan, a size under `hosts.MACHINE` overrides the size under `hardware.ROLE`. So if a machine already has a
-  // size under `hosts`, the answer is written there. The stores of all other machines are grouped under undefined,
-  // and their size goes under `hardware`.
+  // In the plan, `hosts.MACHINE` overrides `hardware.ROLE`. So if a machine already has a size under `hosts`, the
+  // answer must go there. All other stores get the group key `undefined`, and their size goes under `hardware`.
   const storesByHost = groupBy(withoutSize.length > 0 ? withoutSize : diskUsers, (store) =>
     plan?.hosts.get(machineOf(store))?.disks.some(({ size }) => size) ? machineOf(store) : undefined,
   );
@@ -275,8 +280,8 @@ function machineQuestion(component: ComponentHardware, plan: Plan | undefined): 
 }
 
 /**
- * Returns the question on cores, for machines whose memory is known. For other machines, the question on memory
- * covers the cores.
+ * Returns the question that asks only for the cores. It is for machines whose memory is known. For other machines,
+ * `machineQuestion` asks for both.
  */
 function coresQuestion(component: ComponentHardware, plan: Plan | undefined): PlanQuestion {
   const { open, targets, isPod } = answerScope('cpu', component, plan);
@@ -291,12 +296,11 @@ function coresQuestion(component: ComponentHardware, plan: Plan | undefined): Pl
 }
 
 /**
- * Decides to which machines an answer on cores or memory applies, and where in the plan it is written. `open` are the
- * machines that lack the value. `asked` are the open machines, or all machines if none is open. `targets` are the
- * plan's sections to write to:
+ * Decides which machines an answer about cores or memory affects: those that lack the value, or all if none lacks it.
+ * Also returns `targets`, the plan's sections to write to:
  * - `hosts.MACHINE` for a machine that already has a size there.
- * - `hardware.default` if the answer covers all machines of the cluster, some of them are shared with other
- *   components, and `hardware.ROLE` lacks the value.
+ * - `hardware.default` if the answer covers all machines of the cluster, some of them are shared with other components,
+ *   and `hardware.ROLE` lacks the value.
  * - Otherwise `hosts.MACHINE` for a shared machine, and `hardware.ROLE` for any other machine.
  */
 function answerScope(

@@ -1,7 +1,4 @@
-/**
- * Defines the form fields for the prices of a cluster: none, the list prices of AWS, or the user's own. A field's
- * `suggested` is the plan's present value, and its `entries` returns the plan keys and values to write.
- */
+/** Defines the form fields for the prices of a cluster: no prices, the list prices of AWS, or custom prices. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -52,11 +49,11 @@ export function priceFields(
   const sources = ['none', 'aws', 'own'] as const;
   const source = sources.find((one) => one === answers.prices) ?? sourceInPlan;
   const awsPrices = source === 'aws' ? listPrices(after) : undefined;
-  // For the user's own prices, ask for `prices.node` and for each price of the user's that the plan already has.
+  // Custom prices get a field for `prices.node`, and one for each custom price already in the plan.
   const customKeys =
     source !== 'own' ? [] : [...new Set(['prices.node', ...(sourceInPlan === 'own' ? statedKeys : [])])];
   const customPriceInPlan = (key: string) => (sourceInPlan === 'own' ? statedPrice(key) : '');
-  // All prices are written at once, since they must have one currency.
+  // Returns the plan keys and values to write. Every field writes all the prices, because they must share one currency.
   const entries = () => {
     const prices = new Map(awsPrices?.prices);
     for (const key of customKeys) {

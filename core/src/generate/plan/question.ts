@@ -17,7 +17,7 @@ export interface PlannedCluster {
 /** The answers, keyed by question id. */
 export type Answers = Readonly<Record<string, string>>;
 
-/** A question whose `id` is the plan key that it asks for. The wizard and the form of `design` use such questions too. */
+/** A question that asks for the value of one plan key. Its `id` is that key. Also used when a new cluster is designed. */
 export interface KeyQuestion extends QuestionRow {
   /** Returns the entries to write for an answer: plan keys with their values. They are validated afterwards. */
   readonly entries: (answer: string) => Result<readonly PlanEntry[]>;
@@ -52,8 +52,8 @@ export function acceptWithKey(key: string, yaml: string): Result<readonly PlanEn
 }
 
 /**
- * Converts a size or rate that the user typed to YAML with a full unit: `3T` becomes `3 TB`, and `500Gi` becomes
- * `500 GiB`. `defaultSuffix` completes a unit of one letter. Pass `iB` for memory, which is sold in GiB.
+ * Converts a typed size or rate to YAML, and completes its unit: `3T` becomes `3 TB`, and `500Gi` becomes `500 GiB`.
+ * `defaultSuffix` is appended to a one-letter unit. Pass `iB` for memory, which is sold in GiB.
  */
 export function typedSize(answer: string, defaultSuffix: 'B' | 'iB' = 'B'): string {
   const withFullUnit = (_: string, amount: string, letter: string, letterI?: string, letterB?: string) =>
@@ -61,15 +61,15 @@ export function typedSize(answer: string, defaultSuffix: 'B' | 'iB' = 'B'): stri
   return typedNumber(answer.replace(/([\d.]+)\s*([mgtp])(i)?(b)?(?=\s*(?:\/|$))/i, withFullUnit));
 }
 
-/** Converts a number that the user typed to YAML, without the commas between its thousands. */
+/** Converts a typed number to YAML, and drops its thousands separators. */
 export function typedNumber(answer: string): string {
   return quantityText(answer.replace(/(?<=\d),(?=\d{3}(?!\d))/g, ''));
 }
 
 /**
- * Returns an optional question. With an `example`, the user may type any answer, and the example is also a choice,
- * for clients that can only show choices. "I do not know" is preselected, because pressing Enter on a value would
- * turn a guess into a stated fact.
+ * Returns an optional question. If there is an `example`, the user may type any answer. The example is also offered as
+ * a choice, because some clients can only show choices. "I do not know" is preselected, because pressing Enter on a
+ * value would turn a guess into a stated fact.
  */
 export function optionalQuestion(
   question: Pick<PlanQuestion, 'id' | 'title' | 'isOpen' | 'entries'> & {

@@ -1,7 +1,4 @@
-/**
- * Asks which tables have TiFlash replicas, and how large the tables are. A question is open (`isOpen`) if the files
- * do not answer it yet. Its `entries` returns the plan keys and values to write for an answer.
- */
+/** Builds the questions about the plan's tables: how many TiFlash replicas they have, and how large they are. */
 
 import { filled, tr } from '../../base/messages/message';
 import type { Table } from '../../input/formats/plan/plan';
@@ -21,8 +18,8 @@ const messages = {
 const examples = { tiflash: '2', rows: '1e9', row: '220 B' } as const;
 
 /**
- * Returns the questions. There are none until the total amount of data is known, because sizing would otherwise take
- * the few described tables for all the data.
+ * Returns no questions until the total amount of data is known. Otherwise sizing would assume that the few described
+ * tables hold all the data.
  */
 export function tableQuestions({ demand: { subject } }: Description): PlanQuestion[] {
   const { plan, shapes, workload } = subject;
@@ -33,6 +30,7 @@ export function tableQuestions({ demand: { subject } }: Description): PlanQuesti
   if (tables.length === 0) {
     const isTotalStatedOrMeasured = (plan?.workload.data ?? subject.measured.dataBytes) !== undefined;
     const replicas = `${Math.min(tiflashReplicas, shapes.tiflash.count)}`;
+    // Turns the answer into the plan keys and values to write.
     const entries = (answer: string) => amountEntries(subject, answer, replicas);
     const amountQuestion = { id: tiflashKey, title: messages.amount, isOpen: true, entries };
     return isTiflashUnused && isTotalStatedOrMeasured ? [optionalQuestion(amountQuestion, '100 GB')] : [];
@@ -44,8 +42,8 @@ export function tableQuestions({ demand: { subject } }: Description): PlanQuesti
 }
 
 /**
- * Gives the first question the id `key`, and the others ids that start with `key.`, so that a request for that key
- * asks them all.
+ * Groups the questions under `key`, so that a client can request them all with that key. The first gets the id `key`,
+ * and the others get `key.` as a prefix.
  */
 function withIdsUnder(key: string, questions: readonly PlanQuestion[]): PlanQuestion[] {
   return questions.map((question, index) =>

@@ -1,6 +1,7 @@
 /**
- * Asks which data TiFlash copies: an amount if the plan has no tables, and otherwise the names of tables. The forms
- * for sizing and for `design` share this code. An answer becomes entries: plan keys with their values.
+ * Asks the user which data is replicated to TiFlash. If the plan lists tables, the answer names some of them. Otherwise
+ * it is an amount of data. The answer is turned into *entries*: plan keys with their values. The forms of `size` and
+ * `design` share this code.
  */
 
 import { message, tr } from '../../base/messages/message';
@@ -36,8 +37,8 @@ export const tiflashKey = 'workload.tables[].tiflash';
 export const tiflashReplicas = 2;
 
 /**
- * A plan configures TiFlash by table, so an amount is written as this placeholder table. Its row size is the one that
- * sizing assumes without tables. A smaller size would lower the estimated traffic and its cost.
+ * A plan configures TiFlash per table, so a plain amount of data is written as this placeholder table. `rowBytes`
+ * matches the default row size of sizing. Smaller rows would lower the estimated traffic and its cost.
  */
 const placeholderTable = { name: 'analytics', rowBytes: 1000 };
 
@@ -66,7 +67,7 @@ export function amountTable(
 /** Returns the entries that write the placeholder table as the plan's first table. */
 export function amountEntries({ plan, measured }: Subject, answer: string, replicas: string) {
   const totalBytes = plan?.workload.data?.value.high ?? measured.dataBytes;
-  // Without the total amount, sizing would take the table for all the data, so the total must come first.
+  // The total must be entered first. Without it, sizing would assume that the placeholder table is all the data.
   if (totalBytes === undefined) return { ok: false, problem: message(messages.noData) } as const;
   const table = amountTable(answer, totalBytes, replicas);
   if (!table.ok) return table;
@@ -82,7 +83,10 @@ export function copiedTables({ workload: { tables } }: Plan): string {
   return tables.flatMap((table, index) => (table.tiflash?.value ? nameOf(table, index) : [])).join(', ');
 }
 
-/** Returns the replica count of each table if TiFlash copies the tables named in `answer`. Existing counts are kept. */
+/**
+ * Returns the TiFlash replica count of each table. A table that `answer` names keeps its count, or gets
+ * `defaultReplicas` if it has no replicas yet. Other tables get 0.
+ */
 export function replicasFor(
   answer: string,
   tables: readonly Table[],

@@ -1,7 +1,7 @@
 /**
- * Asks for the locations of PD, TiDB and the other processes that have no labels. A question is open (`isOpen`) if it
- * still needs an answer. Its function `entries` returns the plan keys and values to write. "Zone" stands for a value
- * of whichever level is asked for.
+ * Builds the questions that ask the user where the unlabelled processes, such as PD and TiDB, are located. Each
+ * question turns its answer into entries of the plan. In this file, a "zone" can be a domain of any level, such as a
+ * rack.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -40,7 +40,7 @@ const messages = {
   fewSites: tr('Type the name of each zone, with commas between them.'),
 };
 
-/** Returns the widest level above the machines for which the stores have labels. */
+/** Returns the widest level that the stores have labels for, not counting the machine level. */
 export function zoneLevel(cluster: Cluster): string | undefined {
   const levels = cluster.replication.locationLabels.value.filter((name) => !isMachineLevel(name));
   return levels.find((name) => domainsOf(cluster, name).level === name) ?? levels[0];
@@ -56,8 +56,8 @@ export function zoneQuestions({ cluster }: PlannedCluster, answers: Answers): Pl
   const widest = zoneLevel(cluster);
   if (widest === undefined) return [];
   const levels = cluster.replication.locationLabels.value.filter((name) => !isMachineLevel(name));
-  // Ask only about the widest level that still has questions. The questions are optional unless that level is
-  // `widest`.
+  // Ask about one level only: going from wide to narrow, the first that has questions. The questions about a level
+  // below `widest` are optional.
   for (const level of levels.slice(levels.indexOf(widest))) {
     const questions = hostQuestions(cluster, level, answers, level === widest);
     if (questions.length > 0)
@@ -113,6 +113,7 @@ function hostQuestions(cluster: Cluster, level: string, answers: Answers, isWide
       choices: [...zones.map((zone) => choice(zone)), unknownChoice()],
       suggested: guess ?? unknownAnswer,
       hint: messages.hostHint,
+      // An open question is one that still needs an answer.
       isOpen: answers.hosts === 'each' || (answers.hosts === 'subnet' && guess === undefined),
       entries: (name) =>
         zones.includes(name) || isValidLabelValue(name)
@@ -165,8 +166,8 @@ function zonesChoice(count: number) {
 }
 
 /**
- * Returns the question for the plan's key `sites`, which names the zones of the Kubernetes Nodes. Returns no question
- * if those names would locate no store.
+ * Returns the question that fills the plan's key `sites`: the zones of the Kubernetes Nodes. It is skipped if knowing
+ * these zones would not help to locate any store.
  */
 function sitesQuestions(cluster: Cluster): PlanQuestion[] {
   if (!wouldSitesLocateStores(cluster)) return [];

@@ -29,8 +29,8 @@ export interface WhatIfControl {
   /** The index in `steps` of the present value, or else of a typical value to start from. */
   readonly start: number;
   /**
-   * The most data or QPS that the present nodes can carry. `at` is its position on the slider, from 0 to 1, and
-   * `text` states it. Absent if it is outside the steps.
+   * A marker on the slider for the most data or QPS that the present nodes can carry. `at` is its position, from 0 to
+   * 1, and `text` is its label. Absent if the limit is outside the slider's range.
    */
   readonly limit?: { readonly at: number; readonly text: string };
   /** The reason why the value cannot be changed here. */

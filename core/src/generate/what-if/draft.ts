@@ -51,9 +51,11 @@ export function draftOf(workspace: Workspace, cluster: Cluster): Draft {
 }
 
 /**
- * Converts an analysed file back to the input that it was read from. In an input, `state` flags a dump, and
- * `companion` flags a file that is read only because another file needs it. `whole` is the complete text if `text` is
- * only its beginning, and `governed` lists the settings files that apply.
+ * Converts an analysed file back to the input that it was read from. In the result:
+ * - `governed` lists the settings files that apply.
+ * - `whole` is the complete text, if `text` is only its beginning.
+ * - `state` is true for a dump.
+ * - `companion` is true for a file that is read only because another file needs it.
  */
 function toInputFile({ path, parsed: { text, whole }, dump, companion, governed }: AnalysedFile): InputFile {
   return {
@@ -72,8 +74,8 @@ export function textIn(files: readonly InputFile[], path: string): string {
 }
 
 /**
- * Returns the draft after reading `files`, or undefined if they no longer contain its cluster. Of `parsedBefore`,
- * only the files with unchanged text are reused. An edited file is parsed from scratch, because an incremental parse
+ * Returns the draft after reading `files`, or undefined if they no longer contain its cluster. Reuses a file of
+ * `parsedBefore` only if its text is unchanged. An edited file is parsed from scratch, because an incremental parse
  * would modify the old parse result, which the earlier draft still uses.
  */
 export function reopened(

@@ -30,7 +30,10 @@ const messages = {
   ),
 };
 
-/** Returns true if the draft has changed TiKV's hardware while the plan still has the price of the old hardware. */
+/**
+ * Returns true if the draft (the files as edited so far) has new TiKV hardware, but still the price of the old
+ * hardware.
+ */
 export function hasOldPrice({ notes }: Draft): boolean {
   return notes.some(({ template }) => template === messages.priceUnchanged);
 }
@@ -95,8 +98,8 @@ function sizeControl(
         [...sizes].flatMap(([store, size]) => (size ? [[store, bytes / size.bytes] as const] : [])),
       );
       const limitChanges = scaleLimits(cluster, resource, factors);
-      // Edit the plan for each store whose size is not a limit. Also edit it for a Pod whose Node, according to the
-      // plan, is smaller than the new limit.
+      // A store needs an edit in the plan unless its size comes from a limit. Even then it needs one if its Kubernetes
+      // Node, as the plan states it, is smaller than the new limit.
       const storesToEditInPlan = stores.filter(
         (store) => !sizes.get(store)?.isLimit || (plannedSize(store, resource) ?? bytes) < bytes,
       );
@@ -120,8 +123,8 @@ function sizeControl(
 
 /**
  * Returns the size that the control shows for a store, and whether that size is a limit. A disk size from a dump (the
- * origin `state`) comes first. A Pod's limit takes priority over its Node's size, and a machine's size over a process
- * limit.
+ * origin `state`) always wins. Otherwise, a Pod's limit wins over its Node's size. With TiUP it is the other way round:
+ * the machine's size wins over the process's limit.
  */
 function sizeOf({ cluster }: Draft, store: Instance, resource: SizedResource) {
   const { diskBytes } = store.resources;

@@ -24,8 +24,8 @@ const settingKeys: Readonly<Record<SizedResource, readonly string[]>> = {
 };
 
 /**
- * Returns the bytes that the topology or manifest allows a store: its Pod's size, `memory_limit` or
- * `raftstore.capacity`.
+ * Returns a store's memory or disk limit in bytes. On Kubernetes it comes from the Pod. With TiUP it is `memory_limit`
+ * or `raftstore.capacity`.
  */
 export function limitOf(cluster: Cluster, store: Instance, resource: SizedResource): number | undefined {
   const podSet = podSetOf(cluster, store);

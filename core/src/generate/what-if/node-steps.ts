@@ -12,15 +12,13 @@ export interface NodeStep {
   readonly nodeDelta: number;
   /** The number of machines at each site after the step. */
   readonly counts: Counts;
-  /** True if all sites have the same size or, where their difference is intended, have changed by the same number. */
+  /** True if all sites have the same size. If they differ on purpose, true if all have changed by the same number. */
   readonly isEven: boolean;
 }
 
 /**
- * Returns up to `maxSteps` steps that each add a machine, or remove one if `sign` is -1. Sites that differ by one
- * machine are evened out first. With `keepsEverySite`, no site loses its last machine, and two kinds of difference
- * count as intended: more than one machine, or different tiers (sets of stores that the same placement rules may
- * use). All sites then change in turn, so the difference stays.
+ * Returns up to `maxSteps` steps that each add a machine, or remove one if `sign` is -1. Sites of unequal size are
+ * evened out first, unless they differ on purpose. With `keepsEverySite`, no site loses its last machine.
  */
 export function nodeSteps(
   sites: readonly Site[],
@@ -29,6 +27,8 @@ export function nodeSteps(
   keepsEverySite: boolean,
 ): NodeStep[] {
   const sizes = sites.map(({ present }) => present);
+  // Sites differ on purpose if they are more than one machine apart, or serve different placement rules (`tier`). They
+  // then change in turn, so the difference stays.
   const isDifferenceIntended =
     keepsEverySite &&
     (Math.max(...sizes) - Math.min(...sizes) > 1 || new Set(sites.map(({ tier }) => tier)).size > 1);

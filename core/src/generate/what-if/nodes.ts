@@ -62,9 +62,9 @@ export function nodeControl(
       .flatMap((sign) => nodeSteps(sites(), sign, Math.max(2 * presentCount, 12 * sites().length), isTiKV))
       .filter(({ nodeDelta }) => presentCount + nodeDelta > 0),
   );
-  // Returns true if the slider must offer only the steps that keep the sites equal in size. That is so for TiKV if a
-  // tier has no more zones than replicas. A tier is a set of stores that the same placement rules may use. Each zone
-  // then holds a copy of all the tier's data, so the smallest zone is the limit, and an uneven step gains nothing.
+  // Returns true if the slider should offer only counts that keep the sites equal in size. If TiKV has no more zones
+  // than replicas, every zone holds a full copy of the data. The smallest zone then limits the capacity, so uneven
+  // growth gains nothing. Zones are counted per tier, which is a set of stores under the same placement rules.
   const needsEvenSites = () =>
     isTiKV &&
     new Set(sites().map(({ tier }) => tier)).size * Math.ceil(described.demand.subject.replicas) >=
@@ -81,8 +81,8 @@ export function nodeControl(
     print: (count) => message(verbatim(String(count))),
     refusal:
       ownedByTiUP(cluster) ??
-      // Refuse the change if a dump of the stores exists, because the dump determines the number of nodes of each
-      // component that holds Regions.
+      // A dump of the stores overrides the node count of each component that holds Regions, so an edit would have no
+      // effect.
       overriddenByDump(
         component === 'tidb' || component === 'tiflash-compute' ? undefined : placeInStoresDump(cluster),
       ) ??
@@ -98,8 +98,7 @@ export function nodeControl(
       const changes = (count > presentCount ? editsToAdd : editsToRemove)(draft, component, step.counts);
       if (changes === undefined) return refused(messages.notEditable, { name });
       const observedSection = find(plan?.root, 'observed');
-      // An edit within the plan's `observed` section means that the measurements were scaled. The user gets a note on
-      // that.
+      // If an edit touches the plan's `observed` section, the measurements were scaled to the new count. Tell the user.
       const isScaled =
         observedSection !== undefined &&
         changes.edits?.some(

@@ -1,7 +1,6 @@
 /**
- * Writes the disk size or the memory of TiKV's machines into the plan, without changing any other machine. The plan
- * gives a size in one of three sections, by falling priority: `hosts.MACHINE`, `hardware.ROLE` and
- * `hardware.default`.
+ * Writes the disk size or the memory of TiKV's machines into the plan, without changing any other machine. A size can
+ * come from three sections of the plan. `hosts.MACHINE` overrides `hardware.ROLE`, which overrides `hardware.default`.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -23,8 +22,8 @@ export function plannedSize({ resources }: Instance, resource: SizedResource): n
 }
 
 /**
- * Returns the changes that give the machines of `stores` the size `yaml`. A value that only TiKV's machines use is
- * edited in place (`edits`). Otherwise a value of higher priority is added (`entries`): under `hardware.tikv`, or
+ * Returns the plan changes that resize the machines of `stores`. `yaml` is the new size. If only TiKV's machines use
+ * the old value, it is edited in place (`edits`). Otherwise an override is added (`entries`): under `hardware.tikv`, or
  * under `hosts` if the machine also runs something else.
  */
 export function writePlannedSize(
@@ -34,7 +33,7 @@ export function writePlannedSize(
   yaml: string,
 ): { edits: Edit[]; entries: PlanEntry[] } {
   const machines = groupBy(cluster.instances, machineOf);
-  // Returns the offset in the plan of the value that sizes an instance. Equal offsets mean a shared value.
+  // Returns where in the plan an instance's size is written. Instances with the same offset share that value.
   const offsetOf = (instance: Instance) => {
     const at = sourceOf(plan, instance, resource)?.at;
     return at && absolute(at).from;
@@ -68,7 +67,8 @@ export function writePlannedSize(
       cohosted.length > 0 || (source !== undefined && source.section === plan?.hosts.get(machine));
     const sectionPath = needsHostSection ? ['hosts', machine] : ['hardware', 'tikv'];
     const disks = resource === 'disk' ? (source?.section.disks ?? []) : [];
-    // Several disks, mount points or speeds need the list `disks`. Its other values are copied unchanged.
+    // The short key `disk` holds only a size. With several disks, a mount point or a speed, copy the whole list `disks`
+    // and replace the size there.
     const isList =
       disks.length > 1 || disks.some((disk) => (disk.path ?? disk.iops ?? disk.bandwidth) !== undefined);
     const list = disks.map((disk) =>

@@ -1,4 +1,4 @@
-/** Builds refusals, the messages on why a value cannot be changed. Several controls of *What if* use these. */
+/** Builds the messages that say why a control of *What if* cannot change its value. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
@@ -16,7 +16,10 @@ export function ownedByTiUP({ kind }: Cluster): Message | undefined {
   return kind === 'tiup-meta' ? message(messages.meta) : undefined;
 }
 
-/** Returns a refusal if a dump gives the value, so that an edit would change no answer. `at` is any place in that dump. */
+/**
+ * Returns a refusal for a value that comes from a dump, because editing the files would not change it. `at` is any
+ * place in that dump, or undefined if no dump gives the value.
+ */
 export function overriddenByDump(at: Place | undefined): Message | undefined {
   return at && message(messages.dumped, { path: at.block.path.split('/').slice(-2).join('/') });
 }

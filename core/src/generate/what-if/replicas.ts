@@ -35,7 +35,7 @@ const messages = {
 const key = 'replication.max-replicas';
 const path = key.split('.');
 
-/** Returns the control. Its value is the number of voters in the main data class, which is the first of `classes`. */
+/** Returns the control. Its value is the number of voters in `classes[0]`, the data under the cluster's default rules. */
 export function replicasControl({ cluster, plan }: Draft): ControlDefinition {
   const described = describeCluster(cluster, plan);
   const { classes, standings, demand } = described;
@@ -113,7 +113,7 @@ function setReplicas(cluster: Cluster, count: number): readonly Edit[] {
 /** Sets the replicas in a manifest, with nested keys: in a manifest's maps, a dot does not separate sections. */
 function setInManifest({ pods, config }: PodSet, count: number): readonly Edit[] {
   const configNode = resolve(find(pods, 'config')?.value);
-  // The settings are TOML text, either in the key `config` itself or in a ConfigMap, or else they are a YAML map.
+  // The settings are either TOML text or a YAML map. TOML text is under the key `config` or in a ConfigMap.
   const toml =
     configNode?.kind === 'scalar' && configNode.text.trim() !== ''
       ? configNode

@@ -22,8 +22,9 @@ const messages = {
 };
 
 /**
- * The order in which values are written. Hardware comes before the node counts, because new nodes are copies of
- * present ones. The workload changes most often and comes last, so that the drafts before it can be reused.
+ * The order in which values are written. Hardware comes before the node counts, because new nodes are copies of present
+ * ones. The workload comes last because users change it most often. The results of the earlier steps can then be
+ * reused.
  */
 const writeOrder: readonly WhatIfKey[] = ['disk', 'memory', ...nodeKeys, 'replicas', ...workloadKeys];
 

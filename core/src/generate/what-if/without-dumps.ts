@@ -1,7 +1,7 @@
 /**
- * Replaces a dump of the stores by its measurements, which are written into the plan. The dump takes priority over
- * the files, so no edit of *What if* would otherwise change an answer. A draft is an editable copy of a cluster's
- * files, and an entry is a plan key with its value.
+ * Removes a dump of the stores from a draft (an editable copy of a cluster's files), and writes the dump's measurements
+ * into the plan. *What if* needs this because a dump overrides the files: with the dump in place, editing the files
+ * would not change an answer.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -45,9 +45,10 @@ interface StorePair {
 }
 
 /**
- * Returns a draft without the dump, whose plan has the data and the disks that the dump measured. Returns undefined
- * if there is no dump of the stores, or if the files cannot replace it. They cannot if a store has other labels in
- * the dump, if it is being removed, if the plan cannot describe its disk, or if unrelated data fills that disk.
+ * Returns the draft without its dump of the stores, and with the measured data and disk sizes in its plan. Returns
+ * undefined if there is no such dump, or if the files cannot express what it shows:
+ * - a store has different labels in the dump, or is being removed;
+ * - the plan cannot describe a store's disk, or unrelated data fills that disk.
  */
 export function withoutDumps(draft: Draft): Draft | undefined {
   const undumped = draft.cluster.running?.state.stores && withoutDumpFiles(draft);
@@ -78,7 +79,7 @@ export function withoutDumps(draft: Draft): Draft | undefined {
   return matchesDump ? measuredDraft.result : undefined;
 }
 
-/** Returns the draft without the dumps of stores and Regions. A version that came from them (the origin `state`) is kept. */
+/** Returns the draft without the dumps of stores and Regions. Keeps the cluster version if it came from a dump. */
 function withoutDumpFiles(draft: Draft): Draft | undefined {
   const {
     cluster: { version },
@@ -99,8 +100,8 @@ function withoutDumpFiles(draft: Draft): Draft | undefined {
 }
 
 /**
- * Pairs each store of the running cluster with the same store in the files. A store that only one of them has belongs
- * to a change that is not rolled out yet, and is skipped.
+ * Pairs each store of the running cluster with the same store in the files. Skips a store that has no counterpart,
+ * because it belongs to a change that is not rolled out yet.
  */
 function pairsOf(running: Description, described: Description): StorePair[] {
   const byAddress = new Map(described.stores.map((one) => [one.node.id, one]));
@@ -110,7 +111,7 @@ function pairsOf(running: Description, described: Description): StorePair[] {
   });
 }
 
-/** Returns entries for the measured amounts that the files lack or give differently. */
+/** Returns a plan entry (a key with its value) for each measured amount that is missing or different in the files. */
 function amountEntries(running: Description, stated: Description): PlanEntry[] {
   const { stores: storeCount } = stated.demand.subject;
   const amountsOf = ({ demand: { subject } }: Description) => [

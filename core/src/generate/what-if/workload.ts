@@ -1,6 +1,6 @@
 /**
- * Defines the controls for data, QPS and growth. A control's `write` returns the plan keys to set (`entries`). It also
- * returns `edits` that scale the dependent measurements under the plan's `observed`.
+ * Defines the controls for data, QPS and growth. A new value also scales the plan's measurements that depend on it. For
+ * example, twice the data doubles `observed.storeUsed`.
  */
 
 import { scaleObserved } from '../../answers/size/observed';
@@ -85,13 +85,13 @@ export function dataControl({ cluster, plan }: Draft): ControlDefinition {
   };
 }
 
-/** Returns the control for the queries a second at the peak. */
+/** Returns the control for the peak QPS. */
 export function qpsControl({ plan }: Draft): ControlDefinition {
   const { workload, observed } = plan ?? {};
   const qpsInterval = (workload?.qps ?? observed?.qps)?.value;
   const present = qpsInterval?.mid;
-  // Without `observed.qps`, a measured CPU use is taken to belong to the planned QPS, so raising the QPS would not
-  // raise the CPU use. `write` therefore records the present QPS as `observed.qps`.
+  // Without `observed.qps`, the CPU is assumed to have been measured at the planned QPS. Raising that QPS would then
+  // not raise the CPU usage. So `write` records the present QPS as `observed.qps`.
   const cpuLacksQps = (observed?.tidbCpu ?? observed?.tikvCpu) !== undefined && observed?.qps === undefined;
   return {
     key: 'qps',
@@ -125,8 +125,8 @@ export function qpsControl({ plan }: Draft): ControlDefinition {
 const growthPercents = [0, 5, 10, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90, 100, 125, 150, 200, 300];
 
 /**
- * Returns the control for growth, as a fraction a year. If the plan states bytes a day, the present value is the
- * fraction by which the data grows in the first year.
+ * Returns the control for yearly growth, as a fraction. If the plan states growth in bytes per day, the present value
+ * is the fraction by which the data grows in the first year.
  */
 export function growthControl({ cluster, plan }: Draft): ControlDefinition {
   const growth = plan?.workload.growth;
@@ -156,7 +156,7 @@ export function growthControl({ cluster, plan }: Draft): ControlDefinition {
   };
 }
 
-/** Returns the edits that multiply the plan's measurements `keys` by `factor`, and a note that names them. */
+/** Returns the edits that multiply the given keys of `observed` by `factor`, and a note that names these keys. */
 export function scaleMeasurements(
   plan: Plan | undefined,
   keys: readonly (keyof Observed)[],

@@ -23,12 +23,12 @@ const messages = {
   ),
 };
 
-/** The ratio of the high to the low estimate of the traffic cost above which the estimate is too wide to be useful. */
+/** An estimate of the traffic cost is too wide to be useful if its spread (high ÷ low) exceeds this. */
 const maxTrafficSpread = 10;
 
 /**
- * Returns a note that advises measuring `query_bytes`, if the estimate of the traffic cost is too wide and that
- * measurement would at least halve its ratio of high to low.
+ * Returns a note that advises measuring `query_bytes`. The note is given only if the estimate of the traffic cost is
+ * too wide and measuring would at least halve its spread.
  */
 export function trafficNotes(wish: Wish, { cluster, design }: FoundDesign, horizon: number): Message[] {
   const spreadOf = (cost: Interval | undefined) => (cost && cost.low > 0 ? cost.high / cost.low : 1);

@@ -11,8 +11,8 @@ import type { Wish } from '../wish';
 type DesignCosts = Pick<Design, 'bill' | 'costPerMonth' | 'costUnit' | 's3CostPerMonth' | 'nodes'>;
 
 /**
- * Returns the bill, its total, and the nodes with their costs from the bill. If `isPriced` is true, the bill is that
- * of the `size` command for the cluster. Otherwise it lists only the points that `nodes` already have.
+ * Returns the bill, its total, and the nodes with their costs. With `isPriced`, the bill is the same as in the `size`
+ * command. Otherwise it lists only each node's `costPerMonth`, which is in points.
  */
 export function designCostsOf(
   { options }: Wish,

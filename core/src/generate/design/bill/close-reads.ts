@@ -1,4 +1,7 @@
-/** Handles close reads, which are reads from the replica in TiDB's own zone: their effect on a design, and their savings. */
+/**
+ * A close read is served by the replica in TiDB's own zone. This file computes how such reads change a design and its
+ * cost.
+ */
 
 import { costIn } from '../../../answers/size/bill';
 import { type Message, message, tr } from '../../../base/messages/message';
@@ -28,9 +31,8 @@ export function readsClose({ plan }: Wish): boolean {
 }
 
 /**
- * Rounds TiDB's machines up to the same number in each zone if the plan has close reads. With close reads, the stores
- * of a zone serve the reads of that zone's TiDB servers. The load on the stores is therefore even only if all zones
- * have equally many TiDB servers.
+ * Rounds the number of TiDB machines up to a multiple of `zoneCount` if the plan has close reads. Each zone's stores
+ * then serve that zone's TiDB servers, so their load is even only if all zones have equally many servers.
  */
 export function roundedUpForCloseReads(
   wish: Wish,
@@ -59,7 +61,7 @@ export function* closeReadsOffer(wish: Wish, withLeaderReads: FoundDesign, searc
   // Close reads save only traffic, so the search is skipped unless traffic is a large enough part of the bill.
   const closeReadsWish =
     costIn(design, 'traffic') > minSaving * design.costPerMonth ? withCloseReads(wish) : undefined;
-  // A trial design is only compared with another, so its failures are not examined.
+  // `isTrial` skips the examination of failures, because this design is needed only for its cost.
   const cheaperDesign = closeReadsWish && (yield* search({ ...closeReadsWish, isTrial: true })).found;
   if (cheaperDesign === undefined || !closeReadsPayOff(withLeaderReads, cheaperDesign)) return [];
   const cost = cheaperDesign.design.costPerMonth;

@@ -23,8 +23,8 @@ import type { Wish } from '../wish';
 import { roundedUpForCloseReads } from './close-reads';
 
 /**
- * The fractions of the futures to size each resource for, tried in order. They exceed `recommendedShare`, the target
- * for the whole cluster, because all resources must be enough at once.
+ * Each resource is sized to be enough in this fraction of the futures. The values are tried in order. They exceed
+ * `recommendedShare`, the target for the whole cluster, because all resources must be enough at once.
  */
 const coveredShares = [0.9, 0.98];
 
@@ -40,8 +40,8 @@ interface PurchaseStep extends InterimCluster {
 }
 
 /**
- * Returns the purchases in order of time; without growth there is only one. If a smaller cluster is refused, that
- * step is skipped and its nodes are bought earlier.
+ * Returns the purchases in order of time; without growth there is only one. If a quarter's smaller cluster fails the
+ * design checks, the next larger cluster is bought earlier instead.
  */
 export function* purchasesOf(wish: Wish, found: FoundDesign, search: Search): Steps<Purchase[]> {
   const { horizon } = wish.options;
@@ -78,8 +78,8 @@ export function* purchasesOf(wish: Wish, found: FoundDesign, search: Search): St
 }
 
 /**
- * Returns a cluster that passes all checks, with fewer nodes than `next` in total and no more of any component.
- * Returns undefined if there is none.
+ * Returns a cluster that passes all checks and is smaller than `next`: at least one component has fewer nodes, and none
+ * has more. Returns undefined if there is no such cluster.
  */
 function* smallerStep(
   trial: Wish,
@@ -106,8 +106,8 @@ function* smallerStep(
 }
 
 /**
- * Returns the candidate (the machines of a new cluster) with the counts that the `size` command finds for the trial's
- * horizon. No count exceeds that in `next`.
+ * Reduces the candidate's machine counts to what `size` requires for the trial's horizon. The counts in `next` are
+ * upper limits.
  */
 function fewerMachines(
   trial: Wish,

@@ -34,8 +34,8 @@ export function withMonitoring(
     sum(storeGroups.map(({ nodes }) => nodes)),
     wish.plan,
   );
-  // The fraction of the needed memory or disk that a machine has, whichever is lower. A Pod gets only a part of its
-  // machine.
+  // Returns the fraction of the need that a machine covers, for memory or for disk, whichever is lower. A Pod gets only
+  // a part of its machine.
   const coverage = (machine: CatalogueMachine) => {
     const { memoryBytes, diskBytes } = wish.options.platform === 'kubernetes' ? podShareOf(machine) : machine;
     return Math.min(1, memoryBytes / needed.memoryBytes, diskBytes / needed.diskBytes);

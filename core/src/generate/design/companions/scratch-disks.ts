@@ -7,10 +7,11 @@ import { mayRun, type Role } from '../catalogue';
 import type { Wish } from '../wish';
 
 /**
- * Returns the fewest nodes of a role whose disks of `diskBytes` have enough room, or 0 if the disks set no minimum.
- * TiCDC's nodes divide their backlog of changes, so more nodes make up for small disks. Each TiDB needs the whole
- * space, so more nodes do not help. If TiDB's disk is too small and the catalogue has a machine with a large enough
- * disk, the result is infinite, which rules out the small disk.
+ * Returns how many nodes a role needs for disk space if each has a disk of `diskBytes`, or 0 if the disks set no
+ * minimum.
+ * - TiCDC's nodes share their backlog of changes, so more nodes make up for small disks.
+ * - Each TiDB needs the whole space, so more nodes do not help. A disk that is too small gives Infinity, which rules it
+ *   out, but only if another machine on offer has a large enough disk.
  */
 export function countForDisks(wish: Wish, cluster: Description, role: Role, diskBytes: number): number {
   if ((role !== 'tidb' && role !== 'ticdc') || diskBytes === 0) return 0;

@@ -30,7 +30,10 @@ const messages = {
 /** A guess with its effect. `names` are the formulas or inputs that a measurement would make certain. */
 export interface WeighedGuess extends Pick<OpenGuess, 'names'> {
   readonly guess: Guess;
-  /** The spare capacity that the high end of the guess would use up, valued as that share of the machines' monthly cost. */
+  /**
+   * The monthly value of the spare capacity that the guess uses up at its high end. If utilisation rises from 60 % to
+   * 70 % of the limit, this is 10 % of those machines' cost.
+   */
   readonly usedSpareCost: number;
 }
 
@@ -40,8 +43,8 @@ interface DesignedCluster {
 }
 
 /**
- * Returns the guesses that have an effect, sorted by what they add to the bill. Guesses that fit in the design's
- * spare capacity follow, sorted by how much of it they use.
+ * Returns the guesses that have an effect, the most expensive first. Guesses that only use up spare capacity come last,
+ * sorted by how much they use.
  */
 export function* guessesOf(
   designed: DesignedCluster,

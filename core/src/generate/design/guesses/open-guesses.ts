@@ -106,12 +106,12 @@ const noGrowthSentences = {
   qpsGrowth: tr('The QPS does not grow ({key}). With {rate} a year, {effect}.'),
 };
 
-/** The example growth, as a fraction a year, for a plan that states none. */
+/** The yearly growth that is tried if the plan states none. */
 const exampleGrowth = 0.3;
 
 /**
- * Returns one guess for each range, raised to its high end with all else in the middle, and one for each omitted
- * growth rate.
+ * Returns one guess for each uncertain input, with that input at its high end and all others at their middle. Also
+ * returns a guess for each growth rate that the plan omits.
  */
 export function openGuesses({ subject, sheet }: Demand): OpenGuess[] {
   const { plan, profile, workload } = subject;

@@ -1,7 +1,7 @@
 /**
- * Finds the measurements that would make the recommended design cheaper. That design has spare capacity for each
- * guess, which is an uncertain input. The saving is found by searching again with one guess fixed at its middle
- * value.
+ * Finds the measurements that would make the recommended design cheaper. An uncertain input is called a guess, and the
+ * recommended design has spare capacity for each guess. To find what a measurement saves, the search for machines runs
+ * again with that guess fixed at its middle value.
  */
 
 import { cents } from '../../../answers/size/bill';
@@ -72,8 +72,8 @@ function* savingOf(
   { candidate }: FoundDesign,
   names: readonly string[],
 ): Steps<number> {
-  // Only a new cluster has a candidate, whose machines can be chosen again. A design for a latency target needs idle
-  // CPUs, which no measurement can save.
+  // The search needs `candidate`, the chosen layout and machines, which only the design of a new cluster has. With a
+  // latency target nothing is saved either, because the CPUs must stay partly idle whatever is measured.
   if (candidate === undefined || wish.plan.objectives.p99 !== undefined) return 0;
   const { subject } = cheapest.cluster.demand;
   const sampling = { ...defaultSampling, pinned: new Set(names) };
@@ -83,7 +83,7 @@ function* savingOf(
   const odds = { futureLoads, misses: allowedMisses(recommendedShare) };
   // Keep the candidate's arrangement, and choose its machines again.
   const { nodes: _, ...arrangement } = candidate;
-  // The argument 0 means that the CPU limit is not lowered.
+  // `cheapest(0)` searches with the full limit on CPU use. Only a latency target would need a lower limit.
   const candidateIfMeasured = yield* new Proposer(
     withOdds({ ...wish, grade: wantedGrade(wish) }, odds),
     arrangement,

@@ -1,6 +1,6 @@
 /**
- * Computes the spare capacity for uncertainty: how far each work (the load on one resource of one component) exceeds
- * its middle estimate in each future. A design misses a future if it lacks capacity in it.
+ * Computes how much spare capacity a design needs to cover uncertainty. For each future, it measures how far each load
+ * exceeds its middle estimate. A design *misses* a future if it is too small for that future's load.
  */
 
 import { allowedMisses, futuresFor } from '../../../answers/size/futures';
@@ -11,12 +11,12 @@ import type { Demand } from '../../../model/sizing/demand';
 import type { Work } from '../../../model/sizing/work';
 import { pdTimestampProblem } from '../pd-limit';
 
-/** A function that changes the demand that nodes are counted for. */
+/** Adjusts a demand before nodes are counted for it, typically by raising its loads. */
 export type Reserve = (demand: Demand) => Demand;
 
 /**
- * TiDB's fraction of the allowed misses, rounded down. The stores have the rest: they cost more, and more of their
- * resources can run short.
+ * A design may miss a few futures. This fraction of those misses, rounded down, may be due to TiDB. The rest is left
+ * for the stores, which cost more and have more resources that can run short.
  */
 const tidbShare = 0.5;
 
@@ -40,13 +40,13 @@ interface Change {
 }
 
 /**
- * The futures of one cluster, each as factors on the middle estimates. The factors depend only on the workload, so
- * they also apply to other machines and counts.
+ * The futures of one cluster. Each is stored as factors that multiply the middle estimates. The factors depend only on
+ * the workload, so they also hold for other machines and node counts.
  */
 export class FutureLoads {
   /** One function for each future, which turns the middle estimates into those of that future. */
   readonly futures: readonly Reserve[];
-  /** The futures in which PD issues too few timestamps. Every design misses them. */
+  /** The futures that need more timestamps than PD can issue. Every design misses them. */
   readonly beyondPd: readonly Reserve[];
   /** The futures, sorted by the load on TiDB's CPUs, heaviest first. */
   readonly byTidbLoad: readonly Reserve[];
@@ -89,17 +89,20 @@ export class FutureLoads {
     );
   }
 
-  /** Returns how many futures TiDB alone may miss, of those that a recommended design may miss. */
+  /** Returns how many futures a recommended design may miss because of TiDB. */
   get tidbMisses(): number {
     return this.tidbPartOf(allowedMisses(recommendedShare));
   }
 
-  /** Returns TiDB's part of the `misses` that remain after those caused by PD's limit. */
+  /** Returns TiDB's part of the allowed `misses`, after subtracting the unavoidable ones in `beyondPd`. */
   tidbPartOf(misses: number): number {
     return Math.max(0, Math.floor((misses - this.beyondPd.length) * tidbShare));
   }
 
-  /** Returns a reserve that raises the load of each work to its maximum over all futures except the `misses` heaviest. */
+  /**
+   * Returns a reserve that raises each load enough to cover all futures but the heaviest. `misses` is how many stay
+   * uncovered.
+   */
   reserve(misses: number): Reserve {
     return cached(this.reserveCache, misses, () =>
       reserveFrom((key) => ({ load: Math.max(1, this.factors.get(key)?.[misses] ?? 1) })),

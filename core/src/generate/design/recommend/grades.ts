@@ -88,17 +88,15 @@ export function machinesOfWantedGrade(
   return machines.filter((_, index) => (ranks[index] ?? 0) <= worstAllowedRank);
 }
 
-/**
- * Returns why the machines of a design are not fit for production. A design without a `candidate` adds nodes to
- * today's cluster. Those nodes only need the minimum for tests, because they may be Pods, which are smaller than
- * their machines.
- */
+/** Returns why the machines of a design are not fit for production. */
 export function gradeProblemsOf(wish: Wish, { candidate, design }: FoundDesign): GradeProblem[] {
   return design.nodes.flatMap(({ component, each: { cores, memoryBytes } }) => {
     const role = roleOf(component);
     const machine = candidate?.nodes[role]?.machine;
     if (candidate && machine) return gradeProblemOf(wish, candidate, role, machine) ?? [];
-    // Only TiFlash's Write and Compute Nodes are components that differ from their role.
+    // A design without a `candidate` adds nodes to today's cluster. Those nodes need only the minimum for tests,
+    // because they may be Pods, which are smaller than their machines.
+    // A component differs from its role only for TiFlash's Write and Compute Nodes, which use S3.
     const isOnS3 = component !== role;
     const problem = sizeProblem(role, { cpuCores: cores, memoryBytes }, isOnS3);
     return problem?.grade === 'any' ? problem : [];

@@ -1,5 +1,5 @@
 /**
- * Finds the cheapest machines for all roles that together miss at most a given number of futures.
+ * Chooses the cheapest machines that have enough capacity in all but a given number of futures.
  * - A `Choice` is a machine and a count for one role. It *misses* a future if it lacks capacity in that future.
  * - An `Offer` is a choice with the futures that it misses.
  * - A future is represented as a `Reserve`, a function that changes the demand. `FutureLoads` holds all futures.
@@ -22,7 +22,7 @@ interface Offer extends Choice {
 interface PendingChoice extends Choice {
   /** The demand that the count was computed for. */
   readonly reserve: Reserve;
-  /** The futures that this choice may miss: those that the previous, lower count of the machine misses. */
+  /** The futures that remain to be checked. All others are known to be covered. */
   readonly doubtful: readonly Reserve[];
 }
 
@@ -71,8 +71,8 @@ class Offers {
   }
 
   /**
-   * Finds the futures that a choice misses, and keeps it as an offer unless it misses too many or a cheaper offer is
-   * as good. Then queues a higher count of the machine, which covers one more future.
+   * Finds the futures that a choice misses. Keeps the choice as an offer, unless it misses too many or a cheaper offer
+   * is as good. Then queues the same machine with a higher count, to cover one more future.
    */
   private evaluate({ machine, count, reserve, doubtful }: PendingChoice): void {
     // `excess` returns how far a future overloads these machines, or 0 if they are enough.
@@ -88,7 +88,7 @@ class Offers {
     // further, so that only the allowed number stay missed.
     for (const next of missedByExcess.slice(Math.max(0, missedByExcess.length - this.misses - 1))) {
       const higherCount = Math.max(count, this.search.countFor(machine, next).count);
-      // The machine is too small for this future, but more such machines may still cover another future.
+      // No count of this machine covers this future, so try the next future.
       if (!Number.isFinite(higherCount)) continue;
       if (higherCount <= (machine.available ?? higherCount))
         this.pending.push({
@@ -106,9 +106,9 @@ class Offers {
 export type RoleSearch = readonly [search: MachineSearch, banned: readonly CatalogueMachine[]];
 
 /**
- * Returns one choice for each role, or undefined if every combination misses too many futures. By default, TiDB is
- * chosen first, for its own load, and the other roles share the remaining misses. With `tradesTidb`, all roles are
- * chosen together, so that more TiDB servers may allow fewer stores.
+ * Returns one choice for each role, or undefined if every combination misses more than `misses` futures. By default,
+ * TiDB is chosen first and may use a share of the allowed misses. The other roles get the rest. With `tradesTidb`, all
+ * roles are chosen together, so that more TiDB servers may allow fewer stores.
  */
 export function* lastingChoices(
   roles: readonly RoleSearch[],
@@ -123,9 +123,9 @@ export function* lastingChoices(
   if (tidb === undefined) return yield* cheapestTogether(others, misses, futureLoads.beyondPd);
   const tidbOffer = yield* offersOf(tidb, futureLoads.tidbMisses).at(0);
   if (tidbOffer === undefined) return undefined;
-  // If TiDB costs more than its minimum, count its whole share of the misses as used: the futures with the heaviest
-  // load on TiDB. This holds even if its rounded-up count covers these futures. Otherwise more queries could add a
-  // TiDB, which would free some misses and so lead to fewer stores.
+  // More queries must not lead to fewer stores. But they can add a TiDB server, which covers more futures and so leaves
+  // more of the allowed misses to the stores. To prevent that, once TiDB costs more than its minimum, its whole share
+  // of the misses counts as used: the futures with the heaviest TiDB load count as missed, even if they are covered.
   const tidbReservedMisses =
     tidbOffer.cost > tidb[0].leastCost ? futureLoads.byTidbLoad.slice(0, futureLoads.tidbPartOf(misses)) : [];
   const chosen = yield* cheapestTogether(others, misses, [

@@ -12,7 +12,7 @@ import { grades, type Wish } from '../wish';
 import { FutureLoads, type Odds } from './future-loads';
 import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './grades';
 
-/** The step by which the required share of the futures is lowered if no design lasts in `recommendedShare` of them. */
+/** The amount by which `nearestDesign` lowers the required share of the futures after each failed search. */
 const shareStep = 0.05;
 
 /**
@@ -24,9 +24,9 @@ const futureLoadsOf = remembered(
 );
 
 /**
- * Returns a design whose resources are all enough in this `share` of the futures. If the first search finds none, a
- * second search may add more TiDB servers than their own load needs (`tradesTidb`). TiDB then misses fewer futures,
- * which leaves more of the allowed misses to the stores.
+ * Searches for a design that is large enough in the given `share` of the futures. If that fails for a new cluster (no
+ * `--from`), a second search may add spare TiDB servers (`tradesTidb`). TiDB is then too small in fewer futures, so the
+ * stores may be too small in more.
  */
 export function* lastingDesign(
   wish: Wish,
@@ -76,9 +76,8 @@ export function* soundDesign(wish: Wish, cheapest: FoundDesign, search: Search):
   const { horizon, from } = wish.options;
   const cheapestIfSound = isSound(wish, cheapest) ? { found: cheapest, rejected: [] } : undefined;
   const tidbMisses = missedFuturesOf(cheapest.cluster, horizon, 'tidb');
-  // Keep the cheapest design if it is sound, with one exception. TiDB alone may use up only some of the allowed
-  // misses (`FutureLoads.tidbMisses`). If the TiDB servers of a new cluster miss more futures than that, search
-  // again.
+  // TiDB may cause only a part of the allowed misses. If it causes more in a new cluster, search for another design
+  // even though the cheapest is sound.
   if (
     cheapestIfSound &&
     (from || tidbMisses === 0 || tidbMisses <= futureLoadsOf(cheapest, `${horizon}`).tidbMisses)
@@ -90,23 +89,26 @@ export function* soundDesign(wish: Wish, cheapest: FoundDesign, search: Search):
     recommendedShare,
     search,
   );
-  // A sound cheapest design is kept if the search found nothing, or only a design that costs no more.
+  // The search is meant to add capacity. If it found no design that costs more, keep the sound cheapest one.
   return cheapestIfSound && (attempt.found?.design.costPerMonth ?? 0) <= cheapest.design.costPerMonth
     ? cheapestIfSound
     : attempt;
 }
 
 /**
- * Returns the design that comes closest to being sound, if the catalogue or the budget allows no sound one. It first
- * accepts machines for tests, then less spare capacity, and last machines that are too small even for tests.
+ * Returns the best fallback when the catalogue or the budget allows no sound design. It accepts these compromises, in
+ * order:
+ * 1. machines that are fit only for tests;
+ * 2. less spare capacity;
+ * 3. machines that are too small even for tests.
  */
 export function* nearestDesign(wish: Wish, cheapest: FoundDesign, search: Search): Steps<FoundDesign> {
   const { horizon } = wish.options;
   const gradeProblems = gradeProblemsOf(wish, cheapest);
   const cheapestLikelihood = holdingShareOf(cheapest.cluster, horizon);
   const isTooSmallForTests = gradeProblems.some(({ grade }) => grade === 'any');
+  // Skip the best grade of machines, `production`. That leaves `tests` and `any`.
   for (const grade of grades.slice(1)) {
-    // The grades after `production` are `tests` and `any`.
     const relaxedWish = { ...wish, grade, tradesTidb: true };
     const baseline = isTooSmallForTests && grade === 'tests' ? (yield* search(relaxedWish)).found : cheapest;
     if (baseline === undefined) continue;
