@@ -76,8 +76,8 @@ export function withPlan(cluster: Cluster, plan: PlannedHardware): Cluster {
 }
 
 /**
- * Returns an instance's hardware. Each value comes from the first section of the plan that has it: that of the
- * machine, of the role, or the default.
+ * Returns an instance's hardware. Each value is looked up in the plan's section for the machine, then for the role,
+ * then in the default section.
  */
 function hardwareFor(instance: Instance, plan: PlannedHardware): PlannedHost | undefined {
   const machineSection = plan.hosts.get(instance.host?.value ?? instance.id);
@@ -135,7 +135,8 @@ function resourcesOf(instance: Instance, host: PlannedHost, stores: readonly Ins
     machineMemoryBytes: memoryBytes,
     machineDiskBytes: disk?.wholeBytes,
     diskBytes,
-    // A small first disk matters only if the disks, and not a limit, decide the size.
+    // A small first disk can cap TiFlash's usable space (see `diskOf`). That is irrelevant if the process's own limit
+    // is even lower.
     smallFirstDisk: diskBytes === disk?.part ? disk?.smallFirstDisk : undefined,
     diskIops: speed.iops,
     diskBytesPerSecond: speed.bytesPerSecond,
@@ -153,8 +154,8 @@ function smaller(
 }
 
 /**
- * An instance's part of its disks: `part` is in bytes. `wholeBytes` is the size of the undivided disk, and `shared`
- * is an id of the disk if several stores use it.
+ * An instance's share of its disks. `wholeBytes` is the size of the undivided disk. `shared` is set only if several
+ * stores use the disk.
  */
 interface DiskPart extends DiskSpeed, Pick<Resources, 'smallFirstDisk'> {
   readonly part: Sourced<number>;
@@ -162,7 +163,7 @@ interface DiskPart extends DiskSpeed, Pick<Resources, 'smallFirstDisk'> {
   readonly shared?: string;
 }
 
-/** Returns an instance's part of the disks under its data directories. Stores on the same disk get equal parts. */
+/** Returns an instance's share of the disks that hold its data. Stores on the same disk get equal shares. */
 function diskOf(instance: Instance, host: PlannedHost, stores: readonly Instance[]): DiskPart | undefined {
   const [firstDisk, ...furtherDisks] = mountsOf(instance, host);
   if (firstDisk === undefined) return undefined;
@@ -206,7 +207,9 @@ function mountsOf({ node, role, storageDirs }: Instance, host: PlannedHost): Pla
   return [...new Set(directories.flatMap((directory) => mountOf(directory.trim(), host.disks) ?? []))];
 }
 
-/** Returns the disk with the longest mount path that contains a directory, or else the first disk. */
+/**
+ * Returns the disk that a directory is on: the one with the longest matching mount path. Falls back to the first disk.
+ */
 export function mountOf<Disk extends Pick<PlannedDisk, 'path'>>(
   directory: string,
   disks: readonly Disk[],

@@ -22,8 +22,8 @@ export function dumpedCommandsOf({ stores, config, members, regions }: RunningSt
 }
 
 /**
- * Returns the worse of two states of an instance: that in PD's dump of the stores (`running`), and that in other
- * pasted output such as `tiup cluster display` (`shown`). The default is `Up`.
+ * Returns an instance's state, `Up` by default. It can come from PD's dump (`running`) or from pasted output such as
+ * `tiup cluster display` (`shown`). If they disagree, the worse state wins.
  */
 export function shownStateOf({ running, shown }: Cluster, instance: Instance): RunningStoreState {
   const dumpedState = running?.storeOf.get(instance)?.state ?? 'Up';

@@ -40,8 +40,8 @@ export interface Resources {
   /** The size of the disk. If several stores share the disk, this store's part. */
   readonly diskBytes?: Sourced<number>;
   /**
-   * TiFlash's first disk, if it is so small that it limits the capacity. TiFlash keeps a tenth of its data on that
-   * disk. `diskBytes` is then less than `allBytes`, the total size of TiFlash's disks.
+   * Set if TiFlash's first disk is small enough to limit the capacity, because that disk must hold a tenth of the data.
+   * `allBytes` is the total size of TiFlash's disks, and the usable size, `diskBytes`, is then smaller.
    */
   readonly smallFirstDisk?: { readonly path: string; readonly sizeBytes: number; readonly allBytes: number };
   /** The operations and bytes per second of the store's part of the disk. Only a plan states them. */
@@ -189,7 +189,7 @@ export interface Cluster {
   readonly root: YamlNode | undefined;
   /** True for a part of a cluster, such as a patch or a scale-out file without its topology. Cluster-wide rules skip it. */
   readonly fragment: boolean;
-  /** What a fragment, or a file that lists only stores, lacks to be a whole cluster. */
+  /** The sections that are missing for a whole cluster. Applies to fragments, and to files that list only stores. */
   readonly missing: readonly string[];
   readonly place: Place;
   /** The value of `tidb_replica_read`. Only a plan states it. */
@@ -208,8 +208,8 @@ export interface Cluster {
   /** The running state from the dumps. */
   readonly running?: Running;
   /**
-   * The states of the nodes, from pasted output that is not a dump, such as that of `tiup cluster display`. The
-   * states are read from comments that an import wrote, or from files beside the cluster.
+   * The node states from command output other than dumps, such as `tiup cluster display`. They are read from files
+   * beside the cluster, or from comments written by `import`.
    */
   readonly shown?: Shown | undefined;
 }

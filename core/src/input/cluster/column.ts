@@ -26,7 +26,10 @@ export class Column<A extends TypedArray> {
     this.values[index] = this.at(index) + value;
   }
 
-  /** Returns a view of the pushed values, without copying. Capacity that was never written takes no physical memory. */
+  /**
+   * Returns a view of the pushed values. A trimmed copy is not needed, because unwritten capacity takes no physical
+   * memory.
+   */
   array(): A {
     return this.values.subarray(0, this.length) as A;
   }

@@ -35,8 +35,8 @@ export function isWithinZone(level: string): boolean {
 }
 
 /**
- * Expands a short name such as `zone` to the one of `levels` that ends in it, such as `topology.kubernetes.io/zone`.
- * Returns the name unchanged if a level has exactly that name, or if there is no single match.
+ * Expands a short name such as `zone` to its full name in `levels`, such as `topology.kubernetes.io/zone`. Returns the
+ * name unchanged if it is itself in `levels`, or if no level or several levels match.
  */
 export function fullLevelName(name: string, levels: readonly string[]): string {
   const lowerName = name.toLowerCase();

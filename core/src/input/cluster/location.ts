@@ -82,7 +82,7 @@ export function domainPath(
 }
 
 /**
- * Returns the name that results use for the loss of one process: `store=10.0.0.1:20160`, `pd=pd-1`,
+ * Returns the name of a failure domain that consists of one process, such as `store=10.0.0.1:20160`, `pd=pd-1` or
  * `tidb=10.0.0.1:4000`.
  */
 export function processDomain(role: Role, id: string, name = id): string {

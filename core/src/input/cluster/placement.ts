@@ -18,7 +18,10 @@ export interface LabelWord {
   readonly text: string;
   /** For a label value, the label's key. */
   readonly of?: string;
-  /** The place of the word. For a key that an option only implies, the place of that option. */
+  /**
+   * The place of the word. If a policy's option only implies the key, as `REGIONS` implies `region`, the option's
+   * place.
+   */
   readonly at: Place;
   /** True if the word is inside an SQL string, so that a replacement must not add quotes. */
   readonly bare?: true;

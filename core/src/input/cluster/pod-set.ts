@@ -10,7 +10,7 @@ export interface PodSet {
   readonly name: string;
   /** The ids of its instances. */
   readonly instances: readonly string[];
-  /** The place of the number of Pods (`replicas`). If the manifest omits it, this equals `head`. */
+  /** The place of `replicas`, the number of Pods. If the manifest omits it, the place of the set's name. */
   readonly countAt: Place;
   /** The place of the token that names the set. */
   readonly head: Place;
@@ -41,7 +41,7 @@ export type Amounts = Readonly<Record<'cpu' | 'memory', ScalarNode | undefined>>
 export interface Scheduling {
   /** The topology spread constraints that the scheduler must obey. Each names a Node label to spread the Pods over. */
   readonly spread: readonly Spread[];
-  /** True if any anti-affinity, required or preferred, or tidb-scheduler keeps the Pods apart. */
+  /** True if the Pods are kept apart, either by tidb-scheduler or by a required or preferred anti-affinity. */
   readonly apart: boolean;
   /** True if a required anti-affinity selects these Pods, so that no two of them share a Node. */
   readonly mustBeApart: boolean;

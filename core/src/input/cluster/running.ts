@@ -9,7 +9,7 @@ import type { Sourced } from './source';
 /** PD's state of a store. It is `Disconnected` after 20 s without a heartbeat, and `Down` after `max-store-down-time`. */
 export type RunningStoreState = 'Up' | 'Offline' | 'Tombstone' | 'Disconnected' | 'Down';
 
-/** The further status fields of a store, which mirror those of `pd-ctl store`. Dumps of old versions lack some of them. */
+/** Details of a store, as `pd-ctl store` prints them. Dumps of old versions lack some of them. */
 export interface RunningStatus {
   readonly nodeState?: NodeState;
   /** The time of the last heartbeat, in milliseconds since 1970. */
@@ -93,9 +93,9 @@ export interface RunningState {
   readonly regions?: RunningRegions;
   /** The names of the paused schedulers, such as `balance-leader-scheduler`. */
   readonly pausedSchedulers?: readonly string[];
-  /** The ids of the stores that a scheduler such as evict-leader is configured for, by the scheduler's type. */
+  /** The store ids that each scheduler is configured with. The key is the scheduler's type, such as `evict-leader`. */
   readonly schedulerStores?: Readonly<Record<string, readonly number[] | undefined>>;
-  /** The place of PD's reply that placement rules are disabled, if a dump has that reply. */
+  /** The place in a dump where PD says that placement rules are disabled. */
   readonly rulesOff?: Place;
   /** The place for findings about the dumps as a whole. */
   readonly place: Place;

@@ -19,8 +19,8 @@ export function diskIndexesOf(instances: readonly Instance[], runningOf: Running
 }
 
 /**
- * Returns whether two stores of a machine share a disk. The dumps decide if they list both stores, and otherwise the
- * plan does.
+ * Returns whether two stores of a machine share a disk. Uses the dumps if both stores are in them, and otherwise the
+ * plan.
  */
 function isOneDisk(a: Instance, b: Instance | undefined, runningOf: RunningOf): boolean {
   if (b === undefined) return false;

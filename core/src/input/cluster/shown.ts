@@ -1,6 +1,6 @@
 /**
- * Defines what is known of a running cluster from pasted output that is not a dump of PD, such as
- * `tiup cluster display`. "Shown" means that such output has a fact, and "unseen" that it lacks the fact.
+ * Defines what pasted output, such as that of `tiup cluster display`, says about a running cluster. Dumps of PD are
+ * handled elsewhere. A fact is "shown" if the output has it, and "unseen" if not.
  */
 
 import type { Place } from '../../base/text/tree/node';

@@ -1,4 +1,4 @@
-/** Guesses where machines without labels are, from the TiKV stores in their subnet. */
+/** Guesses the location of an unlabelled machine from the TiKV stores in its subnet. */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -25,9 +25,9 @@ export function statedValue(
 }
 
 /**
- * Returns the labels that the `stores` of one subnet share, from the coarsest level to the last one on which they
- * agree. Returns no labels if the subnet has all `storeCount` stores of the cluster, because it then says nothing
- * about location.
+ * Returns the labels that all `stores` of one subnet have in common, from the coarsest level down to the first
+ * disagreement. A subnet that contains all `storeCount` stores of the cluster says nothing about location, so it gives
+ * no labels.
  */
 export function sharedLocation(
   stores: readonly Instance[],
@@ -55,8 +55,8 @@ function equalsIgnoringCase(one: string | undefined, other: string): boolean {
 }
 
 /**
- * Returns, by a machine's address, the labels that it lacks and that the stores of its subnet share. A machine is
- * skipped if one of its stated labels contradicts those stores.
+ * Returns the guessed labels of each machine, by its address. A machine takes its missing labels from the stores of its
+ * subnet, unless one of its stated labels contradicts them.
  */
 export const locationsBySubnet = remembered((cluster: Cluster): ReadonlyMap<string, Location> => {
   const locations = instanceLocations(cluster);

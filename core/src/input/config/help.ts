@@ -102,7 +102,8 @@ function helpOf(key: ConfigKey, version: string): ConfigHelp {
     bounds: isBounded ? boundsText(key) : undefined,
     allowed: allowedWords(key, version),
     since: key.since,
-    // The empty version stands for any release. A later deprecation counts too, because it matters for an upgrade.
+    // Also report a deprecation in a later release, because it matters for an upgrade. Passing '' searches all
+    // releases.
     deprecated: key.deprecated(version) ?? key.deprecated(''),
     removed: key.removed,
     replacedBy: templateOf(key.replacedBy),

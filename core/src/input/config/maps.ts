@@ -1,4 +1,4 @@
-/** Lists the configuration maps of a cluster, each with its program, version and deployer (TiUP or TiDB Operator). */
+/** Lists the configuration maps of a cluster, each with its component, version and deployer (TiUP or TiDB Operator). */
 
 import { concat } from '../../base/collections/concat';
 import { remembered, rememberedEach } from '../../base/collections/remembered';
@@ -11,7 +11,7 @@ import { type ConfigComponent, configComponents } from '../schemas/config/catalo
 export interface ConfigMap {
   readonly component: ConfigComponent;
   readonly map: MapNode;
-  /** The program's version. Empty if the program has its own version numbers and no file states one. */
+  /** The component's version. Empty if the component is versioned separately (TiProxy) and no file states its version. */
   readonly version: string;
   /** True if no file states the version, so that the version is a guess. */
   readonly guessed: boolean;
@@ -23,6 +23,7 @@ export interface ConfigMap {
 
 /** Returns the file's own configuration maps without duplicates: the shared maps, and then those of single instances. */
 export const configMapsOf = remembered((cluster: Cluster): readonly ConfigMap[] => {
+  // A context is the version and the deployer against which a component's settings are checked.
   const contexts = new Map(
     configComponents.map((component) => [component, configContextOf(cluster, component)]),
   );
@@ -50,7 +51,7 @@ export const configMapsOf = remembered((cluster: Cluster): readonly ConfigMap[] 
   return allMaps.filter(({ map }) => !seen.has(map) && seen.add(map));
 });
 
-/** Caches the maps of each instance. Its second argument encodes the contexts, so a changed context clears the cache. */
+/** Caches the maps of each instance. The second argument is a cache key: when it changes, the cache is cleared. */
 const mapInstancesCached = rememberedEach<Instance, readonly ConfigMap[]>();
 
 /**
@@ -73,7 +74,7 @@ export function componentOfRole(role: Role): ConfigComponent | undefined {
 
 /**
  * The two newest `ConfigMap`s of each YAML map. Two are kept, because a rule may check the same map against a second
- * version of the program.
+ * version of the component.
  */
 const configMapCache = new WeakMap<MapNode, readonly ConfigMap[]>();
 
@@ -96,7 +97,6 @@ function isSameContext(a: ConfigContext, b: ConfigContext): boolean {
   );
 }
 
-/** The version and the deployer against which a component's settings are checked. */
 type ConfigContext = Omit<ConfigMap, 'component' | 'map'>;
 
 /** Returns a component's context. The component's own version overrides the cluster's version. */

@@ -12,8 +12,8 @@ import { refusesRange } from '../schemas/config/reactions';
 import type { ConfigMap } from './maps';
 
 /**
- * Returns whether PD receives the values with the types in which they are written. That holds under TiUP and for TOML
- * text in a manifest. It does not hold for a YAML map in a manifest, because TiDB Operator converts those values.
+ * Returns whether values keep their written types on the way to PD. They do under TiUP, and as TOML text in a manifest.
+ * TiDB Operator converts the values of a YAML map.
  */
 export function reachesPdAsWritten({ component, deployer, map }: ConfigMap): boolean {
   return component === 'pd' && (deployer === 'tiup' || tomlSourceScalarOf(map) !== undefined);
@@ -32,7 +32,7 @@ export function needsDecimalPoint({ type }: ConfigKey, config: ConfigMap): boole
   return type === 'float' && reachesPdAsWritten(config) && !atLeast(config.version, 'v26.3.0');
 }
 
-/** Returns whether a section of PD's configuration, such as `log.file`, is given a value although it needs keys. */
+/** Returns whether a plain value is assigned to a whole section of PD's configuration, such as `log.file`. */
 export function isPdSectionWithValue({ key, value }: ConfigEntry, config: ConfigMap): boolean {
   if (!reachesPdAsWritten(config) || value?.kind === 'map' || configKey('pd', key) !== undefined)
     return false;
@@ -59,7 +59,7 @@ export function faultInPd(
   const isNumber = scalar.type === 'integer' || scalar.type === 'float';
   switch (key.type) {
     case 'float':
-      // A ratio of 80 is reported for its range elsewhere, and not here for its missing decimal point.
+      // An out-of-range integer, such as a ratio of 80, is reported elsewhere. Do not also ask for a decimal point.
       if (scalar.type !== 'integer' || isRefusedAsOutOfRange(scalar.value, key)) return undefined;
       return needsDecimalPoint(key, config) ? 'type' : undefined;
     case 'size':

@@ -26,7 +26,10 @@ export function isRust({ component }: { readonly component: ConfigComponent }): 
   return rustComponents.includes(component);
 }
 
-/** Returns a scalar's type and value as the deployer (TiUP or TiDB Operator) decodes it for the component's file. */
+/**
+ * Returns a scalar's type and value as the deployer (TiUP or TiDB Operator) reads them, before it writes the
+ * component's configuration file.
+ */
 export function decodeConfigScalar(scalar: ScalarNode, { deployer }: ConfigMap): Resolved {
   return resolveScalar(scalar, deployer === 'tiup' ? 'tiup' : 'kubernetes');
 }
@@ -50,7 +53,8 @@ export function faultOf(entry: ConfigEntry, key: ConfigKey, config: ConfigMap): 
   if (isList) return 'type';
   if (config.component === 'tiflash') return faultInTiFlash(decoded, key);
   const pdFault = config.component === 'pd' ? faultInPd(decoded, key, config) : undefined;
-  // `none` means that PD can decode the value. If `pdFault` is undefined, the general rules apply.
+  // PD has its own rules for some values. `none` means that they accept the value, and undefined that they do not
+  // apply.
   return pdFault === 'none' ? undefined : (pdFault ?? faultOfScalar(decoded, key, config));
 }
 

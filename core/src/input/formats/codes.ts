@@ -1,5 +1,5 @@
 /**
- * The finding codes that the readers of all file formats report, with their titles. The lint rules declare their own
+ * The codes and titles of the findings that come from reading a file, in any format. The lint rules declare their own
  * codes.
  */
 import type { Described } from '../../base/findings/described';

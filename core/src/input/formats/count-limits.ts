@@ -40,7 +40,7 @@ export function exceededLimits(cluster: Cluster): ExceededLimit[] {
   for (const { name, count, countAt } of tiflashStatements.filter(setsReplicas))
     checkLimit('copies', sqlTableName(name), count, countAt);
   for (const { name, pods, spec, countAt } of kubernetes?.podSets ?? []) {
-    // `pods` is the map that describes the Pods, and the enclosing `spec` is its fallback.
+    // `replicas` is in a component's own map (`pods`) with TiDB Operator v1, and in the group's `spec` with v2.
     const replicas = find(pods, 'replicas') ?? find(spec, 'replicas');
     checkLimit('pods', name, requestedPods(asScalar(replicas?.value)), countAt);
   }

@@ -39,8 +39,8 @@ export function findPath(map: MapNode | undefined, path: string): Found | undefi
 }
 
 /**
- * A pair below a given path. `rest` is the remainder of the pair's path, such as `zone` for `server.labels.zone`
- * below `server.labels`.
+ * A pair below a given path. `rest` is the remainder of the pair's path. Below `server.labels`, the pair
+ * `server.labels.zone` has the rest `zone`.
  */
 export interface FoundBelow extends Found {
   readonly rest: string;

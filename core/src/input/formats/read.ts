@@ -47,13 +47,16 @@ export interface ReadResult {
   readonly sql?: SqlFile;
 }
 
-/** Reads a parsed file. The content decides its kind, except for settings. An unrelated file has the kind `none`. */
+/**
+ * Reads a parsed file. Settings and SQL files are recognised by their path, and all others by their content. An
+ * unrelated file has the kind `none`.
+ */
 export function readParsed(parsed: ParsedFile): ReadResult {
   const result = readByFormat(parsed);
   const templateFindings = result.clusters.length === 0 ? [] : checkQuotedTemplates(parsed);
   const clusters = result.clusters.map((cluster) => withImportDirectives(cluster, parsed));
-  // Do not report missing fields in a manifest that `import` wrote without seeing the Pods' specification. The
-  // running cluster has those fields. `shown.unseen` lists what the imported output lacked.
+  // If `import` wrote this manifest from output that lacked the Pods' specification, do not report missing fields: the
+  // running cluster has them. `shown.unseen` lists what that output lacked.
   const isPodSpecUnseen = clusters.some(({ shown }) => shown?.unseen.has('pod-spec'));
   const findings = isPodSpecUnseen
     ? result.findings.filter((finding) => !isAboutMissingField(finding))
@@ -134,8 +137,8 @@ function readByFormat(parsed: ParsedFile): ReadResult {
 const unparsableCodes = new Set(['yaml/too-large', 'yaml/too-deep', 'yaml/binary']);
 
 /**
- * Guesses the kind of a file that could not be parsed because it is too large, too deep or binary. The kind is needed
- * because the parser's problem is reported only for a file of a known kind. Returns `none` for any other file.
+ * Guesses the kind of a file that is too large, too deep or binary, and so could not be parsed. Returns `none` for any
+ * other file. The guess is needed because parse errors are reported only for files of a known kind.
  */
 function guessUnparsableKind({ problems, text: raw }: ParsedFile): DocumentKind {
   if (!problems.some(({ code }) => unparsableCodes.has(code))) return 'none';

@@ -90,8 +90,8 @@ function readLocationLabels(value: YamlNode | undefined): {
     };
   }
   if (resolved?.kind === 'scalar' && resolved.text.trim() !== '') {
-    // PD splits a string at its commas, so the same is done here. TiUP rejects a string, which another finding
-    // reports.
+    // PD splits a string at its commas, so the same is done here. TiUP accepts only a list; that error is reported
+    // elsewhere.
     const labels = resolved.text.split(',').map((level) => level.trim());
     return { value: fromFile(labels, resolved), places: labels.map(() => resolved) };
   }

@@ -1,6 +1,6 @@
 /**
- * Reads the directives that the `import` command writes into a file, for facts about the running cluster that the
- * format has no key for. A directive is a `name=value` in a comment that starts with `# regionwise:`.
+ * Reads directives, which are comments of the form `# regionwise: name=value`. The `import` command uses them to record
+ * facts about the running cluster when the file format has no key for them.
  */
 
 import type { Directive, ParsedFile } from '../../base/text/tree/node';
@@ -11,18 +11,16 @@ import { type ShownState, stateOfWord, unseenWords } from '../cluster/shown';
 const directiveNames = [
   // `unknown=max-replicas,tidb` lists the facts that the import could not see.
   'unknown',
-  // `seen-states=pd,tikv` lists the roles for which it saw the state of every node.
+  // `seen-states=pd,tikv` says that the import saw the state of every PD and TiKV node.
   'seen-states',
   // `pd-leader=10.0.0.1:2379` names PD's leader.
   'pd-leader',
-  // `state=Down` is on the line of a node's host. A manifest has no line for a Pod, so `pod=NAME` precedes it there.
+  // `state=Down` applies to the node whose `host` is on the same line. A Pod has no line in a manifest, so it is named:
+  // `pod=NAME state=Down`.
   'state',
 ];
 
-/**
- * Returns the cluster with its field `shown` set to the facts that the directives give. Unrecognized values are
- * ignored.
- */
+/** Returns the cluster with the directives' facts in its `shown` field. Unrecognized values are ignored. */
 export function withImportDirectives(cluster: Cluster, { directives, text }: ParsedFile): Cluster {
   if (!directives.some(({ name }) => directiveNames.includes(name))) return cluster;
   const valuesOf = (directiveName: string) =>
@@ -41,7 +39,7 @@ export function withImportDirectives(cluster: Cluster, { directives, text }: Par
       statesById.set(previousDirective.value, nodeState);
     else statesByLine.set(line, nodeState);
   }
-  // `head` is the token that stands for an instance, which is the value of its `host`.
+  // `head` is the place of the instance's `host` value.
   for (const { id, host, head } of statesByLine.size === 0 ? [] : cluster.instances) {
     const nodeState = host === undefined ? undefined : statesByLine.get(lineBreakBefore(absolute(head).from));
     if (nodeState !== undefined) statesById.set(id, nodeState);

@@ -17,8 +17,8 @@ export function mayBeManifest(text: string): boolean {
 const ownFileNames = /\.(?:plan|scenario|regionwise)\.ya?ml$/i;
 
 /**
- * Matches TiUP's section names, TiDB Operator's kinds, and the essential keys of plans and scenarios. For most
- * sections it matches only the ending, so that a misspelt name matches too.
+ * Matches TiUP's section names, TiDB Operator's kinds, and the essential keys of plans and scenarios. A part of a
+ * section name is enough, so that a misspelling such as `tikw_servers` matches too.
  */
 const yamlKeywords =
   /server|_masters|_workers|alertmanagers|monitored|TidbCluster|pingcap|workload|objectives|events/i;

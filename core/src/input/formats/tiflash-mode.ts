@@ -3,10 +3,7 @@ import { asScalar } from '../../base/text/tree/walk';
 import type { TiFlashMode } from '../cluster/cluster';
 import { findPath } from './keys';
 
-/**
- * Returns whether `flash.disaggregated_mode` in a TiFlash configuration makes it a Write Node or a Compute Node, or
- * undefined if neither.
- */
+/** Reads `flash.disaggregated_mode`. Returns undefined unless it selects a Write Node or a Compute Node. */
 export function tiflashModeIn(config: MapNode | undefined): TiFlashMode | undefined {
   const mode = asScalar(findPath(config, 'flash.disaggregated_mode')?.value)?.text;
   if (mode === 'tiflash_write') return 'write';

@@ -52,8 +52,8 @@ export interface ImportedNode {
   /** The node's other ports. */
   readonly ports?: Ports;
   /**
-   * The same ports under their less likely keys. TiUP lists TiFlash's ports without names, in an order that depends
-   * on its version.
+   * A second, less likely guess at `ports`. TiUP lists TiFlash's ports without names, in an order that depends on its
+   * version.
    */
   readonly alternativePorts?: Ports;
   /** The name of a PD member. */

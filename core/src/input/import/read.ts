@@ -24,8 +24,8 @@ import { messages } from './terminal/messages';
 /** How many characters `looksPasted` reads. They cover a banner and a few commands before the first known output. */
 const headLength = 16_384;
 /**
- * Matches `SELECT *` from a table whose columns are known. If the result of this query is not recognized, it must be
- * truncated.
+ * Matches `SELECT *` from a known table. Its complete result is always recognized, so an unrecognized result means that
+ * the paste is truncated.
  */
 const selectAllQuery = /select\s+\*\s+from\s+(?:\S+\.)?`?(?:tikv_store_status|cluster_info)\b/i;
 /**
@@ -79,8 +79,8 @@ function readLines(text: string): ImportResult {
       command = line.text;
       usedDatabase = /> use `?([^\s`;]+)/i.exec(command)?.[1] ?? usedDatabase;
     } else if (command !== '' && continuedPrompt.test(line.text)) command += line.text.replace('->', '');
-    // Keep the lines outside any output for the schema. Prompts are dropped, except that a statement at an SQL prompt
-    // may define a table, and a `$` alone may be an SQL delimiter.
+    // Collect the lines that belong to no output, to read them as a schema later. Drop prompts, with two exceptions: a
+    // statement at an SQL prompt may define a table, and a lone `$` may be an SQL delimiter.
     if (block === undefined && (!isPrompt(line.text) || sqlPrompt.test(line.text) || line.text === '$'))
       remainingLines.push(line);
     at = Math.max(block?.end ?? 0, at + 1);
@@ -98,7 +98,8 @@ function readLines(text: string): ImportResult {
  * only changes rows. Returns undefined if the text is not SQL.
  */
 export function readOtherSql(path: string, text: string): ImportResult {
-  // A `.sql` file is accepted even if it has only queries or comments.
+  // `anySql` says which SQL is accepted. A `.sql` file is always accepted, even if it has only queries or comments. Any
+  // other file must have a statement that changes something.
   const anySql = /\.sql$/i.test(path) ? 'always' : 'changes';
   return withinLineLimit(text, (checkedText) => readDdl(linesOf(checkedText), { anySql }));
 }
@@ -157,8 +158,8 @@ function readStatements({ rows }: Table, command: string, usedDatabase: string):
 }
 
 /**
- * Reads the remaining lines as a schema. `hasOutput` is true if the text also had recognized output, in which case
- * more kinds of SQL are accepted.
+ * Reads the remaining lines as a schema. If the text also had recognized output (`hasOutput`), SQL that changes
+ * something other than the schema is accepted too.
  */
 function readRest(remainingLines: readonly Line[], hasOutput: boolean): ImportResult {
   if (!remainingLines.some(({ text }) => /(?:create|alter|drop|rename)(?:\s|$)/i.test(text)))

@@ -1,7 +1,6 @@
 /**
- * Defines the checks that model a server's validation of its configuration, and the functions that build them. A
- * check compares terms. A `Term` is a setting, a constant or a formula, and its function `of` evaluates it to an
- * `Amount`.
+ * Models how a server validates its configuration. Most checks compare two `Term`s: settings, constants or formulas.
+ * `term.of(config)` evaluates a term to an `Amount`.
  */
 
 import type { Severity } from '../../../base/findings/finding';
@@ -14,8 +13,8 @@ export interface ConfigCheck {
   /** All keys that the check reads. A trailing dot means a whole section. The check runs only if a file sets one of them. */
   readonly keys: readonly string[];
   /**
-   * The server's releases that introduced the check, in ascending order. All but the last got it as a backport.
-   * Undefined if all releases have the check.
+   * The releases that introduced the check, in ascending order. There are several if it was backported to older release
+   * lines. Undefined if all releases have the check.
    */
   readonly since?: readonly string[];
   /** The releases that removed the check, in the same form as `since`. */
@@ -76,8 +75,8 @@ function failsComparison(a: number, comparison: Comparison, b: number): boolean 
 }
 
 /**
- * Returns a check that the server refuses to start unless a comparison holds, as in `must('a', '<=', 'b')`. A string
- * is the key of a setting.
+ * Builds a check from a comparison, as in `must('a', '<=', 'b')`. The server refuses to start unless the comparison
+ * holds. A string operand is the key of a setting.
  */
 export function must(left: string | Term, comparison: Comparison, right: string | Term): ConfigCheck {
   const [leftTerm, rightTerm] = [termOf(left), termOf(right)];
@@ -86,8 +85,8 @@ export function must(left: string | Term, comparison: Comparison, right: string 
     judge: (values) => {
       const [a, b] = [leftTerm.of(values), rightTerm.of(values)];
       if (!failsComparison(a.value, comparison, b.value)) return undefined;
-      // The message starts with a setting that a file sets, so the sides are swapped if only the right side depends
-      // on such a setting.
+      // An amount's `keys` lists only keys that a file sets. The message should start with such a key, so swap the
+      // sides if only the right side has any.
       const isSwapped = a.keys.length === 0 && b.keys.length > 0;
       const { swapped } = comparisons[comparison];
       return {

@@ -27,7 +27,7 @@ function refusedIf(
   return { keys, judge: (values) => (isRefused(values) ? { template } : undefined) };
 }
 
-/** Makes a check report an invalid value. By default, a check reports a contradiction between settings. */
+/** Makes a check report an invalid value instead of the default finding, a contradiction between settings. */
 function asValueCheck(check: ConfigCheck): ConfigCheck {
   return { ...check, code: refusedValueCode };
 }
@@ -41,7 +41,7 @@ function refusedIfText(key: string, isRefused: (text: string) => boolean, templa
   return asValueCheck(refusedIf([key], hasRefusedText, template));
 }
 
-/** Returns a check that rejects 0. For most keys PD replaces 0 with the default, but for this key it does not. */
+/** Returns a check that rejects 0. It is for the few keys whose 0 PD does not replace with the default. */
 function notZero(key: string): ConfigCheck {
   const template = refusesToStart(tr('{key} must not be 0', { key }));
   return asValueCheck(refusedIf([key], (values) => numberOf(values, key) === 0, template));
@@ -121,8 +121,8 @@ const spaceRatioTerm = (name: string) => settingTerm(`schedule.${name}-space-rat
 const highBelowLowCheck = must(spaceRatioTerm('high'), '<', spaceRatioTerm('low'));
 
 /**
- * Checks that `high-space-ratio` is below `low-space-ratio`. It drops the fixes (`changes`) that `must` suggests,
- * which suit only integers.
+ * Checks that `high-space-ratio` is below `low-space-ratio`. The fixes that `must` suggests in `changes` are dropped,
+ * because they work only for integers.
  */
 const spaceRatioCheck: ConfigCheck = {
   ...highBelowLowCheck,
@@ -147,7 +147,8 @@ const traceFlowKey = 'pd-server.trace-region-flow';
 const roundFlowKey = 'pd-server.flow-round-by-digit';
 
 const pdServerChecks: readonly ConfigCheck[] = [
-  // Releases without `trace-region-flow` refuse that key with any value. The rule `config/removed` reports that.
+  // This applies to releases that still have `trace-region-flow`. The others refuse that key with any value, which the
+  // rule `config/removed` reports.
   refusedIf(
     [traceFlowKey, roundFlowKey],
     (values) =>

@@ -13,7 +13,7 @@ export type Unit = 'size' | 'duration' | 'number';
 export interface Amount {
   /** The value in bytes, in milliseconds or as a plain number. NaN if it is unknown. */
   readonly value: number;
-  /** The keys that the value depends on and that a file sets. */
+  /** The keys that the value depends on. Only keys set in a file are listed. */
   readonly keys: readonly string[];
   /** The key, if the amount is a setting. Undefined for a formula, a constant and a hardware figure. */
   readonly key?: string;

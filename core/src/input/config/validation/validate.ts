@@ -1,4 +1,4 @@
-/** Runs the checks that a server makes at start-up over one configuration, and selects the fixes that work. */
+/** Validates one configuration with the server's own start-up checks, and keeps only the suggested fixes that work. */
 
 import { append } from '../../../base/collections/maps';
 import { introducingRelease, ltsReleases } from '../../../base/facts/versions';
@@ -31,11 +31,14 @@ export function validationOf(checks: readonly ConfigCheck[]): Validation {
 /** A failed check with the reason for the failure. */
 export interface Refused extends ConfigRefusal {
   readonly check: ConfigCheck;
-  /** The keys in the files that are involved. There is at least one. */
+  /** The involved keys that a file sets. There is at least one. */
   readonly keys: readonly string[];
 }
 
-/** Lets an instance reuse the result for the shared settings. Only the checks that read its own keys run again. */
+/**
+ * Lets an instance reuse the validation of the shared settings. A check runs again only if it reads a key that the
+ * instance sets itself.
+ */
 export interface Overlay {
   /** The keys that the instance sets itself. */
   readonly keys: readonly string[];
@@ -44,9 +47,8 @@ export interface Overlay {
 }
 
 /**
- * Returns what the server rejects. The server stops at the first fault, but this function continues. It omits a
- * failure that involves a key that is already reported. Each failure keeps only the changes that fix it and break
- * nothing else.
+ * Returns all that the server would reject, although the server itself stops at the first fault. Each key is reported
+ * at most once. A failure's `changes` are its suggested fixes; only those that work and break nothing else are kept.
  */
 export function validate(validation: Validation, values: EffectiveConfig, overlay?: Overlay): Refused[] {
   const allFailures =
@@ -65,7 +67,7 @@ export function validate(validation: Validation, values: EffectiveConfig, overla
       refusals(validation, applyChange(values, change, refused)).every(({ check }) =>
         otherFailedChecks.has(check),
       );
-    // A change without a value removes the key.
+    // Also suggest removing the first key. A change without a value means removal.
     const removal = refused.keys.slice(0, 1).map((key) => ({ key }));
     const changes = [...(refused.changes ?? []), ...removal].filter(isWorkingFix);
     return { ...refused, changes, ...downgradeIfGuessed(refused, values) };
@@ -137,8 +139,8 @@ function isInVersion({ since, until }: ConfigCheck, version: string): boolean {
 }
 
 /**
- * Returns the configuration after a change. The changed setting is a copy of a setting that the failure involves,
- * with a new key and value. The copy's position in the file is wrong, but no check reads it.
+ * Returns the configuration after a change. To build the new entry, it copies the entry of the failure's first key and
+ * replaces the key and the value. The copy's position in the file is wrong, but no check reads it.
  */
 function applyChange(values: EffectiveConfig, { key, value }: Change, { keys }: Refused): EffectiveConfig {
   const set = new Map(values.stated);

@@ -1,4 +1,4 @@
-/** Decodes scalars as Kubernetes does, which converts YAML 1.1 to JSON. */
+/** Decodes scalars the way Kubernetes does: by converting YAML 1.1 to JSON. */
 
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { readInteger, resolveScalar } from '../../../base/text/tree/scalar';

@@ -14,7 +14,7 @@ import type { PodSet, Spread, Zone, Zones } from '../../cluster/pod-set';
 import type { PlannedZone } from '../plan/plan';
 import { isZoneKey, isZoneSpread } from './scheduling';
 
-/** Returns the cluster with the labels that its manifests alone give to the Pods. */
+/** Returns the cluster with its Pods labelled from the manifests alone, without a plan. */
 export function withDomains(cluster: Cluster): Cluster {
   return withSites(cluster, []);
 }
@@ -34,7 +34,7 @@ export function withSites(cluster: Cluster, sites: readonly PlannedZone[]): Clus
   const knownZones = [
     ...new Map(knownSites.map(({ zone, at }) => [zone, { name: zone, at, weight: 1 }])).values(),
   ];
-  // Give the known zones to each set of Pods that is spread evenly over zones that the manifest does not name.
+  // If a manifest spreads Pods evenly over zones without naming them, use the known zones.
   const podSets = kubernetes.podSets.map((set) => {
     const spread = unnamedZoneSpread(set);
     if (spread === undefined || knownZones.length === 0) return set;
@@ -123,8 +123,8 @@ function dumpedPodIds({ running }: Cluster): ReadonlySet<string> {
 }
 
 /**
- * Returns a Node's label for each level, with the level as its key. The level `zone` also matches the Node's label
- * `topology.kubernetes.io/zone`, and likewise for the region and the host.
+ * Picks a Kubernetes Node's label for each level, and renames its key to the level. For example, the level `zone` also
+ * matches `topology.kubernetes.io/zone`. The region and the host work likewise.
  */
 export function statedLabels(nodeLabels: readonly Label[] | undefined, levels: readonly string[]): Label[] {
   return levels.flatMap((level) => {
@@ -138,13 +138,13 @@ export function statedLabels(nodeLabels: readonly Label[] | undefined, levels: r
 type LabelsByPod = ReadonlyMap<string, readonly Label[]>;
 
 /**
- * The fewest zones in which a plan must place Pods for these zones to be used for the other Pods too. A plan with
- * fewer is probably unfinished.
+ * If the plan puts individual Pods in at least this many zones, the other Pods are assumed to use the same zones. A
+ * plan with fewer zones is probably unfinished.
  */
 const minZones = 3;
 
 /**
- * Returns the zones in which the plan places single Pods, as a substitute for `sites`. Returns none if the plan has
+ * Returns the zones that the plan gives to individual Pods, as a substitute for `sites`. Returns none if the plan has
  * `sites`.
  */
 function sitesOfPods(statedLabelsByPod: LabelsByPod, hasSites: boolean): PlannedZone[] {
@@ -157,7 +157,10 @@ function sitesOfPods(statedLabelsByPod: LabelsByPod, hasSites: boolean): Planned
   return !hasSites && new Set(sites.map(({ zone }) => zone)).size >= minZones ? sites : [];
 }
 
-/** Adds labels to a Pod. Labels from a manifest or a dump come first, then the plan's (`stated`), then `assumed`. */
+/**
+ * Adds labels to a Pod. For the same key, a manifest or a dump wins over the plan (`stated`), and the plan wins over
+ * `assumed`.
+ */
 function withLabels(pod: Instance, stated: readonly Label[], assumed: readonly Label[]): Instance {
   if (stated.length + assumed.length === 0) return pod;
   const labels = [...pod.labels.filter(({ where }) => where !== 'scheduling')];
@@ -171,8 +174,8 @@ function zoneLabel(labels: readonly Label[] | undefined): Label | undefined {
 }
 
 /**
- * Returns the constraint that spreads Pods evenly over zones that the manifest does not name. A constraint with a
- * `maxSkew` above 1 is ignored, because it does not determine the number of Pods in each zone.
+ * Returns the constraint that spreads the Pods evenly over zones, provided that the manifest names no zones. A
+ * constraint with a `maxSkew` above 1 is ignored, because it does not determine the number of Pods in each zone.
  */
 export function unnamedZoneSpread({ scheduling: { zones, spread } }: PodSet): Spread | undefined {
   return zones === undefined
@@ -181,8 +184,8 @@ export function unnamedZoneSpread({ scheduling: { zones, spread } }: PodSet): Sp
 }
 
 /**
- * Returns a label of each level for each Pod. Returns no labels at all if there is no TiKV Pod, or if any level of a
- * TiKV Pod is unknown.
+ * Returns each Pod's labels, one per level. Returns no labels at all if there is no TiKV Pod, or if any level of a TiKV
+ * Pod is unknown.
  */
 function assumedLabels(
   podSets: readonly PodSet[],

@@ -68,8 +68,8 @@ function rewordMisplacedPodField(finding: Finding, podFields: ReadonlySet<string
 }
 
 /**
- * Returns whether a finding says that the template lacks a required field which was written directly in `spec` instead.
- * Such a finding is dropped, because the misplaced field is reported already.
+ * Returns true for a "required field" finding whose field is in `spec` instead of the template. Such a finding is
+ * dropped, because the misplaced field is reported already.
  */
 function isMissingBecauseMisplaced({ code, upstreamPath = '' }: Finding, root: MapNode): boolean {
   const key = /^spec\.template\.spec\.(\w+)$/.exec(upstreamPath)?.[1];

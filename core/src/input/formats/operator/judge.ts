@@ -23,7 +23,8 @@ import { refusedAtCreation, refusedAtUpdate } from './webhook';
  */
 export function judgeManifest(root: MapNode, isFragment: boolean): Finding[] {
   const spec = mapAt(root, 'spec');
-  // A fragment with `spec.cluster` joins another TidbCluster, so it is a complete manifest.
+  // A fragment with `spec.cluster` joins another TidbCluster. It is only a part of the cluster, but a complete
+  // manifest.
   const isIncomplete = isFragment && find(spec, 'cluster') === undefined;
   // An excerpt, such as a Kustomize patch or an example from the docs, may omit the version and the storage.
   const isExcerpt = isIncomplete || (spec !== undefined && lacksReplicas(spec));

@@ -54,8 +54,8 @@ function candidateKinds(name: string, validKinds: readonly string[]): readonly s
 }
 
 /**
- * Returns the valid kinds of an object's API group, but only if the object's kind is invalid. A kind with a template
- * expression counts as valid.
+ * If an object's kind is unknown in its API group, returns the group's valid kinds. Otherwise returns undefined, also
+ * for a kind that is a template expression.
  */
 function validKindsIfUnknown(map: MapNode): readonly string[] | undefined {
   const validKinds = kindsByGroup.get(apiGroupOf(map));

@@ -74,7 +74,10 @@ function isEmpty(node: YamlNode | undefined): boolean {
   return resolvedNode === undefined || (resolvedNode.kind === 'sequence' && resolvedNode.items.length === 0);
 }
 
-/** Returns whether a folder setting of TiFlash differs from the one folder that TiDB Operator uses on the data volume. */
+/**
+ * Returns whether a directory list of TiFlash is anything but TiDB Operator's own choice: a single, fixed folder on the
+ * data volume.
+ */
 function overridesManagedFolder(key: string, value: YamlNode | undefined, spec: MapNode): boolean {
   const folder = managedFolders[key];
   if (folder === undefined) return false;

@@ -13,7 +13,7 @@ import { itemsOf } from './validate/component';
 
 const monitorKinds = ['TidbMonitor', 'TidbNGMonitoring', 'TidbDashboard'];
 
-/** Returns the cluster with the monitoring objects that name it in `spec.clusters`. */
+/** Attaches to the cluster every monitoring object whose `spec.clusters` lists it. */
 export function withMonitors(cluster: Cluster, files: readonly ParsedFile[]): Cluster {
   const { kubernetes } = cluster;
   const monitors = monitorsOf(cluster, files);
@@ -23,8 +23,8 @@ export function withMonitors(cluster: Cluster, files: readonly ParsedFile[]): Cl
 }
 
 /**
- * Returns the cluster with the Prometheus Pods of its TidbMonitors in `kubernetes.prometheus`. The Pods are not added
- * to `instances`, which `withMonitorPods` does.
+ * Returns the cluster with the Prometheus Pods of its TidbMonitors in `kubernetes.prometheus`. Leaves `instances`
+ * unchanged.
  */
 export function withPrometheus(cluster: Cluster, files: readonly ParsedFile[]): Cluster {
   const { kubernetes } = cluster;
@@ -45,7 +45,7 @@ export const withMonitorPods = remembered((cluster: Cluster): Cluster => {
   };
 });
 
-/** Returns whether a file has a TidbMonitor whose Prometheus is sized with the cluster. */
+/** Returns whether a file has a TidbMonitor that gives this cluster Prometheus Pods. */
 export function hasPrometheusOf(cluster: Cluster, file: ParsedFile): boolean {
   return monitorsOf(cluster, [file]).some((root) => prometheusOf(root).length > 0);
 }

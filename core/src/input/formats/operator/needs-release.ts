@@ -27,8 +27,8 @@ interface NewerField {
 }
 
 /**
- * Returns one finding for each release that the object needs, at the first field that needs it. The findings are only
- * information, because the file does not say which release is installed.
+ * Returns one finding for each newer release that a Kubernetes object needs, placed at the first field from that
+ * release. The severity is only `information`, because the file does not say which release is installed.
  */
 export function checkReleases(kind: string, root: MapNode): readonly Finding[] {
   // The empty path asks for the release that introduced the kind itself.

@@ -30,7 +30,7 @@ export function parsePodAddress(address: string): PodAddress | undefined {
   return pod === undefined ? undefined : { pod, namespace, domain };
 }
 
-/** Returns whether two addresses may be the same Pod: all parts that both have are equal. */
+/** Returns whether two addresses may be the same Pod. An unknown namespace or domain matches any other. */
 export function mayBeSamePod(one: PodAddress, other: PodAddress): boolean {
   const agree = (key: 'namespace' | 'domain') =>
     one[key] === '' || other[key] === '' || one[key] === other[key];

@@ -4,8 +4,8 @@ import type { MapNode } from '../../../base/text/tree/node';
 import { textAt } from '../../../base/text/tree/walk';
 
 /**
- * Returns the key of the annotation in which the `import` command lists Pods with irregular names. The regular names
- * are CLUSTER-COMPONENT-0 and so on, and `suffix` is their COMPONENT.
+ * Returns the annotation key under which `import` lists Pods with irregular names. A regular name is
+ * `<cluster>-<suffix>-<ordinal>`, such as `db-tikv-0`.
  */
 export function podsAnnotation(suffix: string): string {
   return `regionwise/${suffix}-pods`;

@@ -17,9 +17,9 @@ import { podNames } from './pod-names';
 import { componentContainer, componentDisk, podResources } from './resources';
 
 /**
- * The properties that all Pods of one set share. A set is one component of a TidbCluster, one group of TiDB Operator
- * v2, or one TidbMonitor. `node` is the YAML map that describes the Pods, and `head` is the place at which their
- * findings point.
+ * The properties shared by a set of Pods: one component of a TidbCluster, one group of TiDB Operator v2, or one
+ * TidbMonitor. `node` is the YAML map that describes the Pods, and `head` is the token to underline in a finding about
+ * them.
  */
 export type PodTemplate = Pick<Instance, 'role' | 'resources' | 'place' | 'head' | 'node'> &
   Partial<Configs> & {
@@ -93,8 +93,8 @@ export function readPods(source: PodSource): Instance[] {
 }
 
 /**
- * Returns how many Pods `replicas` asks for, or 0 if it is unreadable. A quoted number counts, although Kubernetes
- * rejects it.
+ * Returns how many Pods `replicas` asks for, or 0 if it is unreadable. Accepts a quoted number, although Kubernetes
+ * does not.
  */
 export function requestedPods(replicas: ScalarNode | undefined): number {
   return decodeReplicas(replicas && { ...replicas, style: 'plain' }) ?? 0;

@@ -1,6 +1,7 @@
 /**
- * Computes the CPU, the memory and the data volume that TiDB Operator gives one Pod. In v1, a component of a
- * TidbCluster describes the Pods. In v2, a group such as a TiKVGroup does, and `podSpec` is its `spec.template.spec`.
+ * Computes the CPU, the memory and the data volume that TiDB Operator gives one Pod. Operator v1 describes Pods in a
+ * *component* of a TidbCluster. Operator v2 describes them in the `spec.template.spec` (here `podSpec`) of a *group*,
+ * such as a TiKVGroup.
  */
 
 import { present } from '../../../base/collections/present';
@@ -17,9 +18,8 @@ import { configTree } from './config/config';
 import { itemsOf, textOf } from './validate/component';
 
 /**
- * Returns the requests and limits of a component of a TidbCluster. `containerName` names the server's container. An
- * item of `additionalContainers` with that name overrides them (v1.6, pkg/manager/member/utils.go,
- * MergePatchContainers).
+ * Returns the requests and limits of a TidbCluster's component. They can be overridden in `additionalContainers`, by an
+ * item with the same name as the server's container (v1.6, pkg/manager/member/utils.go, MergePatchContainers).
  */
 export function componentContainer(component: MapNode | undefined, containerName: string): Container {
   const [requests, limits] = [mapAt(component, 'requests'), mapAt(component, 'limits')];
@@ -71,9 +71,8 @@ export function podResources(
 }
 
 /**
- * Returns whether TiDB Operator v1 claims a volume with the size `requests.storage` for a component. It ignores that
- * field for other components (pkg/controller/controller_utils.go, ContainerResource and the callers of
- * ParseStorageRequest).
+ * Returns true for the components that get a volume of the size `requests.storage`. TiDB Operator v1 ignores that field
+ * for all others (pkg/controller/controller_utils.go, ContainerResource and the callers of ParseStorageRequest).
  */
 export function claimsRequestedStorage(component: string): boolean {
   return component === 'pd' || component === 'tikv' || component === 'pump';
@@ -93,9 +92,9 @@ export function componentDisk(component: MapNode | undefined, role: Role, cluste
     ? quantityAt(mapAt(component, 'requests'), 'storage')
     : undefined;
   if (requestedSize === undefined || role !== 'tikv') return requestedSize;
-  // Return the smaller of the limit and the request. TiKV uses `limits.storage` as its capacity, and reports the
-  // smaller of that and its file system's size to PD (components/raftstore/src/store/worker/pd.rs). A local volume is
-  // the exception: its claim gets a whole disk, whatever it requests, so the limit counts even if it is larger.
+  // TiKV's capacity is the smaller of `limits.storage` and its file system's size
+  // (components/raftstore/src/store/worker/pd.rs). The file system normally has the requested size. A local volume is a
+  // whole disk regardless of the request, so there only the limit counts.
   const capacity = quantityAt(mapAt(component, 'limits'), 'storage');
   if (capacity === undefined || capacity.value <= 0) return requestedSize;
   const storageClass = textOf(component, 'storageClassName') ?? textOf(clusterSpec, 'storageClassName');

@@ -37,11 +37,11 @@ export function readScheduling(component: MapNode, clusterSpec: MapNode, labels:
   const selfSelectingTerms = terms.filter(({ map }) => selects(mapAt(map, 'labelSelector'), labels));
   // TiDB Operator's own scheduler also keeps the Pods on different Nodes.
   const apart = selfSelectingTerms.length > 0 || scheduler === 'tidb-scheduler';
-  // A stray term selects only other Pods, so it does not keep these Pods apart.
+  // If no term selects these Pods, the anti-affinity does not keep them apart.
   const stray = apart ? undefined : terms[0]?.map;
   const isOnlyPreferred =
     scheduler !== 'tidb-scheduler' && selfSelectingTerms.every(({ isRequired }) => !isRequired);
-  // `wish` is the first term if the Pods only prefer to be apart, so that they may still share a Node.
+  // Pods that only prefer to be apart may still share a Node.
   const wish = isOnlyPreferred ? selfSelectingTerms[0]?.map : undefined;
   return {
     spread,
@@ -116,8 +116,8 @@ export function zoneIn(labels: MapNode | undefined): ScalarNode | undefined {
 }
 
 /**
- * Returns the zones that a required node affinity allows. Its terms are alternatives, so only a single term is read.
- * `isSpread` says whether a constraint spreads the Pods evenly over those zones.
+ * Returns the zones that a required node affinity allows. An affinity with several terms yields undefined, because the
+ * terms are alternatives. `isSpread` says whether a constraint spreads the Pods evenly over the zones.
  */
 export function requiredZones(affinity: MapNode | undefined, isSpread: boolean): Zones | undefined {
   const requiredAffinity = mapAt(affinity, 'nodeAffinity', requiredKey);

@@ -53,7 +53,7 @@ export function checkTidbCluster(root: MapNode): Finding[] {
 }
 
 /**
- * Returns whether this module reports a schema error with a clearer finding of its own: a missing `spec`, a component
+ * Returns true for the schema errors that this module replaces with clearer findings: a missing `spec`, a component
  * beside `spec`, or faulty `replicas`. `upstreamPath` is the field's path as the API server names it.
  */
 function isReportedElsewhere({ code, upstreamPath }: Finding): boolean {

@@ -39,9 +39,9 @@ export function readTidbCluster(parsed: ParsedFile, root: MapNode, place: Place)
     sections.push({ role, name: `spec.${key}`, key: pair.key, place: pair });
     const component = asMap(pair.value);
     const hasConfig = jsonType(find(component, 'config')?.value) !== 'null';
-    // Without `config`, the settings may be in a ConfigMap, which the Helm chart names with a digest.
+    // Without `config`, the settings may be in a ConfigMap. The Helm chart puts a digest into that ConfigMap's name.
     const mounted = hasConfig ? undefined : mountedConfig(parsed, metadata, key);
-    // A digest without its ConfigMap means that PD has settings which this file does not show.
+    // If `metadata` has a digest but the ConfigMap is missing, PD has settings that this file does not show.
     if (role === 'pd') lacksPdConfigMap = !hasConfig && !mounted && digestOf(metadata, key) !== undefined;
     const pods = readPods({ cluster: name, suffix, role, port, component, spec, pair, annotations, mounted });
     instances.push(...pods);
@@ -92,7 +92,7 @@ function pdServices(clusterName: string, pair: Pair | undefined): Instance[] {
   });
 }
 
-/** Returns the cluster's namespace, and in `joins` the other TidbCluster that its `spec.cluster` names, if any. */
+/** Returns the cluster's namespace. If `spec.cluster` names another TidbCluster, also returns that cluster as `joins`. */
 function identityOf(
   metadata: MapNode | undefined,
   spec: MapNode | undefined,

@@ -93,7 +93,7 @@ function checkPdConfig(pd: MapNode | undefined, oldPd: MapNode | undefined, spec
   if (pd === undefined || oldPd === undefined) return [];
   const findings: Finding[] = [];
   const configNode = find(pd, 'config')?.value;
-  // A first configuration has nothing to be compared with. A removed configuration is left to `checkRemovedFields`.
+  // Compare only if both versions have a `config`. `checkRemovedFields` reports its removal.
   if (configNode === undefined || find(oldPd, 'config')?.value === undefined) return [];
   const [newSettings, oldSettings] = [configValues(configNode), configValues(find(oldPd, 'config')?.value)];
   for (const name of ['schedule', 'replication']) {

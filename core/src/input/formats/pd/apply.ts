@@ -46,7 +46,7 @@ export function withState(cluster: Cluster, state: RunningState): Cluster {
     ...cluster,
     version: versionOf(cluster, state),
     instances: [...instances, ...unlisted.map(([instance]) => instance)],
-    // `rulesOff` is the place of PD's reply that placement rules are disabled.
+    // `rulesOff` is set if a dump contains PD's reply that placement rules are disabled. It points to that reply.
     replication:
       state.rulesOff === undefined || !replication.enablePlacementRules.value
         ? replication
@@ -62,9 +62,9 @@ export function withState(cluster: Cluster, state: RunningState): Cluster {
 }
 
 /**
- * Returns the replication settings, with those that an imported cluster lacks filled in. `shown.unseen` lists the
- * settings that the imported output did not show. Their values come from the dumped placement rule pd/default,
- * because PD keeps that rule equal to the settings.
+ * Fills in the replication settings that were missing from the output from which the cluster was imported
+ * (`shown.unseen`). The values come from the dump of the placement rule pd/default, which PD keeps in sync with the
+ * settings.
  */
 function replicationWithDefaultRule({ replication, shown, placement }: Cluster): Replication {
   const defaultRule = placement?.ruleFiles

@@ -1,6 +1,6 @@
 /**
- * Reads and validates one dump. The JSON's content decides the kind of the dump, and the file's name only says which
- * kind was expected. The name decides only for a few replies that their content does not identify.
+ * Reads and validates one dump. Its kind is detected from the content, and compared with the kind that the file name
+ * suggests. A few replies cannot be recognised by content, so their file name alone decides.
  */
 
 import { present } from '../../../base/collections/present';
@@ -76,8 +76,8 @@ export function readDump(path: string, text: string, fullText = wholeText(text))
   }
   const { contents, fault, findings } = parseDump(detectedKind, block, from, fullText);
   if (fault !== undefined) return dumpWithOnly(syntaxFinding(block, fault, detectedKind));
-  // An empty list of Regions gets no finding if the file's name is unknown. It may be a reply that is validly empty,
-  // such as that of PD's API `regions/check/miss-peer` or `regions/count`.
+  // Some replies are validly empty, such as those of PD's `regions/check/miss-peer` and `regions/count`. So an empty
+  // list of Regions is reported only if the file is named like a dump.
   if (detectedKind === 'regions' && contents === undefined && expectedKind === undefined)
     return dumpWithOnly();
   if (contents === undefined && findings.length === 0 && expectedKind !== undefined)
@@ -104,7 +104,7 @@ function partialKindByName(path: string): DumpKind | undefined {
 }
 
 /**
- * Reads the replies whose command only the file's name reveals: those about schedulers, and "placement rules are
+ * Reads the replies that can be recognised only by file name: those about schedulers, and "placement rules are
  * disabled".
  */
 function contentsByName(expectedKind: DumpKind | undefined, text: string): DumpContents | undefined {
@@ -141,8 +141,8 @@ function unusableFileFinding(
     return newFinding(dumpCode.broken, 'error', { block, from: 0, to: 0 }, messages.binary, {
       args: { command },
     });
-  // PD's error replies, such as `[500] "…"` and `[PD:apiutil:…]`, begin like a JSON list, so they need their own
-  // test.
+  // Report text that is not JSON. The second pattern catches PD's errors that begin like a JSON list, such as `[500]
+  // "…"` and `[PD:apiutil:…]`.
   if (!/^[[{]/.test(body) || /^\[(?:\d{3}\] |PD:)/.test(body)) {
     const line = body.split('\n', 1)[0] ?? '';
     const args = { text: line.slice(0, 160).trim(), command };

@@ -67,7 +67,7 @@ export function dumpKindByContent(text: string, from: number): DumpContent {
   return jsonType === 'object' ? kindByFirstDistinctiveKey(cursor) : undefined;
 }
 
-/** Reads the object at the cursor, and returns the kind of its first key that `keys` lists. */
+/** Reads the object at the cursor until it meets one of `keys`, and returns that key's kind. */
 function kindByFirstDistinctiveKey(cursor: JsonCursor, keys = distinctiveKeys): DumpContent {
   cursor.enter();
   for (let key = cursor.key(); key !== undefined; key = cursor.key()) {

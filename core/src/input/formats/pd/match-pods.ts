@@ -38,7 +38,7 @@ export function matchPods<T extends DumpEntry>(
   for (const instance of pods) {
     const podAddress = parsePodId(instance.id);
     const namesakes = byName.get(podAddress.pod) ?? [];
-    // The id of an imported store outside Kubernetes is its address with a port, so it must match exactly.
+    // An id with a port belongs to an imported store outside Kubernetes, and must match the address exactly.
     const fits = (candidate: (typeof candidates)[number]) =>
       instance.id.includes(':')
         ? candidate.item.address === instance.id

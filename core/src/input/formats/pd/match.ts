@@ -9,7 +9,7 @@ import type { RunningMember, RunningStore } from '../../cluster/running';
 import { findPath } from '../keys';
 import { matchPods } from './match-pods';
 
-/** A node as a command such as `tiup cluster display` or `kubectl get pods` lists it. */
+/** A node in the output of `tiup cluster display`, `kubectl get pods` or a similar command. */
 interface PrintedNode {
   readonly component: Instance['role'];
   readonly address: string;
@@ -21,7 +21,7 @@ export interface Matched {
   readonly unmatchedStores: readonly RunningStore[];
 }
 
-/** Matches each instance that is a store with PD's store: by Pod on Kubernetes, and otherwise by address. */
+/** Matches each TiKV and TiFlash instance with its store in PD: by Pod on Kubernetes, and otherwise by address. */
 export function matchStores(cluster: Cluster, stores: readonly RunningStore[]): Matched {
   // The Tombstone stores are inserted first, so that a live store with the same address replaces them.
   const byAddress = new Map<string, RunningStore>();

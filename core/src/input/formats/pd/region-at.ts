@@ -1,7 +1,6 @@
 /**
- * Reads complete Regions from a dump, including their keys, pending peers and down peers. `RunningRegions` stores
- * only a few fields, and each Region's offset in the dump's text, so the other fields are read from that text on
- * demand.
+ * Reads complete Regions from a dump, including their keys, pending peers and down peers. `RunningRegions` keeps only a
+ * few fields of each Region, plus its offset in the dump's text. The other fields are read from that text on demand.
  */
 
 import { JsonCursor } from '../../../base/text/json/cursor';

@@ -80,7 +80,7 @@ class Table {
   private readonly stores = new Column(Float64Array);
   private readonly roles = new Column(Uint8Array);
 
-  /** Adds a peer to the Region that is added next. */
+  /** Adds a peer of the current Region. Call `add` for the Region after all its peers. */
   addPeer(peer: Peer): void {
     this.stores.push(peer.storeId);
     this.roles.push(roleIndex(peer));
@@ -106,7 +106,10 @@ class Table {
   /** The number of peers of the Regions that have been added. */
   private addedPeerCount = 0;
 
-  /** Finishes the table and returns its arrays. `starts` gets one more entry, which ends the last Region's peers. */
+  /**
+   * Finishes the table and returns its arrays. `starts` gets one more entry, to mark the end of the last Region's
+   * peers.
+   */
   columns(place: Place, text: LongText): RunningRegions {
     this.starts.push(this.stores.length);
     return {

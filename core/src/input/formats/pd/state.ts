@@ -18,8 +18,8 @@ export interface ReadState {
 type ContentsOfKind<K extends DumpContents['kind']> = DumpContents & { kind: K };
 
 /**
- * Combines dumps. Several dumps of the settings, the stores or the members' health are merged. Of any other kind,
- * only the best dump is used, as `bestFirst` ranks them.
+ * Combines dumps. Several dumps of the settings, the stores or the members' health are merged. For every other kind,
+ * only the most complete dump is used.
  */
 export function stateOf(dumps: readonly Dump[]): ReadState {
   const findings: Finding[] = [];
@@ -69,8 +69,8 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
 }
 
 /**
- * Orders dumps so that the most complete comes first: a file whose name matches its kind, and then the largest. Other
- * files may hold a partial reply, such as that of PD's API `regions/check/down-peer`.
+ * Sorts the most complete dump first. Files named after their kind come first, because others may hold a partial reply,
+ * such as that of PD's API `regions/check/down-peer`. After that, larger dumps come first.
  */
 function bestFirst(one: Dump, other: Dump): number {
   const nameScore = ({ path, contents }: Dump) => Number(kindByName(path) === contents?.kind);
@@ -84,7 +84,7 @@ function isOneGroup({ contents }: Dump): boolean {
   return contents?.kind === 'rules' && contents.root.kind === 'map';
 }
 
-/** Returns the dumps of placement rules that a better one among `dumps` replaces. */
+/** Returns the dumps of placement rules that are superseded by a more complete dump. */
 export function replacedRuleDumps(dumps: readonly Dump[]): readonly Dump[] {
   const [best, ...others] = dumps.filter(({ contents }) => contents?.kind === 'rules').sort(bestFirst);
   return best === undefined || isOneGroup(best) ? [] : others;

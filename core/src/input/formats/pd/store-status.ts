@@ -33,7 +33,7 @@ export const nodeStates: Readonly<Record<string, NodeState>> = {
   '3': 'Removed',
 };
 
-/** Reads the status of a store. `meta` and `status` are the objects `store` and `status` of its entry in the dump. */
+/** Reads a store's entry in the dump. `meta` is the entry's `store` object, and `status` is its `status` object. */
 export function readStatus(meta: MapNode | undefined, status: MapNode | undefined): RunningStatus {
   const text = (map: MapNode | undefined, key: string) => textAt(map, key) ?? '';
   const nodeStateText = text(meta, 'node_state_name') || text(meta, 'node_state');
@@ -52,8 +52,8 @@ export function readStatus(meta: MapNode | undefined, status: MapNode | undefine
 }
 
 /**
- * Returns milliseconds since 1970. It reads `printed`, a time as Go prints it
- * (`2026-08-01T10:00:00.123456789+08:00`), or else `nanoseconds`. PD prints the year 1 for "never", which is ignored.
+ * Converts a time as Go prints it, such as `2026-08-01T10:00:00.123456789+08:00`, to milliseconds since 1970. Falls
+ * back to `nanoseconds` if that time is missing or is the year 1, which PD prints for "never".
  */
 function epochMsOf(printed: string, nanoseconds: string): number | undefined {
   const cutToMilliseconds = printed.replace(/(\.\d{3})\d+/, '$1');

@@ -85,7 +85,7 @@ function duplicateAddressFindings(stores: readonly RunningStore[]): Finding[] {
   });
 }
 
-/** Reads one item of the list, and appends its faults to `findings`. `item` is `itemNode` if that is a map. */
+/** Reads one item of the list, and appends its faults to `findings`. `item` is undefined if `itemNode` is not a map. */
 function readStore(
   item: MapNode | undefined,
   itemNode: YamlNode,

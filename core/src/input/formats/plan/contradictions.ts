@@ -24,7 +24,10 @@ const messages = {
 /** The tolerance for rounding in a sum of shares. A share is a fraction from 0 to 1. */
 const shareTolerance = 0.005;
 
-/** Returns errors for an application zone that `sites` does not list, mixed currencies, and a cost budget without prices. */
+/**
+ * Reports three errors: the application's zone is not in `sites`, the prices mix currencies, or a cost budget has no
+ * prices.
+ */
 export function checkContradictions(plan: Plan, codes: Codes): Finding[] {
   const { workload, objectives, sites, catalogue, catalogueName, prices } = plan;
   const findings: Finding[] = [];

@@ -1,4 +1,4 @@
-/** Builds edits of a topology's plan file, and checks and formats the text for them. */
+/** Helpers for editing a topology's plan file. */
 
 import { syntaxFindings } from '../../../base/findings/syntax';
 import { checkEdits } from '../../../base/text/edit/checked-edits';
@@ -34,8 +34,8 @@ export function setPlanKey(
 }
 
 /**
- * Adds a key such as `workload.data`, without a value, to a plan's text, unless the key has a value already. Returns
- * the text and the offset at which the user can type the value, or undefined on failure.
+ * Prepares a plan's text so that the user can type the value of a key such as `workload.data`. Adds the key if it is
+ * missing. Returns the text and the cursor's offset, or undefined on failure.
  */
 export function withPlanKey(text: string, key: string): { text: string; offset: number } | undefined {
   const path = key.split('.');

@@ -19,8 +19,8 @@ export interface PlanEntry {
   /** The value, as YAML on one line. An empty text removes the key. */
   readonly yaml: string;
   /**
-   * The name of an existing key beside the last key of `path`. That key is renamed, so the new value takes over its
-   * line.
+   * An existing key that this entry replaces, in the same map. It is renamed to the last key of `path`, so the new
+   * value takes over its line.
    */
   readonly insteadOf?: string;
 }
@@ -36,8 +36,8 @@ const blockedPathMessage = tr(
 );
 
 /**
- * Returns the text of the plan file at `path` with all entries applied. Fails if an alias, a list or a scalar is
- * where an entry's path needs a map.
+ * Returns the text of the plan file at `path` with all entries applied. Fails if an entry's path needs a map but runs
+ * into an alias, a list or a scalar.
  */
 export function withPlanEntries(
   path: string,

@@ -74,10 +74,7 @@ export function checkFormulas(writtenFormulas: readonly WrittenFormula[]): Findi
   });
 }
 
-/**
- * Returns the error for a name that no formula has. `allInputs` has the names that formulas can read but a plan
- * cannot override.
- */
+/** Returns the error for a name that is not a formula. The name of an input gets a separate message. */
 function unknownFormula({ name, key }: WrittenFormula, names: readonly string[]): Finding {
   if (allInputs.has(name)) return schemaError('plan/unknown-formula', key, messages.unknown.input, { name });
   const near = nearest(name, names);
@@ -107,10 +104,7 @@ function problemFinding(
   return newFinding('plan/bad-formula', 'error', placeInScalar(scalar, from, to), template, { args });
 }
 
-/**
- * Returns the place in the file of a range of a scalar's decoded text. Returns the whole scalar if the range cannot
- * be mapped.
- */
+/** Maps a range in a scalar's decoded text to its place in the file. Falls back to the whole scalar. */
 function placeInScalar(scalar: ScalarNode, from: number, to: number): Place {
   const offsets = scalarOffsets(scalar);
   const start = offsets?.[from];

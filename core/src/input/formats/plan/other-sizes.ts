@@ -44,9 +44,9 @@ export const otherSizes: Readonly<Record<OtherSizeKey, SizeConversion>> = {
       'The data is assumed to be 0.85 × workload.innodbSize (0.5–1.3): InnoDB’s pages are 1/2 to 15/16 full, and TiKV’s keys are longer.',
     ),
   },
-  // `high` is from TiDB's documentation (tidb-lightning-requirements), which allows twice the export's size for each
-  // replica, for indexes and amplification. `mid` and `low` are assumptions. `low` is below 1 because values can be
-  // longer as text.
+  // `high` is from TiDB's documentation (tidb-lightning-requirements): each replica needs twice the export's size, to
+  // cover indexes and amplification. `mid` and `low` are assumptions. `low` is below 1 because a value can take more
+  // bytes as exported text than in TiKV.
   exportSize: {
     factor: { low: 0.8, mid: 1.3, high: 2 },
     assumption: tr(

@@ -27,7 +27,7 @@ export interface Plan {
   readonly observed: Observed;
   readonly objectives: Objectives;
   readonly backups: Backups;
-  /** The hardware by component, and under `default` for all others. */
+  /** The hardware of each component. The entry `default` applies to components that are not listed. */
   readonly hardware: ReadonlyMap<string, Hardware>;
   /** The machines by their address, as the topology writes it. */
   readonly hosts: ReadonlyMap<string, HostPlan>;
@@ -59,7 +59,7 @@ export interface Plan {
 export interface Workload {
   /** The logical size: one copy with indexes, before compression. */
   readonly data?: Planned<'bytes'>;
-  /** The key that `data` is estimated from, if the plan gives another size instead. */
+  /** Set if `data` is estimated from another kind of size. It is the key of that size, such as `innodbSize`. */
   readonly dataFrom?: OtherSizeKey;
   /** The data that is read often, as logical bytes or as a share of `data`. */
   readonly hotData?: Planned<'bytes'> | Planned<'share'>;
@@ -96,9 +96,9 @@ export interface AnalyticQuery {
   /** The CPU time of one query, summed over all cores. It replaces `rows` and `costPerQuery`. */
   readonly cpuTime?: Planned<'duration'>;
   readonly perHour?: Planned<'count'>;
-  /** The number of these queries that must finish together before the deadline. */
+  /** The number of these queries that run at the same time. */
   readonly atOnce?: Sourced<number>;
-  /** The deadline. */
+  /** The time in which all the simultaneous queries must finish. */
   readonly within?: Planned<'duration'>;
 }
 
@@ -142,7 +142,7 @@ export interface Observed extends ObservedMemory {
   /** The CPU use as a share of all cores of the component. */
   readonly tidbCpu?: Planned<'share'>;
   readonly tikvCpu?: Planned<'share'>;
-  /** The use of the TiFlash nodes that run queries, as a share of their capacity. */
+  /** The utilisation of the TiFlash nodes that run queries, as a share of their capacity. */
   readonly tiflashCpu?: Planned<'share'>;
   readonly tiflashDiskBandwidth?: Planned<'share'>;
   readonly tiflashNetwork?: Planned<'share'>;
@@ -237,7 +237,7 @@ export interface Failures {
 }
 
 export interface Prices {
-  /** The price of a node by component, and under `node` for any component. */
+  /** The price of one node of each component. The entry `node` applies to components that are not listed. */
   readonly nodes: ReadonlyMap<string, Planned<'nodePrice'>>;
   readonly s3?: Planned<'storagePrice'>;
   /** The price of traffic between zones. */
@@ -249,7 +249,7 @@ export function pricesOf({ prices: { nodes, s3, traffic } }: Plan) {
   return [...nodes.values(), s3, traffic].filter((price) => price !== undefined);
 }
 
-/** Returns the code of the currency that the plan's prices, and so all costs, are in. */
+/** Returns the currency code of the plan's prices. All costs use this currency. */
 export function currencyOf(plan: Plan | undefined): string {
   return (plan && pricesOf(plan).find(({ value }) => value.high > 0)?.value.currency) ?? 'USD';
 }
@@ -270,8 +270,8 @@ export interface PlannedFormula {
 }
 
 /**
- * Returns the first entry of `disks` with neither a size nor a path. It states only the speed of a disk whose size is
- * given elsewhere.
+ * Returns the first entry of `disks` that has neither a size nor a path. Such an entry gives only the disk's speed, and
+ * the size comes from elsewhere.
  */
 export function speedAlone({ disks }: Hardware): Disk | undefined {
   return disks.find(({ size, path }) => size === undefined && path === undefined);

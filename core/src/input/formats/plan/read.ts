@@ -98,7 +98,7 @@ function readWorkload(reader: TypedMapReader): Workload {
   const cdc = reader.text('cdc');
   return present<Workload>({
     ...readData(reader),
-    // The second argument is a dimension. These two keys each accept two dimensions.
+    // Each of these keys is either relative (a percentage) or absolute (in bytes), so both forms are tried.
     hotData: reader.quantity('hotData', 'share') ?? reader.quantity('hotData', 'bytes'),
     growth: reader.quantity('growth', 'growth') ?? reader.quantity('growth', 'byteRate'),
     qps: reader.quantity('qps', 'rate'),
@@ -311,7 +311,8 @@ function checkCatalogue(root: MapNode | undefined, codes: Codes): Finding[] {
   const pair = find(root, 'catalogue');
   if (pair === undefined) return [];
   const value = resolve(pair.value);
-  // The schema check handles a map, which is the wrong type, and a word, which names a built-in catalogue.
+  // There is nothing to check in a word (the name of a built-in catalogue) or a map (a type error that `validate`
+  // reports).
   if (value?.kind === 'map' || asScalar(value)?.text) return [];
   const machines = (asSequence(value)?.items ?? []).flatMap((item) => asMap(item) ?? []);
   if (machines.length === 0) return [schemaError(codes.value, pair.key, messages.empty)];

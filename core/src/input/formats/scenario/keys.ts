@@ -40,10 +40,7 @@ export const scenarioOperations = [
   'split',
 ] as const;
 
-/**
- * The metrics that `expect` may name. Each is a key of the `simulate` command's result, or a short name for a common
- * key.
- */
+/** The metrics that `expect` may name. Each is a key in the result of `simulate`, or a shorthand for such a key. */
 export const scenarioMetrics: readonly {
   readonly name: string;
   readonly dimension: DimensionName;

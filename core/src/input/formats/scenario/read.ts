@@ -1,7 +1,4 @@
-/**
- * Reads `<name>.scenario.yaml`. Invalid values become findings, and valid values are used. The function `present`
- * builds an object without its undefined fields.
- */
+/** Reads `<name>.scenario.yaml`. Invalid values become findings, and valid values are used. */
 
 import { present } from '../../../base/collections/present';
 import type { Finding } from '../../../base/findings/finding';
@@ -71,6 +68,7 @@ export function readScenario(parsed: ParsedFile): ScenarioFile {
   const expectations = mapItemsAt(root, 'expect').flatMap(readExpectations);
   const state = mapAt(root, 'state');
   const seed = textAt(root, 'seed');
+  // `present` drops the undefined fields.
   const scenario = present<Scenario>({
     path: parsed.path,
     place,
@@ -100,8 +98,8 @@ export function readScenario(parsed: ParsedFile): ScenarioFile {
 }
 
 /**
- * Returns whether a file is a scenario. Unless it is named `*.scenario.yaml`, it needs `topology` and timed events or
- * `writes`.
+ * Returns whether a file is a scenario. A file named `*.scenario.yaml` needs only one of a scenario's main keys. Any
+ * other file needs `topology`, plus either a timed event or `writes: plan`.
  */
 export function isScenario(parsed: ParsedFile): boolean {
   const root = asMap(parsed.documents[0]?.root);
@@ -246,9 +244,8 @@ interface ExpectationResult {
 function readExpectations(map: MapNode): ExpectationResult[] {
   const namedMetrics = scenarioMetrics.filter(({ name }) => find(map, name) !== undefined);
   if (namedMetrics.length > 0) return namedMetrics.map((metric) => readExpectation(map, metric));
-  // `known` lists the metrics for the message. It omits `downtime`, which the message's own text names, and the
-  // metrics of writes. The list must stay the same in every release of Regionwise, because users' baseline files
-  // (lists of accepted findings) identify this finding by its arguments.
+  // Users' baseline files (lists of accepted findings) identify this finding by its arguments, so this list of metrics
+  // must never change. It omits the metrics of writes, and `downtime`, which is already in the message's text.
   const known = scenarioMetrics
     .flatMap(({ name }) =>
       name === 'downtime' || writeMetrics.some((metric) => metric.name === name) ? [] : name,

@@ -17,7 +17,7 @@ export interface Scenario {
   readonly fill?: Sourced<number>;
   /** The number of Regions at the start. */
   readonly regions?: Sourced<number>;
-  /** The word `plan` if the writes and the growth that the plan describes continue during the whole simulation. */
+  /** Set to `plan` to apply the plan's writes and growth throughout the simulation. */
   readonly writes?: Sourced<string>;
   /** The events, sorted by time. */
   readonly events: readonly ScenarioEvent[];

@@ -38,7 +38,7 @@ export function schemaError(code: string, at: Place, template: Template, args: A
   return newFinding(code, 'error', at, template, { args: Object.fromEntries(clippedArgs) });
 }
 
-/** The maximum length of an argument in a message. The lists of allowed words are shorter, so only users' texts are cut. */
+/** The maximum length of an argument in a message. It is high enough that a list of allowed words is never cut. */
 const maxArgumentLength = 300;
 
 function clipped(value: Arguments[string]): Arguments[string] {

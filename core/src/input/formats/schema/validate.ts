@@ -14,7 +14,7 @@ import { childOf, type KeyNode, type ValueType } from './key-spec';
 import { type Codes, messages, schemaError } from './messages';
 
 /**
- * Returns all findings below `root`, in the order of the file. `name` is what messages call the top level, such as
+ * Returns all findings below `root`, in the order of the file. `name` is the top level's name in messages, such as
  * `plan`.
  */
 export function validate(root: YamlNode | undefined, tree: KeyNode, codes: Codes, name: string): Finding[] {

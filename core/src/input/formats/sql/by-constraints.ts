@@ -28,8 +28,7 @@ export function hasConstraintOptions({ texts, counts }: PolicySettings): boolean
 }
 
 /**
- * Returns the draft rules of a policy. `policyNameAt` is the place of the findings and rules that belong to no single
- * option.
+ * Returns the draft rules of a policy. A finding or rule that stems from no particular option points at `policyNameAt`.
  */
 export function translateConstraintOptions(settings: PolicySettings, policyNameAt: Place): TranslatedPolicy {
   const { texts, counts } = settings;
@@ -54,7 +53,8 @@ export function translateConstraintOptions(settings: PolicySettings, policyNameA
       findings.push(policyFinding(['bad-count', 'error'], followersOption.name.at, messages.followersAlone));
   } else if (followers.drafts.length > 0) {
     drafts.push(...followers.drafts);
-    // If CONSTRAINTS is a dictionary and FOLLOWERS is missing, TiDB compares the sum with its default of two.
+    // The counts in FOLLOWER_CONSTRAINTS must add up to FOLLOWERS. If FOLLOWERS is missing and CONSTRAINTS is a
+    // dictionary, TiDB expects the default of two.
     const fallback = isCommonDictionary ? defaultPolicyFollowers : undefined;
     findings.push(...checkSum(settings, followers.drafts, 'FOLLOWER', fallback));
   } else {
@@ -214,8 +214,8 @@ function checkMixed({ texts, counts }: PolicySettings): Finding[] {
 }
 
 /**
- * Returns the draft with the constraints of a `CONSTRAINTS` list, which apply to every role. Appends new conflicts to
- * `findings`.
+ * Returns the draft plus the constraints of the `CONSTRAINTS` list, which apply to every role. If constraints conflict,
+ * appends that to `findings`, unless it is already there.
  */
 function withCommonConstraints(
   draft: DraftRule,

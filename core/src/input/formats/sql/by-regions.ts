@@ -22,8 +22,8 @@ export interface TranslatedPolicy {
 }
 
 /**
- * Returns the draft rules of a policy. `policyNameAt` is the place of the policy's name. It serves as the place of a
- * rule or a count that comes from no single option.
+ * Returns the draft rules of a policy. Each rule and each count points to the option that it comes from, or else to the
+ * policy's name, `policyNameAt`.
  */
 export function translateRegionOptions(settings: PolicySettings, policyNameAt: Place): TranslatedPolicy {
   const followers = settings.counts.get('FOLLOWERS');

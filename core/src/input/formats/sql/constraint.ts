@@ -1,7 +1,6 @@
 /**
- * Parses the constraints of an SQL placement policy, such as `+zone=z1`, and checks that they are compatible. A
- * `PlacedWord` is a text with its place in the file. Source: pingcap/tidb, pkg/ddl/placement/constraint.go,
- * NewConstraint, ConstraintCompatibleWith.
+ * Parses the constraints of an SQL placement policy, such as `+zone=z1`, and checks that they are compatible. Source:
+ * pingcap/tidb, pkg/ddl/placement/constraint.go, NewConstraint, ConstraintCompatibleWith.
  */
 
 import type { Finding } from '../../../base/findings/finding';
@@ -45,7 +44,7 @@ export function readConstraint(word: PlacedWord): PolicyConstraint | Finding {
       args: { text: word.text, example },
     });
   const { text } = word;
-  // The caller has removed `#evict-leader` where it is allowed, so any attribute that remains is an error.
+  // A word with `#` is an attribute. The only one is `#evict-leader`, which the caller has removed where it is valid.
   if (text.startsWith('#'))
     return policyFinding(['bad-constraint', 'error'], word.at, messages.attribute, { args: { text } });
   const sign = text[0];
@@ -83,10 +82,10 @@ export function combineConstraints(candidates: readonly PolicyConstraint[]): Con
 
 function relation(a: LabelConstraint, b: LabelConstraint): 'same' | 'contradicts' | 'compatible' {
   if (a.key !== b.key) return 'compatible';
-  // As in TiDB, only the values at the indexes that both lists have are compared.
+  // As in TiDB, the lists are compared only up to the length of the shorter one.
   const sameValues = a.values.every((value, index) => index >= b.values.length || value === b.values[index]);
   if (a.op === b.op && sameValues) return 'same';
   if (a.op !== b.op) return sameValues ? 'contradicts' : 'compatible';
-  // One label cannot have two different values, but it can differ from both.
+  // `+zone=a` contradicts `+zone=b`, but `-zone=a` is compatible with `-zone=b`.
   return a.op === 'in' ? 'contradicts' : 'compatible';
 }

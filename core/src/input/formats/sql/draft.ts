@@ -1,6 +1,6 @@
 /**
- * Defines the draft rules that an SQL placement policy is translated into, and merges drafts that select the same
- * stores. A draft is one of PD's placement rules without its ID and key range.
+ * Defines and merges draft rules. An SQL placement policy is first translated into drafts: PD placement rules without
+ * an ID and a key range.
  */
 
 import type { Place } from '../../../base/text/tree/node';

@@ -1,7 +1,6 @@
 /**
  * Collects the label keys and values that SQL statements mention, even in placement policies that are invalid or
- * dropped. Each becomes a `LabelWord`. Its flag `bare` means that it is inside an SQL string, so a replacement needs
- * no quotes.
+ * dropped.
  */
 
 import type { LabelWord, PlacedWord } from '../../cluster/placement';
@@ -33,6 +32,7 @@ export function tiflashWords(statements: readonly TiflashStatement[]): LabelWord
 
 /** Returns the label key that the option PRIMARY_REGION or REGIONS implies. TiDB always uses the label `region`. */
 function impliedRegionKey({ at }: PlacedWord): LabelWord {
+  // `bare` means that a replacement for the word needs no quotes, as with any word inside an SQL string.
   return { kind: 'label-key', text: 'region', at, bare: true };
 }
 
@@ -40,7 +40,10 @@ function regionValues(literal: Literal): LabelWord[] {
   return splitWord(literal, ',').map((word) => asLabelValue(word, 'region'));
 }
 
-/** Returns the items of a list such as `[+zone=z1]`, or the parts of the keys of a dictionary such as `{+zone=z1: 2}`. */
+/**
+ * Returns the items of a list such as `[+zone=z1]`. For a dictionary such as `{+zone=z1: 2}`, returns the items in its
+ * keys.
+ */
 function listedItems(literal: Literal): readonly PlacedWord[] {
   const parsed = readConstraintText(literal);
   if (parsed.kind === 'neither') return [];

@@ -80,8 +80,8 @@ export function asAscii(block: Block): AsciiSql {
     for (let offset = from; offset < to; offset++) replace(offset, replacements[text[offset] ?? '']);
   };
   /**
-   * The end offset of the last string in look-alike quotes. The tokenizer does not recognize such a string, so the
-   * loop skips the tokens inside it.
+   * When the loop finds a string in look-alike quotes, such as “abc”, it stores the string's end here. The tokenizer
+   * does not recognize such a string, so the tokens inside it must be skipped.
    */
   let skipUntil = 0;
   for (const { kind, from, to } of tokensOf(text)) {

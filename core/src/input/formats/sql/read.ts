@@ -233,7 +233,7 @@ function toRule(draft: DraftRule, index: number, labels: readonly PlacedWord[]):
   };
 }
 
-/** Reports the options that an `ALTER` drops. That statement replaces the whole policy and does not add to it. */
+/** Reports the options that are lost because `ALTER` replaces the whole policy instead of adding to it. */
 function checkDroppedOptions(
   name: PlacedWord,
   existing: ExistingPolicy,

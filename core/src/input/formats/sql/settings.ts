@@ -1,7 +1,4 @@
-/**
- * Reads and validates the options of an SQL placement policy. If an option is repeated, the last wins, as in TiDB. A
- * `PlacedWord` is a text with its place in the file.
- */
+/** Reads and validates the options of an SQL placement policy. If an option is repeated, the last wins, as in TiDB. */
 
 import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
@@ -91,11 +88,7 @@ function repeatedOptionWarning(option: OptionName, again: PlacedWord, first: Pla
   return policyFinding(['option-twice', 'warning'], again.at, messages.twice, { args: { option }, related });
 }
 
-/**
- * Returns the error for a missing value or a value of the wrong type, with a fix that adds or removes quotes. A
- * string has the field `whole`, which is its place with the quotes. A number has `count`, and a bare word has
- * `other`.
- */
+/** Returns the error for a missing value or a value of the wrong type, with a fix that adds or removes quotes. */
 function wrongValueError({ name: { at }, value }: WrittenOption, name: OptionName): Finding {
   const wantsText = policyOptions[name] === 'text';
   const args = { option: name, example: examples[name] };
@@ -103,6 +96,8 @@ function wrongValueError({ name: { at }, value }: WrittenOption, name: OptionNam
     return policyFinding(['bad-value', 'error'], at, wantsText ? messages.needsText : messages.needsCount, {
       args,
     });
+  // The fields of `value` tell its type: a number has `count`, a bare word has `other`, and a string has `whole` (its
+  // place, including the quotes).
   if (wantsText) {
     const word = 'count' in value ? value.count : 'other' in value ? value.other : undefined;
     const fixes = word === undefined ? [] : [writeFix(word.at, `"${word.text}"`)];

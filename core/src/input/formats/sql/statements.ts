@@ -1,7 +1,6 @@
 /**
- * Finds the SQL statements that create, alter or drop placement policies, and the attachments: clauses such as
- * `PLACEMENT POLICY = p`, which give a policy to a table or another object. A `PlacedWord` is a text with its place
- * in the file.
+ * Finds the SQL statements that create, alter or drop placement policies. Also finds *attachments*: clauses such as
+ * `PLACEMENT POLICY = p`, which assign a policy to a table or another object.
  */
 
 import type { Block, Place } from '../../../base/text/tree/node';
@@ -69,7 +68,7 @@ class StatementReader extends TokenReader {
       if (attachment !== undefined) attachments.push(attachment);
       else this.updateTarget();
     }
-    // A statement with placeholders cannot be checked until a program fills them in.
+    // Drop statements with placeholders such as `{{ name }}`: they cannot be checked until a program fills them in.
     return {
       policies: policies.filter((statement) => !isTemplate(statement)),
       attachments,

@@ -155,7 +155,7 @@ class TiflashReader extends TokenReader {
     return labels;
   }
 
-  /** Reports the token at the cursor as an invalid label. If it may be a label without quotes, a fix adds them. */
+  /** Reports the token at the cursor as an invalid label. If it looks like an unquoted label, the fix quotes it. */
   private reportBadLabel(mayBeLabel: boolean): undefined {
     const token = this.tokens[this.tokenIndex] ?? this.tokens.at(-1);
     if (token === undefined) return;

@@ -29,7 +29,7 @@ export class TokenReader {
     return { text: isQuoted ? readLiteral(this.block, token.from, token.to).text : this.text(token), at };
   }
 
-  /** Returns the word that is `ahead` tokens after the cursor in upper case, or '' if that token cannot be a keyword. */
+  /** Returns, in upper case, the word `ahead` tokens after the cursor. Returns '' if that token cannot be a keyword. */
   protected peekKeyword(ahead: number): string {
     const token = this.tokens[this.tokenIndex + ahead];
     // No keyword has 16 or more characters. The length check avoids copying the megabyte-long words of a generated

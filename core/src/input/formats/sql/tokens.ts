@@ -1,7 +1,7 @@
 /**
- * Splits SQL into tokens, in just enough detail to find placement statements. White space and comments are trivia,
- * and are skipped. TiDB executes the content of its feature comments and of MySQL's versioned comments, so only the
- * delimiters of these executable comments are trivia.
+ * Splits SQL into tokens, in just enough detail to find placement statements. White space and comments (*trivia*) are
+ * skipped. But TiDB executes the SQL inside comments that start with `/*T!` or `/*!`. In these executable comments,
+ * only the delimiters are skipped.
  */
 
 export type TokenKind = 'word' | 'name' | 'string' | 'number' | 'symbol';

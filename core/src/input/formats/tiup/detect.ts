@@ -1,6 +1,7 @@
 /**
  * Detects from its content whether a document is a TiUP topology, and of which kind. Each top-level key adds to a
- * score. A server section, such as `tikv_servers`, lists instances. A map section, such as `global`, holds settings.
+ * score. There are two kinds of section: *server sections* list instances (`tikv_servers`), and *map sections* hold
+ * settings (`global`).
  */
 
 import { isNearMatch } from '../../../base/findings/nearest';
@@ -12,8 +13,8 @@ import { readReplication } from '../replication';
 import { serverItems } from './items';
 
 /**
- * The lowest score at which a document counts as a topology. One or two TiUP sections reach it. `global` alone does
- * not, nor does one key that other formats use too.
+ * The lowest score at which a document counts as a topology. One or two TiUP sections are enough. A single key that
+ * other formats use too, such as `global`, is not.
  */
 const minTopologyScore = 3;
 
@@ -28,12 +29,12 @@ const tiupOnlySections = new Set(['tikv_servers', 'tidb_servers', 'pd_servers', 
 /** Keys that mark a similar but different format: TiDB Data Migration, TiDB Enterprise Manager or Kubernetes. */
 const foreignKeys = ['master_servers', 'worker_servers', 'em_cluster_servers', 'apiVersion'];
 
-/** Returns a score for how much a map looks like a topology. A key that settles the question alone adds 3. */
+/** Returns a score for how much a map looks like a topology. A key that is proof by itself scores 3. */
 function topologyScore(map: MapNode | undefined): number {
   if (map === undefined || foreignKeys.some((key) => find(map, key) !== undefined)) return 0;
   let score = 0;
-  // Ansible's variable files have lists of names under TiUP's section names, next to keys of their own. So a list of
-  // scalars does not count if the map has unknown keys.
+  // Ansible's variable files use TiUP's section names too, but for lists of scalars, and alongside other keys. So a
+  // list of scalars scores nothing if the map has unknown keys.
   const hasUnknownKeys = entries(map).some(
     ({ key }) => !serverSectionFields.has(key.text) && !mapSectionFields.has(key.text),
   );
@@ -49,10 +50,10 @@ function topologyScore(map: MapNode | undefined): number {
 
 function serverSectionScore(name: string, value: YamlNode | undefined): number {
   if (holdsHosts(value) || holdsFields(value, serverSectionFields.get(name))) return 3;
-  // An alias without an anchor, under a name that only TiUP uses, is taken as a mistake in a topology.
+  // A TiUP-only section that holds an undefined YAML alias still indicates a topology, though one with a mistake.
   if (tiupOnlySections.has(name) && value?.kind === 'alias' && resolve(value) === undefined) return 3;
   const map = asMap(value);
-  // Ansible inventories have groups of the same names, as maps with these keys, so such a map does not count.
+  // An Ansible inventory may have a group with this name. Such a group is a map with one of the keys below.
   if (map !== undefined && ['hosts', 'children', 'vars'].some((key) => find(map, key) !== undefined))
     return 0;
   return tiupOnlySections.has(name) ? 2 : 1;
@@ -147,9 +148,9 @@ export function detectTopology(root: YamlNode | undefined, file: ParsedFile): De
 }
 
 /**
- * Returns whether a file that looks like a scale-out file is really a cluster that lists only its stores. Such a
- * cluster has location labels, which a scale-out file cannot set, and a store for each replica. TiDB's page "Schedule
- * Replicas by Topology Labels" shows such a file without PD.
+ * Returns whether an apparent scale-out file is really a cluster that lists only its stores. Two signs must be present:
+ * it sets location labels, which a scale-out file cannot do, and it has at least `max-replicas` stores. TiDB's page
+ * "Schedule Replicas by Topology Labels" shows such a file without PD.
  */
 function isClusterOfStores(topology: MapNode): boolean {
   const pd = mapAt(topology, 'server_configs', 'pd');
@@ -168,8 +169,8 @@ function isCalledScaleOut({ path, directives }: ParsedFile): boolean {
 }
 
 /**
- * Classifies a topology as a whole cluster, servers to add, or a part. A part has only settings (a snippet for
- * `edit-config`), or has servers under a half-typed section name.
+ * Classifies a topology as a `whole` cluster, as `servers` to add, or as a `part`. A `part` has only settings (a
+ * snippet for `edit-config`), or has servers under a half-typed section name.
  */
 function shapeOf(topology: MapNode): 'whole' | 'servers' | 'part' {
   const sectionNames = new Set(serverItems(topology).map(({ section }) => section.name));

@@ -1,7 +1,7 @@
 /**
- * Computes the effective values of a TiUP topology: the written values plus TiUP's defaults and its derived names and
- * directories, as after TiUP's `Specification.UnmarshalYAML`. Only scalar fields are decoded. Free-form maps such as
- * `config` stay in the YAML tree and are read on demand.
+ * Computes the effective values of a TiUP topology, as TiUP's `Specification.UnmarshalYAML` does: the written values,
+ * the defaults, and the derived names and directories. Only scalar fields are decoded. Free-form maps such as `config`
+ * stay in the YAML tree and are read on demand.
  */
 
 import { remembered, rememberedEach } from '../../../base/collections/remembered';
@@ -40,8 +40,8 @@ export interface EffectiveTopology {
   readonly componentVersions: TiupFieldValues;
   readonly componentSources: TiupFieldValues;
   /**
-   * The instances in the file's order. Those of a scale-out file come last, so that a conflict is reported on the new
-   * instance.
+   * The instances in the file's order. Instances from a scale-out file come last, so that a conflict is reported on the
+   * new instance.
    */
   readonly instances: readonly EffectiveInstance[];
   /** The map that holds `global`, `server_configs` and the other top-level sections. */
@@ -63,6 +63,7 @@ export function effectiveTopology(
   place: Place,
 ): EffectiveTopology {
   const global = valuesOf(mapAt(root, 'global'), globalSection.fields);
+  // The cached instances stay valid as long as this text is the same.
   const globalJson = JSON.stringify(global);
   return {
     global,
@@ -191,7 +192,10 @@ const fieldIndexOf = remembered((fields: readonly Field[]) => ({
   derived: fields.flatMap(({ name, derived }) => (derived === undefined ? [] : [{ name, derived }])),
 }));
 
-/** Returns the values of a map's scalar `fields`, with defaults. A value that TiUP cannot decode is left out. */
+/**
+ * Decodes the scalar `fields` of a map, and fills in the defaults. A field whose value is `unreadable` for TiUP is left
+ * out, and gets no default.
+ */
 function valuesOf(map: MapNode | undefined, fields: readonly Field[]): TiupFieldValues {
   const { byName, fallbacks } = fieldIndexOf(fields);
   const values: Record<string, TiupFieldValue> = { ...fallbacks };
@@ -287,8 +291,8 @@ export function instancesSharingHosts(instances: readonly EffectiveInstance[]): 
 }
 
 /**
- * Returns the instances that may have a conflict of ports or directories: those that share a host, and those whose
- * own fields conflict. `isSelfConsistent` is true at the index of each instance whose own fields do not conflict.
+ * Returns the instances whose ports or directories may conflict, with another instance on the same host or with each
+ * other. `isSelfConsistent[i]` is true if the fields of instance `i` do not conflict with each other.
  */
 export function conflictCandidates(
   instances: readonly EffectiveInstance[],

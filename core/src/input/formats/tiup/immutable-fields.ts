@@ -1,4 +1,4 @@
-/** Decides which changes of a deployed topology the command `tiup cluster edit-config` allows. */
+/** Decides whether `tiup cluster edit-config` allows a change to a deployed topology. */
 import type { Field } from '../../schemas/tiup/field';
 import type { TiupFieldValues } from './effective';
 

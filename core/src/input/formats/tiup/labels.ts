@@ -9,8 +9,9 @@ import { isString } from './decode';
 import { textLabels } from './text-labels';
 
 /**
- * Returns the labels below a dotted `path` such as `server.labels`, or in a text such as `zone=z1,host=h1` at that
- * path. Labels without a scalar value are skipped. `where` records which part of the topology `map` is.
+ * Returns the labels at a dotted `path` such as `server.labels`. They may be keys below that path, or one string such
+ * as `zone=z1,host=h1`. Labels without a scalar value are skipped. `where` names the part of the topology that holds
+ * `map`.
  */
 export function readLabels(map: MapNode | undefined, path: string, where: LabelHome): Label[] {
   const labels: Label[] = [];
@@ -35,7 +36,10 @@ export function readLabels(map: MapNode | undefined, path: string, where: LabelH
   return labels;
 }
 
-/** Returns `own` plus the inherited labels whose keys it lacks, as TiUP merges `server_configs` into `config`. */
+/**
+ * Merges an instance's own labels with inherited ones. Its own labels win, as when TiUP merges `server_configs` into
+ * `config`.
+ */
 export function mergeLabels(own: readonly Label[], inherited: readonly Label[]): readonly Label[] {
   if (inherited.length === 0) return own;
   const keys = new Set(own.map((label) => label.key));

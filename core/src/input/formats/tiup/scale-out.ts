@@ -22,7 +22,6 @@ export function joinScaleOut(scaleOut: Cluster, base: Cluster): Cluster {
     instances: [...base.instances, ...addedInstances],
     replication: base.replication,
     root: base.root,
-    // The base also decides which parts are missing, and what pasted output says of the running cluster (`shown`).
     fragment: base.fragment,
     missing: base.missing,
     shown: base.shown,

@@ -41,7 +41,7 @@ export function readTopology(parsed: ParsedFile, detected: DetectedTopology, pla
   };
 }
 
-/** Returns a section's own mapping function, which reuses the instances of unchanged items. */
+/** Returns a caching `map` function, one for each section. It reuses the `Instance` of each unchanged list item. */
 const instanceMapperOf = remembered((_: ServerSection) => rememberedEach<MapNode, Instance>());
 
 function toSection({ section, pair }: SectionItems): Section {
@@ -49,8 +49,8 @@ function toSection({ section, pair }: SectionItems): Section {
 }
 
 /**
- * Returns PD's configurations in order of precedence. Those of the PD instances come before `server_configs`, in the
- * file's order, because the first PD bootstraps the cluster.
+ * Returns PD's configurations in order of precedence: each PD instance's `config`, then `server_configs.pd`. The
+ * instances keep the file's order, because the first PD bootstraps the cluster.
  */
 function pdConfigs(inherited: InheritedValues, instances: readonly Instance[]): (MapNode | undefined)[] {
   const instanceConfigs = instances

@@ -9,8 +9,7 @@ function isAtOrAfter(version: string, release: string): boolean {
   if (version === 'nightly' || version.includes('-nightly')) return true;
   const parsed = parseVersion(version);
   if (parsed === undefined) return false;
-  // `atLeast` ignores the pre-release suffix, so a pre-release passes only if its number is strictly higher than
-  // `release`.
+  // A pre-release needs a strictly higher number than `release`. `atLeast` compares only the numbers.
   return parsed.preRelease === '' ? atLeast(version, release) : !atLeast(release, version);
 }
 

@@ -1,6 +1,6 @@
 /**
- * Gives each number in the column Ports of `tiup cluster display` its key in a topology, such as `status_port`.
- * Source: TiUP, pkg/cluster/spec, `Instances` of each component.
+ * Names the port numbers in the "Ports" column of `tiup cluster display`. Each name is a topology key, such as
+ * `status_port`. Source: TiUP, pkg/cluster/spec, `Instances` of each component.
  */
 
 import { sum } from '../../../base/collections/sum';
@@ -8,7 +8,10 @@ import type { Role } from '../../cluster/cluster';
 import { tiflashServers } from '../../schemas/tiup/storage-sections';
 import type { ImportedNode, Inventory, Ports } from '../inventory';
 
-/** The keys of the ports after the first. TiFlash and Prometheus are handled below. All other components list one port. */
+/**
+ * A row lists the main port first. These are the keys of the ports that follow it. TiFlash and Prometheus are handled
+ * below, and all other components list only their main port.
+ */
 const otherPortKeys: Partial<Record<Role, readonly string[]>> = {
   pd: ['peer_port'],
   tidb: ['status_port'],
@@ -47,6 +50,7 @@ export function namePorts(rows: readonly ListedPorts[]): NamedPorts {
   const rowsWithHttpPort = rows.filter(
     ({ component, numbers }) => component === 'tiflash' && numbers.length > httpLastKeys.length,
   );
+  // Choose the order that puts TiFlash's ports closest to their defaults.
   const totalDistance = (keys: readonly string[]) =>
     sum(rowsWithHttpPort.map(({ numbers }) => distanceFromDefaults(numbers, keys)));
   const [likelyKeys, unlikelyKeys] =

@@ -10,8 +10,8 @@ import { namePorts } from './display-ports';
 import { componentOf, isAddress, labelsOf, storeNode, versionOf } from './node';
 
 /**
- * Reads the output. `head` has the `key: value` lines above the table, and `command` is the command line that printed
- * it. Returns undefined for a cluster of another type, such as TiDB Data Migration.
+ * Reads the output of `display`. `head` has the `key: value` lines above the table, and `command` is the command line
+ * that the user ran. Returns undefined for a cluster of another type, such as TiDB Data Migration.
  */
 export function readDisplayRows(head: Row, { columns, rows }: Table, command: string): ImportResult {
   if ((head.get('cluster_type') ?? 'tidb') !== 'tidb') return undefined;

@@ -76,7 +76,10 @@ function instanceCells(titleLine: string, row: string, columnCount: number): str
   return attempts.find((cells) => cells.length === columnCount && cells.at(-1) !== '');
 }
 
-/** Splits a row of `--labels` into cells. Each machine has a row of its own above the rows of its stores. */
+/**
+ * Splits a row of `display --labels` into cells. In that table, a row with only a machine's address precedes the rows
+ * of the machine's stores.
+ */
 function storeCells(row: string): string[] | undefined {
   if (/^\S+$/.test(row)) return [row];
   const [, cellsBeforeLabels, labels] = /^\s*((?:\S+\s+){7})(\{.*\})$/.exec(row) ?? [];

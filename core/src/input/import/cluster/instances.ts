@@ -41,8 +41,8 @@ export function readClusterInfo({ rows }: Table): ImportResult {
 }
 
 /**
- * Reads CLUSTER_HARDWARE, which has one row for each property of a device. Returns undefined if no row is about
- * cores, memory or disks, as in CLUSTER_LOAD, which has the same columns.
+ * Reads CLUSTER_HARDWARE, which has one row for each property of a device. CLUSTER_LOAD has the same columns, so this
+ * returns undefined unless some row gives the cores, the memory or a disk's size.
  */
 export function readHardware({ rows }: Table): ImportResult {
   const nodes = new Map<string, ImportedNode>();

@@ -1,4 +1,4 @@
-/** Reads JSON in a paste: the output of pd-ctl, `tiup cluster display --format json` and `kubectl get -o json`. */
+/** Reads JSON in pasted terminal output, from pd-ctl, `tiup cluster display --format json` or `kubectl get -o json`. */
 
 import { message } from '../../../base/messages/message';
 import { JsonCursor } from '../../../base/text/json/cursor';
@@ -66,8 +66,9 @@ export function readJson({ lines, lineIndex, command }: PastePosition): OutputBl
 }
 
 /**
- * Returns the text of the JSON value that begins with `firstLine` in line `startIndex`, and the index of the line
- * after it. `fixLine` is applied to each line first. After a syntax error, the text ends with the faulty line.
+ * Returns the text of a JSON value, and the index of the line after it. The value starts in line `startIndex`, and
+ * `firstLine` is that line without its prompt. `fixLine` is applied to each line first. After a syntax error, the text
+ * ends with the faulty line.
  */
 function takeValue(
   firstLine: string,

@@ -15,8 +15,8 @@ export function isKubectlList(text: string): boolean {
 }
 
 /**
- * Reads a list of Pods and Kubernetes Nodes that starts in line `line`. Returns undefined if the list has no Node,
- * and also no Pod of a TiDB cluster.
+ * Reads a list of Pods and Kubernetes Nodes. `line` is where the list starts. Returns undefined if the list has neither
+ * a Node nor a Pod of a TiDB cluster.
  */
 export function readKubectlList(root: Json, line: number): ImportResult {
   const itemsOfKind = (kind: string) =>

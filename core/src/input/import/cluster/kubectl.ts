@@ -24,7 +24,7 @@ const podRow = /^(?:\S+\s+){1,2}\d+\/\d+(?:\s|$)/;
 const nodeRow = /^\S+\s+(?:Ready|NotReady|Unknown)/;
 /** Matches the columns that `-o wide` and `--show-labels` add to a table of Nodes. */
 const wideColumns = /^(?:(?:in|ex)ternal-ip|os-image|kernel-version|container-runtime|labels)$/;
-/** The label keys that are tried for a column of `-L` if the command line does not name its key. */
+/** `kubectl get -L KEY` adds a column for a label. If the paste lacks the command line, these keys are tried. */
 const defaultLabelKeys = [
   'topology.kubernetes.io/zone',
   'topology.kubernetes.io/region',
@@ -51,8 +51,8 @@ export function readKubectl({
   for (; index < lines.length; index = nextNonBlank(lines, index + 1)) {
     const { text = '', number = 0 } = lines[index] ?? {};
     if (!rowPattern.test(text) || isPrompt(text)) {
-      // A line that is not a row normally ends the table. The table is reported as damaged instead if the line is the
-      // truncated start of a row, or if more rows follow after an ellipsis or after notes such as warnings.
+      // A line that is not a row normally ends the table. But the table is damaged if the line is a truncated row, or
+      // if it is an ellipsis or a note (such as a warning) with more rows after it.
       const isTruncatedRow =
         /^[a-z\d][a-z\d.-]*(?:\s{2,}\S+){0,2}\s*$/.test(text) && !isBlank(lines[index - 1]?.text ?? '');
       const indexAfterNotes = endOfNotes(lines, index, (line) => rowPattern.test(line) || /^NAME/.test(line));
@@ -80,8 +80,8 @@ export function readKubectl({
   }
   if (rows.length === 0) return brokenBlock(lines, headerIndex, message(messages.badRow));
   if (isPods) return warnIfUnterminated(lines, { end: index, content: readPods({ columns, rows }, command) });
-  // `-L` adds a column for each label that it names. Its cells may be blank, so only their position identifies them.
-  // If the spaces of the header are collapsed, the positions are lost and these columns are ignored.
+  // The cells of the `-L` label columns may be blank, so they can be found only by position. If the paste has collapsed
+  // the header's spaces, the positions are lost and these columns are ignored.
   const labelColumns = /\S \S/.test(header)
     ? []
     : columnNamesIn(header)
@@ -98,8 +98,8 @@ function columnNamesIn(header: string): string[] {
 }
 
 /**
- * Returns a Node's labels. `-L` titles a column with only the last part of the label's key, such as ZONE, so the full
- * key is taken from the command.
+ * Returns a Node's labels. The title of a `-L` column, such as ZONE, is only the last part of the label's key, so the
+ * full key is taken from the command.
  */
 function machineLabels(cells: Row, labelColumns: readonly string[], command: string): Labels {
   const requestedKeys = [...command.matchAll(/\s(?:-L|--label-columns)[= ]?['"]?([\w./,-]+)/g)].flatMap(

@@ -1,9 +1,9 @@
-/** Converts the names, versions and labels that imported sources use for a node. */
+/** Normalizes a node's role, version and labels, as read from the output of other tools. */
 
 import type { Role } from '../../cluster/cluster';
 import type { ImportedNode, Labels } from '../inventory';
 
-/** The roles that the sources spell as Regionwise does. */
+/** The roles that have the same name in those tools and in Regionwise. */
 const sameNameRoles: readonly Role[] = [
   'pd',
   'tidb',

@@ -41,8 +41,8 @@ export function readPods({ rows }: Table, command: string): ImportResult {
   );
   if (pods.length === 0) return undefined;
   const clusters = [...groupBy(pods, ({ namespace, cluster }) => `${namespace}/${cluster}`).values()];
-  // Pods without a cluster's name are grouped by namespace. Report a problem if such a namespace has several groups
-  // of PD, because it then has several clusters whose Pods cannot be told apart.
+  // Pods with an unknown cluster were grouped by namespace. Several PD groups in one namespace mean several clusters.
+  // Their Pods cannot be told apart, so report a problem.
   for (const clusterPods of clusters.filter(([{ cluster }]) => cluster === undefined)) {
     const pdGroups = new Set(
       clusterPods.filter(({ node }) => node.component === 'pd').map(({ prefix }) => prefix),

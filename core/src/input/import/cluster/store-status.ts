@@ -68,7 +68,7 @@ export function readStoreStatus({ columns, rows }: Table): ImportResult {
 /** Converts a row to a node, and to the store's entry in the output of `pd-ctl store`. */
 function storeOf(cells: Row) {
   const address = cells.get('address') ?? '';
-  // Without the column LABEL, only TiFlash's default port shows that a store is TiFlash.
+  // If the LABEL column is missing, a TiFlash store can be recognized only by its default port.
   const labelsFromPort: Labels = address.endsWith(':3930') ? { engine: 'tiflash' } : {};
   const labels = cells.has('label') ? (labelsIn(cells.get('label') ?? '') ?? {}) : labelsFromPort;
   // Without STORE_STATE_NAME, the state comes from the number in STORE_STATE: 1 is Offline and 2 is Tombstone. The

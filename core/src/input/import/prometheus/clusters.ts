@@ -29,7 +29,7 @@ export function* chooseCluster(wantedName: string | undefined): QuerySteps<Monit
   const labelsByName = new Map(series.map(({ labels }) => [nameOf(labels), labels]));
   const names = [...labelsByName.keys()].sort();
   const nameList = names.map((name) => name || '""').join(', ');
-  // A name matches the full name from `nameOf`, or else the label `cluster` alone.
+  // Look for `wantedName` among the full names first, and then among the values of the label `cluster`.
   const [labels, secondMatch] =
     wantedName !== undefined && labelsByName.has(wantedName)
       ? [labelsByName.get(wantedName)]

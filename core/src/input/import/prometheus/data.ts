@@ -16,8 +16,8 @@ const storeSizeMetric = 'tikv_store_size_bytes';
 
 /** Measures `workload.data`, `workload.growth`, `observed.regions` and `observed.storeUsed`. */
 export function* measureData(survey: Survey): QuerySteps<void> {
-  // The logical size is that of one copy before compression, which is the sum of PD's leader sizes, in MiB. `max`
-  // removes duplicates from a former PD leader.
+  // The logical size is the size of one copy before compression. It equals the sum of PD's leader sizes, which are in
+  // MiB. `max` removes the duplicate series that a former PD leader still reports.
   const logicalBytesQuery = `sum(max by (store) (${survey.select(storeStatusMetric, { type: 'leader_size' })})) * ${mib} > 0`;
   const usedBytesQuery = survey.deduplicated(survey.select(storeSizeMetric, { type: 'used' }));
   const regionCountQuery = `max(${survey.select('pd_cluster_status', { type: 'leader_count' })})`;
@@ -65,12 +65,12 @@ function* historyOf(query: string, { start, now }: Survey): QuerySteps<History |
 }
 
 /**
- * Records `workload.growth`. The growth of the logical size is given in bytes a day. A history of bytes on disk gives a
- * percentage a year instead, because the plan counts logical bytes.
+ * Records `workload.growth`. If the history has logical sizes, the growth is in bytes per day. If it has bytes on disk,
+ * the growth is in percent per year, because bytes in a plan are always logical.
  */
 function addGrowth(survey: Survey, { samples, step }: History, isLogical: boolean): void {
-  // A history covers the time between its samples, plus one step of at most an hour. So a single sample with a long
-  // step does not count as a long history.
+  // Count the time from the first to the last sample, plus one step. That extra step is capped at an hour, so that a
+  // single sample with a long step does not pass as a long history.
   const coveredSeconds = (samples.length - 1) * step + Math.min(step, 3600);
   if (coveredSeconds < 7 * daySeconds) {
     survey.warn(messages.shortGrowth, { duration: printDuration(coveredSeconds * 1000, 'exact') });

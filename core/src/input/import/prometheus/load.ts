@@ -15,8 +15,8 @@ const statementsMetric = 'tidb_executor_statement_total';
 /** The seconds between two samples, which is also the window of each rate. */
 const step = 300;
 /**
- * The period of one range query. The history is queried in such parts, to stay far below Prometheus's limits on
- * steps, samples and time.
+ * The time span of one range query. The history is queried in parts, to stay far below Prometheus's limits on steps,
+ * samples and time.
  */
 const partSeconds = 3 * daySeconds;
 
@@ -87,9 +87,9 @@ export function* measureLoad(survey: Survey, { cores, counts }: Machines): Query
 }
 
 /**
- * Returns the share of statements that do not write, from their rates by type. BEGIN and COMMIT count as writes, but
- * at most two of them for each statement that changes rows. The reason is that Regionwise's cost of a write is fitted
- * to sysbench, which counts them as writes.
+ * Returns the share of statements that do not write, from their rates by type. Regionwise's cost of a write is
+ * calibrated with sysbench, which counts BEGIN and COMMIT as writes. So they count as writes here too, up to two for
+ * each statement that changes rows.
  */
 export function readShare(rates: ReadonlyMap<string, number>): number {
   const rateOf = (types: Iterable<string>) => sum([...types].map((type) => rates.get(type) ?? 0));

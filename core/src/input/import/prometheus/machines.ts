@@ -15,15 +15,15 @@ const measuredRoles = ['tidb', 'tikv'] as const;
 export type MeasuredRole = (typeof measuredRoles)[number];
 
 /**
- * For each role, the metric of the cores that a process may use. No other role has that metric, so it also identifies
- * the role's instances.
+ * For each role, the metric that reports how many cores a process may use. Only that role exports the metric, so it
+ * also identifies the role's instances.
  */
 export const coresMetric = { tidb: 'tidb_server_maxprocs', tikv: 'tikv_server_cpu_cores_quota' } as const;
 
 export interface Machines {
   /**
-   * The total cores of each role: its number of machines times the cores of its smallest machine. The plan gets the
-   * cores of the smallest machine too.
+   * The total cores of each role, counting every machine as equal to the role's smallest. This matches the generated
+   * plan, which describes the smallest machine.
    */
   readonly cores: ReadonlyMap<MeasuredRole, number>;
   /** The number of instances of each role, including those that are down. */
@@ -37,7 +37,7 @@ export interface Machines {
 /** How far back, in seconds, to search for the cores of an instance that is down. */
 const downLookbackSeconds = 30 * daySeconds;
 
-/** Measures `cpu` and `memory` below `hardware.tidb` and `hardware.tikv`, and `hardware.tikv.disk`. */
+/** Measures the values for the plan's `hardware`: the CPU and memory of TiDB and TiKV, and the disk of TiKV. */
 export function* measureMachines(survey: Survey): QuerySteps<Machines> {
   function* byInstance(metric: string, labels = {}, aggregate = 'max'): QuerySteps<Map<string, number>> {
     const query = `${aggregate} by (instance) (${survey.deduplicated(survey.select(metric, labels))})`;
@@ -93,7 +93,10 @@ function* coresOfDown(survey: Survey, role: MeasuredRole): QuerySteps<Map<string
   );
 }
 
-/** Returns the TiDB servers. The SQL port is assumed to have the same offset from 4000 as the status port has from 10080. */
+/**
+ * Returns the TiDB servers. The SQL port is guessed to be 6080 below the status port, as with the defaults 4000 and
+ * 10080.
+ */
 export function tidbNodes(survey: Survey, { tidbInstances, down }: Machines): ImportedNode[] {
   return tidbInstances.map((instance) => {
     const state = down.has(instance) && { state: 'Down' };
@@ -119,9 +122,9 @@ function byHost(values: ReadonlyMap<string, number>): Map<string, number[]> {
 }
 
 /**
- * Returns how much of a resource the instances of one machine may use: the sum of their quotas, capped at the
- * machine's size. That size is the first of `machineSizes`. If it is unknown, the largest quota is the cap, because an
- * instance without a limit reports its whole machine as its quota.
+ * Returns how much of a resource the instances of one machine may use: the sum of their quotas, capped at the machine's
+ * size, `machineSizes[0]`. If the size is unknown, the largest quota stands in for it, because an unlimited instance
+ * reports its whole machine as its quota.
  */
 function usableAmount(
   quotas: readonly number[] | undefined,

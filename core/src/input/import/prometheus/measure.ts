@@ -22,7 +22,7 @@ export interface MeasureOptions {
   readonly days: number;
   /** The addresses of the stores, if PD was read. They are used to check that Prometheus monitors the same cluster. */
   readonly stores: readonly string[] | undefined;
-  /** True if the TiDB servers are imported as nodes. PD does not list them. */
+  /** True to import the TiDB servers from Prometheus as nodes. PD does not list them. */
   readonly listsTidb: boolean;
 }
 
@@ -84,8 +84,8 @@ export function asPartial(inventory: Inventory, reason: string): Inventory {
 }
 
 /**
- * Finds the labels in which the duplicates of a series differ, as when several Prometheus replicas scrape one
- * instance. Adds them to the labels that `survey` ignores, so that each instance counts once.
+ * Finds the labels that distinguish duplicates of a series. Duplicates occur, for example, when several Prometheus
+ * replicas scrape one instance. `survey` then ignores these labels, so that each instance counts once.
  */
 function* findReplicaLabels(survey: Survey): QuerySteps<void> {
   const differingLabels = new Set<string>();

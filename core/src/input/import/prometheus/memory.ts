@@ -8,8 +8,8 @@ import { lastValue, type QuerySteps } from './query';
 import { daySeconds, type Survey } from './survey';
 
 /**
- * For each role, a metric that only this role has. It identifies the role's instances, because these roles all report
- * their memory in the same metric. TiFlash needs no entry, because its memory metric has a name of its own.
+ * For each role, a metric that no other role exports. These roles all report their memory under one metric name, so a
+ * second metric must tell their instances apart. TiFlash needs no entry, because its memory metric has a unique name.
  */
 const identifyingMetrics: Readonly<Record<Exclude<MemoryRole, 'tiflash'>, string>> = {
   ...coresMetric,

@@ -51,10 +51,7 @@ export interface Reply {
   readonly partialWarning?: string;
 }
 
-/**
- * The most series in a valid reply. A query returns at most one series for each pair of an instance and a Prometheus
- * that scrapes it.
- */
+/** The maximum number of series in a valid reply. A query returns at most one per instance and Prometheus server. */
 const maxSeries = 50_000;
 /**
  * The number of steps by which a reply may exceed the queried range, because a cache in front of Prometheus may round

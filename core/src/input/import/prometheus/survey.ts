@@ -11,8 +11,8 @@ export class Survey {
   readonly measured: Measurement[] = [];
   readonly warnings: Message[] = [];
   /**
-   * The labels that distinguish several Prometheus replicas that scrape the same instance. The set starts with the
-   * common names, because a label that occurs only in past data would not be detected.
+   * Several Prometheus replicas may scrape the same instance, and these labels tell their series apart. The set is
+   * prefilled with the common names, because detection would miss a label that occurs only in past data.
    */
   readonly replicaLabels = new Set(['prometheus_replica', 'prometheus', 'replica', 'receive_replica']);
 

@@ -13,8 +13,8 @@ export interface Entry {
   name: SqlTableName;
   definition?: Definition | undefined;
   /**
-   * Where the table was defined. `file` is the index of the file. `script` is the same number, except that all
-   * migration files share one, because they run as one script.
+   * Where the table was defined. `file` is the index of the file. `script` usually equals `file`, but all migration
+   * files have the same `script`, because they run as one script.
    */
   origin?: { readonly file: number; readonly script: number } | undefined;
   /** The table's row in information_schema.TABLES. */
@@ -34,7 +34,9 @@ export class Catalogue {
   /** The entries by table name and then by database, both in lower case. A missing database has the key ''. */
   private readonly byName = new Map<string, Map<string, Entry[]>>();
 
-  /** `isInSeveralDatabases` returns whether the sources have a table of this lower-case name in several databases. */
+  /**
+   * `isInSeveralDatabases` takes a lower-case table name, and returns whether it occurs in several imported databases.
+   */
   constructor(private readonly isInSeveralDatabases: (table: string) => boolean) {}
 
   add(entry: Entry): Entry {
@@ -57,9 +59,9 @@ export class Catalogue {
   }
 
   /**
-   * Returns the table with exactly this name. Otherwise looks for tables whose name differs only in letter case, or
-   * in that one of the two names lacks the database. Returns such a table if it is the only one that `acceptsInexact`
-   * accepts.
+   * Returns the table with exactly this name. If there is none, tries inexact matches: first ignoring case, then
+   * allowing a missing database (`orders` matches `shop.orders`). These are filtered by `acceptsInexact`, and exactly
+   * one must remain.
    */
   find(name: SqlTableName, acceptsInexact: (entry: Entry) => boolean = () => true): Entry | undefined {
     const [table, database] = lookupKeysOf(name);

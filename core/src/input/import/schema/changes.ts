@@ -1,6 +1,6 @@
 /**
  * Reads what one SQL statement does to tables, databases and placement policies. The statement is given as terms:
- * words, quoted names and symbols. A term in parentheses has its content in `inner`.
+ * words, quoted names and symbols. A group in parentheses is one term, with its content in `inner`.
  */
 
 import { message } from '../../../base/messages/message';
@@ -191,6 +191,7 @@ function isDumplingView(body: readonly Term[], options: readonly Term[]): boolea
   return (
     options.length === 3 &&
     options.map(({ text }) => text).join('') === 'ENGINE=MyISAM' &&
+    // A term with an empty `word` is a quoted column name.
     body.every(({ word, text }) => word === '' || text === 'int' || word === ',')
   );
 }

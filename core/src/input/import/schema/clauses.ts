@@ -1,14 +1,14 @@
 /**
- * Reads the items of CREATE TABLE and the clauses of ALTER TABLE. The input is a list of terms: words, quoted names
- * and symbols. A pair of parentheses is one term, with its content in `inner`. `isOptional` is true after IF EXISTS
- * or IF NOT EXISTS. Source: the manuals of MySQL 8.4, MariaDB and TiDB.
+ * Reads the items of CREATE TABLE and the clauses of ALTER TABLE. The input is a list of terms: words, quoted names and
+ * symbols. A pair of parentheses is one term, with its content in `inner`. Source: the manuals of MySQL 8.4, MariaDB
+ * and TiDB.
  */
 
 import type { Pattern } from './columns';
 import type { Clause, Index, Partition, TiflashReplicas } from './script';
 import { Cursor, splitAtCommas, type Term, unquotedName } from './terms';
 
-/** The column types whose values are taken to grow with time. */
+/** The column types whose values are assumed to increase with each insert. */
 const timeTypes = new Set(['DATE', 'DATETIME', 'TIMESTAMP']);
 const constraintWords = ['PRIMARY', 'UNIQUE', 'FOREIGN', 'CHECK'];
 const keyStarts = new Set([...constraintWords, 'CONSTRAINT', 'KEY', 'INDEX', 'FULLTEXT', 'SPATIAL']);
@@ -23,7 +23,10 @@ const maxPartitions = 8192;
 
 const lowerNameOf = (term: Term | undefined) => unquotedName(term).toLowerCase();
 
-/** Reads a column, an index or a constraint, as in CREATE TABLE and after ADD. */
+/**
+ * Reads a column, an index or a constraint, as in CREATE TABLE and after ADD. A clause `isOptional` if it has IF EXISTS
+ * or IF NOT EXISTS.
+ */
 export function readItem(item: readonly Term[], isOptional = false): Clause[] {
   const first = item[0]?.word ?? '';
   const second = item[1]?.word ?? '';
@@ -97,8 +100,8 @@ function readKey(item: readonly Term[]): Clause[] {
 }
 
 /**
- * Returns the clause that adds an index. `kindWord` is a word such as PRIMARY, UNIQUE or INDEX. The first parentheses
- * in `terms` list the columns. An unlisted kind, such as FULLTEXT, is a search index.
+ * Returns the clause that adds an index. `kindWord` is a word such as PRIMARY, UNIQUE or FULLTEXT. The index's columns
+ * are in the first pair of parentheses in `terms`.
  */
 export function indexClause(
   kindWord: string,
@@ -121,6 +124,7 @@ export function indexClause(
   };
   return {
     kind: 'addIndex',
+    // Any other kind, such as FULLTEXT, counts as a search index.
     index: { name, kind: kinds[kindWord] ?? 'search', parts, ...clusteringOf(terms) },
     isOptional,
   };
@@ -195,7 +199,7 @@ function numberAfter(option: string, terms: readonly Term[]): number | undefined
   return /^\d+$/.test(value) ? Number(value) : undefined;
 }
 
-/** Reads the clauses after `ALTER TABLE name`. `renamed` is a cursor at the new name of a `RENAME TO` clause. */
+/** Reads the clauses after `ALTER TABLE name`. If the table is renamed, also returns a cursor at its new name. */
 export function readAlterations(terms: readonly Term[]): { clauses: Clause[]; renamed: Cursor | undefined } {
   const clauses: Clause[][] = [];
   let renamed: Cursor | undefined;

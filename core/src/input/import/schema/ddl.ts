@@ -16,8 +16,9 @@ interface Options {
   /** The current database at the start. */
   readonly database?: string | undefined;
   /**
-   * Accepts more than a schema. `changes` also accepts placement statements alone, and SQL that changes no table,
-   * such as INSERT. `always` accepts even a text with only queries and comments.
+   * By default, the text must change a table, a database or a view. This option accepts other SQL too:
+   * - `changes`: SQL that changes anything, such as placement statements or INSERT.
+   * - `always`: any SQL, even if it has only queries and comments.
    */
   readonly anySql?: 'changes' | 'always';
 }
@@ -78,7 +79,10 @@ export function shortenStatement(start: string): string {
     .trim();
 }
 
-/** Returns whether a change makes a file a schema. A file with only placement statements is read with a topology instead. */
+/**
+ * Returns whether a change shows that its file is a schema. Placement statements do not: a file with only those is read
+ * with a topology instead.
+ */
 function isSchemaChange(change: Change): boolean {
   if (change.kind === 'alterTable')
     return change.clauses.some(({ kind }) => kind !== 'policy' && kind !== 'tiflash' && kind !== 'unknown');
@@ -99,7 +103,7 @@ class ScriptReader {
   hasNonQuery = false;
   /** True inside the down half of a migration, whose statements are ignored. */
   private isInDownMigration = false;
-  /** True if a string since the last EXECUTE contains a statement that changes tables. */
+  /** True if a string literal with SQL that changes tables has been seen since the last EXECUTE. */
   private hasDynamicSql = false;
   /** The procedures whose bodies change tables, in lower case. */
   private readonly tableChangingProcedures = new Set<string>();

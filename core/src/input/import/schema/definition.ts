@@ -36,8 +36,9 @@ export function bareDefinition(columns: Columns, hasQuery: boolean): Definition 
 type Refuse = (reason: Template, name: string) => void;
 
 /**
- * Applies the clauses of one statement, and returns the reasons for those that failed. As on the server, drops and
- * changes refer to the old names, and additions are applied last. Source: MySQL, sql/sql_table.cc.
+ * Applies the clauses of one statement, and returns the reason for each clause that failed. As in MySQL, DROP and
+ * CHANGE clauses use the names from before the statement, and ADD clauses are applied last. Source: MySQL,
+ * sql/sql_table.cc.
  */
 export function applyClauses(definition: Definition, clauses: readonly Clause[]): Message[] {
   const reasons: Message[] = [];
@@ -57,7 +58,7 @@ export function applyClauses(definition: Definition, clauses: readonly Clause[])
 
 /** Drops and renames indexes. */
 function changeIndexes(definition: Definition, clauses: readonly Clause[], refuse: Refuse): void {
-  // An empty list drops the index.
+  // Maps an old index to its renamed version, or to an empty list if it is dropped.
   const replacements = new Map<Index, Index[]>();
   for (const clause of clauses) {
     if (clause.kind !== 'dropIndex' && clause.kind !== 'dropConstraint' && clause.kind !== 'renameIndex')
@@ -70,8 +71,8 @@ function changeIndexes(definition: Definition, clauses: readonly Clause[], refus
     } else if (index === undefined) {
       if (clause.kind === 'renameIndex' || !clause.isOptional) refuse(messages.noIndex, clause.name);
     } else if (clause.kind === 'renameIndex') {
-      // The server creates an index for a foreign key, and drops it when another index covers it. A renamed one is
-      // kept, so it becomes a plain index.
+      // A `foreign` index is created automatically for a foreign key, and dropped once another index covers its
+      // columns. After a rename it is never dropped that way, so it counts as a plain index.
       replacements.set(index, [
         { ...index, name: clause.to, kind: index.kind === 'foreign' ? 'plain' : index.kind },
       ]);
@@ -112,7 +113,7 @@ function changeColumns(definition: Definition, clauses: readonly Clause[], refus
   for (const [name, pattern] of changedColumns) columns.set(name, pattern);
   definition.columns = packColumns([...columns].map(([name, pattern]) => ({ name, pattern })));
   if (removedNames.length === 0) return;
-  // An index loses a dropped column, and is dropped with its last column.
+  // Remove the dropped columns from each index, and drop an index that has no columns left.
   definition.indexes = definition.indexes.flatMap((index) => {
     const parts = index.parts
       .filter(({ column }) => column === undefined || !droppedNames.has(column))
@@ -124,7 +125,10 @@ function changeColumns(definition: Definition, clauses: readonly Clause[], refus
 /** MySQL allows 64 indexes on a table, and TiDB up to 512. Source: TiDB documentation, tidb-limitations. */
 const maxIndexes = 512;
 
-/** Adds indexes, drops the indexes of foreign keys that others now cover, and names the indexes whose name is empty. */
+/**
+ * Adds indexes, and gives each unnamed index a name. Drops a foreign key's automatic index if another index now covers
+ * it.
+ */
 function addIndexes(definition: Definition, clauses: readonly Clause[], refuse: Refuse): void {
   const indexes = [...definition.indexes];
   const existingNames = new Set(indexes.map(({ name }) => name));
@@ -167,8 +171,8 @@ function baseName({ parts }: Index): string {
 }
 
 /**
- * Returns whether `other` replaces the index that the server created for a foreign key, because it starts with the
- * same columns. Of two equal indexes of foreign keys, the later one stays.
+ * Returns whether `other` makes a foreign key's automatic index (the second argument) redundant by starting with the
+ * same columns. If both indexes are automatic and equal, the later one stays.
  */
 function replaces(other: Index, { parts }: Index, isLater: boolean): boolean {
   if (

@@ -1,4 +1,4 @@
-/** Derives the order and the databases of SQL files from their names. */
+/** Derives from the names of SQL files in which order they run, and to which database they belong. */
 
 /**
  * Matches Flyway's `V1_2__name.sql`, golang-migrate's `12_name.up.sql`, and `012_name.sql`. In the last form, a
@@ -51,7 +51,7 @@ function compare(a: readonly bigint[], b: readonly bigint[]): number {
   return 0;
 }
 
-/** Returns the database in the name of a Dumpling file, such as `shop.orders-schema.sql`. The content does not name it. */
+/** Extracts the database from a Dumpling file's name: `shop` from `shop.orders-schema.sql`. The SQL itself omits it. */
 export function dumplingDatabase(path: string): string | undefined {
   return /^([^.]+)\.[^.]+-schema(?:-view)?\.sql$/.exec(fileName(path))?.[1];
 }

@@ -1,6 +1,6 @@
 /**
- * Applies the statements of all files in order, and returns the resulting tables and placement policies. A `Server`
- * holds the state that the files share, and a `Session` applies one file to it. A table's sizes are its row in
+ * Applies the SQL statements of all files in order, and returns the resulting tables and placement policies. A `Server`
+ * holds the state that the files share, and a `Session` applies one file to it. "Sizes" means a table's row from
  * information_schema.TABLES.
  */
 
@@ -27,16 +27,16 @@ export interface Schema {
   readonly policies: readonly { readonly name: string; readonly options: string }[];
   /** The tables and partitions that have a policy. */
   readonly placed: readonly PolicyAssignment[];
-  /** The tables whose TiFlash replicas a statement sets, including to 0. */
+  /** The tables for which a statement sets the number of TiFlash replicas, even to 0. */
   readonly replicated: readonly TiflashAssignment[];
   /** The placement policies that `ALTER RANGE` sets for the key ranges `global` and `meta`. */
   readonly ranges: readonly { readonly range: string; readonly policy: string }[];
   readonly warnings: readonly Message[];
 }
 
-/** The most failed statements that get a warning of their own. */
+/** Only this many failed statements get a warning each. */
 const maxListedStatements = 20;
-/** The most names that one warning lists. */
+/** The maximum number of names in one warning. */
 const maxListedNames = 5;
 
 /**
@@ -60,8 +60,8 @@ export function schemaOf(allFiles: readonly SchemaFile[]): Schema {
   };
   const warnings: Message[] = [];
   const failures: { where: string; statement: Statement; reason: Message }[] = [];
-  // Dumpling, TiDB's export tool, puts the database into each file's name. That database is used only if the files
-  // name several.
+  // Dumpling, TiDB's export tool, puts the database name into each file name. It is used only if the files come from
+  // several databases.
   const hasSeveralDatabases = new Set(files.flatMap(({ path }) => dumplingDatabase(path) ?? [])).size > 1;
   // The current database carries over from one migration to the next.
   let migrationDatabase: string | undefined;
@@ -126,8 +126,8 @@ export function schemaOf(allFiles: readonly SchemaFile[]): Schema {
 }
 
 /**
- * Applies the TiFlash settings whose table was unknown when they were read, but which a later file lists. Returns the
- * settings that still match no table.
+ * Retries the TiFlash settings that matched no table when they were read, because a later file may have added the
+ * table. Returns the settings that still match no table.
  */
 function applyPendingTiflash({ tables, replicated }: Server): TiflashAssignment[] {
   const tablesWithoutSetting = new Set([...tables.entries].filter(({ tiflash }) => tiflash === undefined));

@@ -34,14 +34,12 @@ export interface TiflashReplicas {
   readonly labels: readonly string[];
 }
 
-/**
- * An item of CREATE TABLE, or a clause of ALTER TABLE. `isOptional` is true for IF EXISTS and IF NOT EXISTS. A
- * `pattern` says how a column's values are generated, such as `auto_increment`.
- */
+/** An item of CREATE TABLE, or a clause of ALTER TABLE. `isOptional` is true for IF EXISTS and IF NOT EXISTS. */
 export type Clause =
   | {
       readonly kind: 'addColumn';
       readonly name: string;
+      /** How the column's values are generated, such as `auto_increment`. */
       readonly pattern: Pattern;
       readonly isOptional: boolean;
     }
@@ -79,13 +77,14 @@ export type Clause =
 /** What CREATE does if the object exists. */
 export type IfExists = 'refuse' | 'keep' | 'replace';
 
-/** One effect of a statement. `isOptional` is true for IF EXISTS, and `like` is the table of `CREATE TABLE … LIKE`. */
+/** One effect of a statement. `isOptional` is true for IF EXISTS. */
 export type Change =
   | {
       readonly kind: 'createTable';
       readonly name: SqlTableName;
       readonly ifExists: IfExists;
       readonly isTemporary: boolean;
+      /** The table that `CREATE TABLE … LIKE` copies. */
       readonly like: SqlTableName | undefined;
       /** True for `CREATE TABLE … SELECT`, whose query adds unknown columns. */
       readonly hasQuery: boolean;
@@ -115,8 +114,8 @@ export type Change =
   | { readonly kind: 'createDatabase'; readonly database: string }
   | { readonly kind: 'dropDatabase'; readonly database: string; readonly isOptional: boolean }
   /**
-   * Attaches a policy to the future tables of the database `target`, or to the key range `target`, which is `global`
-   * or `meta`.
+   * Attaches a policy to the future tables of a database, or to a key range. `target` is the database's name, or
+   * `global` or `meta` for a range.
    */
   | {
       readonly kind: 'placeDatabase' | 'placeRange';

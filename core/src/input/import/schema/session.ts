@@ -1,11 +1,7 @@
 /**
- * Applies the SQL statements of one file to the known tables, as one connection to a server would. The terms are:
- *
- * - An entry is a table with its definition (from CREATE TABLE) and its sizes (from information_schema.TABLES).
- *   Either may be missing.
- * - A script is one file, or all migration files together.
- * - A dump is here an SQL dump, such as the output of mysqldump.
- * - A change is one parsed statement. Its `isOptional` is true for IF EXISTS.
+ * Applies the SQL statements of one file to the known tables, as one connection to a server would. A `Change` is one
+ * parsed statement. An `Entry` is a table with its definition (from CREATE TABLE) and its sizes (from
+ * information_schema.TABLES), either of which may be missing.
  */
 
 import { type Message, message } from '../../../base/messages/message';
@@ -47,9 +43,14 @@ export interface Server {
 }
 
 export interface CurrentFile {
-  /** The numbers of the file and of its script. */
+  /**
+   * The indexes of the file and of its SQL script. Each file is a script of its own, except that all migrations form
+   * one script.
+   */
   readonly origin: NonNullable<Entry['origin']>;
-  /** A dump describes tables and a migration changes them. Any other file may do either. */
+  /**
+   * An SQL dump, such as mysqldump's output, describes tables. A migration changes them. Any other file may do either.
+   */
   readonly kind: 'dump' | 'migration' | 'other';
   /** The database for table names that have none. */
   readonly database: string | undefined;
@@ -66,8 +67,8 @@ export class Session {
    */
   private readonly setAside = new Catalogue(() => false);
   /**
-   * The definitions from earlier files of tables that this file defines again. The first definition wins, so `close`
-   * restores them.
+   * If this file redefines a table from an earlier file, the earlier definition is saved here. The first definition
+   * wins, so `close` restores it.
    */
   private readonly earlierDefinitions = new Map<Entry, Pick<Entry, 'definition' | 'origin'>>();
   private readonly dropped: Entry[] = [];
@@ -97,14 +98,15 @@ export class Session {
       case 'unread':
         return [change.reason];
       case 'createView': {
-        // An old mysqldump first writes a placeholder table for each view. Remove it, if this file made a table of
-        // exactly this name.
+        // An old mysqldump first writes a placeholder table for each view. Remove that table if it comes from this
+        // file. `() => false` rules out inexact matches of the name.
         const placeholder = tables.find(this.qualified(change.name), () => false);
         if (placeholder?.origin?.file === this.file.origin.file) tables.remove(placeholder);
         views.add(change.name.table.toLowerCase());
         break;
       }
       case 'dropDatabase':
+        // `isOptional` is true for IF EXISTS.
         for (const entry of tables.entries)
           if (entry.name.database === change.database) this.drop(entry, change.isOptional);
         databases.delete(change.database.toLowerCase());
@@ -138,8 +140,9 @@ export class Session {
   }
 
   /**
-   * Ends the file. Returns the tables that the file defines differently from an earlier file (`differing`), and the
-   * tables that it dropped although their sizes were known (`unsized`).
+   * Ends the file and returns two lists of table names:
+   * - `differing`: this file and an earlier one define the table differently.
+   * - `unsized`: this file dropped the table although its sizes were known.
    */
   close(): { readonly differing: string[]; readonly unsized: string[] } {
     const differing: string[] = [];
@@ -220,8 +223,8 @@ export class Session {
       entry.sizesFirst = false;
       return applyClauses(entry.definition, clauses);
     }
-    // The table has no definition. A lone policy clause is still kept, because a file of policies names tables that
-    // it does not define.
+    // The table has no definition. If the statement only sets a policy, keep the policy anyway: a file with placement
+    // policies refers to tables without defining them.
     if (policyClause === undefined || clauses.length > 1)
       return isOptional && entry === undefined ? [] : [this.notFound(name)];
     this.server.placed.push({
@@ -272,8 +275,8 @@ export class Session {
     }
     const entryAtTarget = tables.find(target, (other) => other !== entry && this.isOfOtherScript(other));
     if (entryAtTarget !== undefined && entryAtTarget !== entry) {
-      // The new name is taken. That is no conflict if the entry with that name has only sizes, because those were
-      // measured after the migration. The sizes then move to the renamed table.
+      // The new name is taken. If the other entry has only sizes, it is the same table, measured after the migration.
+      // Its sizes then move to the renamed table.
       if (
         entryAtTarget.definition !== undefined ||
         (entry.sizes !== undefined && entry.definition === undefined)

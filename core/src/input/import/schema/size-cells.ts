@@ -22,7 +22,7 @@ export function abbreviateNames(names: readonly string[]): string {
  */
 export function parseCount(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
-  // Match groups of three digits with the same separator. Zeros may follow after a different, decimal separator.
+  // Match digits with thousands separators, and an optional fraction of zeros: `1,234,567` or `1.234,00`.
   const groupedDigits = /^(\d{1,3}([,.'\s])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,]0+)?$/.exec(text)?.[1];
   if (groupedDigits !== undefined) return Number(groupedDigits.replace(/\D/g, ''));
   const count = /^\d+(?:[.,]0+|(?:[.,]\d+)?E\+?\d+)?$/i.test(text)

@@ -20,7 +20,7 @@ const messages = {
 };
 
 const summedColumns = ['table_rows', 'data_length', 'index_length'];
-/** Matches a word for a total. It must be a separate word, so `order_total` is still a table. */
+/** Matches words such as "total" and "sum". They must stand alone, so `order_total` does not match. */
 const sumWord =
   /(?:^|[\s(*<[-])(?:(?:sub|grand)?totals?|sums?|all)(?:$|[\s):*>\]-])|[合总小共][计計]|汇总|总和|總計/i;
 /** The relative tolerance of a sum. A spreadsheet shows only six digits of a long number. */
@@ -31,7 +31,7 @@ interface Entry {
   readonly schema: string | undefined;
   /** The values of `summedColumns`. A value is undefined if its cell is empty. */
   readonly counts: readonly (number | undefined)[];
-  /** True if the row looks like a total: its table name is missing, or its table or schema name has a word for a total. */
+  /** True if the row has no table name, or its table or schema name matches `sumWord`. */
   readonly isNamedLikeTotal: boolean;
 }
 
@@ -44,14 +44,14 @@ export function withoutSums(rows: readonly Row[]): { rows: Row[]; warnings: Mess
   const sums = new Set([...ordinarilyNamedSums, ...sumsNamedLikeTotal(entries, tables)]);
   const hasSchemas = tables.some(({ schema }) => schema !== undefined);
   const unmatchedEntries = entries.filter((entry) => entry.isNamedLikeTotal && !sums.has(entry));
-  // A row that looks like a total but equals none is dropped if it names no table. A missing schema counts as a
-  // missing name if the tables have schemas.
+  // The unmatched rows are named like totals, but their figures do not add up. Drop those that have no table name, or
+  // that lack a schema although the tables have one.
   const nameless = new Set(
     unmatchedEntries.filter(
       ({ row, schema }) => cellOf(row, 'table_name') === undefined || (hasSchemas && !schema),
     ),
   );
-  // Any other such row stays as a table. It gets a warning if it is larger than every table with an ordinary name.
+  // The other unmatched rows count as tables. Warn about those that are larger than every ordinary table.
   const largestSize = tables.reduce((most, entry) => Math.max(most, sizeOf(entry)), 0);
   const possibleTotals = unmatchedEntries.filter(
     (entry) => !nameless.has(entry) && largestSize > 0 && sizeOf(entry) > largestSize,
@@ -100,8 +100,8 @@ function equalsTotal(entry: Entry, total: readonly number[] = []): boolean {
 }
 
 /**
- * Returns the rows that are named like a total and equal one: the total of all tables, of their schema, or of the run
- * of ordinary rows directly above or below.
+ * Returns the rows that are totals by both their name and their figures. The figures may be the sum of all tables, of
+ * the row's schema, or of the consecutive ordinary rows directly above or below.
  */
 function sumsNamedLikeTotal(entries: readonly Entry[], tables: readonly Entry[]): Entry[] {
   const totalRowIndexes = entries.flatMap(({ isNamedLikeTotal }, index) => (isNamedLikeTotal ? [index] : []));
@@ -138,12 +138,13 @@ function sumAtAnEnd(group: readonly Entry[]): Entry[] {
   if (group.filter(sizeOf).length < 3) return [];
   return [...group.slice(-1), ...group.slice(0, 1)].filter((entry) => {
     const others = group.filter((other) => other !== entry);
-    // Small or round figures can add up by chance, so a total needs a large, precise figure or a missing schema. A
-    // copy of one very large table resembles the total too, so it is excluded.
+    // Small or round figures can add up by chance. So more evidence is needed: a large, precise figure, or a missing
+    // schema.
     const hasPreciseFigure = entry.counts.some(
       (count = 0) => count >= 1e6 && `${count}`.replace(/0+$/, '').length >= 4,
     );
     const lacksSchema = entry.schema === undefined && others.every(({ schema }) => schema !== undefined);
+    // If one table dwarfs the rest, a duplicate of it would pass for the total.
     const isCopy = others.some(({ counts }) => `${counts}` === `${entry.counts}`);
     return (hasPreciseFigure || lacksSchema) && !isCopy && equalsTotal(entry, totalOf(others));
   });

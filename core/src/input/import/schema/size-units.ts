@@ -1,4 +1,7 @@
-/** Detects table sizes from information_schema.TABLES that the user's query converted from bytes to KB, MB or GB. */
+/**
+ * Detects table sizes that are not in bytes, because the user's query of information_schema.TABLES converted them to
+ * KB, MB or GB.
+ */
 
 import { type Message, message, tr } from '../../../base/messages/message';
 import { cellOf } from '../tables/table';
@@ -14,7 +17,10 @@ const messages = {
   ),
 };
 
-/** The smallest plausible row, which is one INT. If the lengths are in KB, any row below 4 KB appears smaller than this. */
+/**
+ * The size of the smallest plausible row: one INT. This catches sizes given in KB as long as the real rows are below 4
+ * KB.
+ */
 const minRowBytes = 4;
 /** Tables with fewer rows are not checked. Their statistics may be stale, and they are too small to change an answer. */
 const minCheckedRows = 1000;
@@ -55,7 +61,7 @@ export function checkUnits(rows: readonly Row[]): UnitFault | undefined {
   );
   if (largestImpossible !== undefined && (otherImpossible.length + 1) * 2 > tables.length)
     return fault(largestImpossible, 'data_length', true);
-  // A table is also suspicious if its rows would have less than 1 % of their reported mean length.
+  // A table is suspicious if its bytes per row are below `minRowBytes`, or below 1 % of its AVG_ROW_LENGTH.
   const smallData = tables.find(
     ({ dataBytes, rowCount, meanRowBytes = 0 }) =>
       dataBytes !== undefined && dataBytes < rowCount * Math.max(minRowBytes, meanRowBytes / 100),

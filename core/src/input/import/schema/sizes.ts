@@ -27,8 +27,8 @@ const countColumns = ['table_rows', 'avg_row_length', 'data_length', 'index_leng
 const keyColumns = ['tidb_pk_type', 'tidb_row_id_sharding_info'];
 
 /**
- * Reads the sizes from rows whose column names are in lower case. Skips views, system schemas and totals. Returns
- * undefined if the rows are not from TABLES. A problem's `line` is the number of its row.
+ * Reads the table sizes, skipping views, system schemas and totals. The column names must be in lower case. Returns
+ * undefined if the rows are not from TABLES. An error has the number of the bad row as its `line`.
  */
 export function readTableSizes(rows: readonly Row[]): ImportResult {
   const [first] = rows;
@@ -107,8 +107,8 @@ function holdsData(row: Row): boolean {
 }
 
 /**
- * Returns which engine counted the bytes. The column ENGINE cannot tell, because TiDB also reports InnoDB. TiDB is
- * recognized by its own columns, or by lengths that are mostly not whole pages.
+ * Returns which engine counted the bytes. The column ENGINE does not help, because TiDB also reports InnoDB there. TiDB
+ * is recognized by its `tidb_…` columns or by its lengths: InnoDB counts whole pages, and TiDB does not.
  */
 function countingEngineOf(rows: readonly Row[]): 'innodb' | 'tidb' {
   if ([...(rows[0]?.keys() ?? [])].some((column) => column.startsWith('tidb_'))) return 'tidb';

@@ -13,7 +13,7 @@ export type Piece = { readonly from: number; readonly to: number } & (
       readonly kind: 'schema';
       readonly read: ParsedStatement | undefined;
     }
-  /** `routine` has statements in its body, and `other` is any other statement. `text` is not SQL. */
+  /** A `routine` is a procedure, a trigger or the like. `other` is any other statement, and `text` is not SQL. */
   | { readonly kind: 'routine' | 'other' | 'comment' | 'prompt' | 'text' }
 );
 
@@ -41,8 +41,8 @@ const cellStart =
   /(?:[|\t>]|(?:^|[,;\t])"|(?:Table|Database|Policy):) {0,16}(?=CREATE (?:TABLE [^(]{1,200}\(|DATABASE |PLACEMENT POLICY ))/i;
 
 /**
- * Yields the pieces of a text, and never throws. A schema statement has its parsed terms in `read`. If it is never
- * closed, `read` is undefined and it is the last piece.
+ * Yields the pieces of a text, and never throws. For a schema statement, `read` is the parsed form. An unterminated
+ * schema statement takes the rest of the text, and its `read` is undefined.
  */
 export function* piecesOf(text: string): Generator<Piece> {
   let delimiter = ';';
@@ -98,7 +98,8 @@ function pieceAt(position: Position): Piece {
     return { kind: 'routine', from, to: endOfRoutine(position) };
   if (routineObjects.test(object) || otherObjects.test(object) || matchLength(otherVerb, text, from) > 0)
     return { kind: 'other', from, to: endOfStatement(position) };
-  // The line is no statement, but a cell in it may hold one. An unquoted cell is read as the next piece.
+  // The line is not a statement, but it may be a row of `SHOW CREATE` output with a statement in one cell. An unquoted
+  // cell is read as the next piece.
   const cell = cellStart.exec(line);
   if (cell === null) return { kind: 'text', from, to: lineEnd };
   const start = from + cell.index + cell[0].length;
@@ -132,8 +133,8 @@ function objectKindAt(text: string, from: number): string {
  */
 const quoteOrComment = String.raw`(?<![a-zI])'|'(?!(?:s|t|re|ve|ll|m|d) )|["\x60#]|--(?=\s)|/\*(?![TM]?!)|\\.`;
 /**
- * Returns a pattern for all that matters to the end of a statement: a delimiter (group 1), a quote, a comment or a
- * line break.
+ * Returns the pattern used to scan for the end of a statement. It matches a delimiter (group 1), a quote, a comment or
+ * a line break.
  */
 const boundaryPattern = (delimiters: readonly string[]) =>
   new RegExp(`(${delimiters.map((one) => one.replace(/\W/g, '\\$&')).join('|')})|${quoteOrComment}|\\n`, 'g');
@@ -181,7 +182,8 @@ function endOfRoutine(position: Position): number {
     if (word === ';' && previousWord === 'END') likelyEnd = token.to;
     // Routines do not nest, so the next routine ends this one.
     if (token.from > from && startsRoutine(word, text, token.from)) return likelyEnd ?? token.from;
-    // END IF, END LOOP and the like close no BEGIN or CASE, so undo the decrement of their END.
+    // END IF, END LOOP and the like do not close a BEGIN or a CASE. Their END has already lowered `depth`, so undo
+    // that.
     if (previousWord === 'END' && /^(?:IF|LOOP|WHILE|REPEAT|FOR)$/.test(word)) depth++;
     else if (previousWord !== '.' && previousWord !== 'END' && (word === 'BEGIN' || word === 'CASE')) depth++;
     else if (previousWord !== '.' && word === 'END') depth--;

@@ -24,8 +24,8 @@ export const foreignLineStart =
   /(?:(?:CREATE|ALTER|DROP|RENAME) +TABLE\b|CREATE +(?:UNIQUE +)?INDEX\b|DROP +INDEX +\S+ +ON\b|DELIMITER +\S+\s*$|(?:mysql|mariadb|tidb)(?: ?\[.{0,80}\])?> |\d+ rows? in set|Query OK|ERROR \d|\*{3}|\+--|\| |\x60{3}|Create Table:|GO\s*$)/imy;
 
 /**
- * Matches the words that can start a line of CREATE TABLE after its columns. Any other line is taken to be prose, and
- * ends a statement that has no `;`.
+ * Matches the words that can start a table option, after the column list of CREATE TABLE. A line that starts with any
+ * other word is treated as prose, and ends the statement even without a `;`.
  */
 const optionStart =
   /^(?:[(),=]|(?:SUB)?PARTITIONS?|ENGINE|DEFAULT|CHAR(?:SET|ACTER)|COLLATE|COMMENT|\w+_\w+|PLACEMENT|TTL|TABLESPACE|STORAGE|COMPRESSION|ENCRYPTION|CHECKSUM|INTERVAL|FIRST|LAST|WITH|ON|IGNORE|REPLACE|AS|SELECT|BY)$/;
@@ -33,8 +33,8 @@ const optionStart =
 const needsMore = /^(?:[,=]|BY|AS|PARTITIONS|POLICY|SET|COLLATE|COMMENT)$/;
 
 /**
- * Matches the column attributes that affect no key. They are half of the tokens in a schema dump, so skipping them
- * saves time.
+ * Matches column attributes that are irrelevant to keys and indexes. They make up half of the tokens in a schema dump,
+ * so skipping them saves time.
  */
 const plainAttributes =
   /(?: (?:NOT NULL|DEFAULT NULL|(?:DEFAULT|COMMENT) '[^'\\]*'|(?:CHARACTER SET|COLLATE) \w+)(?=[\s,)])){1,9}/y;
@@ -49,7 +49,7 @@ export function readTerms(text: string, from: number, delimiter = ';'): ParsedSt
   let terms = topLevel;
   let previousWord = '';
   let end = from;
-  // True from the column list of a CREATE TABLE on, where only table options can follow.
+  // Set when the column list of a CREATE TABLE opens. Only table options can follow that list.
   let isInOptions = false;
   for (let token = tokenFrom(text, from); token !== undefined; token = tokenFrom(text, end)) {
     const isQuoted = token.kind === 'name' || token.kind === 'string';
@@ -60,7 +60,7 @@ export function readTerms(text: string, from: number, delimiter = ';'): ParsedSt
       if (word === ';' || (word === 'TABLE' && previousWord === 'CREATE')) return undefined;
     } else {
       if (word === ';') return { terms: topLevel, end: token.to, hasDelimiter: true };
-      // A delimiter such as `$$` may be the end of a word.
+      // A custom delimiter may be attached to a word, as in `END$$`.
       const delimiterOffset =
         isQuoted || delimiter === ';'
           ? -1
@@ -135,7 +135,10 @@ export class Cursor {
 
   constructor(private readonly terms: readonly Term[]) {}
 
-  /** Returns the keyword `ahead` terms further on, or '' for a quoted name and at the end. */
+  /**
+   * Returns the next keyword without consuming it, after skipping `ahead` terms. Returns '' for a quoted name or at the
+   * end.
+   */
   word(ahead = 0): string {
     return this.terms[this.position + ahead]?.word ?? '';
   }

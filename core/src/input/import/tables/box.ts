@@ -1,7 +1,4 @@
-/**
- * Parses the table that `mysql` draws with `+`, `-` and `|`, in pasted text. A stray line is a line between the rows
- * that is not a row, such as a warning of the client.
- */
+/** Parses the table that `mysql` draws with `+`, `-` and `|`, in pasted text. */
 
 import { message } from '../../../base/messages/message';
 import { brokenBlock, type OutputBlock, type PastePosition, rowOf } from '../terminal/block';
@@ -10,7 +7,7 @@ import { messages } from '../terminal/messages';
 import { addStray, endOfNotes, withStrayLines } from './stray';
 import { isBorder, isFreeText, type ReaderFor, rowsInSet, type Table } from './table';
 
-/** The most parts into which a row is split. The limit keeps one huge line from filling the memory. */
+/** The maximum number of parts that a row is split into. It keeps one huge line from filling the memory. */
 const maxRowParts = 100_000;
 
 /**
@@ -36,6 +33,7 @@ export function readBox(
 
   const rows: Table['rows'][number][] = [];
   let index = nextNonBlank(lines, headerBorderIndex + 1);
+  // Stray lines are other text between the rows, such as a warning from the client.
   const strayLineNumbers: number[] = [];
   // A line whose cells are known column names is the header of another table, and not a row.
   const isRow = (lineIndex: number) =>
@@ -123,8 +121,8 @@ function cellsOf(row: string, columns: readonly string[], border: string): strin
   if (corners.every((corner) => row[corner] === '|')) {
     return columns.map((_, column) => row.slice((corners[column] ?? 0) + 1, corners[column + 1]).trim());
   }
-  // Wide characters shift the bars against the border. The extra bars are then assumed to be part of the free-text
-  // cell.
+  // The bars do not line up with the border, as happens with wide characters. Assume that the extra bars belong to the
+  // column that may hold arbitrary text.
   const freeTextColumn = columns.findIndex(isFreeText);
   if (freeTextColumn < 0) return undefined;
   const joined = parts.slice(freeTextColumn, freeTextColumn + extraBars + 1).join('|');

@@ -33,8 +33,8 @@ interface TableContext {
 }
 
 /**
- * Reads a delimited table, or returns undefined if the given line is not a known header. No line up to the last row
- * is dropped silently: it is read as a row, causes an error, or is named in a warning.
+ * Reads a delimited table, or returns undefined if the given line is not a known header. Lines inside the table are
+ * never dropped silently: each is read as a row, causes an error, or is named in a warning.
  */
 export function readDelimited(
   { lines, lineIndex: at }: PastePosition,
@@ -49,7 +49,7 @@ export function readDelimited(
   const context = { lines, layout, shape, isKnownHeader };
   const rows: Table['rows'][number][] = [];
   const strayLineNumbers: number[] = [];
-  // The number of the line at which more rows follow, if other output separates them from this table.
+  // Set if more rows follow after the output of another command: the line number of the first such row.
   let detachedRowsLine: number | undefined;
   let end = at + 1;
   for (let index = nextNonBlank(lines, end); index < lines.length; index = nextNonBlank(lines, end)) {
@@ -116,7 +116,7 @@ function rowAt({ lines, layout, shape }: TableContext, index: number): Delimited
     layout.columns.at(-1) === 'table_comment' &&
     end < lines.length;
   if (!shape.hasWidth(cells) && !isTrimmed) return undefined;
-  // A row of the database `mysql` may look like a prompt, so a line with figures is a row in any case.
+  // A row about the database `mysql` can look like a prompt. It still counts as a row if it has figures.
   return isOtherOutput(text) && !shape.hasFigures(cells) ? undefined : record;
 }
 
@@ -142,13 +142,16 @@ function isTruncatedRow(context: TableContext, index: number, isInComment: boole
   if (isOtherOutput(text) || isOtherResultHeader(text, lines[index + 1]?.text ?? '')) return false;
   if (isBlank(lines[index - 1]?.text ?? ''))
     return shape.isDamagedRow(text, isInComment) && shape.hasFigures(splitCells(text, layout.delimiter));
-  // A single word may be what is left of a row. The exception is a word that may continue a comment and is followed
-  // by a line break.
+  // A single word may be the start of a truncated row. After a comment, however, it is taken as part of the comment,
+  // unless it is the very end of the text.
   const isLoneWord = /^"?[\w.:-]+"?$/.test(text) && !(isInComment && index < lines.length - 1);
   return isLoneWord || shape.isDamagedRow(text, isInComment);
 }
 
-/** Returns whether a line is the header of another `mysql -B` result: only names, as many as the next line has cells. */
+/**
+ * Returns whether a line is the header of another `mysql -B` result: it has only names, and the next line has the same
+ * number of cells.
+ */
 function isOtherResultHeader(text: string, next: string): boolean {
   return (
     /^[a-z_@()*\t ]+$/i.test(text) &&

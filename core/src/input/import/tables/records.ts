@@ -22,13 +22,10 @@ export interface DelimitedRecord {
   readonly end: number;
 }
 
-/**
- * The length of the longest line that is split into cells. It is far above the length of any `CREATE TABLE`. The cells
- * of a longer line could fill the memory.
- */
+/** Longer lines are not split, because their cells could exhaust the memory. Any `CREATE TABLE` is far shorter. */
 const maxLineLength = 2 * 2 ** 20;
 const batchEscapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '0': '\0', '\\': '\\' };
-/** The pattern of the text between two quotes, in which a quote is doubled. */
+/** Matches the content of a quoted cell, where `""` stands for one quote. */
 const inQuotes = '[^"]*(?:""[^"]*)*';
 /** Matches the text after an opening quote that is not closed. */
 const openToEnd = new RegExp(`^${inQuotes}$`);
@@ -57,16 +54,17 @@ export function recordAt(lines: readonly Line[], from: number, layout: Layout): 
   const quoted = quotedRecord(lines, from, layout.delimiter);
   if (layout.delimiter !== '\t') return quoted;
   const { length: width } = layout.columns;
-  // Tab-separated text may or may not use quotes. Read it without quotes if they give the wrong number of cells.
+  // Tab-separated text may or may not use quoting. Treat quotes as plain text if quoting gives the wrong cell count.
   if (quoted?.cells.length !== width || startsRawStatement(lines[from]?.text ?? ''))
     return rawRecord(lines, from, layout);
   if (quoted.end === from + 1 || joined(lines, from, quoted.end).split('\t').length === width) return quoted;
-  // The quotes have joined several lines. That may be a mistake, because a comment in `mysql -B` output can begin with
-  // a quote. So prefer the reading without quotes if it has the right number of cells.
+  // A quoted cell seems to span several lines. But it may be a table comment that merely begins with a quote. So treat
+  // quotes as plain text if that gives the right cell count.
   const raw = rawRecord(lines, from, layout);
   return raw.cells.length === width ? raw : quoted;
 }
 
+/** Returns true for the first line of a `CREATE` statement whose line breaks are not escaped. */
 function startsRawStatement(text: string): boolean {
   return text.endsWith('(') && text.includes('\tCREATE ');
 }
@@ -131,8 +129,8 @@ function rawRecord(lines: readonly Line[], from: number, { columns }: Layout): D
   const record = joined(lines, from, end);
   const cells = record.length > maxLineLength ? [] : record.split('\t').map(unescaped);
   const extraCells = cells.length - columns.length;
-  // Extra cells come from tabs in the free text, and are merged into it. If there are almost enough for a second row,
-  // they are not merged, because they may be a row that lost its line break.
+  // Extra cells usually come from tabs in the free text, so they are merged into that cell. But `columns.length - 1` or
+  // more extra cells may be a second row after a lost line break, and are left alone.
   if (freeTextColumn < 0 || extraCells <= 0 || extraCells >= columns.length - 1) return { cells, end };
   return {
     cells: cells.toSpliced(

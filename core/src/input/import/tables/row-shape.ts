@@ -42,7 +42,7 @@ export class RowShape {
     return cells.length >= this.namedColumnCount && cells.length <= length;
   }
 
-  /** Returns whether the cells have a figure or NULL in a column of figures. Until a row has a figure, any column counts. */
+  /** Returns whether a cell has a figure or NULL where earlier rows had figures. If they had none, any column counts. */
   hasFigures(cells: readonly string[]): boolean {
     const isValue = (cell: string | undefined) => isFigure(cell) || cell === 'NULL';
     return this.figureColumns.size === 0
@@ -50,15 +50,15 @@ export class RowShape {
       : [...this.figureColumns].some((column) => isValue(cells[column]));
   }
 
-  /** Returns whether the cells are the header of another result: all are names, even in the columns of figures. */
+  /** Returns whether the cells are the header of another table: all are names, even in the columns of figures. */
   isOtherHeader(cells: readonly string[]): boolean {
     return this.figureColumns.size > 0 && cells.every((cell) => /^(?!NULL$)[a-z_@][\w@()* ]*$/i.test(cell));
   }
 
   /**
-   * Returns whether a line that is not a valid row is a damaged row: truncated, wrapped, or with other delimiters.
-   * `isInComment` is true if the line may continue the TABLE_COMMENT of the row above. Such a line can be any text,
-   * so more evidence is needed to call it a row.
+   * Returns whether an invalid line is a damaged row: truncated, wrapped, or with other delimiters. `isInComment` is
+   * true if the line may continue the free-text column TABLE_COMMENT of the row above. More evidence is then needed to
+   * call it a row.
    */
   isDamagedRow(text: string, isInComment: boolean): boolean {
     if (isBlank(text) || clientNote.test(text)) return false;

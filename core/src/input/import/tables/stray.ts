@@ -29,8 +29,8 @@ export function isEllipsis(text: string): boolean {
 }
 
 /**
- * Skips notes, such as headings and warnings, from line `from` on. Returns the index of the first line that
- * `belongsToTable` accepts, or that is other output or an ellipsis.
+ * Skips notes, such as headings and warnings, starting at index `from`. Returns the index of the first line that is not
+ * a note: a line of the table, other output, or an ellipsis.
  */
 export function endOfNotes(
   lines: readonly Line[],

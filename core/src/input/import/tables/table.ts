@@ -11,8 +11,8 @@ export interface Table {
 }
 
 /**
- * Returns the function that converts a table with these columns to the facts of an import, or undefined if the
- * columns are unknown.
+ * Picks the reader for a table by its column names. A reader extracts the facts to import from the table. Returns
+ * undefined if no reader knows these columns.
  */
 export type ReaderFor = (columns: readonly string[]) => ((table: Table) => ImportResult) | undefined;
 

@@ -1,6 +1,6 @@
 /**
- * Parses the numbered rows of `NAME: value` lines that `mysql` prints for `\G`, in pasted text. A stray line is a
- * line in between that belongs to no row, such as a warning of the client.
+ * Parses pasted output of `mysql` in the `\G` format: numbered rows, each made of `NAME: value` lines. A stray line is
+ * a line inside the result that belongs to no row, such as a warning of the client.
  */
 
 import { message } from '../../../base/messages/message';
@@ -20,8 +20,8 @@ function rowNumber(line: Line | undefined): number | undefined {
 
 /**
  * Reads the query result that starts at `lineIndex`, or returns undefined if none starts there. The result ends where
- * the row numbers stop rising. `readerFor` takes the names of the columns and returns the function that converts such
- * a table, or undefined for an unknown table.
+ * the row numbers stop rising. `readerFor` picks the table's reader by the column names, and returns undefined for an
+ * unknown table.
  */
 export function readVertical(
   { lines, lineIndex, command }: PastePosition,

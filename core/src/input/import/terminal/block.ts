@@ -1,4 +1,4 @@
-/** Defines a block, which here is the output of one command within a pasted text, and builds the results of reading one. */
+/** Defines the results of reading one block of a pasted text. A block here is the output of one command. */
 
 import { type Message, message } from '../../../base/messages/message';
 import type { ImportResult, Inventory } from '../inventory';

@@ -60,7 +60,7 @@ export function nextNonBlank(lines: readonly Line[], from: number): number {
   return index;
 }
 
-/** Splits a row at the positions where the titles of `header` begin. Titles are at least two spaces apart. */
+/** Splits a row into cells, each starting below a column title of `header`. Titles are at least two spaces apart. */
 export function cellsByTitlePosition(header: string, row: string): string[] {
   const starts = [...header.matchAll(/\S+(?: \S+)*/g)].map(({ index }) => index);
   return starts.map((start, column) => row.slice(start, starts[column + 1]).trim());

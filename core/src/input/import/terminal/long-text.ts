@@ -8,15 +8,15 @@ const tooManyLines = tr(
   'The text has more than {limit} lines. Dump a schema with `mysqldump --no-data`, and read Regions with --pd or --state.',
 );
 
-/** The most lines that a text may have. Even 256 MiB of `pd-ctl region` output have fewer. */
+/** The maximum number of lines in a text. Even 256 MiB of `pd-ctl region` output have fewer. */
 const maxLines = 12_000_000;
 /** A text with more lines than this is read only if its first `headLength` characters are recognized. */
 const longTextLines = 1_000_000;
 const headLength = 256 * 1024;
 
 /**
- * Returns `read(text)`, with two exceptions for a long text. Returns undefined if `read` does not recognize its
- * start, and a problem if it exceeds `maxLines`.
+ * Returns `read(text)`. For a long text, it first tries `read` on the start alone, and returns undefined if that is not
+ * recognized. A recognized text above `maxLines` gives a problem.
  */
 export function withinLineLimit(text: string, read: (text: string) => ImportResult): ImportResult {
   if (!hasMoreLines(text, longTextLines)) return read(text);

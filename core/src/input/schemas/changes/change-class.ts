@@ -16,7 +16,7 @@ export type ImmutabilityReason =
   | 'format'
   /** The value determines the location or the format of one node's files. */
   | 'files'
-  /** Stored values in the blob files of Titan, TiKV's store for large values, depend on the setting. */
+  /** The setting affects existing blob files of Titan, TiKV's store for large values. */
   | 'blobs'
   /** Other nodes identify the node or its cluster by the value. */
   | 'identity'
@@ -50,9 +50,9 @@ export type SettingClass = ChangeClass & {
 };
 
 /**
- * A table whose rows each have space-separated key patterns and their class. `*` matches one part of a dotted key,
- * and `**` one or more parts. The first matching row wins. A row may say `restart` for a key that the program can
- * change while it runs, because `settingClass` turns that into `online`.
+ * A table of rows, each with space-separated key patterns and their class. `*` matches one part of a dotted key, and
+ * `**` one or more parts. The first matching row wins. Keys that can change at run time need no separate row:
+ * `settingClass` turns their `restart` into `online`.
  */
 export type ChangeRows<Class = SettingClass> = readonly (readonly [keys: string, Class])[];
 

@@ -13,8 +13,8 @@ import {
 } from './change-class';
 
 /**
- * How a field can be changed. Changes of `replicas`, `version`, `volumes` and `config` each have their own steps. A
- * change of a `manual` field starts something for which Regionwise plans no steps. `source` names the evidence.
+ * How a field can be changed. Changes of `replicas`, `version`, `volumes` and `config` each have their own runbook
+ * steps. `manual` means that Regionwise plans no steps for the change. `source` names the evidence.
  */
 export type OperatorClass =
   | ChangeClass

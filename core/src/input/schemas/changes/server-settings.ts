@@ -1,12 +1,13 @@
 /**
- * Lists how the settings of PD, TiDB, TiProxy and TiCDC can be changed in a running cluster. Each row has
- * space-separated key patterns, in which `*` matches one part of a key, and their change class. The first matching
- * row wins, and a key without a row has no class.
+ * Lists how the settings of PD, TiDB, TiProxy and TiCDC can be changed in a running cluster. A row pairs
+ * space-separated key patterns with a change class. `*` matches one part of a key. The first matching row wins, and a
+ * key without a row has no class.
  *
- * These functions build the classes. `source` names the evidence, and `except` is the one kind of change for which a
- * restart is enough, such as `raised`.
- * - `restart(source, needs)`: a restart applies the change. `needs` must exist first, such as `certificates`.
- * - `doubtfulRestart(source, except)`: a restart applies the change, but it may be unsafe.
+ * The classes are:
+ * - `restart(source, needs)`: a restart applies the change. `source` cites the evidence. `needs` names what must exist
+ *   first, such as `certificates`.
+ * - `doubtfulRestart(source, except)`: a restart applies the change, but it may be unsafe. `except` names a safe kind
+ *   of change: `raised` means that raising the value needs only a restart.
  * - `procedure(name, source)`: the change takes several steps in a fixed order.
  * - `neverChanges(reason, source, except)`: the value cannot change. The reason `peers` means that all nodes must
  *   agree.

@@ -1,6 +1,6 @@
 /**
- * Looks up the change class of a setting, which says how it can be changed in a running cluster: online, with a
- * restart, by a procedure, or never. One particular change of the value may have an easier class than the setting.
+ * Looks up a setting's *change class*: whether a running cluster can change it online, with a restart, by a procedure,
+ * or never. The class may depend on the values. For example, raising a value may be easier than lowering it.
  */
 
 import { parseReadableSize } from '../../../base/units/bytes';
@@ -27,8 +27,8 @@ export const settingRows: Readonly<Record<ConfigComponent, () => ChangeRows>> = 
 export function settingClass(component: ConfigComponent, path: string): SettingClass | undefined {
   const key = configKey(component, path) ?? enclosingMapKey(component, path);
   const keyClass = key && findChangeClass(settingRows[component](), key.key);
-  // A key that the catalogue marks as `online` needs no restart. TiFlash's proxy (`tiflash-learner`) inherits TiKV's
-  // keys, but can change only its own keys online.
+  // A key that the catalogue marks as `online` needs no restart. TiFlash's proxy (`tiflash-learner`) inherits keys from
+  // TiKV, but cannot change those online.
   const isOnline = key?.online === true && key.component === component;
   return keyClass?.how === 'restart' && isOnline ? { ...keyClass, how: 'online' } : keyClass;
 }
@@ -51,8 +51,8 @@ export interface ChangedValues {
 }
 
 /**
- * Returns the class of one change of a key in a version. Returns undefined if the key is unknown, or in the cases
- * that `classInDirection` names.
+ * Returns the class of one change of a key, using the key's default in `version`. Returns undefined if the key is
+ * unknown, or if the files do not show enough to decide.
  */
 export function classOfChange(
   component: ConfigComponent,
@@ -93,8 +93,8 @@ function amountOf(text: string): number {
 function matchesDirection(direction: Direction, { before, after }: ChangedValues): boolean | undefined {
   const areBothKnown = before !== undefined && after !== undefined;
   switch (direction) {
-    // Only an explicit `false` means off. Where a key such as Titan's `enabled` has no fixed default, it is on for a
-    // new store, and an existing store keeps its current state.
+    // Only an explicit `false` means off. A key without a fixed default, such as Titan's `enabled`, may be unset. A new
+    // store then has it on, and an existing store keeps its current state.
     case 'switched-on':
       return before?.toLowerCase() === 'false' || after?.toLowerCase() !== 'false';
     case 'raised':

@@ -1,12 +1,13 @@
 /**
  * Lists how the settings of TiKV, TiFlash and TiFlash's proxy can be changed in a running cluster. Each row has
  * space-separated key patterns and their change class. `*` matches one part of a key, and `**` several. The first
- * matching row wins, and a key without a row has no class. `source` below names the evidence for a class.
- * - `restart(source, needs)`: a restart applies the change. `needs` is what must exist first, such as `common-names`.
+ * matching row wins, and a key without a row has no class. In each class, `source` cites the evidence:
+ * - `restart(source, needs)`: a restart applies the change. `needs` names a prerequisite, if there is one.
  * - `doubtfulRestart(source)`: a restart applies the change, but the change may be unsafe.
- * - `procedure(name, source)`: the change takes several steps in a fixed order. `clusterTls()` is the one for TLS.
+ * - `procedure(name, source)`: the change takes several steps in a fixed order. `clusterTls()` is the procedure for
+ *   TLS.
  * - `neverChanges(reason, source, except)`: the value cannot change. The reason `files`, for example, means that a
- *   node's files depend on it. `except` is a kind of change, such as `raised`, for which a restart is enough.
+ *   node's files depend on it. `except` allows one kind of change, such as `raised`, with a restart.
  * - `passedAsFlag(reason)`: the value is set by a command-line flag. It cannot change, but the key may be removed.
  */
 
@@ -26,7 +27,7 @@ export const tikvRows = (): ChangeRows => [
   ['storage.engine', neverChanges('format', 'TiKV: storage::Config::validate_engine_type')],
   ['storage.enable-ttl', neverChanges('format', criticalConfigCheck)],
   ['storage.api-version', procedure('api-version', 'TiKV: check_api_version; docs: tikv-configuration-file')],
-  // The limit may only be raised, because a stored key above it could no longer be changed or deleted.
+  // The limit may only be raised. With a lower limit, stored keys that exceed it could not be changed or deleted.
   ['storage.max-key-size', neverChanges('format', 'TiKV: check_key_size', 'raised')],
   ['storage.data-dir', passedAsFlag('files')],
   [

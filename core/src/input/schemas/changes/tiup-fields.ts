@@ -45,12 +45,12 @@ const editableRows = (): ChangeRows<FieldClass> => [
   ],
 ];
 
-/** Returns whether a restart applies this change of a field, but the change is not known to be safe. */
+/** Returns true if this change of a field takes effect with a restart, but is not known to be safe. */
 export function isDoubtfulField(section: string, name: string, values: ChangedValues): boolean {
-  // Only TiCDC has such fields. They are also TiCDC settings, so they take their classes and defaults from those.
+  // Only TiCDC has such fields. Each takes its class and default from the TiCDC setting of the same name.
   const ticdcClass = section === 'cdc_servers' ? findChangeClass(changefeedRows(), name) : undefined;
   const defaultValue = ticdcClass && configKey('ticdc', name)?.fallback(newestLts)?.toString();
-  // A change that may be unsafe has no class.
+  // `classInDirection` returns undefined if going from the old value to the new value may be unsafe.
   return ticdcClass !== undefined && classInDirection(ticdcClass, values, defaultValue) === undefined;
 }
 

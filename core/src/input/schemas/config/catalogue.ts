@@ -167,14 +167,12 @@ function unpacked(
   };
 }
 
-/**
- * Returns whether a version has a key. An entry for the version's release line, such as `v8.5`, overrides the key's
- * general first and last release. The entry is `all`, `from vX`, `removed after vX`, or null if the line lacks the
- * key.
- */
+/** Returns whether a version has a key. Normally the releases that added and removed the key decide. */
 function presenceAt(version: string, details: PackedKeyDetails): Presence {
   const { s: since, r: removed, l: presenceByLine } = details;
   const byRelease = presenceByRelease(version, since, removed);
+  // A release line such as `v8.5` can have an exception: `all`, `from vX`, `removed after vX`, or null if the whole
+  // line lacks the key.
   const lineEntry = presenceByLine?.[releaseLineOf(version)];
   if (lineEntry === undefined) return byRelease;
   if (lineEntry === null) return byRelease === 'removed' ? 'removed' : 'not-yet';
@@ -201,8 +199,8 @@ export function allowedWords(key: ConfigKey, version: string): readonly string[]
 }
 
 /**
- * Returns the default in a version. A default that has changed is stored as a history, `h`, oldest first. Each entry
- * has a first release, the default from that release on, and optionally the only release line to which it applies.
+ * Returns the default in a version. If the default has changed over time, `h` lists its values, oldest first. An entry
+ * that names a release line applies only to that line.
  */
 function defaultAt(version: string, fallback: PackedKey[3]): ConfigDefault {
   if (!hasHistory(fallback)) return fallback;

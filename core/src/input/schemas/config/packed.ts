@@ -39,8 +39,8 @@ export type ConfigDefault =
 export const flags = { online: 1, persisted: 2, hidden: 4, sticky: 8 } as const;
 
 /**
- * A release, and the default from that release on. An optional third item restricts the default to one release line,
- * such as `v8.5`.
+ * `[release, value]`: the default value starting with that release. An optional third item restricts it to one release
+ * line, such as `v8.5`.
  */
 export type PackedDefault = readonly (string | ConfigDefault)[];
 
@@ -80,8 +80,11 @@ export interface PackedKeyDetails {
 }
 
 /**
- * A key: its name in its section, its index in `configTypes`, its `flags`, its default or the history `h` of its
- * defaults, and the index of its details in `PackedTable.rare`.
+ * One configuration key:
+ * - `name` is relative to the key's section.
+ * - `type` is an index into `configTypes`.
+ * - `fallback` is the default, or `{ h }` with the history of the defaults.
+ * - `rare` is the index of the key's `PackedKeyDetails` in the table below.
  */
 export type PackedKey = readonly [
   name: string,
@@ -98,14 +101,17 @@ export interface PackedTable {
   readonly keys: Readonly<Record<string, Readonly<Record<string, readonly PackedKey[]>>>>;
 }
 
-/** Returns the distinct descriptions of the keys, in the order of the table. The Chinese table uses the same order. */
+/**
+ * Returns the distinct descriptions of the keys, in table order. Their Chinese translations are stored in the same
+ * order.
+ */
 export function meaningsOf({ rare }: PackedTable): string[] {
   return [...new Set(rare.flatMap(({ w }) => (w === undefined ? [] : [w])))];
 }
 
 /**
- * Returns the distinct defaults, bounds, units and replacements that are text. Most are formulas or keys, but some
- * are English and need a translation.
+ * Returns the distinct strings among the keys' default formulas, replacements, bounds and units. Some of them are
+ * English phrases that need a translation.
  */
 export function valuesOf({ rare }: PackedTable): string[] {
   const values = rare.flatMap(({ f, i, m, n, u }) => [f, i, m, n, u]);

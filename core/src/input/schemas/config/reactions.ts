@@ -47,10 +47,7 @@ export function isUnsigned({ component, key, type }: ConfigKey): boolean {
   return component === 'tikv' && (type === 'size' || (type === 'int' && !signedKeys.test(key)));
 }
 
-/**
- * The program, its version and the tool that deploys it (`tiup` or `operator`), against which a configuration is
- * checked.
- */
+/** What a configuration is checked against: the program, its version, and its deployer (`tiup` or `operator`). */
 interface CheckTarget {
   readonly component: ConfigComponent;
   readonly version: string;
@@ -76,8 +73,8 @@ export function refusesUnknown({ component, version, deployer }: CheckTarget, ke
 }
 
 /**
- * Returns whether Regionwise's catalogue of keys is complete for the part of the configuration that `key` is in. Only
- * in such a part is it certain that a key outside the catalogue does not exist.
+ * Returns whether Regionwise's catalogue lists all keys of the section that `key` is in. Only then is an unlisted key
+ * certain not to exist.
  */
 export function isCatalogueComplete(component: ConfigComponent, key: string): boolean {
   switch (component) {

@@ -1,7 +1,7 @@
 /**
- * A validation rule in the Common Expression Language (CEL) from the CustomResourceDefinitions of TiDB Operator v2
- * (api/core/v1alpha1). Our schema generator recognizes a rule by its expression. `formats/operator/schema/cel.ts`
- * implements each rule under its key in `celRules`.
+ * Lists the validation rules in the CustomResourceDefinitions of TiDB Operator v2 (api/core/v1alpha1). They are written
+ * in the Common Expression Language (CEL). Our schema generator recognizes a rule by its expression, and
+ * `formats/operator/schema/cel.ts` implements it under the same key as here.
  */
 import { type Template, tr } from '../../../base/messages/message';
 

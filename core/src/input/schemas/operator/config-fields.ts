@@ -1,6 +1,6 @@
 /**
- * A component's `config` in TiDB Operator v1 is a TOML text or a YAML map. Of a map, the operator keeps only a fixed
- * set of fields, which dates from TiDB v4, and drops the rest. This file looks up those fields. Source:
+ * A component's `config` in TiDB Operator v1 is a TOML text or a YAML map. If it is a map, TiDB Operator keeps only a
+ * fixed set of fields and drops the rest. That set dates from TiDB v4, and this file looks it up. Source:
  * pingcap/tidb-operator release-1.6, pkg/apis/pingcap/v1alpha1/*_config_wraper.go, unmarshalJSON.
  */
 import type { ConfigComponent } from '../config/catalogue';

@@ -1,7 +1,7 @@
 /**
- * Lists the kinds and fields that the first releases of TiDB Operator v2 lack. A group kind, such as `TiKVGroup`, has
- * the fields of its instance kind, `TiKV`, under `template.spec`. The paths here omit that prefix, so one entry
- * covers both. Source: the differences between the CRDs of v2.0.1, v2.1.0-beta.6 and main.
+ * Lists the kinds and fields that TiDB Operator added after v2.0. A group kind, such as `TiKVGroup`, has the fields of
+ * its instance kind, `TiKV`, under `template.spec`. The paths here omit that prefix, so one entry covers both kinds.
+ * Source: the differences between the CRDs of v2.0.1, v2.1.0-beta.6 and main.
  */
 
 interface FieldRelease {

@@ -7,7 +7,7 @@ const certificates = ['security.ca-path', 'security.cert-path', 'security.key-pa
 const etcdCertificates = ['security.cacert-path', 'security.cert-path', 'security.key-path'];
 const addresses = ['listen-addr', 'advertise-listen-addr', 'backend-endpoints'];
 
-/** The managed keys by the Kubernetes kind of the instance. The inner lists only keep several keys on one line. */
+/** The managed keys by the Kubernetes kind of the instance. The `...[]` groups exist only for formatting. */
 export const managedKeys: Readonly<Record<string, readonly string[]>> = {
   PD: [
     ...['name', 'data-dir', 'client-urls', 'peer-urls', 'advertise-client-urls', 'advertise-peer-urls'],
@@ -47,10 +47,7 @@ export const managedKeys: Readonly<Record<string, readonly string[]>> = {
 /** The managed keys of TiFlash's `proxyConfig`. */
 export const managedProxyKeys: readonly string[] = ['server.status-addr', ...certificates];
 
-/**
- * TiFlash's directory keys, each with a subdirectory of the data path. A user may set such a key only to that
- * subdirectory.
- */
+/** The only value allowed for each of TiFlash's directory keys, relative to the data path. */
 export const managedFolders: Readonly<Record<string, string>> = {
   'storage.main.dir': 'db',
   'storage.raft.dir': 'kvstore',

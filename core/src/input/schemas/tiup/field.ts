@@ -30,8 +30,8 @@ export type Mutability =
   | 'expandable';
 
 /**
- * How TiUP derives a missing value that has no constant default. `<prefix>` and `<main port>` come from the
- * `ServerSection`.
+ * How TiUP derives a missing value that has no constant default. Below, `<prefix>-<main port>` stands for a name such
+ * as `tikv-20160`.
  */
 export type Derivation =
   | 'global-ssh-port'

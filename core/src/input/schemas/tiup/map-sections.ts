@@ -1,8 +1,9 @@
 /**
- * Defines the sections of a TiUP topology that are maps, such as `global`, `monitored` and `server_configs`. `tiup
- * cluster edit-config` may change an `editable` field but not an `immutable` one, and does not compare an
- * `uncheckedField`. The arguments of these three functions are the name, the type, the first TiUP version that has
- * the field (undefined for all versions), and further properties such as the default, `fallback`.
+ * Defines the map sections of a TiUP topology, such as `global`, `monitored` and `server_configs`.
+ *
+ * A field is declared as `editable`, `immutable` or `uncheckedField`, depending on whether `tiup cluster edit-config`
+ * allows, refuses or does not check a change. The arguments are the name, the type, the first TiUP version with the
+ * field (undefined for all versions), and options. The option `fallback` is the default value.
  */
 import type { Field, MapSection } from './field';
 import { editable, immutable, uncheckedField } from './rows';

@@ -91,10 +91,7 @@ const componentFields: Readonly<Record<string, Template>> = {
   config_file: tr('A configuration on the control machine, as an absolute path.'),
 };
 
-/**
- * The fields of the cluster-wide sections `global` and `monitored` that an instance lacks, or that mean something
- * else for an instance.
- */
+/** The fields of the cluster-wide sections `global` and `monitored`. They take priority over `commonFields`. */
 const clusterWideFields: Readonly<Record<string, Template>> = {
   user: tr('The user that runs all components.'),
   group: tr('The group of the user; by default one of the same name.'),

@@ -2,13 +2,7 @@
  * Defines the sections of a TiUP topology for TiDB, TiProxy, TiDB Dashboard, Binlog, TiCDC, TiKV-CDC and TiSpark.
  *
  * `tiup cluster edit-config` may change an `editable` field but not an `immutable` one, and does not compare an
- * `uncheckedField`. A version argument is the first TiUP version that has the field. If a function takes two
- * versions, the second is that of `manage_host` or `ignore_exporter`.
- *
- * In a section:
- * - `mainPort` names the field whose port identifies an instance.
- * - `configKey` is the component's key under `server_configs`.
- * - `tls` says whether the component supports TLS.
+ * `uncheckedField`. A version argument is the first TiUP version that has the field.
  */
 import type { ServerSection } from './field';
 import {
@@ -30,8 +24,10 @@ export const tidbServers: ServerSection = {
   component: 'tidb',
   prefix: 'tidb',
   role: 'tidb',
+  // The port in this field identifies an instance.
   mainPort: 'port',
   ports: ['port', 'status_port'],
+  // The component's key under `server_configs`.
   configKey: 'tidb',
   tls: true,
   fields: [
@@ -81,6 +77,7 @@ export const tidbDashboardServers: ServerSection = {
   configKey: 'tidb_dashboard',
   tls: true,
   fields: [
+    // In these two calls, the second version is the one that added `manage_host` and `ignore_exporter` respectively.
     ...sshAddressFields('v1.11.0', 'v1.12.0'),
     ...patchedAndExporterFlags('v1.11.0', 'v1.11.0'),
     port('port', 12333, 'v1.11.0'),

@@ -31,7 +31,7 @@ const meanings: Readonly<Record<string, Template>> = {
   resource_manager_servers: tr('PD’s service for resource control, apart from PD.'),
   router_servers: tr('PD’s service that answers for Regions, apart from PD.'),
   tidb_dashboard_servers: tr('TiDB Dashboard apart from PD.'),
-  // `trAs` gives this text its own translation, apart from the same English text elsewhere.
+  // `trAs` lets this text be translated differently from the same English text elsewhere.
   cdc_servers: trAs('section', 'TiCDC: carries changes to other systems.'),
   kvcdc_servers: tr('TiKV-CDC: carries changes of RawKV to another cluster.'),
   pump_servers: tr('Pump of the old binlog; TiCDC takes its place.'),

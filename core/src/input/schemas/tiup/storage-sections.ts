@@ -1,11 +1,8 @@
 /**
  * Defines the sections of a TiUP topology for TiKV, TiFlash, PD and PD's microservices.
  *
- * Most fields are built by a function whose name says whether `tiup cluster edit-config` may change them. A version
- * argument is the first TiUP version that has the field. In a section:
- * - `mainPort` names the field whose port identifies an instance.
- * - `configKey` is the component's key under `server_configs`.
- * - `tls` says whether the component supports TLS.
+ * `editable`, `immutable` and `expandable` say how `tiup cluster edit-config` may change a field. A version argument is
+ * the first TiUP version that has the field.
  */
 import type { ServerSection } from './field';
 import {
@@ -28,8 +25,10 @@ export const tikvServers: ServerSection = {
   component: 'tikv',
   prefix: 'tikv',
   role: 'tikv',
+  // The port that identifies an instance.
   mainPort: 'port',
   ports: ['port', 'status_port'],
+  // The component's key under `server_configs`.
   configKey: 'tikv',
   tls: true,
   fields: [

@@ -1,7 +1,6 @@
 /**
- * Lists TiKV's checks at start-up, in TiKV's order. Source: tikv/tikv, `TikvConfig::validate` and the `validate` of
- * each section, in every release from v5.0.0 to v8.5.7. Bounds that always apply are in the catalogue of keys
- * instead. `must` builds a check that a comparison holds, and `since` limits checks to the releases that have them.
+ * Lists TiKV's checks at start-up, in TiKV's order. A single key's fixed bounds are in the catalogue of keys instead.
+ * Source: tikv/tikv, `TikvConfig::validate` and the `validate` of each section, in every release from v5.0.0 to v8.5.7.
  */
 import { tr } from '../../../../base/messages/message';
 import { type ConfigCheck, type ConfigCondition, forbidCombination, must, refusesToStart } from '../check';
@@ -87,7 +86,7 @@ const tiupOpenFilesLimit = 1_000_000;
 const [kvFilesKey, raftFilesKey] = ['rocksdb.max-open-files', 'raftdb.max-open-files'];
 
 /**
- * Checks that the open files that TiKV asks for fit TiUP's limit. Titan, RocksDB's plugin for large values, doubles
+ * Checks that TiKV asks for no more open files than TiUP allows. Titan, RocksDB's plugin for large values, doubles
  * RocksDB's files. Source: components/server/src/common.rs, check_system_config.
  */
 const openFilesCheck: ConfigCheck = {

@@ -59,8 +59,8 @@ export function chooseTerm({ keys, holds }: ConfigCondition, then: Term, otherwi
 }
 
 /**
- * Limits checks to the TiKV releases that have them. `releases` are those that introduced the checks, in ascending
- * order. All but the last are backports.
+ * Limits checks to the TiKV releases that have them. `releases` names the first such release. If the checks were
+ * backported, it lists the first release of each branch, in ascending order.
  */
 export function since(
   releases: string | readonly string[],
@@ -82,7 +82,7 @@ export function incompatibleSettings(
   );
 }
 
-/** Returns a check that a value satisfies a comparison with a bound. The rule `config/out-of-range` reports a failure. */
+/** Returns a check that compares a value with a bound. A failure is reported as `config/out-of-range`. */
 export function boundCheck(...comparison: Parameters<typeof must>): ConfigCheck {
   return { ...must(...comparison), code: 'config/out-of-range' };
 }
@@ -97,8 +97,8 @@ export const tenPerCore = formulaTerm('10 × {a}', 'number', [coresTerm], (coreC
 );
 
 /**
- * Returns a check of the bounds in the catalogue of keys. It is for keys that TiKV checks only while their feature is
- * in use.
+ * Returns a check that a key's value is within the bounds from the catalogue of configuration keys. Use it for keys
+ * that TiKV checks only while their feature is in use.
  */
 export function catalogueBoundsCheck(path: string): ConfigCheck {
   return {

@@ -104,8 +104,8 @@ const writeTitanSection = 'rocksdb.writecf.titan.';
 const runModeKey = `${writeTitanSection}blob-run-mode`;
 
 /**
- * Holds if Titan writes blobs for the write column family. If any key of that Titan table is set, serde (TiKV's
- * decoder) fills the other keys from the general default, whose `blob-run-mode` is `normal`.
+ * Holds if Titan writes blobs for the write column family. Setting any other key in that Titan section has this effect
+ * too: TiKV then fills the unset keys from Titan's general defaults, where `blob-run-mode` is `normal`.
  */
 const writesBlobs: ConfigCondition = {
   keys: [runModeKey, writeTitanSection],
@@ -132,7 +132,7 @@ const subCompactions = settingTerm(subCompactionsKey, {
 const forbidWithUnorderedWrite = (db: string, key: string, condition = isOn(key)) =>
   incompatibleSettings(isOn(`${db}.enable-unordered-write`), condition, `${db}.enable-unordered-write`, key);
 
-/** Holds unless the engine is partitioned. That engine silently raises a `purge-threshold` that is too small. */
+/** Holds for all engines but the partitioned one, which silently raises a `purge-threshold` that is too small. */
 const enforcesPurgeThreshold: ConfigCondition = {
   keys: isPartitioned.keys,
   holds: (values) => !isPartitioned.holds(values),

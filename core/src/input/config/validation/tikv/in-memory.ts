@@ -1,6 +1,6 @@
 /**
- * Models TiKV's start-up checks of the in-memory engine. `must` builds a check that a comparison holds, and `when`
- * makes checks depend on a condition. Source: tikv/tikv, components/in_memory_engine/src/config.rs, validate.
+ * Models TiKV's start-up checks of the in-memory engine. Source: tikv/tikv, components/in_memory_engine/src/config.rs,
+ * validate.
  */
 import { tr } from '../../../../base/messages/message';
 import {

@@ -1,7 +1,6 @@
 /**
- * Models TiKV's start-up checks of the block cache, the write buffers and `memory-usage-limit`. An unknown size is
- * NaN. Every comparison with NaN is false, so the tests are written as `!(a > b)`, which reports nothing for an
- * unknown size. Source: tikv/tikv, src/config/mod.rs, TikvConfig::validate.
+ * Models TiKV's start-up checks of the block cache, the write buffers and `memory-usage-limit`. Source: tikv/tikv,
+ * src/config/mod.rs, TikvConfig::validate.
  */
 import { sum } from '../../../../base/collections/sum';
 import { atLeast } from '../../../../base/facts/versions';
@@ -74,7 +73,7 @@ function blockCacheOf(values: EffectiveConfig, memoryBytes: number): BlockCache 
   return { bytes, from: 'default', text: message(messages.defaultCache, args) };
 }
 
-/** The size of the block cache, as a number that checks can compare. */
+/** The size of the block cache, as an operand for other configuration checks. */
 export const blockCache: Term = {
   keys: cacheKeys,
   of: (values) => {
@@ -101,6 +100,7 @@ function describeCacheAndBuffers(cache: BlockCache, buffers: number): Message {
 /** Reports a limit that is above the machine's memory. */
 function checkLimitAboveMemory(values: EffectiveConfig): ConfigRefusal | undefined {
   const [limit, memory] = [numberOf(values, limitKey), values.machine.memoryBytes];
+  // An unknown size is NaN. Unlike `<=`, the negated `>` is true for NaN, so nothing is reported then.
   if (!(limit > memory)) return undefined;
   return {
     template: messages.aboveMemory,
@@ -140,13 +140,13 @@ function checkLimitBelowCache(values: EffectiveConfig): ConfigRefusal | undefine
 }
 
 /**
- * Reports a block cache and write buffers that exceed the default limit. If no limit is set, TiKV derives one from
- * the cache or the buffers, by the ratios of the defaults, and caps it at the memory.
+ * Reports if the block cache plus the write buffers exceed the default limit. If no limit is set, TiKV scales one up
+ * from the cache or the buffers, using the ratios in `defaultShares`, and caps it at the machine's memory.
  */
 function checkDefaultLimit(values: EffectiveConfig): ConfigRefusal | undefined {
   const memory = values.machine.memoryBytes;
   const [cache, buffers] = [blockCacheOf(values, memory), writeBufferBytes(values, memory)];
-  // A capacity that exceeds the memory by itself is skipped, because the rules on block caches report it.
+  // Skip the check if the cache's stated capacity alone exceeds the memory. The block cache rules report that.
   if (values.stated.has(limitKey) || (cache.from === 'capacity' && cache.bytes > memory)) return undefined;
   const limitFromBuffers = isPartitioned.holds(values)
     ? (buffers / defaultShares.buffers) * defaultShares.limit
@@ -175,8 +175,8 @@ export const memoryChecks: readonly ConfigCheck[] = [
   ...since(
     refusedSince,
     ...when(
-      // Compare the capacity with the limit only if it decides the size of the cache. The memory does not affect that
-      // question, so 0 is passed.
+      // Compare `storage.block-cache.capacity` with the limit only if that key decides the cache's size. `from` does
+      // not depend on the memory, so pass 0.
       { keys: familyKeys, holds: (values) => blockCacheOf(values, 0).from === 'capacity' },
       must(cacheKey, '<=', limitKey),
     ),

@@ -17,8 +17,8 @@ type Pool = (typeof pools)[number];
 const [oldConcurrencyKey, oldStackKey] = ['server.end-point-concurrency', 'server.end-point-stack-size'];
 
 /**
- * Returns whether a pool's reads run in the shared pool `readpool.unified`. The key `use-unified-pool` decides. If it
- * is not set, the shared pool is used unless a file sets another key of this pool.
+ * Returns whether the reads of `pool` run in `readpool.unified`, as set by `use-unified-pool`. That key defaults to
+ * true, or to false if a file sets any other key of `pool`.
  */
 function isUnified(values: EffectiveConfig, pool: Pool): boolean | undefined {
   const key = `${pool}use-unified-pool`;

@@ -1,7 +1,6 @@
 /**
- * Models TiKV's start-up checks of Raft's timers, log and pools. A *term* is one side of a comparison: a setting, a
- * constant or a formula. `must` builds a check that a comparison holds. `since` and `until` limit a check to the
- * releases of TiKV that have it. Source: tikv/tikv, components/raftstore/src/store/config.rs.
+ * Models TiKV's start-up checks of Raft's timers, log and pools. A *term* here is not Raft's term, but one side of a
+ * comparison: a setting, a constant or a formula. Source: tikv/tikv, components/raftstore/src/store/config.rs.
  */
 import { type ConfigCheck, must, when } from '../check';
 import { constantTerm, formulaTerm, settingTerm } from '../terms';
@@ -32,7 +31,7 @@ const maxElectionTicks = settingTerm('raftstore.raft-max-election-timeout-ticks'
 const staleCheckKey = 'raftstore.peer-stale-state-check-interval';
 const abnormalMissingKey = 'raftstore.abnormal-leader-missing-duration';
 
-/** `TikvConfig::validate` makes this check before the checks of the sections. */
+/** This check is separate because `TikvConfig::validate` runs it before it validates the individual sections. */
 export const keepaliveCheck = must(
   'server.grpc-keepalive-time',
   '>=',

@@ -1,7 +1,7 @@
 /**
- * Models TiKV's start-up checks of the Region size. A term is a setting, a constant or a formula. `must(a, '<=', b)`
- * builds a check that compares two terms, and `chooseTerm(condition, a, b)` is `a` if the condition holds and
- * otherwise `b`. Source: tikv/tikv, components/raftstore/src/coprocessor/config.rs, and `compatible_adjust`.
+ * Models TiKV's start-up checks of the Region size. The checks compare *terms*: settings, constants or formulas.
+ * `chooseTerm(condition, a, b)` means `condition ? a : b`.
+ * Source: tikv/tikv, components/raftstore/src/coprocessor/config.rs, and `compatible_adjust`.
  */
 
 import { defaultRegionBytes } from '../../../../base/facts/region-size';
@@ -48,8 +48,8 @@ export const splitSize = movedSetting(
 );
 
 /**
- * From v6.1, the defaults of `region-max-size`, `region-split-keys` and `region-max-keys` follow the split size.
- * Before, they are constants, so raising only the split size can exceed the maximum.
+ * From v6.1, the defaults of `region-max-size`, `region-split-keys` and `region-max-keys` follow the split size. In
+ * older releases they are constants, so a raised split size can end up above the default maximum.
  */
 const followsSplitSize = fromRelease('v6.1.0');
 

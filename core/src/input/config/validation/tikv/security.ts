@@ -12,13 +12,13 @@ const encryptionSection = 'security.encryption.';
 export const tlsKeys: readonly string[] = ['ca', 'cert', 'key'].map((name) => `security.${name}-path`);
 
 /**
- * The checks that each master key's table has a valid `type`. Serde, TiKV's decoder, selects the kind of master key
- * by that setting.
+ * Checks for a valid `type` in each master key's table. Serde, TiKV's decoder, selects the kind of master key by that
+ * setting.
  */
 export const masterKeyChecks: readonly ConfigCheck[] = ['master-key', 'previous-master-key'].map((name) => {
   const [table, typeKey] = [`${encryptionSection}${name}.`, `${encryptionSection}${name}.type`];
   const lacksValidType = (values: EffectiveConfig) =>
-    // An unreadable type is left to other rules, so it counts as the valid `file`.
+    // Other rules report a type that cannot be read as text. The fallback `file` lets it pass here.
     values.stated.has(typeKey)
       ? !['plaintext', 'file', 'kms'].includes(settingTextOf(values, typeKey) ?? 'file')
       : statedKeys(values, [table]).length > 0;
@@ -62,7 +62,7 @@ const isEncryptionOn: ConfigCondition = {
   holds: (values) => /^(?:aes\d+|sm4)-ctr$/i.test(settingTextOf(values, methodKey) ?? ''),
 };
 
-/** Returns a check that a master key of a type has the setting that this type requires. */
+/** Returns a check that requires `settingName` if the master key's type is `masterKeyType`. */
 function requiredSettingCheck(masterKeyType: string, settingName: string): ConfigCheck {
   const key = `${encryptionSection}master-key.${settingName}`;
   return forbidCombination(

@@ -1,6 +1,6 @@
 /**
- * Finds the settings that TiDB Operator v1 drops. It passes a configuration in TOML text to the server unchanged.
- * From a configuration that is a YAML map, it keeps only a fixed set of old fields, and renames some of them.
+ * Finds the settings that TiDB Operator v1 drops. A configuration can be TOML text or a YAML map. Text reaches the
+ * server unchanged. Of a map, the Operator keeps only a fixed set of legacy fields, and renames some of them.
  */
 
 import { remembered } from '../../../../base/collections/remembered';
@@ -33,8 +33,8 @@ const filterConfig = remembered((map: MapNode, component): FilteredMap => {
 });
 
 /**
- * Filters a map by `fields`. A known field maps to the server's name for it if that differs, or else to its own
- * fields. `prefix` is the dotted path of the map.
+ * Keeps only the keys of `map` that are in `fields`. A string in `fields` renames the key for the server, and an object
+ * lists the key's nested fields. `prefix` is the dotted path of `map`.
  */
 function filterFields(map: MapNode, fields: ConfigFields, prefix: string): FilteredMap {
   if (typeof fields !== 'object') return { map, dropped: [] };

@@ -33,10 +33,7 @@ export function readGroupPods(
   });
 }
 
-/**
- * Returns a group's configuration. For TiFlash, it also returns the configuration of the learner, which is the TiKV
- * that TiFlash embeds.
- */
+/** Returns a group's configuration. For TiFlash, `learnerConfig` is the configuration of its embedded TiKV. */
 export function groupConfigs(podSpec: MapNode, role: Instance['role']) {
   return {
     config: configTree(find(podSpec, 'config')?.value),

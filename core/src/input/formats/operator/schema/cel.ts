@@ -1,6 +1,6 @@
 /**
- * Implements the validation rules that TiDB Operator's Kubernetes schemas (CRDs) state in the language CEL. As in
- * CEL, `self` is the value that a rule is attached to. `old` is that value before an update.
+ * Implements the CEL validation rules in TiDB Operator's Kubernetes schemas (CRDs). As in CEL, `self` is the value
+ * being validated. `old` is that value before an update.
  */
 
 import type { Json } from '../../../../base/text/json/value';

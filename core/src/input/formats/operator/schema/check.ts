@@ -1,7 +1,6 @@
 /**
- * Validates a manifest against the schema of its kind, as the Kubernetes API server does. A `SchemaContext` holds one
- * YAML node with its path, its schema, its value before the update (`old`), and a fallback place for findings
- * (`head`).
+ * Validates a manifest against the schema of its kind, as the Kubernetes API server does. A `SchemaContext` holds the
+ * YAML node to check, with its path and its schema.
  */
 
 import type { Finding, Fix } from '../../../../base/findings/finding';
@@ -58,6 +57,7 @@ function checkType(context: SchemaContext, node: Exclude<YamlNode, { kind: 'alia
   if ((expectedType === 'integer' || expectedType === 'int-or-string') && type === 'number') {
     if (Number.isInteger(effectiveJson(node, undefined))) return undefined;
   }
+  // A map or a list is reported at `head`, which is usually its key.
   const place = node.kind === 'scalar' ? node : context.head;
   const args = {
     key: context.path,
@@ -81,6 +81,7 @@ function checkFields(context: SchemaContext, map: MapNode): Finding[] {
   const { schema, path } = context;
   const findings: Finding[] = [];
   const fieldNames = schema.fields === undefined ? undefined : Object.keys(schema.fields);
+  // `old` is the same value before an update.
   const oldMap = asMap(context.old);
   for (const pair of entries(map)) {
     const name = pair.key.text;
@@ -254,11 +255,7 @@ function checkRules(context: SchemaContext): Finding[] {
     });
 }
 
-/**
- * Returns the place of a broken rule: the first of `fields` that exists, or else `head`. For a transition rule or a
- * rule on the whole Kubernetes object, the place is the field's value if that is a scalar. Otherwise it is the
- * field's key.
- */
+/** Returns where to report a broken rule: at the first of `fields` that exists, or else at `head`. */
 function placeOfRule(
   { node, head, path }: SchemaContext,
   fields: readonly string[],
@@ -267,6 +264,7 @@ function placeOfRule(
   for (const field of fields) {
     const pair = findPath(asMap(node), field)?.pair;
     if (pair === undefined) continue;
+    // An empty path means that the rule is about the whole Kubernetes object.
     return (isTransitionRule || path === '') && pair.value?.kind === 'scalar' ? pair.value : pair.key;
   }
   return head;

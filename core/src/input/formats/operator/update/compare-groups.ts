@@ -1,6 +1,6 @@
 /**
- * Reports updates of a TiDB Operator v2 group, such as a TiKVGroup, that the Kubernetes API server accepts but that
- * cause harm or have no effect.
+ * Checks an update of a TiDB Operator v2 group, such as a TiKVGroup. Reports changes that are harmful or have no
+ * effect, although the Kubernetes API server accepts them.
  */
 
 import type { Finding } from '../../../../base/findings/finding';

@@ -1,6 +1,6 @@
 /**
- * Reports risks in the update of a TiDB Operator manifest: downgrades, side effects of upgrades, and larger requests
- * of Pods that have local volumes.
+ * Reports risks in the update of a TiDB Operator manifest: downgrades, side effects of upgrades, and higher CPU or
+ * memory requests for Pods with local volumes.
  */
 
 import { atLeast, parseVersion, type Version } from '../../../../base/facts/versions';
@@ -33,7 +33,7 @@ const messages = {
   ),
 };
 
-/** The compared fields of a TidbCluster's component, or of a group of TiDB Operator v2 such as a TiKVGroup. */
+/** The fields to compare for one set of Pods: a TidbCluster's component, or a v2 group such as a TiKVGroup. */
 interface Part {
   readonly name: string;
   /** The component's key in a TidbCluster, such as `tikv`. */
@@ -152,7 +152,7 @@ function checkRegionSizeDefault(
   return [manifestRisk('k8s/region-size-grows', newVersion, messages.regionSize, args, 'information')];
 }
 
-/** Reports a larger CPU or memory request of Pods that local volumes tie to their Kubernetes Nodes. */
+/** Reports a higher CPU or memory request for Pods with local volumes. Such Pods cannot move to a Node with more room. */
 function checkRequestsOnLocalVolumes(newPart: Part, oldPart: Part): Finding[] {
   const { storageClass, name } = newPart;
   if (storageClass === undefined || !isLocalClass(storageClass)) return [];

@@ -1,6 +1,6 @@
 /**
- * Compares two states of a TiDB Operator object. It ignores what the Kubernetes API server, TiDB Operator and
- * deployment tools add, so that a live object equals its source file.
+ * Compares two states of a TiDB Operator object. Fields added by the Kubernetes API server, TiDB Operator or deployment
+ * tools are ignored, so that a live object equals its source file.
  */
 
 import { asObject, type Json, type JsonObject, sameJson } from '../../../../base/text/json/value';
@@ -61,8 +61,8 @@ export type Leaf = readonly [path: readonly string[], value: Json];
  */
 export function objectChanges(before: JsonObject, after: JsonObject): Leaf[] {
   const schema = schemaOf(`${after.apiVersion}`, `${after.kind}`);
-  // A missing map counts as empty, so that each key is a change of its own and the keys of other tools are left
-  // alone.
+  // Treat a missing map as empty. The patch then names single keys instead of the whole map, which keeps the keys that
+  // other tools have set.
   const metadataChanges = ['labels', 'annotations'].flatMap((key) => {
     const [oldValues = {}, newValues = {}] = [before, after].map((one) => asObject(one.metadata)?.[key]);
     return changedLeaves(oldValues, newValues, ['metadata', key], undefined);

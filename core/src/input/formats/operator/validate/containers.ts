@@ -62,8 +62,8 @@ function isVariableName(name: string): boolean {
 }
 
 /**
- * Checks a variable's `valueFrom`. It must have exactly one source, which TiDB Operator supports, and no `value`
- * beside it.
+ * Checks a variable's `valueFrom`. It must have exactly one source, and TiDB Operator must support that source. The
+ * variable must not also have a `value`.
  */
 function checkSource(item: Item, path: string): Finding[] {
   const pair = find(item.map, 'valueFrom');

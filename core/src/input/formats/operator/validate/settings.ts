@@ -1,6 +1,6 @@
 /**
- * Validates the addresses, durations and numbers of a TidbCluster that TiDB Operator checks. The paths in the
- * findings are spelled as TiDB Operator prints them, so some have capital letters.
+ * Validates a TidbCluster's addresses, durations and numbers as TiDB Operator does. The paths in the findings are
+ * spelled as TiDB Operator prints them, so some have capital letters.
  */
 
 import type { Finding } from '../../../../base/findings/finding';

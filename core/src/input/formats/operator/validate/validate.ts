@@ -55,7 +55,7 @@ const badKeyMessage = tr(
   '“{text}” is not a name that Kubernetes accepts for an annotation. Use letters, digits, “-”, “_” and “.”.',
 );
 
-/** Validates the keys of annotations, and the values of the `delete-slots` annotations, which list Pod ordinals to skip. */
+/** Validates the keys of annotations. Also validates each `delete-slots` value: the list of Pod ordinals to skip. */
 function checkAnnotations(root: MapNode): Finding[] {
   const annotations = mapAt(root, 'metadata', 'annotations');
 
@@ -90,7 +90,7 @@ const messages = {
   lower: tr('Lower the request to {limit}'),
 };
 
-/** Reports requests above their limits. `storage` is skipped, because it is a volume's size and not a container resource. */
+/** Reports each resource request that exceeds its limit. Skips `storage`, which sizes a volume and not a container. */
 function checkRequests(component: Component): Finding[] {
   return ['cpu', 'memory', 'ephemeral-storage'].flatMap((resource) => {
     const [request, limit] = ['requests', 'limits'].map((key) =>

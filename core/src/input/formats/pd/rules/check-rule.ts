@@ -1,6 +1,6 @@
 /**
- * Reports every error that PD would find in one placement rule. PD's validation stops at the first error, so this
- * file corrects a draft of the rule after each error and validates it again. A bundle is a rule group with its rules.
+ * Reports every error that PD would find in one placement rule. PD's validation stops at the first error, so this file
+ * corrects a draft of the rule after each error and validates it again.
  */
 
 import type { Finding, Fix } from '../../../../base/findings/finding';
@@ -29,6 +29,7 @@ export interface CheckedRule {
 const anyCluster = { keyType: 'raw', maxReplicas: Number.MAX_SAFE_INTEGER, stores: [] };
 
 export function checkRule(raw: RawRule): CheckedRule {
+  // If the rule is part of a bundle (a rule group with its rules), `raw.bundle` is that group's id.
   const context = { ...anyCluster, ...(raw.bundle === undefined ? {} : { groupId: raw.bundle }) };
   const deletion = checkDeletion(raw);
   const findings: Finding[] = deletion === undefined ? [] : [deletion];
@@ -48,7 +49,8 @@ function draftOf(raw: RawRule, isDeletion: boolean): RuleDraft {
     statedText ?? (isMissing(name) ? '' : standIn);
   const count = raw.count?.value ?? (isMissing('count') ? 0 : 1);
   return {
-    // A bundle without a name is reported once for the bundle, so its rules get the stand-in `pd`.
+    // A bundle with an empty id gets one finding of its own. The stand-in `pd` keeps each of its rules from repeating
+    // that finding.
     groupId:
       textOrStandIn('group_id', raw.groupId?.text, raw.bundle ?? 'pd') || (raw.bundle === '' ? 'pd' : ''),
     id: textOrStandIn('id', raw.id?.text, 'id'),

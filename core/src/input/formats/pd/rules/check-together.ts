@@ -53,9 +53,9 @@ interface Scope {
 }
 
 /**
- * Returns the sets of rules to check. A file of the shape `bundles` (groups with their rules) replaces all of PD's
- * groups, so it is one set. In any other file each group is checked alone: groups may override each other, and PD may
- * already have the rules that a group lacks.
+ * Returns the sets of rules to check. A `bundles` file lists groups with their rules and replaces all of PD's groups,
+ * so it is one set. In any other file, each group is checked alone: groups may override each other, and PD may already
+ * have the rules that a group lacks.
  */
 function scopesOf({ shape, rules, groups }: RuleFile): Scope[] {
   const groupsById: Groups = new Map(groups.map(({ group }): [string, RuleGroup] => [group.id, group]));
@@ -118,7 +118,7 @@ function rangeErrorFindings(error: RuleError, { rules, groups }: Scope): Finding
 }
 
 /**
- * Reports rules that another rule of their group overrides in their whole range. Overrides between groups are not
+ * Reports each rule that never applies because another rule of its group overrides it. Overrides between groups are not
  * reported, because TiDB's placement policies rely on them.
  */
 function overriddenRuleFindings(

@@ -1,7 +1,7 @@
 /**
- * Reads and validates the fields of the JSON objects in a file of placement rules. It reports unknown keys, and
- * values that PD's Go decoder rejects. A scalar of the style `double` is a JSON string, and a `plain` scalar is a
- * number, a boolean or null.
+ * Reads and validates the fields of the JSON objects in a file of placement rules. It reports unknown keys, and values
+ * that PD's Go decoder rejects. The JSON is held as YAML nodes: a string has the style `double` (double-quoted), and a
+ * number, a boolean or null has the style `plain`.
  */
 
 import type { Finding } from '../../../../base/findings/finding';
@@ -50,7 +50,7 @@ const typeDescriptions: Readonly<Record<FieldType, { readonly name: Template; re
   rules: { name: tr('a list of rules'), example: '[{"id": "default", …}]' },
 };
 
-/** The names of what a file has instead of the expected type. */
+/** How a message names the type that was found instead of the expected one. */
 const actualTypeNames = {
   map: tr('an object'),
   sequence: tr('a list'),

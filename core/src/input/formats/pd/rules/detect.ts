@@ -18,8 +18,8 @@ const distinctiveKeys = [
 ];
 
 /**
- * Returns which of those a file holds, or undefined for other JSON. In a list of rules or bundles, at least half of
- * the items must match. In a list of groups, all must match.
+ * Returns whether a file holds rules, groups or bundles, or undefined for other JSON. In a list of rules or bundles, at
+ * least half of the items must match. In a list of groups, all must match.
  */
 export function detectRules(root: YamlNode | undefined): RuleFileShape | undefined {
   const map = asMap(root);
@@ -38,8 +38,10 @@ export function detectRules(root: YamlNode | undefined): RuleFileShape | undefin
 }
 
 /**
- * Returns whether an object looks like a rule. At least three of its keys, and two thirds of them, must be a rule's
- * keys. It also needs a group, a role and a count, or else a distinctive key with a group or a role.
+ * Returns whether an object looks like a rule. It must have at least three fields of a rule, and these must make up at
+ * least two thirds of its keys. It must also have either:
+ * - a group, a role and a count, or
+ * - one of `distinctiveKeys`, plus a group or a role.
  */
 function isRule(map: MapNode): boolean {
   const ruleKeyCount = map.pairs.filter(({ key }) =>

@@ -56,7 +56,7 @@ export const messages = {
   groupTwice: tr('The group {group} occurs twice: PD keeps only this one.'),
   first: tr('The first one.'),
   emptyBundle: tr('The group {group} has no rules: it places nothing{override}.'),
-  // This phrase or the next, empty one fills `{override}` in `emptyBundle`.
+  // `{override}` in `emptyBundle` is filled with `overridesNothing` or with the empty text `nothing`.
   overridesNothing: tr(
     ', and its group_override drops nothing, since only a group with rules overrides others',
   ),

@@ -1,6 +1,6 @@
 /**
- * Reads the fields of a placement rule as they are written, before they are validated. A field that is missing or has
- * the wrong type is undefined or has its default.
+ * Reads the fields of a placement rule as they are written, before they are validated. A missing or wrongly typed field
+ * gets its default, or is left undefined.
  */
 import type { MapNode, Place, ScalarNode } from '../../../../base/text/tree/node';
 import { headOf, integerOf, isTrue, mapsOf, textOf, textsOf } from './decode';

@@ -188,14 +188,17 @@ function writtenRule(raw: RawRule, rule: Rule): WrittenRule {
   };
 }
 
-/** Returns the field's name and place if its range key is bare: not encoded as TiDB encodes keys. */
+/**
+ * Returns the name and place of `start_key` or `end_key` if its value is *bare*, meaning that it lacks TiDB's key
+ * encoding.
+ */
 function bareKey(name: string, key: Key, at: ScalarNode | undefined): PlacedWord[] {
   if (at === undefined || key === '') return [];
   const isEncoded = 'bytes' in decodeKey(key);
   return isEncoded ? [] : [{ text: name, at }];
 }
 
-/** Returns the findings for bare range keys. The caller reports them if the cluster needs encoded keys or is unknown. */
+/** Returns the findings for bare keys. The caller reports them unless the cluster is known to accept such keys. */
 export function bareKeyFindings({ rules }: RuleFile): Finding[] {
   return rules.flatMap(({ bareKeys = [] }) =>
     bareKeys.map(({ text, at }) =>

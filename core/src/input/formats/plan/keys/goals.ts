@@ -28,7 +28,7 @@ export const versionKeySpecs: readonly KeySpec[] = [
   },
 ];
 
-/** The keys for a load and for the CPU, disk and network use that was measured under that load. */
+/** The keys for the measured use of CPU, disk and network, and for the QPS during the measurement. */
 const utilizationKeys: readonly KeySpec[] = [
   {
     path: 'observed.qps',

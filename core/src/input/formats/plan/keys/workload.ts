@@ -1,8 +1,4 @@
-/**
- * Defines the keys of `workload` in a plan: the data that the cluster holds and the queries that it serves. In a
- * key's specification, `fallback` is the default value, `or` is a second accepted dimension, and `interval` says
- * whether `{low, mid, high}` may replace a single value.
- */
+/** Defines the keys of `workload` in a plan: the data that the cluster holds and the queries that it serves. */
 
 import { costsPerQuery } from '../../../../base/facts/query-costs';
 import { tr } from '../../../../base/messages/message';
@@ -47,6 +43,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
   },
   {
     path: 'workload.hotData',
+    // `or` names a second accepted dimension.
     type: { ...shareType, or: 'bytes' },
     description: tr(
       'The data that is read often: a share of all data, or bytes of one copy before compression. The sizing says how much of it the caches hold.',
@@ -61,6 +58,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
       or: 'byteRate',
       min: '0 %/year',
       max: '100000 %/year',
+      // Accepts `{low, mid, high}` as well as a single value.
       interval: true,
     },
     description: tr('Growth of the data: a share a year, compounded, or bytes a day.'),

@@ -39,7 +39,7 @@ function checkField(pair: Pair, field: Field): Finding[] {
   const value = resolve(pair.value);
   if (value === undefined || (value.kind === 'scalar' && isNull(value))) return [];
   switch (field.type) {
-    // These types are maps, or lists of maps, with their own fields, which `objectFields` lists.
+    // The following types have nested fields, which are defined in `objectFields`.
     case 'resource-control':
     case 'remote-config':
       if (value.kind !== 'map') return [wrongFieldTypeError(pair, value, wrongType.map)];
@@ -59,7 +59,10 @@ function checkField(pair: Pair, field: Field): Finding[] {
   }
 }
 
-/** Returns the finding for a key that is not a field. The key may be removed, too new, meant for `config`, or misspelt. */
+/**
+ * Returns the finding for an unknown key. It may be a field that TiUP has dropped, a field of a newer TiUP, a setting
+ * that belongs under `config`, or a typo.
+ */
 function unknownFieldFinding(
   pair: Pair,
   map: MapNode,
