@@ -1,7 +1,8 @@
 /**
- * Computes how much of each resource the workload uses with all nodes up. A `Use` has the fraction of one resource
- * that is taken on a component's busiest node, and the month in which that fraction exceeds its limit. A `Usage` is
- * the capacity judge's figure for a single month, from which a `Use` is built.
+ * Computes how much of each resource the workload uses with all nodes up.
+ * - A `Usage` comes from the capacity judge and covers one month: the used fraction of one resource on a component's
+ *   busiest node.
+ * - A `Use` is this module's result: today's fraction, and the first month in which it exceeds its limit.
  */
 
 import { fewest } from '../../base/collections/fewest';
@@ -90,7 +91,8 @@ function memoryUses(cluster: Description, horizon: number): Use[] {
     // `tenants` are the processes of other clusters on the machine.
     const isSharedMachine =
       cappedProcess === undefined && (budget.instances.length > 1 || budget.tenants !== undefined);
-    // If all budgets of the component are exceeded, the scope is the whole role.
+    // The scope names what is overloaded: a shared machine, one node, or the whole role if all its budgets are
+    // exceeded.
     const roleOrNodeId =
       otherExcesses.length + 1 === budgetsIn(0).length
         ? roleOf(component)
@@ -119,8 +121,7 @@ function withActualFill(usage: Usage, cluster: Description, month: number): Usag
   const isTikvToday = month === 0 && component === 'tikv';
   const fullest = measured ?? (isTikvToday ? fullestPlaced(cluster, limit) : undefined);
   if (fullest === undefined || Math.abs(fullest.use - use) <= measuredFillStep) return usage;
-  // A higher figure always replaces the judge's figure. A lower one does so only if it is today's measurement of
-  // TiKV.
+  // `fullest` replaces the judge's figure if it is higher. Today's measurement of TiKV replaces it even if lower.
   return fullest.use > use || (isTikvToday && measured !== undefined) ? { ...usage, ...fullest } : usage;
 }
 
@@ -137,15 +138,14 @@ function fullestPlaced(cluster: Description, limit: number): Pick<Usage, 'use'> 
 }
 
 /**
- * Raises TiKV's CPU use to that of the store that leads the hot Region, which receives all inserts. More stores do
- * not relieve that store.
+ * Accounts for a hot Region, which receives all inserts. Raises TiKV's CPU use to the use of the store that leads this
+ * Region. Adding stores does not relieve that store.
  */
 function withHotRegion(usage: Usage, demand: Demand, month: number): Usage {
   if (usage.component !== 'tikv' || usage.resource !== 'cpu') return usage;
   const leaderUse = hotLeaderUse(demand, month);
-  // The leader's store has `leaderUse` plus the load that is spread evenly over all stores. That even load is
-  // `usage.use` without the hot Region's cost, which `usage.use` includes as an average over all stores. The cost is
-  // twice `leaderUse`, because the Region's followers together use as much CPU as its leader.
+  // The hot Region costs twice `leaderUse`, because its followers together use as much CPU as its leader. `usage.use`
+  // spreads that cost over all stores. So subtract one store's share of the cost, and add `leaderUse`.
   return {
     ...usage,
     use: Math.max(usage.use, leaderUse + Math.max(0, usage.use - (2 * leaderUse) / demand.subject.stores)),

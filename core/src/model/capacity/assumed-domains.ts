@@ -1,4 +1,4 @@
-/** Assigns assumed locations to the machines whose failure domain no file gives. */
+/** Assigns assumed locations to the machines whose failure domain is unknown. */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
@@ -27,8 +27,8 @@ export interface PlacedFleet extends Fleet {
 }
 
 /**
- * Returns the fleet for the capacity judge. Machines without a known domain are spread evenly over the stores'
- * domains, or over three if none is known.
+ * Returns the fleet for the capacity judge. Machines without a known domain are spread evenly over the stores' domains,
+ * or over the placeholder domains if none is known.
  */
 export const placedFleetOf = remembered((cluster: Description): PlacedFleet => {
   const fleet = fleetWithOtherBytes(cluster);
@@ -82,7 +82,6 @@ function spreadOver(
     );
     return { place: location, before: nodeCount(groupsThere, component), added: 0 };
   });
-  // `before` counts the nodes that a location already has, and `added` the machines that it gets here.
   for (let machinesLeft = group.count; machinesLeft > 0; machinesLeft--)
     targets.reduce((a, b) => (b.before + b.added < a.before + a.added ? b : a)).added++;
   let start = 0;

@@ -10,8 +10,8 @@ import { diskOf, foreignBytesOf } from './fleet';
 import type { StoreOfGroup } from './spread';
 
 /**
- * A store that stands for the same store on each machine of a group. `bytes` is what one such store would hold if the
- * data were divided in proportion to the disks.
+ * One store of a group of equal machines. Each machine of the group has such a store. `bytes` is what the store would
+ * hold if the data were divided in proportion to the disk sizes.
  */
 export interface StoreWithBytes extends StoreOfGroup {
   readonly bytes: number;
@@ -21,8 +21,8 @@ export interface StoreWithBytes extends StoreOfGroup {
 type ScoreCurve = readonly { readonly bytes: number; readonly score: number }[];
 
 /**
- * Each point of a curve is closer to the low-space threshold than the previous point, by this factor. The points are
- * thus densest near the threshold, where the score rises steeply.
+ * From one point of a curve to the next, the distance to PD's low-space threshold shrinks by this factor. The points
+ * are thus densest near the threshold, where the score rises steeply.
  */
 const distanceFactor = 0.85;
 const curvePointCount = 40;

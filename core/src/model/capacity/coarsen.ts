@@ -35,7 +35,7 @@ export const coarsenedFleet = remembered((fleet: Fleet): Fleet => {
         count: sum(alike.map(({ count }) => count)),
         location: withoutFinest(alike[0].location),
         processes: alike[0].processes.map((one) => ({ ...one, labels: withoutFinest(one.labels) })),
-        // `machines` lists only two machines of each merged group: one to name a failure, and one that survives it.
+        // Two machines of each merged group are enough: one as an example of a failed machine, and one as a survivor.
         machines: alike.flatMap(({ machines }) => machines.slice(0, 2)),
       }),
     ),
@@ -44,8 +44,9 @@ export const coarsenedFleet = remembered((fleet: Fleet): Fleet => {
 });
 
 /**
- * Returns true if one domain of the label `key` would hold more than one copy of a Region after another domain fails.
- * That is so if it has more than 1 / (`copies` + 1) of the rule's stores, or of their disk space.
+ * Returns true if a domain of the label `key` is so large that it would hold several copies of a Region after another
+ * domain fails. A domain counts as that large if it has more than 1 / (`copies` + 1) of the rule's stores, or of their
+ * disk space.
  */
 function hasLargeDomain(groups: readonly Group[], key: string, ruleIndex: number, copies: number): boolean {
   const domains = [...groupBy(groups, ({ location }) => location.get(key)).values()];

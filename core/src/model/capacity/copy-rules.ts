@@ -1,4 +1,4 @@
-/** Reduces the placement rules of a cluster to the parts that decide how much each store holds and leads. */
+/** Simplifies a cluster's placement rules to what decides each store's share of the copies and the leaders. */
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -41,12 +41,12 @@ export function copyRulesOf({
   unknownLabels,
 }: Description): CopyRule[] {
   const tikvStores = stores.filter(({ node }) => node.role === 'tikv');
-  // Drop the constraints on `unknownLabels`. Only the Kubernetes Nodes have the values of those labels, so the
-  // constraints cannot be evaluated. Also restore the isolation levels that depend on those labels: the description
-  // has removed them, and keeps the original rules in `openIsolation`.
+  // `unknownLabels` have their values only on the Kubernetes Nodes, so constraints on them cannot be evaluated.
   const evaluableRule = (rule: Rule): Rule => ({
     ...rule,
     labelConstraints: rule.labelConstraints.filter(({ key }) => !unknownLabels.includes(key)),
+    // The description removes an isolation level that depends on such labels. Restore it from the original rule, which
+    // is kept in `openIsolation`.
     isolationLevel: (
       openIsolation.find(({ groupId, id }) => groupId === rule.groupId && id === rule.id) ?? rule
     ).isolationLevel,
@@ -58,8 +58,8 @@ export function copyRulesOf({
   const pdDefaultRules = defaultRules(view.config.replication, false);
   const result = classes
     .flatMap(({ rules, share }, dataClass): CopyRule[] => {
-      // PD refuses a rule that matches no store. The class then falls back to the rules of the first (main) class, or
-      // else to PD's default rules.
+      // PD refuses a rule that matches no store. The data then stays under the cluster-wide rules (`classes[0]`), or
+      // under PD's default rules if those are refused too.
       const accepted =
         [tikvRulesOf(rules), tikvRulesOf(classes[0]?.rules)].find((list) => list.every(hasStore)) ??
         pdDefaultRules;

@@ -17,10 +17,9 @@ import { workFractionsByNode } from './node-parts';
 export function durationInputs(cluster: Description, demand: Demand, month: number): [string, GivenValue][] {
   if (!demand.subject.workload.knowsData) return [];
 
-  // Returns the largest share that any one store has. A share of 1 is a whole copy of all data, or all leaders.
+  // Returns the largest share of any store: the fraction of the data that it holds (`copies`) or leads (`leaders`).
   const largestShare = (dividedBy: 'copies' | 'leaders'): number => {
-    // A dummy `Work` of amount 1, which the capacity judge divides among the stores. `shareByCopies` makes it divide
-    // by the copies (1) or by the leaders (0).
+    // The shares come from dividing a dummy `Work` of amount 1 among the stores.
     const work: Work = {
       component: 'tikv',
       resource: 'restore',
@@ -32,7 +31,7 @@ export function durationInputs(cluster: Description, demand: Demand, month: numb
     };
     const parts = workFractionsByNode(placedFleetOf(cluster), demand, work, month);
     const { replicas, stores } = demand.subject;
-    // If the judge assigns nothing, assume an even division.
+    // If no store got a share, assume an even division.
     return Math.max(0, ...parts.values()) || (dividedBy === 'copies' ? replicas : 1) / stores;
   };
   return [

@@ -17,9 +17,11 @@ export interface SingleFailure {
 }
 
 /**
- * Returns one failure of each kind, those of whole domains first. Two failures are of one kind if they remove equal
- * machines from domains with equal contents. `unit` is the smallest thing that may fail, `keys` are the labels of the
- * domains that may fail, and `application` is the location of the application.
+ * Returns one failure of each kind, starting with the failures of whole domains. Two failures are of the same kind if
+ * they remove equal machines from domains with equal contents.
+ * - `unit` is the smallest thing that may fail.
+ * - `keys` are the label keys of the domains that may fail.
+ * - `application` is the location of the application.
  */
 export function singleFailures({ groups, tolerance: { unit, keys, application } }: Fleet): SingleFailure[] {
   if (unit === 'nothing') return [];
@@ -46,11 +48,8 @@ export function singleFailures({ groups, tolerance: { unit, keys, application } 
 }
 
 /**
- * Returns the failures on the first machine of a group. If `unit` is `process`, each process fails alone. Otherwise
- * the whole machine fails, and on a machine with several stores each kind of store also fails alone.
- *
- * The loss of one store can need more room than the loss of its machine, because the machine's other stores may be
- * the only ones that can take its copies.
+ * Returns the failures on the first machine of a group. If `unit` is `process`, each process fails alone. Otherwise the
+ * whole machine fails.
  */
 function failuresOn(groups: readonly Group[], group: Group, unit: 'process' | 'machine'): SingleFailure[] {
   const otherMachines = [
@@ -67,6 +66,8 @@ function failuresOn(groups: readonly Group[], group: Group, unit: 'process' | 'm
     };
   };
   if (unit === 'process') return group.processes.map(failureOf);
+  // On a machine with several stores, each kind of store also fails alone. That can need more disk space than losing
+  // the machine, because the store's copies may all have to move to the other stores of the same machine.
   const stores = group.processes.filter(({ component }) => component === 'tikv');
   const distinctStores =
     stores.length > 1 ? firstOfEachKind(stores, ({ diskWeight, rules }) => `${diskWeight} ${rules}`) : [];

@@ -141,7 +141,7 @@ function hasOwnHardware(host: HostPlan | undefined): boolean {
   return (host?.cpu ?? host?.memory ?? host?.disks[0]) !== undefined;
 }
 
-/** A node with all that decides which group its machine joins. */
+/** A node together with the hardware and labels by which its machine is grouped. */
 interface Member extends NodeWithHardware {
   readonly node: Node;
   readonly component: Component;
@@ -152,8 +152,8 @@ interface Member extends NodeWithHardware {
 }
 
 /**
- * Returns the nodes that carry load, sorted by descending signature. That puts TiKV before TiFlash, TiDB and PD. The
- * first node of a machine gives its location, and TiKV's labels locate a machine best.
+ * Returns the nodes that carry load, with TiKV first. A machine takes its location from its first node, and TiKV's
+ * labels are the best source for that.
  */
 function membersOf({ nodes, stores, hardware: hardwareById }: Description): Member[] {
   const storeOf = new Map(stores.map((one) => [one.node.id, one]));
@@ -171,22 +171,23 @@ function membersOf({ nodes, stores, hardware: hardwareById }: Description): Memb
     const signature = `${component} ${diskBytes?.toPrecision(4)} ${exclusiveLabels.length} ${JSON.stringify(hardware)}`;
     members.push({ node, component, hardware, diskBytes, labels, signature });
   }
+  // A signature starts with the component, so descending order puts TiKV before TiFlash, TiDB and PD.
   return members.sort((a, b) =>
     (a.signature === b.signature ? a.node.id < b.node.id : a.signature > b.signature) ? -1 : 1,
   );
 }
 
 /**
- * Returns a function that reads a member's value for a label: from its real location if `isLocation`, and else from
- * the labels that PD has. The function returns `uniqueLabelValue` for a host label that names only one machine and
- * that no rule uses.
+ * Returns a function that reads a member's value for a label: from its real location if `isLocation`, and else from the
+ * labels that PD has. Where possible, it replaces a host name with `uniqueLabelValue`, so that equal machines can form
+ * one group.
  */
 function labelReader(
   members: readonly Member[],
   levels: readonly string[],
   constraintKeys: readonly string[],
 ) {
-  // A finest level that is not a well-known label is taken to name the host.
+  // If the finest level has a custom name, assume that it identifies the host.
   const customFinestLevel =
     levels.length > 1 && rankOf(levels.at(-1) ?? '') === undefined ? levels.at(-1) : undefined;
   const hostKey = levels.find(isMachineLevel) ?? customFinestLevel ?? '';

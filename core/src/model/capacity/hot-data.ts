@@ -59,8 +59,8 @@ function copiesServingReads(replicaRead: string | undefined, copies: number): nu
 }
 
 /**
- * Returns the size of the block cache of each TiKV that serves reads, in bytes. With `onlyLeaders`, stores that the
- * placement rules keep free of leaders are left out.
+ * Returns the size of the block cache of each TiKV that serves reads, in bytes. With `onlyLeaders`, a store is left out
+ * if the placement rules allow no leaders on it.
  */
 function readCacheSizes(cluster: Description, onlyLeaders: boolean): (number | undefined)[] {
   const { groups, rules } = placedFleetOf(cluster);

@@ -1,4 +1,3 @@
-/** Removes the nodes that a file shows as down or leaving from a fleet. */
 
 import { remembered } from '../../base/collections/remembered';
 import { outOfService } from '../description/absent-nodes';
@@ -6,7 +5,7 @@ import type { Description } from '../description/describe';
 import { placedFleetOf } from './assumed-domains';
 import { type Fleet, groupsWith } from './fleet';
 
-/** Returns the fleet without the nodes that are down or leaving. */
+/** Returns the fleet without the nodes that a file shows as down or leaving. */
 export const fleetInService = remembered((cluster: Description): Fleet => {
   const fleet = placedFleetOf(cluster);
   const out = outOfService(cluster);

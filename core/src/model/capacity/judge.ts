@@ -1,8 +1,9 @@
 /**
- * The capacity judge: checks whether a fleet has enough of every resource for a demand, with all nodes up and after
- * each failure that the plan must survive. A `Situation` is the machines that serve, with each process's share of the
- * data. A `Load` is a work with its amount in one outlook. A `Usage` is the fraction of a resource that the busiest
- * node of a component uses.
+ * Checks whether a fleet has enough of every resource for a demand, with all nodes up and after each failure that the
+ * plan must survive.
+ * - `Situation`: the machines that serve, with each process's share of the data.
+ * - `Load`: how much of one resource a component needs in one outlook.
+ * - `Usage`: the fraction of a resource in use on a component's busiest node.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -24,8 +25,8 @@ import { type Situation, situationOf } from './shares';
 import { isBeyond, type Load, loadsOf, type Usage, usagesBeyond, usagesOf } from './usage';
 
 /**
- * A usage with the failure after which it occurs. It is beyond its limit, except in the lists of `judgedUsages` and
- * `placedUsages`.
+ * A usage that exceeds its limit, with the failure that causes it. `judgedUsages` and `placedUsages` also use this type
+ * for usages within their limits.
  */
 export interface Shortfall extends Usage {
   /** The failed domain in the syntax of `--fail`, or empty if it has no name. Undefined with all nodes up. */
@@ -54,8 +55,8 @@ export const situationAllUp = remembered((fleet: Fleet) =>
 );
 
 /**
- * Returns the situation after each kind of failure, once PD has rebuilt what it can. Each is lazy, because a search
- * for the number of nodes seldom needs all.
+ * Returns the situation after each kind of failure, once PD has rebuilt what it can. The situations are computed
+ * lazily, because a search for a node count seldom needs them all.
  */
 export const afterFailures = remembered((fleet: Fleet) =>
   singleFailures(coarsenedFleet(fleet)).map(({ domain, survivors }) => ({
@@ -89,10 +90,7 @@ export function beyondLimits(fleet: Fleet, demand: Demand, outlook: Outlook): Sh
   return judgedUsages(fleet, demand, outlook, usagesBeyond).sort((a, b) => b.use / b.limit - a.use / a.limit);
 }
 
-/**
- * Returns true if `judgeCapacity` would find a shortage that more nodes of these components fix. Stops at the first
- * shortage.
- */
+/** Returns true if any of these components needs more nodes. Unlike `judgeCapacity`, it stops at the first shortage. */
 export function lacksNodes(
   fleet: Fleet,
   demand: Demand,
@@ -141,8 +139,8 @@ export function exceedsAnyLimit(
 }
 
 /**
- * Returns all usages that `judgeCapacity` compares with the limits, including those below them. Those with all nodes
- * up come first.
+ * Returns the usages with all nodes up, and then after each failure. By default, usages within their limits are
+ * included.
  */
 export function judgedUsages(
   fleet: Fleet,
@@ -199,7 +197,8 @@ function placedDisks(
     lowSpaceRatio: demand.subject.cluster.replication.lowSpaceRatio.value,
   };
   const storesByGroup = groupBy(placedCopies(serving, rules, filling), ({ group }) => group);
-  // A disk's use is computed from `room`, so it is replaced by the copies that PD puts on the store.
+  // `usagesOf` computes a disk's use from `room`, the copies that must fit on it. Set it to the copies that PD puts
+  // there.
   const placedSituation = situation.map(({ group, shares }) => ({
     group,
     shares: shares.map((share) => ({
@@ -219,7 +218,10 @@ function loadsDuringFailures(loads: readonly Load[]): readonly Load[] {
   return loads.some(isRestore) ? loads.filter((load) => !isRestore(load)) : loads;
 }
 
-/** Returns true if more nodes of the component are needed. `scalable` is the highest use that more nodes can lower. */
+/**
+ * Returns true if the component needs more nodes. `scalable` is like `use`, but ignores machines that are full even
+ * without load, because more nodes do not help them.
+ */
 export function needsNodes({ scalable, limit }: Usage): boolean {
   return isBeyond(scalable, limit);
 }
@@ -231,8 +233,8 @@ export function tooFewOf(fleet: Fleet, demand: Demand): NodeShortage[] {
   const belowMinimum: NodeShortage[] = [...leastNodes(subject)].flatMap(([component, minCount]) =>
     nodeCount(groups, component) < minCount ? [{ component }] : [],
   );
-  // Returns how many copies of a Region the stores of these rules can hold. If any failure must be survived, a
-  // machine holds at most one.
+  // Returns how many copies of one Region fit on the stores that match these rules. A machine holds at most one copy,
+  // unless the plan need not survive any failure.
   const copySlotsFor = (ruleSet: readonly CopyRule[]) =>
     sum(
       groups.map(({ count, processes }) => {

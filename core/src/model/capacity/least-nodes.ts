@@ -43,13 +43,13 @@ export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, 
 });
 
 /**
- * Returns the number of TiDB servers that `closest` replica reads need: one in each zone, but no more than the cluster
- * has now. In a zone without a TiDB server, the stores' share of the reads would go to the stores of other zones.
+ * Returns the number of TiDB servers that are needed if TiDB reads from the closest replica: one per zone, capped at
+ * the present count. A zone without a TiDB server would serve no reads, and the other zones would get its share.
  */
 function minTidbForClosestReads({ plan, shapes, survivalDomains: { domains: spread } }: Subject): number {
   const readsClosestInEveryZone =
     plan?.workload.replicaRead?.value.startsWith('closest') && plan.workload.zone === undefined;
-  // `spread` has the level of failure that sizing plans for, and the failure domains on that level.
+  // `spread.level` is the level on which the cluster must survive a failure, such as `zone` or `rack`.
   const spansZones = spread.level !== undefined && !isWithinZone(spread.level);
   return readsClosestInEveryZone && spansZones ? Math.min(shapes.tidb.count, spread.domains.length) : 0;
 }

@@ -22,8 +22,9 @@ interface Part {
 }
 
 /**
- * Returns the part for one taker of each group, so that `(held + part) / weight` is equal for all that are not at a
- * bound. Source: the variable-fixing method of Bitran and Hax, 1981.
+ * Divides `amount` so that all takers end with the same fill, `(held + part) / weight`, as far as their bounds allow.
+ * Returns one number for each group: the part that each of its takers receives. Source: the variable-fixing method of
+ * Bitran and Hax, 1981.
  */
 export function divideToEqualFill(takers: readonly Taker[], amount: number): number[] {
   const parts: Part[] = [];

@@ -1,4 +1,4 @@
-/** Lists what an answer assumes when it checks the nodes for overload, and what it does not check. */
+/** Lists the assumptions behind the check for overloaded nodes, and the loads that the check leaves out. */
 
 import type { SizedRole } from '../../base/facts/hardware';
 import { type Message, message, tr } from '../../base/messages/message';

@@ -1,7 +1,7 @@
 /**
- * Computes what the capacity judge assigns to each node: its fraction of a work, and the copies that it needs room
- * for. The judge uses a coarsened fleet, in which groups that differ only in an irrelevant label are merged. Its
- * result is a situation: each group with one share for each process.
+ * Converts the capacity judge's results to values for single nodes. The judge works on groups of equal machines, and
+ * its result is called a situation. For each group, a situation has one `share` per process on a machine: that
+ * process's part of the data and the load.
  */
 
 import { remembered } from '../../base/collections/remembered';
@@ -35,8 +35,8 @@ export function workFractionsByNode(
 }
 
 /**
- * Copies the values of each group's first machine to its other machines. This is needed because a coarsened fleet
- * lists only some machines of each group that it has merged.
+ * Copies the values of each group's first machine to the group's other machines. Their values may be missing, because
+ * `coarsenedFleet` merges similar groups for the judge and keeps only some of their machines.
  */
 function extendToAllNodes<Value>({ groups }: Fleet, byId: Map<string, Value>): ReadonlyMap<string, Value> {
   for (const { machines } of groups)
@@ -59,9 +59,10 @@ export interface Room {
 /** Returns the room that each store needs, by node id. */
 export const roomsOf = remembered((fleet: Fleet): ReadonlyMap<string, Room> => {
   const { groups } = coarsenedFleet(fleet);
-  // The judge tries only one failure of each kind, so its result applies to all stores of the same kind. A failure
-  // splits groups, but the parts keep the `location` object, so that object is the key here.
+  // Two groups are of the same kind if they have equal machines in equal failure domains. The judge tries only one of
+  // several equivalent failures, so each store gets the worst result for its kind.
   const kindOf = kindsInDomain(groups);
+  // The key is the `location` object, because a failure may split a group into new groups, which share that object.
   const kindByLocation = new Map(groups.map((group) => [group.location, kindOf(group)]));
   const maxRoomByKind = new Map<string, number>();
   for (const { situation } of afterFailures(fleet))

@@ -13,12 +13,12 @@ import type { Fleet, Group } from './fleet';
 import { fleetOf } from './fleet';
 
 /**
- * The smallest fraction of its weight that a disk keeps, even if other bytes fill it. Stores get copies in proportion
- * to their weights, so a weight of 0 could leave the copies nowhere to go.
+ * Stores get copies in proportion to the weights of their disks, and other bytes lower a weight. A disk keeps at least
+ * this fraction of its weight, because a weight of 0 could leave the copies nowhere to go.
  */
 const minWeightShare = 1e-3;
 
-/** The step to which the other bytes of measured disks are rounded, as a fraction of the disk. This keeps the groups few. */
+/** Measured other bytes are rounded to this fraction of the disk, so that similar machines stay in one group. */
 export const measuredFillStep = 0.01;
 
 /** `growingBytes` is the part of `otherBytes` that grows with the queries. */

@@ -1,6 +1,6 @@
 /**
- * Models where PD puts the copies while every disk still has room. The `size` command does not count nodes with this
- * model: it lets a repair use all free space.
+ * Models where PD puts the copies while every disk still has room. `size` uses a different model to count nodes, in
+ * which a repair may use all free space.
  */
 
 import { rememberedPair } from '../../base/collections/remembered';
@@ -10,12 +10,15 @@ import type { Group } from './fleet';
 import { storesIn, totalCopiesOf } from './shares';
 import { type StoreOfGroup, spreadCopies } from './spread';
 
-/** A store that each machine of a group has. `held` is the data on one such store, where 1 is one copy of all data. */
+/**
+ * One store, repeated on every machine of a group of equal machines. `held` is its data, as a fraction of one full
+ * copy.
+ */
 export interface StoreWithCopies extends StoreOfGroup {
   readonly held: number;
 }
 
-/** The inputs of the score by which PD balances the stores, other than the disks. */
+/** What PD's region score depends on, apart from the disks. */
 export interface ScoreInputs {
   /** The size of one copy of all data on TiKV. */
   readonly copyBytes: number;
@@ -56,7 +59,10 @@ export function placedCopies(
   return proportional.map((store, index) => ({ ...store, held: balanced[index]?.held ?? 0 }));
 }
 
-/** Returns the copies of each store once disks run short, and PD keeps copies apart only as far as `isolation-level` demands. */
+/**
+ * Returns the copies of each store when disks are nearly full. PD then separates copies only as far as
+ * `isolation-level` demands.
+ */
 export function crowdedCopies(
   groups: readonly Group[],
   rules: readonly CopyRule[],

@@ -1,4 +1,6 @@
-/** Builds the pools of a machine: the resources that its processes use, and which of them they share. */
+/**
+ * Builds the resource pools of a machine, such as its cores or its memory, and records which processes share each pool.
+ */
 
 import { sum } from '../../base/collections/sum';
 import type { Role } from '../../base/facts/roles';
@@ -43,7 +45,8 @@ export function poolsOf(nodes: readonly NodeWithHardware[], observed: Observed):
   };
   const hasSeparateCpuPool = separateCpuPoolTest(nodes, observed);
   nodes.forEach(({ node: { role }, hardware, diskBytes }, index) => {
-    // A process may run on several sets of cores. A set without a `key` is a quota of this process alone.
+    // Add one pool for each set of cores that the process may use. A set without a `key` is a CPU quota for this
+    // process alone.
     for (const { key, cores } of hardware?.cores ?? []) {
       // `tenants` are the processes of other clusters on the machine.
       const foreign = key === 'machine' ? hardware?.tenants?.busyCores : 0;
@@ -61,7 +64,7 @@ export function poolsOf(nodes: readonly NodeWithHardware[], observed: Observed):
     if (role === 'tidb') addUser(index, 'connections', hardware?.connections);
     if (role === 'tikv' || role === 'tiflash') {
       addUser(index, 'disk-space', diskBytes);
-      // TiFlash's pool has no capacity in bytes, because its disk traffic is given as a share of a node.
+      // TiFlash's disk traffic is given as a fraction of one node's bandwidth, so its pool needs no capacity in bytes.
       addUser(index, 'disk-bandwidth', role === 'tikv' ? hardware?.diskBytesPerSecond : undefined);
     }
     if (role === 'tikv') {
@@ -74,10 +77,11 @@ export function poolsOf(nodes: readonly NodeWithHardware[], observed: Observed):
 }
 
 /**
- * Returns a test for the roles whose CPU use must not be added to that of the other processes on the machine.
- * - If the observed CPU shares of the roles add up to more than 1, all roles are separate, because each share must
- *   already cover the whole machine.
- * - If any share is observed, PD is separate, because its estimated use must not change a measurement.
+ * Returns a predicate that says whether a role gets its own CPU pool, so that its use is not added to that of other
+ * roles.
+ * - All roles do if their observed CPU shares add up to more than 1. Each share must then have been measured for the
+ *   whole machine.
+ * - PD does if any share is observed, because its estimated use must not be added to a measurement.
  */
 function separateCpuPoolTest(
   nodes: readonly NodeWithHardware[],

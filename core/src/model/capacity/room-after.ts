@@ -1,7 +1,7 @@
 /**
- * Decides whether the disks have room for the copies of lost stores. It computes PD's placement with formulas, which
- * is faster but less exact than running PD's checkers on sampled Regions. Amounts of copies (`held`) are in units of
- * one copy of all data.
+ * Decides whether the disks have room for the copies of lost stores. It computes PD's placement with formulas, which is
+ * faster but less exact than running PD's checkers on sampled Regions. `held` is how much a store holds, where 1 is one
+ * copy of all data.
  */
 
 import { remembered } from '../../base/collections/remembered';
@@ -48,7 +48,7 @@ const stopMargin = 0.01;
  */
 const formulaError = { usual: 0.05, even: 0.02 };
 
-/** A store counts as a target of the repair if it gains more than this share of its copies. */
+/** A store counts as a target of the repair if its data grows by more than this fraction. */
 const minGain = 1e-3;
 
 const today: Outlook = { month: 0, end: 'mid' };
@@ -69,8 +69,8 @@ export function roomAfter(
   const copyBytes = bytesToday + addedBytes;
   if (!(copyBytes > 0) || stores.some(({ store }) => store.capacityBytes === 0)) return undefined;
   const { lowSpaceRatio } = cluster.view.config.schedule;
-  // A group is a set of equal machines. A placed store is one `process` of a group, and stands for that store on each
-  // of the group's machines. `group.machines[m][store.index]` is its node on machine `m`.
+  // A group is a set of equal machines, so the formulas compute only one machine of each group. A `StoreOfGroup` is a
+  // store (`process`) on that machine. `group.machines[m][process.index]` is the corresponding node on machine `m`.
   const { groups, rules } = fleetWithOtherBytes(cluster);
   const absent = new Set(outOfService(cluster));
   const remainingGroups = groupsWith(
@@ -83,7 +83,8 @@ export function roomAfter(
   const heldBefore = ({ group, process: store }: StoreOfGroup) =>
     heldBeforeByNode.get(group.machines[0]?.[store.index]) ?? 0;
   const dumpedShares = dumpedSharesOf(cluster);
-  // A store receives copies if it will hold more than before, by the formulas or by the count in a dump.
+  // A store receives copies if it will hold more than it does now. What it holds now comes from the formulas, or from
+  // its Region count in a dump.
   const receivesCopies = ({ group, process: store, held }: StoreWithCopies) =>
     held > heldBefore({ group, process: store }) * (1 + minGain) ||
     group.machines.some(
@@ -153,7 +154,10 @@ const heldByNode = remembered((placed: readonly StoreWithCopies[]) => {
   return held;
 });
 
-/** Returns the share of all Regions that a dump counts on each TiKV store. It can be less than PD's best placement gives. */
+/**
+ * Returns each TiKV store's share of all Regions, according to the dump. A store can hold less than the formulas
+ * predict.
+ */
 const dumpedSharesOf = remembered(({ dumps, stores, data }: Description) => {
   const tikv = dumps.includes('store') ? stores.filter(({ node }) => node.role === 'tikv') : [];
   const hasRegionCounts = tikv.some(({ store }) => store.regionCount > 0);
@@ -169,8 +173,8 @@ function copyBytesOf({ data }: Description, component: StoreComponent): number {
 }
 
 /**
- * Returns the bytes by which one copy of all data has grown in `outlook`. `bytesToday` includes the stores' Raft
- * logs, which do not grow, so the growth applies to at most the stored data.
+ * Returns the bytes by which one copy of all data has grown in `outlook`. Only the stored data grows, and not the Raft
+ * logs, which `bytesToday` also includes.
  */
 function addedBytesOf(
   { works, subject }: Demand,

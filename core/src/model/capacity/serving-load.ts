@@ -1,9 +1,8 @@
 /**
  * Computes today's load on the nodes that remain after a failure or during an operation.
- *
- * - A `Load` is a work with its amount.
+ * - A `Load` is the amount of one resource that one component needs.
  * - A `Usage` is the fraction of a resource that the busiest node uses.
- * - A hard limit is a resource whose exhaustion delays requests, such as the CPU.
+ * - A *hard limit* is a resource, such as the CPU, that delays requests when it runs out.
  */
 
 import { remembered } from '../../base/collections/remembered';
@@ -27,8 +26,8 @@ import { type Load, loadsOf, type Usage, usagesOf } from './usage';
 const now: Outlook = { month: 0, end: 'mid' };
 
 /**
- * Returns today's loads on the disks and on the hard limits. The disk loads are built from `data` instead of the
- * demand, because a scenario may have changed the amount of data.
+ * Returns today's loads on the disks and on the hard limits. The disk loads come from `cluster.data` instead of
+ * `cluster.demand`, because a scenario may have changed the amount of data.
  */
 const loadsToday = remembered((cluster: Description): Load[] => {
   const { demand, data, classes, view } = cluster;
@@ -60,9 +59,8 @@ const loadsToday = remembered((cluster: Description): Load[] => {
 });
 
 /**
- * Returns the use of disks and hard limits on the `serving` nodes. Nodes that are `away` keep their copies. The
- * copies of nodes that are in neither list are rebuilt. The result omits:
- *
+ * Returns the use of disks and hard limits on the `serving` nodes. Nodes that are `away` do not serve, but keep their
+ * copies. Any other node is lost, and its copies are rebuilt. The result omits:
  * - PD;
  * - estimated load on guessed hardware, which cannot support a verdict;
  * - the companions, because the callers do not track their failures.

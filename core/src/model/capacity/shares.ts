@@ -13,22 +13,22 @@ export interface Share {
   readonly component: Component;
   /** The position of the process on its machine. */
   readonly index: number;
-  /** The position of the process among all processes of the `Situation`. */
+  /** The position of the process among the processes of all groups of machines. */
   readonly serial: number;
   /** The copies that the process holds while the disks are nearly empty. PD then gives all stores equal amounts. */
   readonly whenEmpty: number;
   /** The copies that it holds when the disks are nearly full. PD then divides them in proportion to the disks. */
   readonly whenFull: number;
   /**
-   * The copies that its disk must have room for. This is `whenFull`, except after a repair, which may use all free
-   * space.
+   * The copies that its disk must have room for. This normally equals `whenFull`. It can differ after a repair, in
+   * which PD may use any free space.
    */
   readonly room: number;
   /** For a TiKV, its fraction of all leaders. */
   readonly leaders: number;
 }
 
-/** The machines that serve, each group with the shares of its processes. */
+/** The serving machines in groups of equal ones. Each group comes with the shares of its processes. */
 export type Situation = readonly { readonly group: Group; readonly shares: readonly Share[] }[];
 
 /**

@@ -1,6 +1,7 @@
 /**
- * Computes how much data each store holds and leads once PD has balanced. An amount of 1 is one copy of all data. For
- * each rule, the stores form a tree by their location labels, and the rule's copies are divided from the root down.
+ * Computes each store's share of the data and of the leaders after PD has balanced the cluster. An amount of 1 is one
+ * copy of all data. For each rule, the stores form a tree by their location labels, and the rule's copies are divided
+ * from the root down.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -67,8 +68,8 @@ export function spreadCopies(
       held: 0,
     }),
   );
-  // Pair each rule with the stores that it may use (`own`). The rules with the fewest stores come first, because they
-  // have the least choice.
+  // Pair each rule with the stores that it may use. The rules with the fewest stores come first, because they have the
+  // least choice.
   const leavesByRule = rules
     .map((rule, index) => ({ rule, own: leaves.filter(({ process: store }) => store.rules.includes(index)) }))
     .filter(({ own: ruleLeaves }) => ruleLeaves.length > 0)
@@ -144,20 +145,22 @@ function storeBranch(leaf: Leaf, count: number): Branch {
   return { count, children: [], slots: 1, weight: leaf.weight, held: leaf.held, leaf };
 }
 
-/** Divides the mean number of `copies` that a Region has in a branch among the branch's children, recursively. */
+/**
+ * Divides `copies` among the children of a branch, recursively. `copies` is a mean over all Regions: 1.25 means that
+ * three quarters of the Regions have one copy in this branch, and a quarter have two.
+ */
 function distribute({ children, leaf }: Branch, copies: number, rule: CopyRule, isCrowded: boolean): void {
   if (leaf !== undefined) {
     leaf.holding.set(rule, copies * rule.share);
     leaf.held += copies * rule.share;
     return;
   }
-  // PD spreads each Region's copies evenly, so a child gets either `maxCopiesPerChild` copies or one less. These are
-  // the child's upper bound (`belowMax` is 0) and lower bound (`belowMax` is 1).
-  // `copies` is a mean: with 1.25, three quarters of the Regions have one copy here, and a quarter have two.
-  // `meanBound` averages a bound over both kinds of Region.
+  // PD spreads each Region's copies evenly, so every child gets the same maximum, or one copy less. Compute that
+  // maximum for the whole numbers below and above `copies`.
   const wholeCopies = Math.floor(copies);
   const maxPerChildRoundedDown = maxCopiesPerChild(children, wholeCopies);
   const maxPerChildRoundedUp = maxCopiesPerChild(children, wholeCopies + 1);
+  // Returns the mean of a child's upper bound if `belowMax` is 0, and of its lower bound if `belowMax` is 1.
   const meanBound = (slots: number, belowMax: number) =>
     (1 + wholeCopies - copies) * Math.min(slots, Math.max(0, maxPerChildRoundedDown - belowMax)) +
     (copies - wholeCopies) * Math.min(slots, Math.max(0, maxPerChildRoundedUp - belowMax));
@@ -170,7 +173,8 @@ function distribute({ children, leaf }: Branch, copies: number, rule: CopyRule, 
     most: isCrowded ? slots : meanBound(slots, 0),
   }));
   let parts = divideToEqualFill(takers, copies);
-  // If a child gets more than one copy, some of its own children may be saturated. Divide again without those.
+  // If a child gets more than one copy, some of its own children may be saturated, that is, unable to take more copies.
+  // Divide again without them.
   if (!isCrowded && parts.some((part) => part > 1)) {
     const unsaturatedTakers = takers.map((taker, index) =>
       withoutSaturated(taker, children[index]?.children ?? [], parts[index] ?? 0, rule),
@@ -183,9 +187,9 @@ function distribute({ children, leaf }: Branch, copies: number, rule: CopyRule, 
 }
 
 /**
- * Returns the taker without the weight and the copies of its saturated children: those that can take no more copies.
- * A large rack may hold a copy of every Region and still be emptier than its zone. More copies in the zone then fill
- * only the other racks, so only their weight counts.
+ * Subtracts the weight and the copies of a taker's saturated children. For example, a large rack may hold a copy of
+ * every Region and still be emptier than the rest of its zone. Further copies in the zone then go only to the other
+ * racks, so only their weight counts.
  */
 function withoutSaturated(
   taker: Taker,
@@ -236,8 +240,8 @@ export function spreadLeaders(
   );
   const dataClasses = [...groupBy(rulesThatMayLead, ({ dataClass }) => dataClass).values()].map(
     (classRules) => {
-      // Only the rules with the lowest `leaderPriority` lead. A store leads at most the copies that it has under
-      // them.
+      // Leaders come only from the rules with the lowest `leaderPriority`. A store cannot have more leaders than it has
+      // copies under those rules.
       const leadingRules = classRules.filter(({ leaderPriority }) =>
         classRules.every((other) => leaderPriority <= other.leaderPriority),
       );

@@ -9,8 +9,8 @@ import { diskBytesReader } from '../sizing/disk-parts';
 import type { Subject } from '../sizing/subject';
 
 /**
- * Returns the components that have a store whose disk size no file gives. Nodes that are still to be bought do not
- * count, because their order names a disk.
+ * Returns the components in which some store has an unknown disk size. Nodes that are still to be bought do not count,
+ * because their disk size is part of the order.
  */
 export const componentsWithUnknownDisks = remembered(({ cluster, plan }: Subject): readonly Component[] => {
   const diskOf = diskBytesReader(cluster);

@@ -39,8 +39,8 @@ function wantedTolerance({ demand, nodes, levels, unknownLabels }: Description):
   if (unit === 'nothing' || unit === 'process') return { unit, keys: [] };
   const wantedLevel = levelToSurvive.toLowerCase();
   const isWanted = (key = '') => [key, levelWord(key)].some((name) => name.toLowerCase() === wantedLevel);
-  // If the wanted level is one of `unknownLabels`, accept it without counting its domains. The values of these labels
-  // are only on the Kubernetes Nodes.
+  // Accept a level in `unknownLabels` without counting its domains. Such a label's values are set on the Kubernetes
+  // Nodes, and are not in the files.
   const wantedUnknownLabel = unknownLabels.find((key) => isWanted(key) && !isMachineLevel(key));
   if (wantedUnknownLabel !== undefined) return { unit: 'machine', keys: [wantedUnknownLabel.toLowerCase()] };
   const byRole = nodesByRole(nodes);
@@ -55,8 +55,8 @@ function wantedTolerance({ demand, nodes, levels, unknownLabels }: Description):
 }
 
 /**
- * Returns true if `location` matches `wanted` in the labels that both have. Labels that only one of them has are
- * ignored, because a machine that is still to be bought may have only its cloud region.
+ * Returns true if two locations have a label key in common, and agree on all common keys. Other keys are ignored,
+ * because a machine that is not bought yet may have no label but its cloud region.
  */
 export function matchesLocation(
   location: ReadonlyMap<string, string>,

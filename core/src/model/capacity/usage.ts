@@ -1,12 +1,11 @@
 /**
  * Computes how much of each resource the busiest node uses.
  *
- * - A `Situation` lists the groups of equal machines that serve.
- * - A `Share` is one process on such a machine, with its part of the copies and leaders.
- * - A `Pool` is one resource of a machine, which several processes may share.
+ * - A `Situation` lists the machines that are in service, in groups of equal ones.
+ * - A `Share` stands for one process on such a machine, and has that process's part of the copies and leaders.
+ * - A `Pool` is one resource of a machine, such as its CPU or a disk. Several processes may use it.
  *
- * Memory is included only to compute how many nodes are needed. The memory of existing machines is judged by the
- * budgets.
+ * Memory matters here only for counting the nodes needed. `Budget`s judge the memory of existing machines.
  */
 
 import { append, cached, groupBy } from '../../base/collections/maps';
@@ -21,7 +20,7 @@ import type { Pool } from './pools';
 import type { Share, Situation } from './shares';
 import { matchesLocation } from './tolerance';
 
-/** The use of one resource by one component. Uses are shares of a capacity, and may exceed 1. */
+/** The use of one resource by one component. A use is a fraction of the capacity, and may exceed 1. */
 export interface Usage {
   readonly component: Component;
   readonly resource: Resource;
@@ -34,20 +33,20 @@ export interface Usage {
   readonly scope: string;
   /** True if the capacity of the busiest node is a guess. */
   readonly isAssumed: boolean;
-  /** The highest use that more nodes can lower. A machine that is full without any load needs other settings instead. */
+  /** Like `use`, but ignores machines that are full even without load, because adding nodes does not help them. */
   readonly scalable: number;
-  /** True if `use` is the use while queries with a deadline run, instead of the mean. */
+  /** True if `use` is the brief peak while queries with a deadline run, and not the steady use. */
   readonly isDeadline?: boolean;
 }
 
-/** A pool of one group, with the shares of the processes that use it. Called a row below. */
+/** A *row*: one pool of a group of machines, with the processes that use the pool. */
 interface PoolInUse {
   readonly group: Group;
   readonly pool: Pool;
   readonly users: readonly Share[];
 }
 
-/** A cache that is kept small. The futures reuse a few situations, but a search for node counts tries thousands. */
+/** The cache is bounded, because a search for node counts tries thousands of situations. The futures need only a few. */
 const rowsCache = new Map<Situation, ReadonlyMap<Resource, readonly PoolInUse[]>>();
 const maxCachedSituations = 32;
 
@@ -73,15 +72,15 @@ function filterShares(shares: readonly Share[], passes: (share: Share) => boolea
   return shares.every(passes) ? shares : shares.filter(passes);
 }
 
-/** A work with its amount. */
+/** A component's demand for one resource (`work`), evaluated for one outlook. */
 export interface Load {
   readonly work: Work;
   readonly amount: number;
   /** The amount that each node needs in addition, such as its Raft log. */
   readonly perNode: number;
   /**
-   * The growth factor of the queries. It scales `Pool.growing`: what colocated processes use of a pool, as far as
-   * that grows with the queries.
+   * The factor by which the queries have grown. The part of a pool that colocated processes use for queries
+   * (`Pool.growing`) grows by the same factor.
    */
   readonly growth?: number | undefined;
 }
@@ -97,7 +96,7 @@ export function loadsOf(works: readonly Work[], groups: readonly Group[], outloo
   }));
 }
 
-/** Returns one usage for each load whose nodes serve and have a known capacity. */
+/** Returns the usage of each load. A load is skipped if it has no serving node of known capacity. */
 export function usagesOf(situation: Situation, loads: readonly Load[]): Usage[] {
   return peaksOf(situation, loads).map(usageOf);
 }
@@ -118,6 +117,7 @@ export function isBeyond(use: number, limit: number): boolean {
 
 const loadsByResource = remembered((loads: readonly Load[]) => groupBy(loads, ({ work }) => work.resource));
 
+/** Finds each load's busiest pool. Disks come first, because their fullness decides how PD spreads the copies. */
 function peaksOf(situation: Situation, loads: readonly Load[]): Peak[] {
   const disks = diskPeaksOf(situation, loads);
   const fullness = fullnessOf(disks);
@@ -136,8 +136,8 @@ function diskPeaksOf(situation: Situation, loads: readonly Load[]): Peak[] {
 }
 
 /**
- * Returns the fullness: the use of TiKV's fullest disk relative to its limit, from 0 to 1. PD divides the copies
- * evenly at 0, and in proportion to the disks at 1.
+ * Returns the use of TiKV's fullest disk relative to its limit, from 0 to 1. At 0, PD spreads the copies evenly. At 1,
+ * it spreads them in proportion to the disk sizes.
  */
 function fullnessOf(disks: readonly Peak[]): number {
   const tikv = disks.find(({ dividedLoad }) => dividedLoad.work.component === 'tikv');
@@ -179,18 +179,19 @@ interface DividedLoad {
   readonly growth: number;
 }
 
-/** The same process on `count` machines. `size` is its part of the smallest pool that it uses. */
+/** A process that runs on each of `count` equal machines. */
 interface ProcessCapacity {
   readonly share: Share;
   readonly count: number;
+  /** The capacity that is available to the process. If it uses several pools, the smallest counts. */
   readonly size: number;
   /** True if the process is in the location where the application's queries arrive. */
   readonly isNear: boolean;
 }
 
 /**
- * Divides a load among the processes of its component. The part `fractionByCopies` is divided by the copies that each
- * process holds, and the remainder by the queries that it receives.
+ * Divides a load among the processes of its component. One part of the load is proportional to the copies that a
+ * process holds, and the rest to the queries that it receives.
  */
 function divideLoad(
   { work, amount, perNode, growth = 1 }: Load,
@@ -235,14 +236,14 @@ function divideLoad(
     if (isNear === isAnyNear) totalQueryWeight += count * (isEven ? 1 : size);
   }
   const amountOf = (share: Share) => {
-    // Any PD member may be the leader, so each needs the whole amount. Servers without Regions receive queries in
-    // proportion to their size.
+    // Any PD member may be the leader, so each needs the whole amount.
     if (component === 'pd') return amount;
     const sized = sizes[share.serial];
+    // TiKV receives queries in proportion to its leaders, and other servers in proportion to their weight.
     const queryWeight = sized?.isNear !== isAnyNear ? 0 : isEven ? 1 : sized.size;
     const queryShare = component === 'tikv' ? share.leaders : queryWeight / (totalQueryWeight || 1);
-    // The copies that the process holds. For disk space, these are the copies that it must have room for (`room`).
-    // For other resources, they lie between its copies with empty disks and its copies with full disks.
+    // For disk space, count the copies that the process must have room for. For other resources, interpolate between
+    // the copies that it holds when the disks are empty and when they are full.
     const held =
       resource === 'disk-space'
         ? share.room
@@ -268,8 +269,8 @@ interface Peak {
 }
 
 /**
- * The fraction of memory above which caches alone overfill a machine. Such a machine needs other settings, not more
- * nodes.
+ * If a machine uses this fraction of its memory without any load, its caches are too large. It needs other settings,
+ * not more nodes.
  */
 const maxIdleMemoryShare = 0.9;
 
@@ -286,8 +287,8 @@ function peakOf(dividedLoad: DividedLoad, dividedLoads: readonly DividedLoad[]):
     const capacity = pool.capacity ?? typicalCapacity;
     const isMemory = resource === 'memory';
     let othersMemory = isMemory ? pool.foreign : 0;
-    // `fixed` is the use that more nodes do not lower, and `variable` the use that they lower. `pool.reserved` is
-    // what the machine itself needs, and `pool.foreign` is what other clusters and processes outside `users` take.
+    // Adding nodes lowers `variable`, but not `fixed`. `pool.reserved` is what the machine itself needs. `pool.foreign`
+    // is taken by other clusters and by processes that are not in `users`.
     let fixed = pool.reserved + pool.foreign - othersMemory + (pool.growing ?? 0) * (dividedLoad.growth - 1);
     let variable = 0;
     for (const share of users) {
@@ -305,9 +306,8 @@ function peakOf(dividedLoad: DividedLoad, dividedLoads: readonly DividedLoad[]):
     }
     const rowUse = (fixed + variable + othersMemory) / capacity;
     const allowedAmount = (isMemory ? maxIdleMemoryShare : limit) * capacity;
-    // A row counts for `scalable` only if more nodes could bring it within the allowed amount. If the memory of other
-    // components prevents that, leave their memory out: their settings lower it, and more nodes of this component do
-    // not.
+    // A row counts for `scalable` only if adding nodes could bring it within the allowed amount. If only the memory of
+    // other components is in the way, ignore that memory, because it must be lowered through their settings.
     if (fixed < allowedAmount)
       scalable = Math.max(
         scalable,
@@ -342,7 +342,7 @@ function usageOf({ dividedLoad: { work, rows, mean }, uses, use, worst, scalable
   };
 }
 
-/** Returns the widest name that covers only the busiest nodes. */
+/** Names where the peak is: the largest scope (role, domain, machine or node) that contains only the busiest nodes. */
 function scopeOf(
   component: Component,
   { group, pool, users }: PoolInUse,

@@ -26,9 +26,9 @@ export interface Outdated {
 }
 
 /**
- * Returns the description of `wanted`, the cluster of the new files, with all facts about the running cluster that
- * remain true after the change. The plan's observed shares of CPU and disk refer to today's nodes, so fewer or
- * smaller nodes are busier. If copies move, PD is assumed to have balanced them.
+ * Describes the `wanted` cluster, and carries over all facts about the running cluster that remain true after the
+ * change. The CPU and disk usage under the plan's `observed` was measured on today's nodes, so it rises with fewer or
+ * smaller nodes. If copies move, PD is assumed to have balanced them.
  */
 export function describeAfterChange(
   today: Description,
@@ -59,7 +59,7 @@ export function describeAfterChange(
   // Gives a store today's disk size and labels, unless the new files change them.
   const withMeasuredDiskAndLabels = (store: Instance): Instance => {
     const old = stayingById.get(store.id);
-    // As in the simulation, a new store whose disk no file gives is assumed to be like the others.
+    // If no file gives a new store's disk size, take it from an existing store, as the simulation does.
     const diskModel = old ?? instances.find(({ role }) => role === store.role);
     const { diskBytes } =
       (diskBytesOf(store) === undefined || !isResized(store) ? diskModel : store)?.resources ?? {};
@@ -67,8 +67,8 @@ export function describeAfterChange(
     const resources = diskBytes === undefined ? store.resources : { ...store.resources, diskBytes };
     return { ...store, resources, labels: keepsLabels ? old.labels : store.labels };
   };
-  // If copies move, the dump of the stores is dropped. The disk sizes and labels that it gave are then copied to the
-  // stores.
+  // If copies move, the dump of the stores is outdated and will be dropped. Its disk sizes and labels are still valid,
+  // so save them in the instances.
   const clusterAfter: Cluster = {
     ...wanted,
     ...(!outdated.rules && placement !== undefined && { placement }),
@@ -79,7 +79,7 @@ export function describeAfterChange(
   };
   const keepsMembers = keepsAll(({ role }) => role === 'pd');
   const state = running && stateAfter(running.state, outdated, keepsCopies, keepsMembers);
-  // If the dump of the stores is dropped, keep the bytes that it showed on each disk besides the store's data.
+  // Likewise, save what that dump showed about the disk space used by anything other than the store.
   const otherBytes = new Map<string, ColocatedBytes>();
   for (const [id, { isMeasured, otherBytes: bytes }] of keepsCopies ? [] : storeDisks(today))
     if (isMeasured && stayingById.has(id)) otherBytes.set(id, { bytes, growingBytes: 0 });
@@ -121,8 +121,8 @@ function withoutKeys(map: MapNode, paths: readonly string[], prefix = ''): MapNo
 }
 
 /**
- * Returns the node states that `Cluster.shown` records, such as those of `tiup cluster display`, after the change. A
- * node that stays is still down or leaving, even if the dump that shows it is outdated.
+ * Returns the node states (`Cluster.shown`) after the change. A node that is down or leaving today keeps that state
+ * unless the change removes or redeploys it. This holds even if the state came from a dump that is dropped.
  */
 function shownAfter(
   today: Description,

@@ -9,8 +9,8 @@ import { type DataClass, isForTiflash } from './classes';
 import type { Node } from './nodes';
 
 /**
- * Returns the application's location, or undefined without `workload.zone` or if no TiDB server is known to be in
- * that zone.
+ * Returns the application's location. Returns undefined if the plan lacks `workload.zone`, or if no TiDB server is
+ * known to be in that zone.
  */
 export function applicationOf(
   plan: Plan | undefined,

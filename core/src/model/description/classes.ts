@@ -1,6 +1,6 @@
 /**
- * Divides the data into classes. A class is all data under one list of placement rules: the cluster's default, or
- * that of a policy or range.
+ * Divides the data into classes. A class is all data under one list of placement rules. The main class holds the start
+ * of the key space, and all data without rules of its own.
  */
 
 import { sum } from '../../base/collections/sum';
@@ -26,18 +26,15 @@ export interface DataClass {
 }
 
 export interface DataClasses {
-  /**
-   * The classes. The first is the main class: it holds the start of the key space, and all data without rules of its
-   * own.
-   */
+  /** The classes, with the main class first. */
   readonly classes: readonly DataClass[];
   /** True if the sizes of the classes are unknown, and assumed to be equal. */
   readonly areSharesAssumed: boolean;
 }
 
 /**
- * The assumed size of a table that a SQL statement names but the plan does not list: about one Region, which is the
- * minimum for a table.
+ * The assumed size of an unlisted table, which appears in a SQL statement but not in the plan. It is about one Region,
+ * the minimum for a table.
  */
 const smallTableBytes = 96 * 2 ** 20;
 
@@ -50,8 +47,9 @@ interface ClassDraft {
 }
 
 /**
- * Returns one class for all ranges under equal rules. `dataBytesOf` returns the amount of all data. It needs the
- * number of copies for that, so it receives preliminary classes, whose shares count only the listed tables.
+ * Groups the key ranges by their placement rules, and returns a class for each group. The shares are computed twice.
+ * The first pass counts only the sizes of `tables`. From these preliminary classes, `dataBytesOf` estimates the mean
+ * number of copies, and thus the total amount of data. The second pass uses that total.
  */
 export function classesOf(
   ruleSet: RuleSet | undefined,
@@ -100,7 +98,7 @@ function sharesOf(
   );
   const bytes = classes.map(() => 0);
   for (const table of tables) {
-    // An unlisted table has no size. It gets a small one, so that its rule counts but affects no disk.
+    // Give an unlisted table a small size, so that its rule counts but hardly affects the disks.
     const tableBytes = table.isUnlisted && table.policy === undefined ? smallTableBytes : table.bytes;
     if (tableBytes === undefined) return undefined;
     // A table without its own rules belongs to the main class.
@@ -171,7 +169,7 @@ export function tikvCopies(rules: readonly Rule[]): number {
   return rules.reduce((sum, rule) => (isForTiflash(rule) ? sum : sum + rule.count), 0);
 }
 
-/** Returns a key that is equal for classes whose copies PD places alike on TiKV. */
+/** Returns a key for comparing classes. Two classes have the same key if they have the same rules for TiKV. */
 export function tikvRulesKey({ rules }: DataClass): string {
   const tikv = rules.filter((rule) => !isForTiflash(rule));
   return JSON.stringify(

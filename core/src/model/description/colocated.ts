@@ -15,7 +15,7 @@ export interface ColocatedBytes {
 }
 
 /**
- * Returns the space of colocated processes, by the id of each store's node. The space is divided equally among the
+ * Returns the space of colocated processes, keyed by the node id of each store. The space is divided equally among the
  * stores of a disk. Stores without such processes are omitted.
  */
 export function colocatedBytesOf(cluster: DiskUsageInputs): ReadonlyMap<string, ColocatedBytes> {
@@ -37,8 +37,8 @@ export function colocatedBytesOf(cluster: DiskUsageInputs): ReadonlyMap<string, 
 }
 
 /**
- * Returns true for a role that counts as colocated. A TiFlash Compute Node is not a store, but it does not count
- * either, because it has its own part of the disk.
+ * Returns true for a role that counts as colocated. That excludes the stores, and also TiFlash's Compute Nodes, which
+ * have their own part of the disk.
  */
 function canBeColocated({ role }: Instance): boolean {
   return role !== 'tikv' && role !== 'tiflash';

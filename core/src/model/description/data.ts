@@ -21,7 +21,10 @@ export interface Data {
   readonly regions: number;
   /** The mean disk space of one copy of a Region on TiKV, in bytes. */
   readonly copyBytes: number;
-  /** The same on TiFlash. Set if a dump has measured it, or the plan gives the sizes of the tables with TiFlash replicas. */
+  /**
+   * The same on TiFlash. Undefined unless a dump has measured it or the plan gives the sizes of the tables with TiFlash
+   * replicas.
+   */
   readonly tiflashCopyBytes?: number;
   /** The bytes on the local disk of a TiFlash Write Node. They do not include its copies, which are in S3. */
   readonly writeNodeBytes: number;
@@ -42,7 +45,8 @@ export function dataOf(demand: Demand, splitBytes: number): Data {
   const tikvStores = cluster.instances.filter(({ role }) => role === 'tikv');
 
   if (subject.workload.knowsData) {
-    // The `textbook` formulas are a rule of thumb for buying disks, so the `physical` ones give the real bytes.
+    // The `textbook` profile is only a rule of thumb for buying disks. Use the `physical` profile to get the real
+    // bytes.
     const sheet = plan?.profile?.value === 'textbook' ? fillSheet(subject, 'physical').sheet : demandSheet;
     const regionCount = sheet.value('regions_count')?.mid;
     const bytesPerStore = sheet.value('storage_per_store')?.mid;
@@ -70,8 +74,9 @@ export function dataOf(demand: Demand, splitBytes: number): Data {
 }
 
 /**
- * Returns the mean number of copies of a Region on TiKV, with at most one on each of `storeCount` stores. If
- * `labelledStores` are given, a rule with an isolation level gets at most one copy in each of their locations.
+ * Returns the mean number of copies of a Region on TiKV. A Region has at most `storeCount` copies. If `labelledStores`
+ * are given, a rule's isolation level limits the copies too: isolation by zone allows only two copies if the stores are
+ * in two zones.
  */
 export function copiesOf(
   classes: readonly DataClass[],

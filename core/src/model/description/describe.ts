@@ -76,8 +76,8 @@ export interface Description {
   /** The location labels whose values are only on the Kubernetes Nodes, and in no file. */
   readonly unknownLabels: readonly string[];
   /**
-   * The original rules whose isolation level depends on `unknownLabels`. In `rules` and `view`, that isolation level
-   * is removed.
+   * The rules whose isolation level cannot be checked, because it depends on `unknownLabels`. They are listed here
+   * unchanged. Everywhere else in the description, their isolation level is removed.
    */
   readonly openIsolation: readonly Rule[];
   /** PD's settings, stores and rules, in the form that the model of PD's scheduling reads. */
@@ -98,8 +98,8 @@ export interface Description {
   /** True if the sizes of the classes are unknown, and assumed to be equal. */
   readonly areSharesAssumed: boolean;
   /**
-   * The lowest TiFlash replica count among the tables whose replicas are assumed to be spread by `levels`, because no
-   * file gives their location labels. Undefined if there are none.
+   * If no file gives location labels for a table's TiFlash replicas, they are assumed to be spread by `levels`. This is
+   * the lowest replica count among such tables, or undefined if there are none.
    */
   readonly unlabelledReplicas: number | undefined;
   /** The amount of data. */
@@ -123,7 +123,7 @@ export interface Description {
   readonly assumptions: readonly Message[];
   /** The assumptions about placement rules. Empty if neither files nor dumps have any rules. */
   readonly ruleAssumptions: readonly Message[];
-  /** The assumptions that name rules which PD would refuse, and which are therefore left out. */
+  /** The messages about rules that are left out because PD would refuse them. */
   readonly refusedRules: readonly Message[];
   /** The assumptions about the facts whose standing is `unknown`. */
   readonly unknownFacts: readonly Message[];
@@ -153,13 +153,13 @@ export function describeCluster(cluster: Cluster, plan?: Plan): Description {
 export interface EarlierMeasurements {
   /** The sizing inputs of that state. The plan's observations refer to its nodes and its data. */
   readonly subject: Subject;
-  /** The space that a dump showed on each disk besides the store's data, by store id. */
+  /** By store id, the disk space that was used by anything but the store's data, according to a dump. */
   readonly otherBytes: ReadonlyMap<string, ColocatedBytes>;
 }
 
 /**
- * Returns a description without caching it. `written` is the cluster as its files state it. With `earlier`, the
- * cluster carries the load and the data of that state.
+ * Returns a description without caching it. `written` is the cluster as its files state it. If `earlier` is given, the
+ * load and the amount of data come from those measurements.
  */
 export function describeAnew(
   written: Cluster,
@@ -185,6 +185,8 @@ export function describeAnew(
   const { config, rules, openIsolation } = knownIsolation(statedConfig, statedRules.set, unknownLabelKeys);
   const splitBytes = config.regionLimits.splitSizeMib * 1024 ** 2;
   const tikvCount = nodes.filter(({ role }) => role === 'tikv').length;
+  // The classes' shares depend on the total data, which depends on the mean number of copies. The callback breaks this
+  // cycle by estimating the copies from preliminary classes.
   const { classes, areSharesAssumed } = classesOf(rules, config, tables, cluster.placement, (byTables) => {
     const heldCopies = copiesOf(byTables, tikvCount, storesWithLabels) || 1;
     return (
@@ -196,8 +198,8 @@ export function describeAnew(
   const hasAllRegions =
     regionDump !== undefined && isWholeDump(regionDump, cluster.running?.state.stores ?? []);
   const copies = copiesOf(classes, tikvCount, storesWithLabels);
-  // `wanted` and `tiflash` are the copies that the rules ask for. `held` and `tiflashHeld` are those that the stores
-  // can hold.
+  // `wanted` (for TiKV) and `tiflash` count the copies that the rules ask for. `held` and `tiflashHeld` count the
+  // copies for which there are enough stores.
   const subject = subjectOf(
     withMonitorPods(cluster),
     withStatedReplicas(cluster, plan),
@@ -225,7 +227,7 @@ export function describeAnew(
     ...colocatedBytesOf({ stores: initial.stores, demand }),
     ...(earlier?.otherBytes ?? []),
   ]);
-  // A measured or assumed fill already includes the colocated processes.
+  // If the disk usage comes from a dump or is assumed, it already includes the colocated processes.
   const stores =
     dumps.includes('store') || data.isAssumed
       ? initial.stores
@@ -303,8 +305,8 @@ export function describeAnew(
 }
 
 /**
- * Returns the assumption that this version of PD removes surplus peers as the current one does. Empty if that is
- * known. Such peers occur in dumps and when stores return.
+ * Returns the assumption that this PD version removes surplus peers in the same way as the latest PD. Returns an empty
+ * list if the version is known to do so. Surplus peers occur in dumps, and after stores return.
  */
 export function surplusAssumption(version: string): readonly Message[] {
   return repairsSurplusAsNow(version) ? [] : [message(messages.surplus, { version })];
@@ -359,15 +361,15 @@ export function hasTls({ root, parts = [], kubernetes }: Cluster): boolean {
 }
 
 /**
- * Returns the cluster with the PD members of its dump. The file's members are kept if the dump has equally many
- * members, or matches none of the file's. In both cases the two probably spell the same members differently.
+ * Replaces the file's PD members with those of the dump. Changes nothing if the two lists have the same length or have
+ * no member in common, because they then probably spell the same members differently.
  */
 export function withDumpedMembers(cluster: Cluster): Cluster {
   const members = cluster.running?.state.members;
   if (members === undefined || cluster.kind === 'tiup-scale-out') return cluster;
   const listed = cluster.instances.filter(({ role }) => role === 'pd');
   const matched = new Set(listed.flatMap((instance) => memberOf(cluster, instance) ?? []));
-  // If an import did not see PD, the file has no real members that could match.
+  // If `import` wrote the file without seeing PD, the file's members are not real, so no match is expected.
   const isPdUnseen = cluster.shown?.unseen.has('pd') === true;
   if ((matched.size === 0 && !isPdUnseen) || listed.length === members.length) return cluster;
   const confirmedInstances = cluster.instances.filter(

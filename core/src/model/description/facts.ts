@@ -39,9 +39,9 @@ export type Fact = keyof typeof factSources;
 export type Standings = Readonly<Record<Fact, Standing>>;
 
 /**
- * Returns how well the files and dumps give each fact. The `import` command records what its input did not show in
- * `shown.unseen`, and the roles whose states it did show in `shown.seenRoles`. An unseen fact is unknown until a file
- * or dump gives it.
+ * Returns how well each fact is known from the files and dumps. For a cluster that `import` created from pasted output:
+ * - `shown.unseen` lists the facts that the output lacked. They are unknown until a file or dump gives them.
+ * - `shown.seenRoles` lists the roles for which the output had the nodes' states.
  */
 export function standingsOf(cluster: Cluster): Standings {
   const { running, placement, shown, replication, instances } = cluster;
@@ -83,9 +83,9 @@ export function standingsOf(cluster: Cluster): Standings {
 }
 
 /**
- * Returns the standing of the placement rules if there is no dump of them. They are `unknown` if a TiFlash store has
- * Regions. TiFlash receives copies only through the rule that TiDB adds for each table, so rules must exist that were
- * not seen. Source: TiDB documentation, troubleshoot-tiflash.
+ * Returns the standing of the placement rules when there is no dump of them. TiFlash receives copies only through rules
+ * that TiDB adds, one per table. So if a TiFlash store has Regions, there must be unseen rules, and the standing is
+ * `unknown`. Source: TiDB documentation, troubleshoot-tiflash.
  */
 function rulesStanding({ running, placement }: Cluster): Standing {
   const hasTiflashRegions = running?.state.stores?.some(
@@ -94,7 +94,7 @@ function rulesStanding({ running, placement }: Cluster): Standing {
   return hasTiflashRegions === true ? 'unknown' : placement === undefined ? 'assumed' : 'stated';
 }
 
-/** Returns true if placement rules that were not given decide what this node holds. */
+/** Returns true if this node's data depends on placement rules that are unknown. */
 export function dependsOnUnknownRules(
   { standings }: { readonly standings: Standings },
   { role }: { readonly role: string },

@@ -1,4 +1,4 @@
-/** Collects what each node may use of its machine, as far as the files give it. Disk sizes are described with the stores. */
+/** Collects the hardware resources of each node, as far as the files state them. Disk sizes are kept with the stores. */
 
 import { sum } from '../../base/collections/sum';
 import type { Cluster, Instance, Tenants } from '../../input/cluster/cluster';
@@ -20,7 +20,7 @@ export interface NodeHardware {
   readonly tenants: Tenants | undefined;
 }
 
-/** A node's figures in the memory budget of its machine or Pod, without any load, in bytes. */
+/** The memory figures of an idle node, and of its machine or Pod. */
 interface NodeMemory {
   readonly idleBytes: number;
   /** The upper limit on the memory of this process alone, if it has one. */
@@ -29,7 +29,7 @@ interface NodeMemory {
   readonly totalBytes: number | undefined;
   /** The memory that the operating system needs. */
   readonly systemBytes: number;
-  /** The memory of other clusters, and of components that the capacity judge ignores, such as monitoring. */
+  /** The memory used by other clusters, and by components such as monitoring, whose capacity is not judged. */
   readonly otherBytes: number;
   readonly isPod: boolean;
 }

@@ -77,8 +77,8 @@ function countedCopies({ running }: Cluster): number | undefined {
 }
 
 /**
- * Returns the well-known label keys that most stores have, coarse to fine by their rank. Of two keys with the same
- * rank, the one with more values is finer.
+ * Returns the well-known location keys that most stores have, from coarse to fine: `zone` before `rack`. If `rankOf`
+ * ranks two keys equally, the one with more values is finer.
  */
 function likelyLevels(stores: readonly Instance[]): string[] {
   // A Pod without labels uses the location that the plan gives it.
@@ -97,8 +97,8 @@ function likelyLevels(stores: readonly Instance[]): string[] {
 }
 
 /**
- * Returns a TiKV Pod with the location labels of its Kubernetes Node, which TiDB Operator copies to it. Returns any
- * other instance unchanged.
+ * Gives a TiKV Pod the location labels of its Kubernetes Node, as TiDB Operator does. Returns any other instance
+ * unchanged.
  */
 function withNodeLabels(instance: Instance, levels: readonly string[]): Instance {
   const labels =

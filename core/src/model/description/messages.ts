@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
 
-/** The messages for the assumptions that a description makes, mostly where neither files nor dumps give PD's state. */
+/** The messages for a description's assumptions. Most of them fill in parts of PD's state that no file or dump gives. */
 export const messages = {
   settings: tr('PD uses the settings of this file: no dump of its configuration was given.'),
   running: tr('PD’s state comes from the dumps ({what}).'),

@@ -140,8 +140,8 @@ function sharedDomains(stores: readonly Instance[]): ReadonlyMap<string, string>
 }
 
 /**
- * Returns the key of an instance's machine: its address. A Pod is identified by its host label, or else assumed to
- * have its own machine.
+ * Returns the key of an instance's machine, normally from its address. A Pod has no address, so its host label is used.
+ * A Pod without that label is assumed to have a machine of its own.
  */
 function machineOf(instance: Instance, { replication }: Cluster): string {
   if (instance.host !== undefined) return `address ${instance.host.value.toLowerCase()}`;

@@ -3,8 +3,8 @@ import { isForTiflash } from './classes';
 import type { Description } from './describe';
 
 /**
- * Removes a dumped Region's TiFlash peers if the rules that placed them are unknown. Under the known rules, PD would
- * treat them as orphans and delete them.
+ * Removes a dumped Region's TiFlash peers if the rules that placed them are unknown. Otherwise the simulated PD, which
+ * lacks those rules, would delete the peers as orphans.
  */
 export function withoutPeersOfUnknownRules(cluster: Description, region: Region): Region {
   if (cluster.standings.rules !== 'unknown' || cluster.regions === undefined) return region;

@@ -9,9 +9,9 @@ import type { Description } from './describe';
 const roles: readonly Role[] = ['tikv', 'pd', 'tidb', 'tiflash', 'tiproxy'];
 
 /**
- * Returns true if the loss of a Kubernetes Node takes at most one Pod of each component. A required anti-affinity
- * (`mustBeApart`) ensures that. So does a spread over the Nodes with a skew of 1, if there are as many Nodes as Pods.
- * The answers list this number of Nodes as an assumption.
+ * Returns true if no Kubernetes Node runs two Pods of the same component. A required anti-affinity (`mustBeApart`)
+ * ensures this. A topology spread constraint with `maxSkew: 1` also does, provided that there are as many Nodes as
+ * Pods. The answers list this number of Nodes as an assumption.
  */
 export function arePodsApart(cluster: Description): boolean {
   return roles.every((role) =>

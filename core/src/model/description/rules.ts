@@ -60,8 +60,8 @@ export function rulesOf(
     return builder.answer([]);
   }
   for (const file of ruleFiles) {
-    // Check a file's rules against the stores only if PD has yet to load them, as with a file of bundles. A plain list
-    // of rules is PD's own output, so PD holds those rules already.
+    // PD checks only new rules against the stores. A plain list of rules is PD's own output, so those rules are not new
+    // and need no check.
     const storesToMatch = file.shape === 'rules' ? [] : stores;
     if (builder.load(changesOf(file), file.path, storesToMatch))
       builder.assume(messages.rulesFile, { path: file.path });
@@ -75,7 +75,7 @@ export function rulesOf(
       if (policy === undefined) return [];
       const bundle = policyBundle(policy, policyTables);
       const isAccepted = builder.load([{ do: 'setBundles', bundles: [bundle], override: false }], bundle.id);
-      // An assumed table stands in for the unknown tables of a policy.
+      // If no table of a policy is known, a placeholder table (`isAssumed`) represents them.
       return isAccepted && policyTables.some(({ isAssumed }) => isAssumed) ? policy.name : [];
     },
   );
@@ -166,8 +166,8 @@ class RuleSetBuilder {
   }
 
   /**
-   * Applies all the changes, or none if PD would refuse one. Returns true if they were applied. `sourceName` names
-   * their origin in the message. Without `stores`, a rule need not match any store.
+   * Applies all the changes, or none if PD would refuse one. Returns true if they were applied. `sourceName` is the
+   * file or policy to name if they are refused. Without `stores`, a rule need not match any store.
    */
   load(changes: readonly RuleChange[], sourceName: string, stores: readonly Store[] = []): boolean {
     let set = this.set;

@@ -8,8 +8,8 @@ import type { Node } from './nodes';
 import { storesOnSameDisk } from './stores';
 
 /**
- * One store's part of its disk. Stores that share a disk divide its size, and the bytes that belong to no store,
- * equally.
+ * One store's part of its disk. If several stores share a disk, each gets an equal part of its size and of
+ * `otherBytes`, the bytes that belong to no store.
  */
 export interface StoreDisk {
   /** All stores on this disk, including this one. */
@@ -68,8 +68,8 @@ export function fullStores(cluster: Description): Node[] {
 }
 
 /**
- * Returns the fullest disk that a dump shows among the stores of a role that pass `isIncluded`. `scope` is the node's
- * id, and `use` the filled fraction, from 0 to 1.
+ * Returns the store of `role` with the fullest disk in the dump. Only nodes that pass `isIncluded` count. In the
+ * result, `scope` is the node's id and `use` is the filled fraction, from 0 to 1.
  */
 export function fullestMeasured(
   cluster: Description,

@@ -1,6 +1,6 @@
 /**
- * Describes the stores of a cluster in the form that the model of PD's scheduling needs. A store's figures come from
- * a dump (`RunningStore`) if there is one, and otherwise from the files and the plan.
+ * Describes a cluster's stores for the model of PD's scheduling. A store's figures come from a dump (`RunningStore`) if
+ * there is one, and otherwise from the files and the plan.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -26,7 +26,7 @@ export interface DescribedStore {
   readonly store: Store;
   /** A number for the disk. Stores with the same number share a disk. */
   readonly disk: number;
-  /** The worst state that a dump or pasted command output shows. */
+  /** The store's state. If a dump and pasted command output disagree, the worse state is used. */
   readonly state: RunningStoreState;
   /** True if the id is PD's. Without a dump that lists the store, the id is generated. */
   readonly hasPdId: boolean;
@@ -63,7 +63,10 @@ export interface StoreInputs {
   readonly schedulers: readonly RunningScheduler[];
 }
 
-/** The current time for a cluster without heartbeats. It is late enough for any store to have been silent for days. */
+/**
+ * The value of `nowMs` if no dump has heartbeats. It is large enough that a heartbeat from days earlier still has a
+ * positive time.
+ */
 const defaultNowMs = 1_000_000_000;
 const mib = 1024 ** 2;
 
@@ -82,7 +85,7 @@ export function storeLabels(instance: Instance, running?: RunningStore): readonl
     : plainLabels;
 }
 
-/** Returns the label keys for which PD of that version refuses this store, if `strictly-match-label` is on. */
+/** Returns the label keys that make this version of PD refuse the store, if `strictly-match-label` is on. */
 export function refusedLabelKeys(
   { role, tiflashMode }: Pick<Instance, 'role' | 'tiflashMode'>,
   labels: readonly StoreLabel[],
@@ -97,8 +100,9 @@ export function refusedLabelKeys(
 }
 
 /**
- * Returns stores with nothing but an id and labels, for matching placement rules. Empty if not all labels are known:
- * the cluster is a fragment, or a Pod is in no dump and gets its labels from an unknown Kubernetes Node.
+ * Returns stores with only an id and labels, for matching placement rules. Returns an empty list if some labels are
+ * unknown. That is the case for a fragment, and for a Pod that no dump lists, because a Pod gets its labels from its
+ * Kubernetes Node.
  */
 export function labelledStores({ instances, running, fragment }: Cluster): readonly Store[] {
   const stores = instances.filter(holdsRegions);
@@ -176,8 +180,8 @@ export function storesOf(cluster: Cluster, inputs: StoreInputs): StoresSnapshot 
 }
 
 /**
- * Adds a host label to a Pod's store if the finest location label needs one, because TiDB Operator copies the labels
- * of the Pod's Kubernetes Node to the store.
+ * Adds the missing host label to a Pod's store, if the finest location label stands for the machine. In a real cluster,
+ * TiDB Operator copies that label from the Pod's Kubernetes Node.
  */
 function withHost(
   labels: readonly StoreLabel[],
@@ -286,9 +290,9 @@ const nodeStates: Readonly<Record<RunningStore['state'], NodeState>> = {
 };
 
 /**
- * Returns PD's internal state of a store. The dump (`running`) decides, unless pasted command output shows the store
- * as Offline and the dump does not. `state` alone is not enough, because it says Down for a leaving store that is
- * also down.
+ * Returns PD's internal state of a store. Prefers the dump (`running`) to `state`, because `state` is Down for a store
+ * that is both down and being removed. The exception is a store that is Offline in pasted command output, but not in
+ * the dump.
  */
 function nodeStateOf(state: RunningStoreState, running: RunningStore | undefined): NodeState {
   if (running === undefined || (state === 'Offline' && running.state !== state)) return nodeStates[state];
@@ -296,8 +300,8 @@ function nodeStateOf(state: RunningStoreState, running: RunningStore | undefined
 }
 
 /**
- * Returns how long a store has been silent. The time since its heartbeat is clamped to the range that its dumped
- * state implies.
+ * Returns how long a store has been silent. The time since its heartbeat is clamped to fit `state`: for example, a Down
+ * store has been silent for more than `maxStoreDownMs`.
  */
 function silentMs(
   state: RunningStoreState,

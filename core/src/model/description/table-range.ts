@@ -1,6 +1,6 @@
 /**
- * Encodes a table's keys as PD's rules name them. Sources: pingcap/tidb pkg/tablecodec, pkg/util/codec (EncodeInt,
- * EncodeBytes).
+ * Encodes a table's keys in the format of PD's placement rules. Sources: pingcap/tidb pkg/tablecodec, pkg/util/codec
+ * (EncodeInt, EncodeBytes).
  */
 import type { KeyRange } from '../../engines/placement/ranges';
 

@@ -1,4 +1,4 @@
-/** Lists the tables with the facts that decide where their copies are placed: a policy, or TiFlash replicas. */
+/** Lists the tables, each with its placement policy and its TiFlash replicas. */
 import { type Message, message } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PlacementPolicy } from '../../input/cluster/placement';
@@ -13,7 +13,7 @@ export interface DescribedTable extends TiflashSetting {
   readonly policy?: PlacementPolicy;
   /** The size of one copy of rows and indexes, before compression. Undefined if the plan does not give it. */
   readonly bytes?: number;
-  /** True if this table is invented. A policy that no file attaches to a table gets one invented table. */
+  /** True for an invented table. If a policy is not attached to any table, one table is invented for it. */
   readonly isAssumed: boolean;
   /** True if a SQL statement sets the table's TiFlash replicas, and the plan does not list the table. */
   readonly isUnlisted?: boolean;
@@ -23,8 +23,8 @@ export interface DescribedTable extends TiflashSetting {
 export const firstTableId = 1_000_000;
 
 /**
- * Returns all tables of the plan, then those that only SQL files name, then one invented table for each unattached
- * policy. `bytesOf` returns the size of a table of the plan.
+ * Returns the tables of the plan, then the tables that appear only in SQL files, then one invented table for each
+ * unattached policy. `bytesOf` returns the size of a table of the plan.
  */
 export function tablesOf(
   cluster: Cluster,
@@ -77,7 +77,10 @@ export function tablesOf(
   });
 }
 
-/** Returns the assumption that tables which only a SQL statement names are left out of TiFlash's size. */
+/**
+ * Returns a note if some TiFlash tables appear only in SQL statements. The note says that TiFlash's size leaves them
+ * out.
+ */
 export function unlistedAssumption(tables: readonly DescribedTable[]): Message[] {
   const [first, ...more] = tables.filter(({ isUnlisted, tiflash }) => isUnlisted && tiflash > 0);
   return first ? [message(messages.tiflashUnlisted, { name: first.name, count: more.length + 1 })] : [];

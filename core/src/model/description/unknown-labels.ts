@@ -13,7 +13,6 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { domainOf, type Node } from './nodes';
 
-/** An isolation level with its location labels. */
 
 const messages = {
   labels: tr(
@@ -38,8 +37,8 @@ export function unknownLabels(cluster: Cluster, nodes: readonly Node[]): readonl
 }
 
 /**
- * Returns true for the finest label if it names machines. That label counts as known, because each Pod is assumed to
- * have its own Node, and so its own value.
+ * Returns true if `level` is the last location label and stands for machines, as `host` does. Such a label counts as
+ * known: each Pod is assumed to have its own Node, and so its own value.
  */
 function isFinestHostLabel(level: string, levels: readonly string[]): boolean {
   return level === levels.at(-1) && isMachineLevel(level);
@@ -58,8 +57,8 @@ export function unknownIsolationMessage(rule: Isolation | undefined): readonly M
 }
 
 /**
- * Returns `rebuilt`, a message on how PD rebuilds the copies. `rule` is set if its isolation level depends on unknown
- * labels. That doubt then comes first, and the message becomes conditional.
+ * Returns the message `rebuilt`, which says how PD rebuilds the copies. If a rule's isolation level depends on unknown
+ * labels, pass it as `rule`. The result then first warns that the level may prevent the rebuild.
  */
 export function ifIsolationAllows(rule: Isolation | undefined, rebuilt: Message): readonly Message[] {
   return rule === undefined

@@ -1,7 +1,4 @@
-/**
- * Builds the assumption that an answer lists if the cluster's version is newer or older than the releases that
- * Regionwise knows.
- */
+/** Builds a note for an answer's list of assumptions: the cluster's version is newer or older than all known releases. */
 
 import { atLeast, newestLts, oldestKnown } from '../../base/facts/versions';
 import { type Message, message, tr } from '../../base/messages/message';

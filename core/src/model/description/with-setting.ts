@@ -1,6 +1,6 @@
 /**
- * Describes a cluster after one setting has changed while it runs: through `pd-ctl config set` or
- * `pd-ctl store limit all`, or in TiDB or TiKV.
+ * Applies a change of one setting to a running cluster. The setting belongs to PD (`pd-ctl config set` or `pd-ctl store
+ * limit all`), to TiDB or to TiKV.
  */
 
 import { nearestWords } from '../../base/collections/nearest-words';
@@ -92,7 +92,7 @@ export function withSetting(cluster: Description, key: string, text: string): Re
     const changes = parseReplication(text);
     return changes === undefined ? badValue : withReplication(cluster, changes, key);
   }
-  // `scheduleRows` maps each field of the schedule configuration to PD's name for it and its parser.
+  // Each entry of `scheduleRows` has the form `field: [name in PD, parser]`.
   const scheduleSetting = Object.entries(scheduleRows).find(([, [name]]) => path === `schedule.${name}`);
   if (scheduleSetting === undefined)
     return withChanges({ assumptions: [...cluster.assumptions, message(messages.notModelled, { key })] });

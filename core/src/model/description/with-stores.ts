@@ -70,8 +70,8 @@ export function withNodesOf(cluster: Description, other: Description): Descripti
 }
 
 /**
- * Returns the cluster with TiKV's disks filled to the fraction `fill`, or with this many Regions. Both override the
- * plan and the dumps.
+ * Returns the cluster with another amount of data. `fill` is the used fraction of TiKV's disks, and `regions` is the
+ * number of Regions. Each overrides the plan and the dumps.
  */
 export function withDataAmount(
   cluster: Description,

@@ -1,6 +1,6 @@
 /**
- * Lists the changes between versions of PD that affect whether copies are repaired, or how fast. A surplus peer is
- * one that no placement rule needs. PD calls it an orphan.
+ * Lists how the versions of PD differ in repairing copies. A surplus peer, which PD calls an orphan, is a peer that no
+ * placement rule needs.
  */
 import { introducingRelease } from '../../base/facts/versions';
 

@@ -1,7 +1,7 @@
 /**
- * The network round trips in ms between hosts, between zones and between cloud regions, if the plan gives none. They
- * are assumptions, within what TiDB's documentation asks of a deployment: below 1.5 ms between the zones of a city,
- * and about 30 ms between regions (dr-solution-introduction).
+ * The default network round trips in ms between hosts, zones and cloud regions. They are assumptions that fit the
+ * requirements in TiDB's documentation (dr-solution-introduction): below 1.5 ms between the zones of a city, and about
+ * 30 ms between regions.
  */
 export const usualRoundTripMs = {
   host: { low: 0.1, mid: 0.2, high: 0.4 },

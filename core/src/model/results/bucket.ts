@@ -1,4 +1,4 @@
-/** Treats the bucket of TiFlash on S3 as a part of a cluster that can fail. */
+/** Models the S3 bucket in which TiFlash keeps its data. The bucket can fail like any other part of a cluster. */
 
 /** The bucket's name in `--fail` and in a scenario. A simulation's result also uses it in place of a node's id. */
 export const bucketPath = 's3';

@@ -59,8 +59,8 @@ export interface Budget {
 }
 
 /**
- * The resident memory that the plan has observed for a role, and the expected memory of the role's largest process
- * today.
+ * Compares a role's resident memory, as given in the plan's `observed` section, with the estimate for the role's
+ * largest process today.
  */
 export interface MemoryUse {
   readonly role: Role;

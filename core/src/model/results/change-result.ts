@@ -21,12 +21,9 @@ export interface ChangeResult extends Warned {
   readonly minutes: Interval | null;
   /** The lines to run before any step: the variables and shell functions that the commands need. */
   readonly setup: readonly Words[];
-  /** For each step `n`, the commands that undo it before the next step has begun. The last step is listed first. */
+  /** The commands that undo each step `n`, assuming that no later step is in effect. The last step is listed first. */
   readonly rollback: readonly { readonly n: number; readonly commands: readonly Words[] }[];
-  /**
-   * The steps that cannot be rolled back, last first. A rollback from a later step can go back only as far as such a
-   * step.
-   */
+  /** The steps that cannot be rolled back, last first. A rollback stops when it reaches one of them. */
   readonly noRollback: readonly { readonly n: number; readonly reason: Words }[];
   /** The steps in order. Empty if anything is refused. */
   readonly steps: readonly ChangeStep[];
@@ -70,7 +67,7 @@ export interface ChangeStep {
   /** What happens if the step is left out. */
   readonly ifSkipped: Words;
   readonly undo: Words;
-  /** The things that no rollback restores. */
+  /** What the step destroys for good. */
   readonly destroys: readonly Words[];
   /** True if `destroys` includes data on a disk. */
   readonly deletesData: boolean;

@@ -19,7 +19,7 @@ export interface DesignResult extends Warned {
   readonly summary: string;
   /** The number of months for which the designs are enough. */
   readonly horizon: number;
-  /** The designs, cheapest first. The one named `least-regret` is left out if the cheapest is recommended. */
+  /** The designs, cheapest first. */
   readonly designs: readonly Design[];
   /** The name of the design to order, which `outcome`, `summary` and `notes` describe. Null without a design. */
   readonly recommended: 'cheapest' | 'least-regret' | null;
@@ -34,7 +34,7 @@ export interface DesignResult extends Warned {
   readonly rejected: readonly { readonly what: string; readonly reason: string }[];
   /** Changes to the plan that make a design possible, or that remove the `risks` of the recommended design. */
   readonly instead: readonly string[];
-  /** The `notes` that say why `outcome` is not `ok`. */
+  /** The sentences that say why `outcome` is not `ok`. They are also in `notes`. */
   readonly doubts: readonly string[];
   /** Caveats on the answer: unused keys of the plan, and unknown facts. */
   readonly notes: readonly string[];
@@ -61,8 +61,9 @@ export interface Guess {
 
 export interface Design {
   /**
-   * `least-regret` has more spare capacity than `cheapest`, and is shown as “Recommended”. `safer` survives the next
-   * wider level of failure, or else has five replicas.
+   * The kind of design:
+   * - `least-regret` has more spare capacity than `cheapest`. It is listed only if it is the recommended one.
+   * - `safer` survives the next wider level of failure, or else has five replicas.
    */
   readonly name: 'cheapest' | 'least-regret' | 'safer';
   readonly replicas: number;
@@ -82,7 +83,7 @@ export interface Design {
    * replica that fits, and `hotShare` the fraction of its often-read part.
    */
   readonly computeCache?: { readonly share: number; readonly hotShare: number | null };
-  /** The level, such as `zone`, on which the design survives the loss of any one domain, or `none`. */
+  /** A level, or `none`. For example, `zone` means that the design survives the loss of any one zone. */
   readonly survives: string;
   /** The fraction of sampled futures in which the nodes are enough until the horizon, from 0 to 1. */
   readonly holds: number;
@@ -147,9 +148,7 @@ export interface Purchase {
   readonly holds: number;
 }
 
-/**
- * The difference between the cheapest design and the cheapest design for the same plan without one of its objectives.
- */
+/** What an objective costs: the difference between the cheapest designs with and without it. */
 export interface ObjectiveCost {
   /** The objective's key in `objectives`. */
   readonly objective: 'survive' | 'p99' | 'rto' | 'restore';

@@ -2,9 +2,8 @@ import type { SimulateResult } from './results';
 import type { SimulatedStore } from './simulation/store-result';
 
 /**
- * Returns how full a store's disk is before or after a simulation, from 0 to 1. Files that are not the store's data
- * count too, as they do for PD. `diskBytes` is set only if several stores share the disk, and holds the used bytes of
- * the whole disk.
+ * Returns how full a store's disk is before or after a simulation, from 0 to 1. As in PD, all files on the disk count,
+ * not only the store's data. If several stores share the disk, `diskBytes` has its total usage.
  */
 export function diskFill(store: SimulatedStore, when: 'before' | 'after'): number {
   return (store.diskBytes?.[when] ?? store[when].usedBytes + (store.otherBytes ?? 0)) / store.capacityBytes;
@@ -19,8 +18,8 @@ export function hasKnownDisks({ lowSpaceRatio, stores }: SimulateResult): boolea
 }
 
 /**
- * Returns true for TiFlash's Write Nodes and Compute Nodes. Their data is in S3, so its size says nothing about their
- * disks.
+ * Returns true for TiFlash's Write Nodes and Compute Nodes. They keep their data in S3, so the amount of data does not
+ * tell how full their disks are.
  */
 export function isInS3({ role }: SimulatedStore): boolean {
   return role === 'tiflash-write' || role === 'tiflash-compute';

@@ -1,6 +1,6 @@
 /**
- * Gives levels and failure domains readable names. A domain is given as a path of steps, such as `zone=z1/host=h1`.
- * The functions call a domain a part, because it is a part of the cluster that can fail.
+ * Turns levels and failure domains into readable names. A *part* in this file is a failure domain. It is written as a
+ * path of `level=value` steps, such as `zone=z1/host=h1`.
  */
 
 import { bucketPath, hasBucket } from './bucket';
@@ -16,19 +16,22 @@ export function levelName(level: string): string {
 }
 
 /**
- * Matches the slash between two steps of a path. It skips the slash inside a Kubernetes key such as
- * `topology.kubernetes.io/zone`, which it recognises by the dot before it.
+ * Matches the slash between two steps of a path. A slash after a dotted prefix does not match, because it belongs to a
+ * Kubernetes key such as `topology.kubernetes.io/zone`.
  */
 const betweenSteps = /(?<!(?:^|\/)[^/=]*\.[^/=]*)\/(?=(?:[^/=]*\.[^/=]*\/)?[^/=]+=)/;
 
-/** A node with its location: label values by level, in lower case. `tiflashMode` tells whether it uses S3. */
+/** A node with its location: label values by level, in lower case. */
 interface Located {
   readonly domains: ReadonlyMap<string, string>;
+  /** Tells whether a TiFlash node keeps its data in an S3 bucket, which can fail too. */
   readonly tiflashMode?: string;
 }
 
 export interface Naming {
-  /** True to put the level before a name that does not begin with it: `zone z1`, but `zone-a`. */
+  /**
+   * True to put the level before the name, as in `zone z1`. A name such as `zone-a` already has it and stays as it is.
+   */
   readonly withLevel?: boolean;
   /** The nodes of the cluster. If given, the enclosing domains are named only if the part's own name is ambiguous. */
   readonly among?: readonly Located[];

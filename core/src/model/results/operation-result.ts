@@ -1,7 +1,7 @@
 import type { Words } from '../../base/messages/rendered';
 import type { ScenarioOperation } from '../../input/formats/scenario/scenario';
 
-/** The result of one operation of a scenario, which is an event with the key `do`, in the JSON of the `simulate` command. */
+/** The result of one operation (a scenario's `do` event), as it appears in the JSON of `simulate`. */
 export interface OperationResult {
   readonly what: ScenarioOperation;
   /** What the operation acts on, such as a store. */

@@ -36,7 +36,7 @@ export interface Condition {
   readonly reason?: Words;
 }
 
-/** The id of the condition that nothing is offline now. That condition is listed only if it does not hold. */
+/** The id of the condition "nothing is offline now". An answer lists this condition only if it does not hold. */
 export const nowCondition = 'now';
 
 /** The verdict of an answer, built by `verdict.ts`. Its status is that of the worst condition. */
@@ -52,10 +52,9 @@ export interface OutageNowResult {
   readonly unavailable: number;
   /**
    * How `unavailable` was found:
-   *
    * - `counted`: in a dump of all Regions.
    * - `expected`: computed from the placement rules.
-   * - `possible`: computed from the placement rules too, but labels that are unknown may have prevented the outage.
+   * - `possible`: computed likewise, but some labels are unknown, so there may be no outage.
    */
   readonly basis: 'counted' | 'expected' | 'possible';
   readonly isPdLost: boolean;

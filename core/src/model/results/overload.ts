@@ -5,7 +5,7 @@ import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { type Resource, resourceNames } from './resource';
 
-/** The use of a resource after a failure. It is busy from `busyShare` on, and overloaded above 1. */
+/** The use of a resource after a failure. The resource is busy from 80 % of its capacity, and overloaded above 100 %. */
 export interface Overload {
   /** A component, or the node, machine or domain that is busier than the rest of the component. */
   readonly scope: string;

@@ -6,8 +6,8 @@ export interface RelatedResult {
   readonly range: Range;
   readonly message: string;
   /**
-   * Present if the same finding also applies at this place. The two hashes identify it in a baseline, the file of
-   * findings that a project has accepted.
+   * Present if the same finding also applies at this place. The two hashes identify this occurrence in a baseline (the
+   * file of findings that a project has accepted).
    */
   readonly repeat?: { readonly fingerprint: string; readonly anchor?: string };
 }

@@ -1,7 +1,4 @@
-/**
- * Defines the contents of a report as plain data, so that it can be displayed without computing anything. A template
- * is a file whose placeholders are not filled in yet.
- */
+/** Defines the contents of a report as plain data, so that it can be displayed without computing anything. */
 
 import type { Language } from '../../base/messages/message';
 import type { Words } from '../../base/messages/rendered';
@@ -16,7 +13,7 @@ export interface ReportData {
   readonly title: string;
   readonly madeBy: MadeBy;
   readonly clusters: readonly ClusterReport[];
-  /** The files with findings that belong to none of the `clusters`. */
+  /** The files that have findings but belong to none of the `clusters`. */
   readonly otherFiles: readonly CheckedFile[];
 }
 
@@ -65,7 +62,7 @@ export interface ClusterReport {
   readonly topology: TopologyNode;
   /** The nodes that are known not to be up, and the stores whose fill was measured. */
   readonly seen?: readonly SeenNode[];
-  /** Set for a template: a sentence on why its survival cannot be judged. */
+  /** Set if the file is a template with unfilled placeholders. The sentence says why survival cannot be judged. */
   readonly unfilled?: string;
   /** Undefined for a template or a fragment, whose survival cannot be judged. */
   readonly survive: SurviveResult | undefined;
@@ -77,13 +74,13 @@ export interface ClusterReport {
   readonly objectives?: readonly ObjectiveVerdict[];
   /** The assumptions that the plan could settle. Absent for a template or a fragment. */
   readonly chips?: readonly Chip[];
-  /** Set if no spare store exists on which to rebuild the copies of a lost store: a sentence that says so. */
+  /** A sentence that warns that there is no spare store for rebuilding lost copies. Absent if there is one. */
   readonly noSpare?: string;
-  /** The edit to the topology that adds the nodes that the `size` command says to buy. */
+  /** An edit that adds the nodes recommended by `size` to the topology. */
   readonly order?: FixResult;
   /** The file that was checked: the cluster's own, or the scenario for which the cluster was read. */
   readonly file: CheckedFile;
-  /** The plan, policies, dumps and other files of the cluster that have findings. */
+  /** The cluster's other files, such as its plan, policies and dumps. Only files with findings are listed. */
   readonly otherFiles: readonly CheckedFile[];
   /** The paths and flags that select this cluster on the command line. */
   readonly input: readonly string[];
@@ -106,11 +103,10 @@ export interface Chip {
   readonly label: string;
   readonly question: string;
   /**
-   * What an answer to the question settles: assumed facts that conditions rest on (`Condition.rests`), and the keys
-   * of suggested measurements.
+   * The keys of the assumptions (`Condition.rests`) and suggested measurements that the user's reply makes unnecessary.
    */
   readonly settles: readonly string[];
-  /** The answers that show the chip even if none of their conditions depends on it. */
+  /** The topics under which the chip is shown even if no condition depends on it. */
   readonly topics: readonly ChipTopic[];
   /**
    * True for the chip that offers the zones guessed from the machines' subnets. A click confirms them without a

@@ -1,7 +1,6 @@
 /**
  * Defines the JSON of the `check`, `survive` and `simulate` commands. Within a schema version, keys may be added but
- * never renamed. `Words` is text in the user's language. A baseline is a file of findings that a project has
- * accepted.
+ * never renamed. The type `Words` is text in the user's language.
  */
 
 import type { Severity } from '../../base/findings/finding';
@@ -29,17 +28,20 @@ export interface CheckResult {
   readonly schema: 'regionwise/check/1';
   readonly files: readonly CheckedFile[];
   readonly summary: CheckSummary;
-  /** The facts that pasted command output lacks. Absent if there are none. */
+  /** Warnings about facts that are missing from pasted command output. Absent if there are none. */
   readonly warnings?: readonly string[];
   /** The files on the command line that are of no known kind. They were not checked. */
   readonly notUnderstood?: readonly string[];
   /** With `--fix`: the findings that were fixed. `files` has the remaining ones. */
   readonly fixed?: readonly FixedResult[];
-  /** With `--baseline`: the number of findings in the baseline, and its entries that no longer occur. */
+  /**
+   * Present with `--baseline`, a file of findings that the project has accepted. `known` counts the accepted findings,
+   * and `stale` lists the entries that no longer occur.
+   */
   readonly baseline?: { readonly known: number; readonly stale: readonly BaselineEntry[] };
 }
 
-/** An accepted finding. `fingerprint` and `anchor` are those of `FindingResult`. */
+/** An accepted finding. `fingerprint` and `anchor` are the hashes that identify it. */
 export interface BaselineEntry {
   /** The path relative to the baseline's folder, with `/` as the separator. */
   readonly path: string;
@@ -109,9 +111,9 @@ export interface ShareRange {
 }
 
 export interface FailureResult {
-  /** An example of one or two domains, as paths from coarse to fine: `zone=z1/rack=r1`, `machine=10.0.0.1`. */
+  /** The one or two domains that fail, as paths from coarse to fine: `zone=z1/rack=r1`, `machine=10.0.0.1`. */
   readonly domains: readonly string[];
-  /** The number of equivalent failures, including this one. */
+  /** The number of equivalent failures. `domains` is one example of them. */
   readonly count: number;
   /**
    * Expected fractions of the Regions: `unavailable` have no quorum, `lost` have no copy left and also count as
@@ -134,8 +136,8 @@ export interface FailureResult {
   /** The conditions that do not hold after this failure, the worst first. */
   readonly breaches: readonly BreachResult[];
   /**
-   * The worst breach on the guess that each unlabelled machine is in the zone of its subnet. Empty if there is then
-   * no breach. Set only if the guess decides a breach whose mark is unknown.
+   * A guess for a result that missing labels leave unknown. It assumes that each unlabelled machine is in the zone of
+   * its subnet. Holds the worst breach in that case, or is empty if there is none. Absent if the guess does not help.
    */
   readonly likely?: readonly BreachResult[];
 }
@@ -160,7 +162,7 @@ export interface Healing {
 }
 
 export interface TiflashHealing {
-  /** `unknown` means that the repair is blocked if the failure includes TiFlash nodes of unknown location. */
+  /** `unknown`: the location of some TiFlash nodes is unknown, and the repair is blocked if they fail too. */
   readonly outcome: 'full' | 'blocked' | 'unknown';
   readonly reason: Words;
 }
@@ -211,7 +213,7 @@ export interface SurviveResult extends Warned {
   readonly stores: number;
   /** The ids of the nodes that a file shows as down. They count as down in every failure. Absent if there are none. */
   readonly down?: readonly string[];
-  /** `outcome` as whole sentences, and the placement rules that PD does not follow. */
+  /** Whole sentences that state the `outcome` and name any placement rules that PD does not follow. */
   readonly verdict: Words;
   readonly levels: readonly LevelResult[];
   readonly cuts: readonly CutResult[];
@@ -289,9 +291,9 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
    * empty.
    */
   readonly recovery?: { readonly forced: number; readonly emptied: number };
-  /** The fill and the missing copies over time, for the curves of the report. */
+  /** The disk use and the missing copies over time, for the curves of the report. */
   readonly curve: readonly CurvePoint[];
-  /** The fill above which PD puts nothing more on a disk. Absent if the amount of data, and so the fill, is assumed. */
+  /** The used fraction of a disk above which PD puts nothing more on it. Absent if the amount of data is only assumed. */
   readonly lowSpaceRatio?: number;
   readonly assumptions: readonly Words[];
 }
@@ -333,9 +335,12 @@ export interface ClientResult {
    * `recoveredMs.high`.
    */
   readonly longestMs: number | null;
-  /** The fraction of the requests that fail or wait for more than a second, at the failure and at each later change. */
+  /**
+   * The fraction of the requests that fail or wait over a second. It has one entry for the failure and one per later
+   * change.
+   */
   readonly errors: readonly { readonly tMs: number; readonly share: number }[];
-  /** True if the requests in `errors` only wait, because TiDB's retries outlast the middle estimate of the interruption. */
+  /** True if the requests in `errors` only wait: by the middle estimate, service returns before TiDB stops retrying. */
   readonly isWaiting?: true;
   /**
    * True if PD members fail and the leader is unknown. `errors` and the middle estimate then assume that the leader

@@ -12,6 +12,6 @@ export interface Safety {
   readonly down: readonly string[];
   /** The domains that must not fail. */
   readonly unsafe: readonly string[];
-  /** The domains for which it is unknown whether they may fail. */
+  /** The domains whose failure may or may not be survived. */
   readonly unknown: readonly string[];
 }

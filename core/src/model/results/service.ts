@@ -20,7 +20,7 @@ export interface Service {
   readonly ok: boolean;
 }
 
-/** Returns the component that every query needs and that is certainly lost, or undefined if there is none. */
+/** Returns the component whose loss stops all queries, or undefined if no such component is certainly lost. */
 export function stoppedPart(service: Omit<Service, 'ok'>): 'pd' | 'tidb' | 'tiproxy' | undefined {
   const { pd, tidb, tidbUnknown = 0, tiproxy = 1, tiproxyUnknown = 0, needsTiproxy } = service;
   if (pd === 'lost') return 'pd';

@@ -39,9 +39,9 @@ export interface SizeResult extends Warned {
   readonly additions: readonly Addition[];
   /** The measurements that would narrow the ranges of the counts, best first. */
   readonly measureNext: readonly Measurement[];
-  /** The resource that reaches its limit first. Null if no use is known. */
+  /** The resource that reaches its limit first. Null if no resource has a known utilisation. */
   readonly bottleneck: Bottleneck | null;
-  /** All uses that were considered for the bottleneck, in the order in which they reach their limits. */
+  /** The utilisation of each resource that could be the bottleneck. The first to reach its limit comes first. */
   readonly uses: readonly Use[];
   /** A sentence on whether the present nodes meet `objectives.p99`. Null without that objective. */
   readonly latency: Words | null;
@@ -50,7 +50,7 @@ export interface SizeResult extends Warned {
   /** What fills the memory and the disks of the present nodes today. */
   readonly budgetsToday: readonly Budget[];
   readonly headroom: Headroom;
-  /** One entry for each role whose memory the plan has observed. */
+  /** One entry for each role whose measured memory use is in the plan. */
   readonly memoryUse: readonly MemoryUse[];
   /** The durations of backup, restore and import on the present nodes. Empty if the amount of data is unknown. */
   readonly durations: readonly Duration[];
@@ -70,7 +70,7 @@ export interface SizeResult extends Warned {
   readonly assumptions: readonly Words[];
 }
 
-/** The part of a `SizeResult` that the report's charts need. `figures` may have only those of storage and hot data. */
+/** The part of a `SizeResult` that the report's charts need. `figures` may be limited to storage and hot data. */
 export interface QuickSizeResult
   extends Warned,
     Pick<SizeResult, 'profile' | 'uses' | 'budgets' | 'budgetsToday' | 'figures' | 'curve'> {
@@ -84,7 +84,9 @@ export interface QuickSizeResult
   })[];
 }
 
-/** The most that the nodes in service can carry today, with the failure that the plan must survive. */
+/**
+ * The most data and QPS that today's serving nodes can carry during the failure that the plan requires them to survive.
+ */
 export interface Headroom {
   /** The limit on `workload.data` in bytes, at today's QPS. Null if the disks are unknown. */
   readonly data: HeadroomLimit | null;
@@ -92,8 +94,9 @@ export interface Headroom {
   readonly qps: HeadroomLimit | null;
 }
 
-/** The maximum (`most`) that the nodes can carry, with the resource that sets it. It may be less than today's value. */
+/** An upper limit on data or QPS, and the resource that sets it. */
 export interface HeadroomLimit {
+  /** The maximum that the nodes can carry. It may be less than today's value. */
   readonly most: Interval;
   /** Today's value. Null if the plan does not give it. */
   readonly today: number | null;
@@ -179,8 +182,8 @@ export interface Need {
   /** The missing nodes, by location. */
   readonly add: readonly NewNodes[];
   /**
-   * The resource that decides the count, or `failures` if fewer nodes would not survive a failure. Null if the load
-   * is unknown, in which case the present nodes are counted.
+   * The resource that decides the count, or `failures` if fewer nodes would not survive a failure. Null if the load is
+   * unknown. The count is then the number of present nodes.
    */
   readonly because: Resource | 'failures' | null;
   /**
@@ -191,8 +194,8 @@ export interface Need {
     readonly month: number;
     readonly allUp: boolean;
     /**
-     * The level whose loss leaves no room for the copies: `machine`, or a label such as `zone`. Set only if that loss
-     * is larger than one store.
+     * `machine`, or a label such as `zone`: after the loss of one such domain, there is no room to rebuild its copies.
+     * Set only if the domain has more than one store.
      */
     readonly lost?: string;
   } | null;
@@ -201,7 +204,10 @@ export interface Need {
    * enough.
    */
   readonly larger: { readonly cores: number } | null;
-  /** The cost of the needed machines. A shared machine counts for its most expensive component. Null without prices. */
+  /**
+   * The cost of the needed machines, or null without prices. A shared machine is billed to its most expensive
+   * component.
+   */
   readonly costPerMonth: number | null;
   /** `count.mid` as the load grows, from now on. */
   readonly byMonth: readonly { readonly month: number; readonly count: number }[];
@@ -236,7 +242,7 @@ export interface Measurement {
 
 /** The use of a resource with all nodes up. */
 export interface Use {
-  /** A component, or the one node or domain that is used most. */
+  /** The name of a component, or of its most heavily used node or failure domain. */
   readonly scope: string;
   readonly component: Component;
   readonly resource: Resource;
@@ -260,23 +266,21 @@ export interface Bottleneck extends Use {
 
 export interface LimitCurve extends DecidingLimit {
   /**
-   * The first month in which the nodes are too few. It is later than `month` if a repair that fills one disk can
-   * still put the remaining copies on other disks.
+   * The first month in which the nodes are too few. It can be later than the inherited `month`, in which the limit is
+   * reached: when a repair fills one disk, the remaining copies may still fit on other disks.
    */
   readonly orderMonth: number | null;
-  /**
-   * The use from today on, or only today's if nothing grows. `ordered` is what `use.mid` would be with the nodes that
-   * `needs` adds.
-   */
+  /** The use from today on, or only today's if nothing grows. */
   readonly points: readonly {
     readonly month: number;
     readonly date: string | null;
     readonly use: Interval;
+    /** What `use.mid` would be after the missing nodes are added. */
     readonly ordered?: number;
   }[];
   /**
-   * Continues the middle use after the last point, so that a longer curve can be compared with this one. Set only on
-   * the unchanged cluster's curve in *What if*.
+   * Further values of `use.mid`, for the months after `points`. Set only on the baseline curve of *What if*, so that
+   * the baseline can be compared with a longer curve.
    */
   readonly sequel?: readonly { readonly month: number; readonly use: number }[];
 }

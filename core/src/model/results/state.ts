@@ -9,8 +9,8 @@ import type { FailureResult } from './results';
 import { stopsService } from './service';
 
 /**
- * Returns the worst breach that affects the service. `breaches` are sorted worst first. A breach of the repair is
- * skipped, because it is shown separately.
+ * Returns the worst breach that affects the service. `breaches` are sorted worst first. Breaches about the repair of
+ * copies are skipped, because they are shown separately.
  */
 export function serviceBreach<AnyBreach extends Unrendered<BreachResult>>({
   breaches,

@@ -20,7 +20,7 @@ export type TopologyKind =
   | 'label'
   /** One machine, identified by its address. */
   | 'machine'
-  /** The instances whose location no label or plan gives. */
+  /** The instances without a location from labels or from the plan. */
   | 'unplaced'
   /** Pods, whose machines Kubernetes chooses later. */
   | 'unscheduled';
@@ -32,7 +32,7 @@ export interface TopologyNode {
   readonly level: string;
   /** The label's value, or the address. Empty for kinds that need no name. */
   readonly name: string;
-  /** Every spelling by which results name this domain: `zone=z1/host=h1`, `machine=10.0.0.1`. */
+  /** The names of this domain in results, such as `zone=z1/host=h1` and `machine=10.0.0.1`. */
   readonly domains: readonly string[];
   readonly children: readonly TopologyNode[];
   readonly instances: readonly TopologyInstance[];
@@ -44,8 +44,8 @@ export interface TopologyInstance {
   /** Set for a TiFlash node that has its data in S3. */
   readonly tiflashMode?: 'write' | 'compute';
   /**
-   * The names by which results refer to losing only this instance: `store=10.0.0.1:20160`, `pd=pd-1`. A Pod is also
-   * its own machine.
+   * The names that results use for the loss of this instance alone: `store=10.0.0.1:20160`, `pd=pd-1`. A Pod counts as
+   * a machine, so it also has the name `machine=ID`.
    */
   readonly domains: readonly string[];
   /** The position of the instance in the file `path`. */
@@ -53,7 +53,7 @@ export interface TopologyInstance {
   readonly path: string;
 }
 
-/** The roles that are drawn: those that take part in serving data, which monitoring does not. */
+/** The roles that are drawn. Monitoring is left out, because it takes no part in serving data. */
 const drawnRoles: readonly Role[] = [
   'pd',
   'tso',
@@ -119,9 +119,9 @@ function domainsOf({ role, id, name, host }: Instance): string[] {
 }
 
 /**
- * Returns the tree node that holds an instance, and creates it and its ancestors if they are missing. It is the tree
- * node of the instance's machine, below the domains that the machine is known to be in. A machine without any label
- * goes under `unplaced`, unless the location labels name only machines.
+ * Returns the tree node that holds an instance, normally that of its machine. Missing tree nodes are created on the
+ * way. A machine goes below its known domains. Without any label it goes below `unplaced`, provided that some level is
+ * coarser than a machine.
  */
 function containerOf(
   root: DraftNode,

@@ -24,8 +24,8 @@ export interface Trouble {
   /** Among troubles of one status, the highest weight gives the headline, and the first wins a tie. Default: 0. */
   readonly weight?: number;
   /**
-   * How far a limit is exceeded, as the needed amount divided by the limit. It is set only for such a trouble.
-   * Callers use it to compare two troubles of the same status.
+   * If the trouble is an exceeded limit: the needed amount divided by the limit. Callers use it to compare two troubles
+   * of the same status.
    */
   readonly amount?: number;
   /**
@@ -48,7 +48,7 @@ export interface Check {
 /** The statuses from best to worst. */
 const statuses: readonly OutcomeStatus[] = ['ok', 'warning', 'unknown', 'failed'];
 
-/** The most assumptions that a verdict shows. People skip longer lists. */
+/** The maximum number of assumptions in a verdict. People skip longer lists. */
 const maxShownAssumptions = 3;
 
 const assumesTemplate = tr('Assumes that {clauses}.');

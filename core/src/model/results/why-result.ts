@@ -83,7 +83,7 @@ export interface BlockedBy {
   /** True if the cause ends by itself, such as a busy store or a limit. */
   readonly isTemporary: boolean;
   readonly rule?: string;
-  /** The store that would receive the peer without this cause. */
+  /** The store that would receive the peer if this cause were removed. */
   readonly store?: StoreName;
   readonly sentence: Words;
   /** One affected Region: its id in the dump, or the stores of its peers, where `*` marks the leader's store. */
@@ -123,10 +123,7 @@ export interface StoreWhy extends StoreName {
   readonly availableBytes: number;
   readonly leaders: number;
   readonly peers: number;
-  /**
-   * This and the next three lists hold the reasons why the store cannot receive or give away peers or leaders. An
-   * empty list means that it can.
-   */
+  /** The reasons why the store cannot take peers, or an empty list if it can. The next three fields work the same way. */
   readonly takesPeers: readonly RefusalResult[];
   readonly takesLeaders: readonly RefusalResult[];
   readonly givesPeers: readonly RefusalResult[];
@@ -135,7 +132,7 @@ export interface StoreWhy extends StoreName {
   /** How many peers a minute PD may add and remove, as `pd-ctl store limit` sets it. Null if there is no limit. */
   readonly limits: { readonly addPeer: number | null; readonly removePeer: number | null };
   readonly schedulers: readonly SchedulerWhy[];
-  /** Every store that holds Regions, including this one, sorted by the score by which PD balances Regions. */
+  /** All stores that hold Regions, including this one, sorted by region score. */
   readonly scores: readonly StoreScores[];
 }
 
@@ -172,7 +169,7 @@ export interface RegionWhy {
   readonly orphans: readonly string[];
   /** Equally valid operators, of which PD creates one. */
   readonly operators: readonly OperatorWhy[];
-  /** Why PD cannot repair the Region: the obstacle is `temporary`, or no store is suitable. Null if it is not waiting. */
+  /** Why the Region's repair has to wait: a temporary obstacle, or no suitable store. Null if no repair is waiting. */
   readonly waiting: 'temporary' | 'no-store' | null;
   /** What the checkers tried and why it failed, as a tree. */
   readonly tried: readonly TriedStep[];

@@ -3,13 +3,13 @@
 import type stringWidth from 'string-width';
 
 /**
- * The bundler resolves this call. Unlike an import, it runs the module only on first use. That matters because
- * `string-width` takes tens of milliseconds to set up.
+ * `string-width` takes tens of milliseconds to set up, so it is loaded on first use with `require` instead of being
+ * imported. The bundler resolves the `require` call.
  */
 declare const require: (name: 'string-width') => { readonly default: typeof stringWidth };
 
-// The characters of Regionwise's own messages, which are measured without `string-width`: those that take two
-// columns, and those that take one.
+// These patterns cover the characters of Regionwise's own messages, so that those can be measured without
+// `string-width`. A wide character takes two columns, and a narrow character takes one.
 const wideCharacters = /[、-】一-鿿！-～]/g;
 const onlyNarrowCharacters = /^[ -~\u00a0-¬®-ÿ‐-‧←-⋿─-◯✓✕✖✗Δμ]*$/;
 
@@ -35,8 +35,8 @@ export function padStart(text: string, columns: number): string {
 
 /** Wraps a text into lines of at most `columns` columns, breaking at spaces and between Chinese characters. */
 export function wrapped(text: string, columns: number): string[] {
-  // A word is a run of other characters, or one Chinese character with the punctuation after it. It includes leading
-  // spaces.
+  // A word is either one Chinese character with the punctuation after it, or a run of non-Chinese characters. It
+  // includes leading spaces.
   const words =
     text.match(/ *(?:[\u3041-\u9fff][，。；：、）”！？]*| [\u3041-\u9fff]|[^ \u3041-\u9fff]+)/gu) ?? [];
   const lines: string[] = [];

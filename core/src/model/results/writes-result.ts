@@ -1,6 +1,6 @@
 /**
- * Defines the extra JSON of the `simulate` command for a simulation with writes. Bytes on a disk are counted as
- * stored. All other bytes count one copy before compression.
+ * Defines the extra JSON of the `simulate` command for a simulation with writes. Figures for disks are the bytes
+ * actually stored. All other byte figures are for one uncompressed copy.
  */
 
 import type { Words } from '../../base/messages/rendered';
@@ -32,7 +32,7 @@ export interface SeriesPoint {
   /** `usedBytes` is the sum over the TiKV disks, and `fullest` the used fraction of the fullest disk. */
   readonly usedBytes: number;
   readonly fullest: number;
-  /** The bytes a second that applications send, and that the cluster accepts. */
+  /** Applications send `offered` bytes per second, and the cluster accepts `written` of them. */
   readonly offered: number;
   readonly written: number;
   /** The share of `written` whose leader is on the busiest store; 0 without writes. */
@@ -55,8 +55,8 @@ export interface WritesResult {
   /** The time at which the first write is refused for lack of space. Null if none is. */
   readonly fullMs: number | null;
   /**
-   * The hot Region: the one that for the longest time received more writes than an average store. `table` is its
-   * table, and `store` its last leader. Null if there is none.
+   * The Region that was hot for the longest time, or null if none was. A Region is hot while it receives more writes
+   * than an average store. `store` is where its leader was last.
    */
   readonly hot: { readonly table: string; readonly store: string } | null;
   /** Sentences that explain these figures. Absent if there are none. */
@@ -69,8 +69,8 @@ export interface WritesResult {
 }
 
 /**
- * How a store caught up when it returned: the numbers of Regions that received the missed writes from the Raft log,
- * and as a snapshot. `endsMs` is when it was done.
+ * How a returning store caught up on missed writes: `byLog` Regions used the Raft log, and `bySnapshot` Regions needed
+ * a snapshot. The store was up to date at `endsMs`.
  */
 export interface CatchUp {
   readonly byLog: number;

@@ -18,7 +18,8 @@ export function billedMonthInputs(
   const source = month === 0 ? sources.plan : sources.atHorizon;
   // Only disaggregated TiFlash keeps its data in S3, where it is billed as `object_bytes`.
   const s3BytesToday = isDisaggregated(subject.cluster) ? sheet.value('tiflash_storage') : undefined;
-  // Only growth in percent adds more bytes each month, so `growth_factor` stays 1 for growth in bytes a day.
+  // `growth_factor` scales the rate at which data is added. That rate rises if the plan's growth is a percentage, and
+  // is constant if it is in bytes per day.
   const isCompounded = subject.plan?.workload.growth?.value.dimension === 'growth';
   const s3Bytes = lazyInterval((end) =>
     s3BytesToday === undefined ? 0 : amountAfterGrowth(s3BytesToday, growing.data, month, end),

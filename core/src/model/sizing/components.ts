@@ -19,7 +19,7 @@ export const componentNames: Readonly<Record<Component, string>> = {
   monitoring: 'Prometheus',
 };
 
-/** Returns the display name of what a figure is about. `scope` is a component or a failure domain. */
+/** Returns the display name of a component or a failure domain. */
 export function scopeName(scope: string): string {
   const names: Readonly<Record<string, string>> = componentNames;
   return names[scope] ?? partName(scope);

@@ -8,7 +8,7 @@ import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { machineOf } from './components';
 
-/** A set of cores that limits a process. The processes of one machine share a pool if its key is the same. */
+/** A set of cores to which a process is limited. On one machine, pools with the same key are one shared pool. */
 export interface CorePool {
   /** Undefined for a quota, which applies to one process only. */
   readonly key: string | undefined;

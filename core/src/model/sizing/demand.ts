@@ -1,7 +1,6 @@
 /**
- * Computes the demand: what a workload needs from each component in total. `model/capacity` divides it among the
- * nodes. The formulas come from a profile: `physical` models the hardware, and `textbook` follows a capacity-planning
- * guide. Strings such as 'stored_copies' are names of formulas.
+ * Computes the demand: what a workload needs from each component in total. `model/capacity` divides it among the nodes.
+ * Strings such as 'stored_copies' are names of formulas.
  */
 
 import { cached } from '../../base/collections/maps';
@@ -31,7 +30,7 @@ export interface Demand extends FilledSheet {
   readonly subject: Subject;
   /** The growth factors of the data and the queries, by month. */
   readonly growing: GrowthFactors;
-  /** The works whose load is known. A work is the demand of one component for one resource. */
+  /** One `Work` for each component and resource with a known load. */
   readonly works: readonly Work[];
 }
 
@@ -50,8 +49,8 @@ export function demandOf(
 }
 
 /**
- * Returns `count` futures. Each draws every uncertain value, including the growth, and differs from `demand` only in
- * its works.
+ * Returns `count` futures. Each is a copy of `demand` whose `works` use one random sample of every uncertain value,
+ * including the growth.
  */
 export function futuresOf(demand: Demand, count: number): Demand[] {
   const { subject, sheet: fullSheet } = demand;
@@ -78,8 +77,8 @@ export function futuresOf(demand: Demand, count: number): Demand[] {
 }
 
 /**
- * Returns the sheet of the physical profile if the plan uses the textbook profile but has measured CPU use.
- * Measurements take priority, and only the physical formulas can use them.
+ * Returns a sheet of the `physical` profile, for a `textbook` plan with CPU measurements. Measurements take priority,
+ * and only the physical formulas can use them. Returns undefined for other plans.
  */
 function measuredSheet(subject: Subject, profile: Profile, sampling: Sampling): Sheet | undefined {
   const { plan } = subject;
@@ -113,10 +112,11 @@ function dataWorks(source: WorkSource): Work[] {
     sheet,
     subject: { stores, replicas, copies, measured },
   } = source;
-  // The number of copies that an amount covers depends on its origin. A measured amount covers the copies that exist
-  // (`copies`), and a computed amount covers all copies that the rules ask for (`replicas`).
+  // A measured amount includes only the copies that exist (`copies`). A computed amount includes all copies that the
+  // rules ask for (`replicas`).
   const peerOptions: WorkOptions = {
     grows: 'data',
+    // The whole amount is divided among the stores by the copies they hold, and may use 100 % of their capacity.
     shareByCopies: 1,
     limit: 1,
     factor: stores,
@@ -165,8 +165,9 @@ function cpuWorks(source: WorkSource): Work[] {
     subject: { plan, copies, observedOn },
   } = source;
   const mid = (name: string) => sheet.value(name)?.mid ?? 0;
-  // The physical formulas divide the cores by `cpu_limit` to leave a reserve. `factor` undoes that division, because
-  // a work has its own `limit`. The textbook profile has no `cpu_limit`: its QPS for a server uses the whole CPU.
+  // `cpu_limit` is the usable fraction of a CPU. The physical formulas have already divided by it, and a work applies
+  // its `limit` again, so `factor` undoes the division. The textbook profile has no `cpu_limit`, because it assumes
+  // that a server uses its whole CPU.
   const cpuLimit = sheet.value('cpu_limit')?.mid;
   const cpuOptions = (role: SizedRole, measured?: Planned<'share'>): WorkOptions => ({
     factor: cpuLimit ?? 1,
@@ -188,7 +189,7 @@ function cpuWorks(source: WorkSource): Work[] {
     }),
     ...work(source, 'tikv', 'cpu', sheet.value('tikv_cores_needed'), {
       shareByCopies: writeCost / (writeCost + readCost || 1),
-      // After a change, a measured CPU use still covers the copies of the cluster on which it was measured.
+      // If the CPU was measured before a change, use the number of copies at that time (`observedOn`).
       copies: (plan?.observed.tikvCpu && observedOn?.copies) ?? copies,
       ...cpuOptions('tikv', plan?.observed.tikvCpu),
     }),
@@ -201,9 +202,10 @@ function cpuWorks(source: WorkSource): Work[] {
 }
 
 /**
- * Returns a function from a node's cores to the factor on a query's cost on that node. The formulas assume a node
- * with `medianCores`, but a smaller node does less with each core. Each node has its own factor, so new machines do
- * not change the cost on the existing ones. Returns undefined for PD, or if the plan overrides a cost formula.
+ * Returns a function that gives the relative cost of a query on a node with a given number of cores. The cost is 1 at
+ * `medianCores`, which the formulas assume. It is higher on a smaller node, which does less with each core. Each node
+ * has its own factor, so new machines do not change the cost on the existing ones. Returns undefined for PD, or if the
+ * plan overrides a cost formula.
  */
 function costByCores(plan: Subject['plan'], role: SizedRole, medianCores: number): Work['costFactorOn'] {
   const costFormulas = ['cost', 'cores_modelled', 'cores_needed', 'servers_for_load'].map(
@@ -267,14 +269,15 @@ function speedWorks(source: WorkSource, iops: number | undefined, bandwidth: num
 const blockBytes = 32 * 1024;
 
 /**
- * Caches the factors of `scaledByStoreCount`, by formula and number of stores. All samples of a sheet share the
- * factors of its middle estimate.
+ * Caches how the disk load changes with the number of stores: formula → number of stores → factor. All futures share
+ * the factors of the middle estimate.
  */
 const diskFactorCache = remembered((_: Sheet) => new Map<string, Map<number, number>>());
 
 /**
- * Makes a disk work depend on the number of stores, because more stores have more block cache and fewer LSM levels
- * each. `costPerRead` is what one disk read adds to `formula`: one operation, or the bytes of a block.
+ * Makes a disk's work depend on the number of stores. With more stores, there is more block cache in total, and each
+ * store has fewer LSM levels. `costPerRead` is what one disk read adds to `formula`: one operation, or the bytes of a
+ * block.
  */
 function scaledByStoreCount(
   { subject, sheet, fullSheet }: WorkSource,
@@ -326,8 +329,8 @@ function companionWorks(source: WorkSource): Work[] {
 }
 
 /**
- * Returns a memory work for every component, even without load, because caches always use memory. The amount leaves
- * the caches out, because the capacity model counts them for each machine.
+ * Returns a memory work for every component. The amount excludes the caches, which `model/capacity` adds for each
+ * machine. A component without load still gets a work, with amount 0, because its caches use memory.
  */
 function memoryWorks(source: WorkSource): Work[] {
   const { sheet, subject } = source;

@@ -44,7 +44,7 @@ export function domainsOf(cluster: Cluster, level?: string): Domains {
   };
 }
 
-/** The failure domains against which sizing plans for failures. */
+/** The failure domains that sizing uses when it plans for a failure. */
 export interface WantedDomains {
   readonly domains: Domains;
   /** True if the cluster must survive the loss of a whole domain, and not only of a machine. */

@@ -18,7 +18,7 @@ interface Amplification {
   readonly compactionBytes: number;
   /** The space amplification: the bytes on disk for each live byte. */
   readonly space: number;
-  /** The fraction of Zstandard's saving that is lost because the last level of RocksDB uses a weaker codec. */
+  /** How much less space the last level's codec saves than Zstandard, from 0 (saves as much) to 1 (saves nothing). */
   readonly codecLoss: number;
 }
 
@@ -53,8 +53,8 @@ export const engineOf = remembered((subject: Subject): Engine => {
   // Round to two decimals, because the model is accurate only to a few percent.
   const weightedMean = (field: keyof Amplification) =>
     Number(sum(parts.map((part) => part.share * part[field])).toFixed(2));
-  // Raft Engine writes each entry once. RaftDB, the RocksDB that otherwise holds Raft's log, writes it three times:
-  // to its own log, in a flush, and in one compaction. Most entries are deleted before a second compaction.
+  // Raft Engine writes each entry once. Without it, Raft's log is in a second RocksDB, which writes each entry three
+  // times: to its own log, in a flush, and in one compaction. Most entries are deleted before a second compaction.
   const hasRaftEngine = booleanOf(settings.word('raft-engine.enable'), 'tiup') === true;
   const raftLogWrites = hasRaftEngine ? 1 : 3;
   return {
@@ -157,8 +157,9 @@ function titanAmplification({ word, amount }: InstanceSettings): Amplification {
 }
 
 /**
- * Returns the fraction of Zstandard's saving that a codec loses. The output of LZ4 and Snappy is assumed to be 1.4
- * times as large as that of Zstandard. Source: pingcap/tiflash#3671.
+ * Returns the fraction of Zstandard's saving that a codec loses. Zstandard shrinks data to 0.4 of its size. The output
+ * of LZ4 and Snappy is assumed to be 1.4 times as large, so they lose about a quarter of the saving. Source:
+ * pingcap/tiflash#3671.
  */
 function codecLossOf(codec: string | undefined): number {
   if (codec === 'no') return 1;

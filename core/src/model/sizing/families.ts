@@ -1,6 +1,6 @@
 /**
- * Decides whether sizes are printed in decimal units (GB) or binary units (GiB), following what the user writes. Each
- * of the two is called a family.
+ * Chooses the family of units in which sizes are printed: decimal (GB) or binary (GiB). The choice follows the user's
+ * files.
  */
 
 import type { ByteFamily } from '../../base/units/unit';

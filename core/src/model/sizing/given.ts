@@ -1,4 +1,4 @@
-/** Wraps the given values: the inputs that the formulas take from the files, each with its source. */
+/** Builds the inputs of the sizing formulas. A `GivenValue` is a value from the files, together with its source. */
 
 import type { Message, Template } from '../../base/messages/message';
 import { exactly, type Interval } from '../../base/units/quantity';

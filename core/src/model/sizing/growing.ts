@@ -33,8 +33,9 @@ export function growthFactorsOf({ growth, qpsGrowth }: Rates, sheet: Values): Gr
 }
 
 /**
- * Returns one end of an amount's range after some months. The amount and its growth are independently uncertain, so
- * their errors add in quadrature: both at their 90th percentile would be far rarer than one case in ten.
+ * Returns the low, middle or high estimate of an amount after some months. Multiplying the high amount by the high
+ * growth would exaggerate: each is a 90th percentile, and they are independent, so they rarely occur together. Their
+ * errors are therefore combined as the root of the sum of squares.
  */
 export function amountAfterGrowth(
   amount: Interval,
@@ -56,12 +57,12 @@ export function amountAfterGrowth(
 const monthsOfYear = 12;
 const secondsOfMonth = (365 * 86_400) / monthsOfYear;
 
-/** A growth as the plan gives it: a fraction a year, or bytes a second. */
+/** A growth rate as the plan gives it: a fraction per year, or bytes per second. */
 export type Growth = Planned<'growth'> | Planned<'byteRate'>;
 
 /**
  * Returns the months until `data` reaches `limit`: infinity if it never does, and 0 if it already has. Growth in
- * percent a year is exponential, and growth in bytes a second is linear.
+ * percent per year is exponential, and growth in bytes per second is linear.
  */
 export function monthsUntil(data: number, limit: number, growth: Growth, end: End): number {
   if (data >= limit) return 0;
@@ -72,7 +73,7 @@ export function monthsUntil(data: number, limit: number, growth: Growth, end: En
   return (Math.log(limit / data) / Math.log(1 + rate)) * monthsOfYear;
 }
 
-/** Returns the bytes a second by which `data` grows today. */
+/** Returns how fast `data` grows today, in bytes per second. */
 export function growthRate(data: number, { value }: Growth, end: End): number {
   if (value.dimension === 'byteRate') return value[end];
   return Math.max(0, (data * Math.log(1 + value[end])) / (monthsOfYear * secondsOfMonth));

@@ -13,10 +13,7 @@ import { diskBytesReader } from './disk-parts';
 export interface StatedShape {
   /** The number of nodes of the role. */
   readonly count: number;
-  /**
-   * The number of typical nodes that have as many cores as all nodes of the role: the total cores divided by
-   * `cpuCores`. It equals `count` if all nodes are equal.
-   */
+  /** The total cores of the role divided by the cores of a typical node. It equals `count` if all nodes are equal. */
   readonly equivalentNodes: number;
   readonly cpuCores: number | undefined;
   readonly memoryBytes: number | undefined;

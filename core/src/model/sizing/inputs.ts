@@ -1,6 +1,6 @@
 /**
- * Collects the inputs of the formulas from the topology and the plan. Each input has the name that the formulas use,
- * a value, and the source that a derivation shows for it.
+ * Collects the inputs of the formulas from the topology and the plan. Each input has a name, a value and a source. The
+ * source tells the user where the value came from.
  */
 
 import { advisedShapes, isCompanion, shapeSource, sizedRoles } from '../../base/facts/hardware';
@@ -84,8 +84,8 @@ function connectionInputs({ cluster, plan }: Subject): [string, GivenValue][] {
 }
 
 /**
- * Returns the inputs for the cores, memory and disk of each role. A value that no file gives is the one that the
- * profile (the set of formulas) recommends, and is listed as an assumption.
+ * Returns the inputs for the cores, memory and disk of each role. If the files lack a value, the profile's recommended
+ * value is used and listed as an assumption.
  */
 function nodeInputs(subject: Subject, profile: Profile): Inputs {
   const { shapes } = subject;
@@ -163,9 +163,10 @@ function priceInputs({ plan, survivalDomains, application }: Subject): [string, 
     }),
     ['s3_price', priced(prices?.s3?.value)],
     ['traffic_price', priced(prices?.traffic?.value)],
-    // The `crossing_` inputs determine the traffic between zones. `crossing_share` is the share of the copies and
-    // leaders that are in another zone. `crossing_reads` is 1 if reads go to leaders in any zone, and
-    // `crossing_writes` is 1 if only writes do.
+    // These inputs determine the traffic between zones:
+    // - `crossing_share` is the chance that a copy or a leader is outside a given zone.
+    // - `crossing_writes` is 1 if writes cross zones to reach their leaders, but reads stay local.
+    // - `crossing_reads` is 1 if reads cross zones too.
     ['crossing_share', givenValue((zones - 1) / Math.max(1, zones), sources.topology)],
     ['crossing_writes', givenValue(areReadsLocal && !areLeadersNear ? 1 : 0, sources.plan)],
     ['crossing_reads', givenValue(areReadsLocal ? 0 : 1, areReadsLocal ? sources.plan : sources.assumption)],
@@ -173,8 +174,8 @@ function priceInputs({ plan, survivalDomains, application }: Subject): [string, 
 }
 
 /**
- * Returns the inputs for the failure rate of the whole cluster: the plan's rate for one domain or disk, times their
- * number. The list is empty if no rate applies.
+ * Returns the inputs for the failure rate of the whole cluster. The plan gives rates for a single domain or disk, so
+ * each rate is multiplied by the number of domains or disks. The list is empty if no rate applies.
  */
 function failureInputs({ cluster, plan }: Subject): [string, GivenValue][] {
   const { levels, repair } = plan?.failures ?? {};

@@ -1,4 +1,7 @@
-/** Adds and multiplies intervals. An interval has three ends (`low`, `mid` and `high`), and each is computed separately. */
+/**
+ * Adds and multiplies intervals. An interval's `low`, `mid` and `high` are all called its ends, and each is computed
+ * separately.
+ */
 
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';

@@ -1,6 +1,6 @@
 /**
- * Overrides the modelled formulas with measurements. An override is an expression, as text, that replaces the formula
- * of its name.
+ * Overrides the modelled formulas with measurements. An override has the name of a formula, and a new expression for
+ * that formula as text.
  */
 
 import type { Interval } from '../../base/units/quantity';
@@ -13,9 +13,8 @@ import type { Subject } from './subject';
 import { sourceOf } from './workload';
 
 /**
- * Returns overrides for the cores that the queries need, from the measured CPU use and the load during that
- * measurement. `shapes` has the count and the typical hardware of each role's nodes. `observedOn` is set if the
- * cluster has changed since the measurement, and is then the subject before that change.
+ * Returns overrides for the cores that the queries need. They are based on the measured CPU use, and on the QPS during
+ * that measurement.
  */
 export function measuredCores({ plan, shapes, observedOn }: Subject): Override[] {
   const { qps, tidbCpu, tikvCpu } = plan?.observed ?? {};
@@ -35,9 +34,11 @@ export function measuredCores({ plan, shapes, observedOn }: Subject): Override[]
     countInputName: string,
   ): Override[] => {
     if (cpuUse === undefined) return [];
+    // `shapes` has the node count and the typical hardware of each role. If the cluster has changed since the
+    // measurement, `observedOn` is the subject as it was then.
     const { count, equivalentNodes, cpuCores } = (observedOn?.shapes ?? shapes)[role];
-    // If the nodes are equal and unchanged since the measurement, the expression names their count. Otherwise it has
-    // a number: their total cores in units of the median node.
+    // If the nodes are equal and unchanged since the measurement, the expression refers to the input for their count.
+    // Otherwise it uses `equivalentNodes`: the total cores divided by the cores of the median node.
     const nodesTerm =
       count === equivalentNodes && observedOn === undefined ? countInputName : equivalentNodes;
     // If the use was measured before a change to the cluster, take the cores that a node had then. If the cores

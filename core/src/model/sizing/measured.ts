@@ -1,7 +1,4 @@
-/**
- * Collects the measurements of the data. What PD counts in a dump takes priority over the `observed` section of the
- * plan.
- */
+/** Collects the measurements of the data. Figures from a dump of PD take priority over the plan's `observed` section. */
 
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';

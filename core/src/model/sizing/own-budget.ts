@@ -14,7 +14,7 @@ import { componentOf } from './components';
 import { lazyInterval } from './intervals';
 
 /**
- * The budget of a single resource. The `low` and `high` ends of its sizes are sampled when they are read, so
+ * The budget of a single resource. The `low` and `high` ends of its sizes are computed lazily by random sampling, so
  * time-critical code should read only `mid`.
  */
 export interface SingleBudget extends Omit<Budget, 'count'> {
@@ -35,7 +35,7 @@ function budgetComponentOf(instance: Instance): Component | undefined {
 
 /**
  * Returns the bytes that the parts need together. Parts with the same name err in the same direction, so their errors
- * are summed. The errors of different names are independent, and add in quadrature.
+ * are summed. Errors of differently named parts are independent, and combine as the root of their summed squares.
  */
 export function neededOf(parts: readonly Pick<BudgetPart, 'name' | 'bytes'>[]): Interval {
   const mid = sum(parts.map(({ bytes }) => bytes.mid));

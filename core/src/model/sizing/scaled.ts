@@ -36,8 +36,8 @@ export function withData(subject: Subject, bytes: number): Subject {
 }
 
 /**
- * Returns the subject with `qps` queries a second. Unless the plan has `observed.qps`, today's QPS is recorded there,
- * so that a measured CPU use still refers to the load at which it was measured.
+ * Returns the subject with `qps` queries a second. If the plan lacks `observed.qps`, that key is set to today's QPS. A
+ * measured CPU use then still refers to the load at which it was measured.
  */
 export function withQps(subject: Subject, plan: Plan, qps: number): Subject {
   const { workload, observed } = plan;

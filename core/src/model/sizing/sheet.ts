@@ -1,6 +1,6 @@
 /**
  * Builds a sheet: the formulas of a profile (`physical` or `textbook`), filled with the values of one cluster and its
- * plan. An override is an expression that replaces the formula of its name.
+ * plan. An override replaces the expression of one formula.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -40,8 +40,8 @@ export function fillSheet(
 }
 
 /**
- * Returns the overrides by priority: the plan's formulas, then measurements, then stated values, then fallbacks for
- * an unknown workload.
+ * Returns the overrides. If a formula has several, the first of these wins: a formula in the plan, a measurement, a
+ * stated value, a fallback.
  */
 function overridesOf(subject: Subject, profile: Profile): Override[] {
   const { plan, shapes } = subject;
@@ -66,8 +66,8 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
 
 /**
  * The overrides for TiDB's memory, by the plan's `costPerQuery`. A `simple` workload is like sysbench, which prepares
- * about ten statements. In a `heavy` one, statements are planned each time, so they cache no plan and take three
- * times as long.
+ * about ten statements. A `heavy` workload optimises each statement anew, so it caches hardly any execution plans and
+ * its statements take three times as long.
  */
 const queryMemory: Readonly<Record<CostPerQuery, Readonly<Record<string, Override['expression']>>>> = {
   simple: { plans_per_session: { low: '0', mid: '10', high: '20' } },
@@ -96,8 +96,8 @@ function statedQueries({ plan }: Subject): Override[] {
 }
 
 /**
- * Returns the overrides for what the plan leaves open. For example, an unknown load uses no cores and writes only the
- * new data, and PD keeps its present count if no failure must be survived.
+ * Returns the overrides for values that the plan omits. For example, an unknown load is assumed to use no cores and to
+ * write only the new data.
  */
 function fallbackOverrides({ plan, shapes, workload }: Subject): Override[] {
   const overrides: Override[] = [];
@@ -110,11 +110,12 @@ function fallbackOverrides({ plan, shapes, workload }: Subject): Override[] {
       overrides.push({ name: 'write_rate', expression: 'new_data', source: sources.assumption });
     }
   }
-  // Without a growth or a measured ingest, nothing suggests that some writes overwrite rows, so all count as inserts.
+  // All writes count as inserts, unless the plan has a growth rate or a measured ingest rate to suggest otherwise.
   if ((plan?.workload.growth ?? plan?.observed.ingest) === undefined)
     overrides.push({ name: 'insert_share', expression: '100 %', source: sources.assumption });
   if (!workload.knowsData || !keepsBackups(plan))
     overrides.push({ name: 'backup_cost', expression: '0 USD/month', source: sources.assumption });
+  // PD keeps its present count if the cluster is not required to survive a failure.
   if ((plan === undefined || plan.objectives.survive?.unit === 'nothing') && shapes.pd.count > 0) {
     overrides.push({ name: 'pd_count', expression: `${shapes.pd.count}`, source: sources.topology });
   }

@@ -66,8 +66,8 @@ export function writeSpeed(
 }
 
 /**
- * Returns the total cache of all Compute Nodes in bytes. If the plan schedules their number, the largest scheduled
- * number counts.
+ * Returns the total cache of all Compute Nodes in bytes. If the plan varies the number of nodes by a schedule, uses the
+ * peak number.
  */
 function computeCaches({ cluster, plan }: Subject): number | undefined {
   const nodes = instancesOf(cluster, 'tiflash-compute');

@@ -25,24 +25,21 @@ export interface Subject {
   readonly shapes: Readonly<Record<SizedRole, StatedShape>>;
   /** The failure domains of the widest level above the machine. */
   readonly domains: Domains;
-  /** The failure domains of the level that must be survived. */
+  /** The failure domains of the level on which the cluster must survive a loss. */
   readonly survivalDomains: WantedDomains;
   /** The number of TiKV stores. If the topology has none, one store is assumed for each replica. */
   readonly stores: number;
-  /** The mean number of copies of a Region that the rules ask for. */
+  /** The mean number of copies per Region, as the placement rules require. */
   readonly replicas: number;
-  /** The mean number of copies of a Region that exist. Less than `replicas` if there are too few stores. */
+  /** The mean number of existing copies per Region. Less than `replicas` if there are too few stores. */
   readonly copies: number;
   /**
-   * The mean number of TiFlash copies of a Region that the formula `tiflash_storage` covers. These are the existing
-   * copies if the bytes are measured, and otherwise the copies that the rules ask for.
+   * The mean number of TiFlash copies per Region, as counted in the formula `tiflash_storage`. If TiFlash's disk usage
+   * is measured, these are the existing copies. Otherwise they are the copies that the rules require.
    */
   readonly tiflashCopies: number;
   readonly measured: Measured;
-  /**
-   * The subject before a change, if this subject is the result of one. The plan's observations were made on that
-   * earlier cluster.
-   */
+  /** For a changed cluster, the subject before the change. The plan's observations were made on that earlier cluster. */
   readonly observedOn?: Subject | undefined;
   /** The size at which a Region splits. */
   readonly regionBytes: number;

@@ -39,8 +39,8 @@ export const typicalStoreSettings = remembered((cluster: Cluster): InstanceSetti
 });
 
 /**
- * Returns true if an instance's config has a key outside the `server` section, which usually holds only its labels.
- * Callers skip instances without such a key to save time, because a thousand may be checked on every keystroke.
+ * Returns true if an instance's config has a key outside `server`. That section is ignored because it usually holds
+ * only labels. This cheap test lets callers skip most instances: a thousand may be checked on every keystroke.
  */
 export function hasOwnSettings({ config }: Instance): boolean {
   const map = asMap(config);

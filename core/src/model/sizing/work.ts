@@ -23,27 +23,26 @@ export interface Work {
   /** The extra amount that each node needs, such as its Raft log. */
   readonly perNode?: Interval | undefined;
   /**
-   * The fraction of the amount that is divided among the nodes by their copies of Regions. The rest is divided by
-   * their queries.
+   * The fraction of the amount that is spread over the nodes in proportion to the copies they hold. The rest is spread
+   * in proportion to the queries they serve.
    */
   readonly shareByCopies: number;
   /** The number of copies of a Region that the amount covers. */
   readonly copies: number;
   /** The share of a node's capacity that may be used. */
   readonly limit: number;
-  /** The fallback capacity for a node whose own is unknown. If undefined, such a node has no limit. */
+  /** The capacity to assume for a node of unknown capacity. If undefined, such a node has no limit. */
   readonly typicalCapacity: number | undefined;
   /**
    * The label values of the application's zone. If set, only the nodes with these values receive queries, as long as
    * one of them is up.
    */
   readonly clientLocation?: ReadonlyMap<string, string> | undefined;
-  /**
-   * Returns the factor by which a node of this capacity needs more than a node of the typical capacity for the same
-   * load.
-   */
+  /** Returns the cost of a load on a node of this capacity, relative to its cost on a node of `typicalCapacity`. */
   readonly costFactorOn?: ((capacity: number) => number) | undefined;
-  /** The growth factor of the queries. It scales the other files on the same disk that grow with the queries. */
+  /**
+   * For disk space: the growth factor of the queries. It applies to files of other processes on the disk, such as logs.
+   */
   readonly growth?: GrowthFactors[GrowingQuantity] | undefined;
   /** True if the amount is needed only briefly, to finish queries in time. It then does not add to the node's other load. */
   readonly isDeadline?: boolean | undefined;
@@ -51,15 +50,16 @@ export interface Work {
   readonly isCapacityAssumed?: boolean | undefined;
 }
 
-/** The fields that a caller sets on a new work, with the quantity that it grows with and a factor on its amount. */
+/** The options for a new work. `grows` says what the amount grows with, and `factor` multiplies the amount. */
 export type WorkOptions = Partial<Work> & { readonly grows?: GrowingQuantity; readonly factor?: number };
 
 /** The inputs from which works are built. */
 export interface WorkSource {
   readonly subject: Subject;
   readonly growing: GrowthFactors;
+  /** The values to use: those of `fullSheet`, or one random sample from its ranges. */
   readonly sheet: Values;
-  /** The sheet with its ranges. The field `sheet` holds either the same sheet or one sample of it. */
+  /** The sheet with the full range of each value. */
   readonly fullSheet: Sheet;
 }
 
@@ -76,8 +76,8 @@ export function work(
 ): Work[] {
   const { grows = 'queries', factor = 1 } = options;
   if (today === undefined || !(today.mid * factor > 0)) return [];
-  // Each field is named, so that all works have the same hidden class in V8. This keeps the judge fast, which reads
-  // them for every future.
+  // All fields are listed, so that all works have the same hidden class in V8. That matters for speed, because the
+  // judge reads the works once per sampled future.
   return [
     {
       component,

@@ -27,7 +27,10 @@ export interface RegionSizes extends RegionLimits {
   readonly copies: number;
 }
 
-/** Returns the inputs. `sizes` is needed to estimate the data if only measurements give it. */
+/**
+ * Returns the formula inputs for a workload. `sizes` is used to estimate the data size from a Region count or from disk
+ * usage.
+ */
 export function workloadInputs(
   plan: Plan | undefined,
   measured: Measured,
@@ -52,7 +55,8 @@ export function workloadInputs(
   if (qps !== undefined) setInput('qps', qps.value, sources.plan);
   assumptions.push(...setQueryMix(plan, setInput, qps !== undefined));
   const reads = given.get('read_share');
-  // `restOf` ties the two uncertain shares together: in every sample, `read_share` is 1 minus `write_share`.
+  // `restOf` ties the two uncertain shares together: whatever value is drawn for `write_share`, `read_share` is 1 minus
+  // that value.
   if (reads !== undefined && reads.value.high > 0)
     given.set('read_share', { ...reads, restOf: 'write_share' });
   const writesPerSecond = (qps?.value.mid ?? 0) * (given.get('write_share')?.value.mid ?? 0);
@@ -69,13 +73,13 @@ export function workloadInputs(
   };
 }
 
-/** Returns the growth of the data in bytes a second. */
+/** Returns the growth of the data in bytes per second. */
 function newData(plan: Plan | undefined, data: number): Interval {
   const growth = plan?.workload.growth;
   return growth === undefined ? exactly(0) : atEachEnd((end) => growthRate(data, growth, end));
 }
 
-/** An estimate of the amount of data. `template` is the text of the assumption that says how it was made. */
+/** An estimate of the amount of data. `template` tells the user how it was made, and is listed among the assumptions. */
 interface DataEstimate {
   readonly value: Interval;
   readonly source: Template;
@@ -153,7 +157,6 @@ function setQueryMix(
   return reads === undefined && hasQueries ? [message(assumptionTexts.readShare)] : [];
 }
 
-/** Returns only the three ends of a quantity, without its other fields such as the dimension. */
 function plain({ low, mid, high }: Interval): Interval {
   return { low, mid, high };
 }

@@ -20,8 +20,8 @@ import { type DiskPart, type Factor, formulaPart, grownPart } from '../../sizing
 import { hasWorkload } from '../../sizing/subject';
 
 /**
- * The room of a store without copies. A `Room` is what a store holds (`held`) and what a failure adds to it
- * (`repair`), where 1 is one copy of all data.
+ * A `Room` is the data that a store holds (`held`) and the data that a failure adds to it (`repair`). The unit is one
+ * copy of all data.
  */
 const noRoom: Room = { held: 0, repair: 0 };
 
@@ -60,10 +60,7 @@ export function diskPartsReader(
   };
 }
 
-/**
- * The texts of a store's two shares: `held` and `repair` are their titles, and `placement` and `failure` are the
- * sources that their explanations cite.
- */
+/** The titles of a store's two shares, followed by the source to cite for each. */
 const titles = {
   held: tr('This store’s share of all copies'),
   repair: tr('Share of all copies that a failure adds to it'),

@@ -1,6 +1,6 @@
 /**
- * Computes the space budget of each disk, and of TiFlash's bucket on S3. The parts of a budget are what the instances
- * store, and the reserve: the space that must stay free.
+ * Computes the space budget of each disk, and of TiFlash's bucket on S3. A budget's parts are the data of the instances
+ * plus a reserve that must stay free.
  */
 
 import { cached } from '../../../base/collections/maps';
@@ -42,8 +42,8 @@ const budgetsCache = remembered((_: Description) => new Map<number, readonly Spa
 export function spaceBudgetsOf(cluster: Description, month: number): readonly SpaceBudget[] {
   return cached(budgetsCache(cluster), month, () => {
     const partsOf = diskPartsReader(cluster, month);
-    // Most disks have a single instance, and a large cluster has only a few kinds of such disks. Their budgets are
-    // therefore cached, by the instance's parts and then by the size of the disk.
+    // Most disks have a single instance, and in a large cluster many of these disks are alike. So the budget is
+    // computed once for each combination of parts and disk size.
     const singleInstanceCache = new Map<readonly DiskPart[], Map<number | undefined, SpaceBudget[]>>();
     const budgetOf = (disk: Disk) => {
       const computeBudget = () => diskBudget(cluster, disk, partsOf);
@@ -67,7 +67,10 @@ function copyFor(original: SpaceBudget, { instances }: Disk): SpaceBudget {
   return { ...original, scope: id, instances, parts };
 }
 
-/** Returns the smallest disk, in bytes, that fits any node of the role in `month`. Only for roles that hold no Regions. */
+/**
+ * Returns the smallest disk size, in bytes, that is enough for every node of the role in `month`. Only for roles that
+ * hold no Regions.
+ */
 export function leastDiskOf(cluster: Description, role: Role, month: number): number {
   const partsOf = diskPartsReader(cluster, month);
   const instances = cluster.demand.subject.cluster.instances.filter((instance) => instance.role === role);
@@ -85,8 +88,8 @@ function diskBudget(
   const measuredDisks = instances
     .flatMap(({ id }) => storeDisks(cluster).get(id) ?? [])
     .filter(({ isMeasured }) => isMeasured);
-  // If a dump has measured the disk, its figure for the other files replaces the estimates for the instances that are
-  // not stores.
+  // A dump measures how much of the disk is used by anything other than the stores. If there is such a measurement, it
+  // replaces the estimates for colocated instances.
   const allParts: SpaceBudget['parts'] = [
     ...(measuredDisks.length > 0 ? instances.filter(holdsRegions) : instances).flatMap((instance) =>
       partsOf(instance).map((part) => ({ of: instance.id, ...part })),
@@ -175,8 +178,8 @@ function reserveOf(
 }
 
 /**
- * Returns the budget of the bucket, which has no size limit. Empty without Write Nodes. They must all name the same
- * bucket, so the first name is used.
+ * Returns the budget of the bucket, which has no size limit. Empty without Write Nodes. All Write Nodes must use the
+ * same bucket, so the first configured name is taken.
  */
 function bucketBudgets({ demand }: Description, month: number): SpaceBudget[] {
   const { cluster } = demand.subject;

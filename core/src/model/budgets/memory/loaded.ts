@@ -1,6 +1,6 @@
 /**
- * Computes the memory budgets under the plan's workload. A load is a number of items that take memory in a process,
- * such as connections or Regions. Each process's loads are added to what it needs when it is idle.
+ * Computes the memory budgets under the plan's workload. A *load* is a count of things that use memory in a process,
+ * such as connections or Regions. A process needs its idle memory plus the memory for its loads.
  */
 
 import { cached } from '../../../base/collections/maps';
@@ -41,10 +41,7 @@ export function memoryBudgetsOf(described: Description, month: number): readonly
   });
 }
 
-/**
- * Returns a function that adds a node's share of each load, as the capacity judge divides it. All `loads` belong to
- * one component.
- */
+/** Returns a function that adds a node's share of each load to its idle needs. All `loads` belong to one component. */
 function loadAdderOf(described: Description, loads: readonly MemoryLoad[], month: number): AddLoads {
   const { demand } = described;
   const { sheet, growing, works } = demand;
@@ -53,7 +50,8 @@ function loadAdderOf(described: Description, loads: readonly MemoryLoad[], month
   const knownLoads = loads.flatMap(({ name, count: countFormula, factor, grows, copies }) => {
     const countToday = countFormula === undefined ? undefined : sheet.value(countFormula);
     if (work === undefined || countFormula === undefined || countToday === undefined) return [];
-    // 1 divides the load in proportion to the copies that a node holds, and 0 in proportion to its queries.
+    // With 1, the load is divided among the nodes in proportion to their copies. With 0, in proportion to their
+    // queries.
     const copied = copies === undefined ? 0 : 1;
     const fractionById = cached(fractionsCache, copied, () =>
       workFractionsByNode(placedFleetOf(described), demand, { ...work, shareByCopies: copied }, month),

@@ -12,7 +12,7 @@ import type { ProcessNeeds } from '../../sizing/memory/process-needs';
 import { neededOf } from '../../sizing/own-budget';
 import { memoryBudgetsOf } from './loaded';
 
-/** The comparison for one role. Its `standing` says whether the use is below, within or above the expected range. */
+/** The comparison of observed and expected memory for one role. */
 export interface ObservedMemory extends Omit<MemoryUse, 'sentence' | 'details'> {
   /** The position of the value in the plan. */
   readonly at: Place | undefined;
@@ -21,7 +21,7 @@ export interface ObservedMemory extends Omit<MemoryUse, 'sentence' | 'details'> 
   /** True if the use is above the expected range, and so high that the process could run out of memory. */
   readonly isRisk: boolean;
   readonly sentence: Message;
-  /** Sentences on the largest part and its setting, and on the peaks that can be added to it. */
+  /** Sentences that say which setting lowers the use, and which rare events can raise it. */
   readonly details: readonly Message[];
 }
 
@@ -43,7 +43,7 @@ const messages = {
   catchUp: tr('Changefeeds that catch up take far more: four of them took 29 GiB (pingcap/ticdc#1404).'),
 };
 
-/** For each role, the formulas that a setting can lower, with that setting. */
+/** For each role, maps a part of its memory (by formula name) to the setting that lowers it. */
 const settingByFormula: Readonly<Record<MemoryRole, Readonly<Record<string, string>>>> = {
   tikv: {
     block_cache: 'storage.block-cache.capacity',
@@ -82,8 +82,8 @@ const minPartShare = 0.1;
 const riskShare = 0.5;
 
 /**
- * Returns one comparison for each role whose memory the plan has observed. The expected range is that of the role's
- * process that needs the most today.
+ * Returns one comparison for each role with an observed memory in the plan. If a role has several processes, the
+ * expected range comes from the process with the highest need today.
  */
 export const observedMemory = remembered((cluster: Description): readonly ObservedMemory[] =>
   memoryRoles.flatMap((role) => {
@@ -98,7 +98,8 @@ export const observedMemory = remembered((cluster: Description): readonly Observ
     const [observedBytes, expectedBytes] = [observed.value.mid, neededOf(needs.parts)];
     const { low, high } = expectedBytes;
     const comparison = observedBytes > high ? 'above' : observedBytes < low ? 'below' : 'within';
-    // `isComplete` is false if the expected memory lacks parts that depend on a memory size that no file gives.
+    // Some parts of the expected memory depend on the machine's memory size. If no file gives that size, they are
+    // missing and `isComplete` is false.
     const standing = needs.isComplete ? comparison : 'unknown';
     const availableBytes = memorySizes.every((bytes) => bytes !== undefined)
       ? Math.max(...memorySizes)
@@ -144,10 +145,7 @@ function settingToLower(role: MemoryRole, { sheet, isComplete }: ProcessNeeds, o
   return setting === undefined ? undefined : { setting, sentence: message(messages.limit, { setting }) };
 }
 
-/**
- * Returns sentences on what rare events add to the typical memory. Source for the import: TiDB documentation,
- * tidb-global-sort.
- */
+/** Returns sentences about rare events that need extra memory. */
 function peakMessagesOf(role: MemoryRole, { sheet }: ProcessNeeds): Message[] {
   const bytesOf = (formula: string) => sheet.value(formula)?.mid ?? 0;
   const peakMessage = (template: Template, bytes: number) =>
@@ -160,6 +158,7 @@ function peakMessagesOf(role: MemoryRole, { sheet }: ProcessNeeds): Message[] {
         ...peakMessage(messages.sink, bytesOf('old_value_cache') > 0 ? bytesOf('sink_peak') : 0),
       ];
     case 'tidb':
+      // Source: TiDB documentation, tidb-global-sort.
       return [message(messages.import)];
     case 'ticdc':
       return [message(messages.catchUp)];

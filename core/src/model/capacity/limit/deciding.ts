@@ -1,9 +1,6 @@
 /**
- * Finds the deciding limit: the limit that the present nodes reach first, with all nodes up or after a failure that
- * the plan must survive.
- *
- * In this file, a `Shortfall` is any use of a resource, even a use below its limit. Its `scalable` is the highest use
- * that more nodes can lower. That excludes a machine that is full without any load, which needs other settings.
+ * Finds the first resource limit that today's nodes will reach, either with all nodes up or after a failure that the
+ * cluster must survive.
  */
 
 import { fewest } from '../../../base/collections/fewest';
@@ -12,13 +9,16 @@ import { type Demand, knowsLoad } from '../../sizing/demand';
 import type { Outlook } from '../../sizing/work';
 import { needsNodes, type Shortfall } from '../judge';
 
-/** The number of months that the search for a limit looks ahead. */
+/** How many months ahead to search for a limit. */
 export const maxLimitSearchMonths = 96;
 
 /** The nodes of one component, as the capacity judge sees them. */
 export interface JudgedComponent {
   readonly component: Component;
-  /** Returns the use of each resource, with all nodes up and after each failure. The list may include other components. */
+  /**
+   * Returns the use of each resource, with all nodes up and after each failure. Despite the type's name, the list
+   * includes uses below their limits. It may also include other components.
+   */
   readonly usages: (demand: Demand, outlook: Outlook) => readonly Shortfall[];
 }
 
@@ -45,7 +45,7 @@ export function firstReachedLimitOf<One extends JudgedComponent>(
     )[0];
 }
 
-/** Returns the fraction of a resource in use, after the failure that makes it highest. */
+/** Returns the fraction of a resource that is in use after the worst failure. */
 export function highestUseOf(
   { usages }: JudgedComponent,
   { component, resource }: Shortfall,
@@ -58,6 +58,8 @@ export function highestUseOf(
   const matchingUsages = usages({ ...demand, works }, outlook).filter(
     (usage) => usage.component === component && usage.resource === resource,
   );
+  // `scalable` counts only use that more nodes can lower. It ignores a machine that is full without any load, because
+  // such a machine needs other settings.
   return closestToLimit(matchingUsages)?.scalable ?? 0;
 }
 
@@ -67,8 +69,8 @@ export function hasGrowth({ subject: { plan } }: Demand): boolean {
 }
 
 /**
- * Returns true if the data is known and TiKV's disks are not. Such disks may fill long before any other limit is
- * reached.
+ * Returns true if the data size is known but TiKV's disk size is not. The disks may then fill long before any other
+ * limit is reached.
  */
 export function hasUnknownDisks({ subject: { workload, shapes } }: Demand): boolean {
   return workload.knowsData && shapes.tikv.diskBytes === undefined;
@@ -90,8 +92,8 @@ function firstLimitOf<One extends JudgedComponent>(
       0,
       hasGrowth(demand) ? maxLimitSearchMonths : 0,
     ) ?? null;
-  // Memory and guessed capacities count only once they are beyond their limits. Caches fill any memory, and being
-  // close to a guessed limit means nothing.
+  // Memory and guessed capacities count only once their limits are exceeded. Memory always looks nearly full because of
+  // the caches, and being close to a guessed limit means nothing.
   const usage = closestToLimit(
     usagesIn(month ?? 0).filter(
       (candidate) => needsNodes(candidate) || (candidate.resource !== 'memory' && !candidate.isAssumed),

@@ -7,7 +7,7 @@ import { placedFleetOf } from '../assumed-domains';
 import { judgedUsages } from '../judge';
 
 export interface SpeedNeed {
-  /** The key of this speed in a disk of the plan. */
+  /** The plan's key for this kind of disk speed. */
   readonly key: 'bandwidth' | 'iops';
   /**
    * The bytes or operations a second that the busiest store's disk must offer, so that it stays within its limit
@@ -21,7 +21,7 @@ export interface SpeedNeed {
 /** Returns the need for each disk speed that no file gives. Empty if the plan gives both speeds, or gives no load. */
 export function speedNeedsOf(cluster: Description, month: number): SpeedNeed[] {
   const { demand } = cluster;
-  // The demand has no work for a speed that is unknown. Each such speed is judged as if the disks were ordinary SSDs.
+  // `demand.works` covers only the speeds that a file gives. Judge the others as if the disks were ordinary SSDs.
   const worksOnOrdinarySsd = diskSpeedWorks(demand, ordinarySsd).filter(
     ({ resource }) => !demand.works.some((one) => one.component === 'tikv' && one.resource === resource),
   );
@@ -31,7 +31,7 @@ export function speedNeedsOf(cluster: Description, month: number): SpeedNeed[] {
   const usages = judgedUsages(placedFleetOf(cluster), { ...demand, works }, { month, end: 'mid' });
   return worksOnOrdinarySsd.flatMap(({ resource, typicalCapacity: ordinarySpeed = 0, limit }) => {
     const uses = usages.filter((one) => one.resource === resource).map(({ use }) => use);
-    // The first use is the one with all nodes up.
+    // The first entry is for the case that all nodes are up.
     const [ordinaryUse] = uses;
     const key = resource === 'iops' ? 'iops' : 'bandwidth';
     return ordinaryUse === undefined

@@ -14,17 +14,17 @@ import type { SizedTable } from '../../sizing/tables/regions';
 
 export interface HotRegion {
   readonly table: SizedTable;
-  /** The rows a second that are inserted into the Region. */
+  /** The insert rate into the Region, in rows per second. */
   readonly rows: number;
-  /** The rows a second that the Region can take, by the middle estimate. */
+  /** The middle estimate of the Region's maximum insert rate, in rows per second. */
   readonly ceiling: number;
-  /** The rows a second that the Region can take, by the high estimate. */
+  /** The high estimate of that maximum. */
   readonly highCeiling: number;
 }
 
 /**
- * Returns the bytes a second that one Region can take in key-value pairs of `entryBytes` each, or infinity if the
- * formulas have no ceiling.
+ * Returns one Region's maximum write rate in bytes per second, for key-value pairs of `entryBytes` each. Returns
+ * infinity if the formulas have no ceiling.
  */
 export function regionCeiling(sheet: Values, entryBytes: number, end: End = 'mid'): number {
   const ceilingOf = (name: string) => sheet.value(name)?.[end] ?? Number.POSITIVE_INFINITY;
@@ -77,7 +77,8 @@ export function hotLeaderUse(demand: Demand, month: number, insertShare?: number
   const midValueOf = (name: string) => demand.sheet.value(name)?.mid ?? 0;
   const rows = hotRegionOf(demand, month, insertShare)?.rows ?? 0;
   if (rows === 0) return 0;
-  // The formulas give the cores that a leader needs for `hot_writes` rows a second. Scale them to this Region's rows.
+  // `tikv_hot_cores` is what a leader needs for `hot_writes` rows per second, including headroom. Multiply by
+  // `cpu_limit` to remove the headroom, and scale to this Region's rows.
   const cores =
     (midValueOf('tikv_hot_cores') * midValueOf('cpu_limit') * rows) / (midValueOf('hot_writes') || 1);
   return cores / (midValueOf('tikv_node_cores') || 1);

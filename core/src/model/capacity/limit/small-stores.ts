@@ -15,7 +15,7 @@ export interface SmallStore {
   readonly isBelowTestMinimum: boolean;
 }
 
-/** The fraction of an advised machine that counts as enough. A Pod on such a machine gets only what the system leaves. */
+/** The fraction of the advised size that counts as enough. It is below 1 because a Pod never gets a whole machine. */
 const sufficientShare = 0.85;
 
 /** Returns the TiKV stores below the minimum for production. Those below the minimum for a test cluster come first. */

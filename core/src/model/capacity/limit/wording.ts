@@ -29,8 +29,8 @@ const sentences = {
 const numberedMonth = tr('month {month}');
 
 /**
- * Returns the limit as it appears in a result. `use` is the fraction of the resource that is used today. `month` is
- * the number of months until the limit is reached, or null if it never is, and `when` is that month in the calendar.
+ * Converts the limit to its form in a result. `use` is the fraction of the resource that is used today. `month` is the
+ * number of months until the limit is reached, or null for never. `when` gives that month's calendar date and name.
  */
 export function toDecidingLimit(
   { usage: { component, resource, failure, limit }, month }: FirstReachedLimit,
@@ -53,8 +53,8 @@ export function toDecidingLimit(
     failure === undefined
       ? resourceTitle
       : message(afterFailureTemplate, { title: resourceTitle, level: scopeName(levelName(level ?? '')) });
-  // PD stops a repair when a disk reaches `low-space-ratio`. A higher use never occurs, so it is worded as what the
-  // repair would need.
+  // PD stops a repair when a disk reaches `low-space-ratio`, so the disk never gets fuller than that. The sentence
+  // therefore says that the repair "needs" the higher figure.
   const lowSpaceRatio = subject.cluster.replication.lowSpaceRatio.value;
   const isRepairStopped = resource === 'disk-space' && failure !== undefined && use > lowSpaceRatio;
   const todayTemplate = isRepairStopped ? sentences.stopped : sentences.now;

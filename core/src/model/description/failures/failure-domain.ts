@@ -1,6 +1,7 @@
 /**
- * Resolves a failure expression, such as `zone=z1/host=h2,pd=pd-3`, to the nodes of a cluster. The expression is a
- * list of paths, and a path is a series of `kind=value` steps. A kind is a label key or one of `fixedKinds`.
+ * Resolves a failure expression, such as `zone=z1/host=h2,pd=pd-3`, to the nodes of a cluster. Commas separate the
+ * expression into paths, and slashes separate a path into `kind=value` steps. A kind is a label key, such as `zone`, or
+ * a fixed word, such as `machine` or `pd`.
  */
 
 import { groupBy } from '../../../base/collections/maps';
@@ -106,15 +107,15 @@ function resolvePath(layout: Layout, path: string): Result<readonly FailedDomain
   const isAnyKindRewritten = steps.some(({ kind }, index) => kind !== writtenSteps[index]?.kind);
   const fullPath = isAnyKindRewritten ? steps.map(({ kind, value }) => `${kind}=${value}`).join('/') : path;
   const domain = { path: fullPath, nodes: inside, possibleNodes };
-  // The domain also gets a likely variant, which guesses the zones of unlabelled machines from their subnets.
+  // Add a guess at which of `possibleNodes` are in the domain, based on the subnets of their machines.
   const membershipOf = (node: Node) =>
     steps.every((step) => isIn(node, step)) ? 'inside' : mayBeIn(node, steps) && 'perhaps';
   return { ok: true, result: [{ ...domain, ...likelyDomainBySubnet(domain, membershipOf) }] };
 }
 
 /**
- * Rewrites `host=ADDRESS` and `pod=NAME` as `machine=…`. The step stays as it is if a label has that key and value,
- * or if a label has that key and no machine has that name.
+ * Rewrites the steps `host=ADDRESS` and `pod=NAME` as `machine=…`. If `host` or `pod` is also a label key, the label
+ * has priority: the step is rewritten only if its value matches a machine and no label.
  */
 function asMachine(nodes: readonly Node[], step: Step): Step {
   const isPod = step.kind.toLowerCase() === 'pod' && nodes.some(({ address }) => address === undefined);
@@ -208,9 +209,9 @@ export interface Step {
 }
 
 /**
- * Splits a path into steps at its slashes. Keys and values may contain slashes too (`topology.kubernetes.io/zone`),
- * so segments without `=` are collected in `pending`. They become the start of the next key if that gives a known
- * kind.
+ * Splits a path into steps at its slashes. Keys and values may contain slashes too (`topology.kubernetes.io/zone`), so
+ * a segment without `=` is ambiguous. It is joined to the next key if the result is a known kind, and otherwise to the
+ * previous value.
  */
 function splitPath(path: string, kinds: readonly string[]): Step[] {
   const knownKinds = new Set(kinds.map((kind) => kind.toLowerCase()));

@@ -1,11 +1,4 @@
-/**
- * Lists the failure domains of a cluster, level by level, for the `survive` and `simulate` commands and for the
- * editor.
- * - A `FailureDomain` holds its nodes as indexes, which is fast to judge.
- * - A `FailedDomain` is the same domain with the nodes themselves.
- * - A well-known label key has a rank. A coarser key, such as `zone`, has a lower rank than a finer one, such as
- *   `rack`.
- */
+/** Lists the failure domains of a cluster, level by level, for `survive`, `simulate` and the editor. */
 
 import { groupBy } from '../../../base/collections/maps';
 import { remembered, rememberedPair } from '../../../base/collections/remembered';
@@ -25,8 +18,8 @@ export interface FailureDomain extends Members {
   /** The nodes that may also be in this domain, because their location is unknown. */
   readonly possibleMembers: Members;
   /**
-   * The same domain, assuming that a machine without a zone is in the zone of the other machines in its subnet.
-   * Absent if no node of `possibleMembers` has such a guess.
+   * This domain under a guess: a machine with no known zone is in the same zone as the rest of its subnet. Absent if
+   * the guess locates none of `possibleMembers`.
    */
   readonly likely?: FailureDomain;
 }
@@ -56,9 +49,10 @@ function emptyMembers(): MutableMembers {
 }
 
 /**
- * Returns the levels on which a cluster can lose a domain: its location labels, the stores' other well-known labels,
- * and always the machines. A label whose domains are exactly the machines replaces the machine level. Single stores
- * are a level too if some machine has several stores.
+ * Returns the levels on which a cluster can lose a domain:
+ * - its location labels, and any other well-known labels of the stores, such as `rack`;
+ * - the machines, named after a label such as `host` if that label has one value per machine;
+ * - single stores, if some machine has several.
  */
 export const failureLevels = rememberedPair(levelsOf);
 
@@ -84,15 +78,12 @@ function levelsOf(locationLabels: readonly string[], byRole: NodesByRole): reado
   return levels;
 }
 
-/**
- * Returns the keys that identify a domain on each level of labels, coarse to fine. The level's own key is last in its
- * list.
- */
+/** Returns the label keys that identify a domain on each level, coarse to fine: `[[zone], [zone, rack]]`. */
 export function levelKeys(locationLabels: readonly string[], byRole: NodesByRole): string[][] {
+  // Only well-known keys have a rank. Lower is coarser, so `zone` ranks lower than `rack`.
   const rank = (key: string) => rankOf(key) ?? Number.POSITIVE_INFINITY;
-  // A level's keys are the labels listed before it, except a label whose domains really lie within the level's. For
-  // example, if `rack, room` is listed in the wrong order, `rack` is left out of the keys of `room`, so that a room
-  // still fails with all of its racks.
+  // A level's keys normally include all labels listed before it. But the list may be in the wrong order, as in `rack,
+  // room`. Then `rack` is left out of the keys of `room`, so that a room still fails with all of its racks.
   const levels = locationLabels.map((level, index) => [
     ...locationLabels
       .slice(0, index)
@@ -105,7 +96,7 @@ export function levelKeys(locationLabels: readonly string[], byRole: NodesByRole
     (rank(key) < rank(level) || (rank(key) === rank(level) && isNestedIn(level, key, byRole)));
   const unlisted = unlistedLabels(locationLabels, byRole);
   for (const level of unlisted) {
-    // Values such as rack names may repeat, so a domain's name includes all coarser labels.
+    // Rack names, for example, may repeat in each zone, so a domain's path includes all coarser labels.
     const coarser = [...locationLabels, ...unlisted].filter((key) => isCoarser(key, level));
     const firstFinerIndex = levels.findIndex((known) => isCoarser(level, known.at(-1) ?? ''));
     levels.splice(firstFinerIndex < 0 ? levels.length : firstFinerIndex, 0, [...coarser.sort(byRank), level]);
@@ -149,7 +140,7 @@ export function unlistedLabels(locationLabels: readonly string[], { stores }: No
     .sort(byRank);
 }
 
-/** The nodes of one domain of labels. */
+/** The nodes that have the same values for a list of label keys. */
 export interface LabelDomain {
   /** The path, such as `zone=z1/rack=r1`, in the spelling of the first node. */
   readonly path: string;
@@ -194,7 +185,7 @@ function labelDomains(keys: readonly string[], byRole: NodesByRole): FailureDoma
   });
 }
 
-/** Returns the same domain with its nodes as indexes. */
+/** Converts a domain's lists of nodes to lists of indexes, which are faster to judge. */
 export function toFailureDomain(
   byRole: NodesByRole,
   { path, nodes, possibleNodes, likely }: FailedDomain,
@@ -276,7 +267,7 @@ function machineDomains(
   }));
 }
 
-/** Returns true if a domain above the machines may also contain nodes whose location is unknown. */
+/** Returns true if the level is coarser than a machine, and one of its domains may contain nodes of unknown location. */
 function mayHaveUnlocatedNodes(level: string, domains: readonly FailureDomain[]): boolean {
   return (
     !isMachineLevel(level) &&
@@ -303,7 +294,7 @@ function areMachines(domains: readonly FailureDomain[], byRole: NodesByRole): bo
   return domains.length > 0;
 }
 
-/** Returns the machines as a level, named by the label. A machine without that label is named by its address. */
+/** Turns a label's level into the machine level. Each machine is named by its label, or else by its address. */
 function withMachines(
   level: FailureLevel,
   machines: readonly FailureDomain[],

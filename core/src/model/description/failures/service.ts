@@ -59,7 +59,7 @@ function pdState({ total, surviving, unknown }: Counts, quorum: number): Service
 
 interface Counts {
   readonly total: number;
-  /** `surviving` counts the nodes that certainly survive, and `unknown` those that may. */
+  /** `surviving` nodes certainly survive. `unknown` nodes may or may not. */
   readonly surviving: number;
   readonly unknown: number;
 }

@@ -1,4 +1,4 @@
-/** Models the disk space that TiKV reserves for a full disk, and the writes that it refuses once it reaches that reserve. */
+/** Models TiKV's reserve of disk space. TiKV refuses writes once the free space falls to that reserve. */
 
 import { atLeast } from '../../../base/facts/versions';
 import { asScalar } from '../../../base/text/tree/walk';

@@ -1,7 +1,6 @@
 /**
- * Reads PD's configuration for the model of PD's scheduling. A dump's persisted settings take priority over the file. A
- * setting that neither of them gives has the default of the cluster's version, from the catalogue of configuration
- * keys.
+ * Reads PD's configuration for the scheduling model. A setting comes from a dump if possible, and otherwise from the
+ * cluster's files. If neither has it, the catalogue of configuration keys gives the default for the cluster's version.
  */
 
 import { atLeast } from '../../../base/facts/versions';
@@ -30,7 +29,10 @@ const oneOf =
   (text) =>
     words.includes(text) ? text : undefined;
 
-/** For each field, PD's key below `schedule` and its parser. A value that PD would refuse counts as unset. */
+/**
+ * Maps each field to its key in PD's `schedule` section and to its parser. A value that PD would refuse counts as
+ * unset.
+ */
 export const scheduleRows = {
   maxSnapshotCount: ['max-snapshot-count', parseCount],
   maxPendingPeerCount: ['max-pending-peer-count', parseCount],

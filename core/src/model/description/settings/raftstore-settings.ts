@@ -25,7 +25,7 @@ type StatedSettings = Partial<RaftstoreSettings>;
 type Field = keyof RaftstoreSettings;
 type ReadValue = (entry: ConfigEntry, config: ConfigMap) => number | boolean | undefined;
 
-/** Reads a non-negative value in the key's unit from the catalogue: milliseconds, bytes or a count. */
+/** Reads a non-negative amount: milliseconds, bytes or a count, depending on the key's unit. */
 const readAmount: ReadValue = (entry, config) => {
   const key = configKey('tikv', entry.key);
   const value = key === undefined ? undefined : amountOf(entry, key, config);
@@ -81,9 +81,9 @@ function statedIn(config: ConfigMap): StatedSettings {
 }
 
 /**
- * Returns the Raft settings of a cluster's TiKV stores. A store's own settings override the shared ones, which
- * override the version's defaults. If stores differ, the most common settings apply to all. TiKV does not start with
- * contradictory settings, so the defaults apply in that case.
+ * Returns the Raft settings of a cluster's TiKV stores. A store's own settings override the shared ones, which override
+ * the version's defaults. If stores differ, the most common settings apply to all. If the settings contradict each
+ * other, so that TiKV would not start, the defaults are returned.
  */
 export function raftstoreOf(cluster: Cluster): RaftstoreSettings {
   const context = configContextOf(cluster, 'tikv');

@@ -38,9 +38,9 @@ export interface Schedulers {
 const perStoreSchedulers = ['evict-leader', 'grant-leader'];
 
 /**
- * Returns the schedulers in `schedule.schedulers-v2`. The `args` there are not read, because PD never updates them
- * after the first store is added. The current stores come from a dump of the scheduler's own configuration, or before
- * v8.3 from `schedule.schedulers-payload`.
+ * Returns the schedulers in `schedule.schedulers-v2`. An entry's `args` list its stores, but are ignored because PD
+ * never updates them after the first store. The current stores come from a dump of the scheduler's own configuration
+ * or, before v8.3, from `schedule.schedulers-payload`.
  */
 export function schedulersOf({ running, version }: Cluster): Schedulers {
   const { config, schedulerStores, pausedSchedulers } = running?.state ?? {};
@@ -54,7 +54,7 @@ export function schedulersOf({ running, version }: Cluster): Schedulers {
   const storesOf = (type: string) =>
     (perStoreSchedulers.includes(type) ? schedulerStores?.[type] : undefined) ??
     storeIdsIn(mapAt(payloads, nameOf(type)));
-  // A per-store scheduler whose own dump names stores is included, even if the configuration does not list it.
+  // Also include a per-store scheduler that is missing from the configuration, if its own dump has any stores.
   const types = [
     ...new Set([
       ...(enabledTypes ?? defaults),

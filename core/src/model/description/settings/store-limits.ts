@@ -1,4 +1,4 @@
-/** Reads the store limits: how many peers a minute PD may add to a store, or remove from it. */
+/** Reads the store limits: how many peers per minute PD may add to a store, or remove from it. */
 import type { Cluster } from '../../../input/cluster/cluster';
 import { pdSetting } from './pd-config';
 

@@ -37,8 +37,8 @@ interface KnownTable {
   name: SqlTableName;
   set?: SetReplicas | undefined;
   /**
-   * False after DROP TABLE. Undefined until a statement names the table, because the plan may list a table that the
-   * file creates later.
+   * False after DROP TABLE. Undefined until a statement names the table, because a table in the plan may be created
+   * only later in the SQL file.
    */
   exists?: boolean;
 }
@@ -115,10 +115,7 @@ class KnownTables {
     return keyOf(name.database) === keyOf(database);
   }
 
-  /**
-   * Returns the table with that name and database. If there is none, the name alone is enough, provided that the
-   * argument or the known table has no database.
-   */
+  /** Returns the table with that name and database. Falls back to the table name alone if either side has no database. */
   private find({ database, table }: SqlTableName): KnownTable | undefined {
     const sameName = this.byName.get(keyOf(table)) ?? [];
     return (
@@ -138,8 +135,8 @@ export function dumpedTiflashReplicaCounts({ placement }: Cluster): readonly num
 }
 
 /**
- * Returns the plan with the replica counts of the statements, for sizing. A dump of the rules takes priority, but it
- * does not name tables. With a dump, a statement therefore applies only if some dumped rule has the same count.
+ * Returns the plan with the replica counts of the statements, for sizing. A dump of the rules overrides the statements,
+ * but has no table names to match them by. So with a dump, a statement applies only if some dumped rule has its count.
  */
 export function withStatedReplicas(cluster: Cluster, plan: Plan | undefined): Plan | undefined {
   const { planned } = statedReplicas(cluster, plan);
@@ -172,8 +169,8 @@ export function statementsInForce(cluster: Cluster, plan: Plan | undefined): Set
 }
 
 /**
- * Returns the highest replica count that a dump of the rules, or else a statement, gives any table, whether or not
- * the plan lists it.
+ * Returns the highest replica count of any table, even one that the plan does not list. It uses the dump of the rules
+ * if there is one, and the statements otherwise.
  */
 export function mostStatedReplicas(cluster: Cluster, plan: Plan | undefined): number {
   const counts =

@@ -1,7 +1,7 @@
 /**
- * Handles TiFlash replicas whose placement rule no file gives. They are assumed to be spread by PD's location labels.
- * TiDB spreads them only if the `SET TIFLASH REPLICA` statement has `LOCATION LABELS`, so the answers list this
- * assumption.
+ * Handles TiFlash replicas whose placement rule is unknown. Regionwise assumes that they are spread by PD's location
+ * labels. The answers state this assumption, because TiDB spreads replicas only if the `SET TIFLASH REPLICA` statement
+ * has `LOCATION LABELS`.
  */
 
 import { groupBy } from '../../../base/collections/maps';
@@ -19,9 +19,9 @@ import { dumpedTiflashReplicaCounts, type TiflashSetting } from './replicas';
 export const defaultTiflashReplicas = 2;
 
 /**
- * Returns the lowest TiFlash replica count among the tables that have several replicas and whose location labels no
- * file gives. Returns undefined if there is no such table, or if a dump has TiFlash rules. If no table has any
- * replica, returns the default count. A table's `tiflash` is its replica count.
+ * Returns the lowest TiFlash replica count (`tiflash`) among the tables with several replicas and unknown location
+ * labels. Returns the default count if no table has any replica. Returns undefined if a dump has TiFlash rules, or if
+ * there are replicas but no table qualifies.
  */
 export function unlabelledReplicas(cluster: Cluster, tables: readonly TiflashSetting[]): number | undefined {
   if (dumpedTiflashReplicaCounts(cluster)?.length) return undefined;
@@ -34,8 +34,8 @@ export function unlabelledReplicas(cluster: Cluster, tables: readonly TiflashSet
 }
 
 /**
- * Returns the assumption that replicas are spread. Empty unless it matters, which is when one failure domain has
- * enough TiFlash stores to hold all `replicas`.
+ * Returns the assumption that replicas are spread, if it matters: that is, if one failure domain has enough TiFlash
+ * stores to hold all `replicas`.
  */
 export function spreadAssumption(
   replicas: number | undefined,

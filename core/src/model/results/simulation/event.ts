@@ -11,6 +11,6 @@ export interface SimulatedEvent {
   readonly subject: Words;
   /** The readable name of `subject`. */
   readonly name: Words;
-  /** The line of the scenario's event that caused this one, counted from 0. */
+  /** The line in the scenario file that caused this event, counted from 0. */
   readonly line?: number;
 }

@@ -20,14 +20,14 @@ export interface OutageResult {
   readonly sentence: Words;
 }
 
-/** A period in which the fraction `share` of the data or of the requests is affected. `toMs` is null if it does not end. */
+/** A time span in which some `share` of the data or of the requests is affected. `toMs` is null if it does not end. */
 interface Span {
   readonly share: number;
   readonly fromMs: number;
   readonly toMs: number | null;
 }
 
-/** Returns the lasting span with the highest share times duration. A span without an end is worse than all that end. */
+/** Returns the lasting span with the highest `share * duration`. An endless span is worse than any other. */
 export function worstLasting<AnySpan extends Span>(spans: readonly AnySpan[]): AnySpan | undefined {
   const durationMs = ({ fromMs, toMs }: Span) => (toMs ?? Number.POSITIVE_INFINITY) - fromMs;
   const cost = (span: Span) => span.share * durationMs(span);

@@ -6,7 +6,7 @@
 
 import type { Words } from '../../../base/messages/rendered';
 
-/** A state at one moment, and the data that losing the primary data centre would cost in that state. */
+/** The state of DR auto-sync at one moment, and which data would be lost if the primary data centre failed then. */
 export interface DrMoment {
   readonly tMs: number;
   readonly state: 'sync' | 'async_wait' | 'async' | 'sync_recover';

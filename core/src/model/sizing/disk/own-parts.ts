@@ -50,8 +50,8 @@ export function nonRegionPartsReader(
           formulaPart('temporary', sheet, subject.workload.knowsData ? 'tidb_temporary' : 'tidb_logs'),
         );
       case 'pd':
-        // A disk that is still to be chosen should have the advised size. An existing disk only needs to hold the
-        // files.
+        // If the disk size is not given yet, add a reserve to reach the recommended size. An existing disk only needs
+        // to hold PD's files.
         return cachedParts(`pd ${resources.diskBytes === undefined}`, () => [
           ...formulaPart('data', sheet, 'pd_files'),
           ...(resources.diskBytes === undefined ? formulaPart('reserve', sheet, 'pd_reserve') : []),
@@ -72,8 +72,8 @@ export function nonRegionPartsReader(
 }
 
 /**
- * Returns the parts of Prometheus under TiUP. With a retention size, TiUP sets no retention time, and the data grows
- * to that size.
+ * Returns the disk parts of a Prometheus that TiUP deploys. If the topology gives a retention size, the data grows to
+ * that size, because TiUP then sets no retention time.
  */
 function tiupPrometheusParts(sheet: Sheet, { node }: Instance): DiskPart[] {
   const fieldText = (key: string) => asScalar(find(asMap(node), key)?.value)?.text;

@@ -19,7 +19,7 @@ export interface LsmSettings {
   readonly dynamicLevelBytes: boolean;
 }
 
-/** Returns the fraction of all keys in a level of `size` after it has received `writes`. */
+/** Returns the new size of a level after it has received `writes`. Only writes to keys that it lacks make it grow. */
 export function sizeAfterMerge(size: number, writes: number): number {
   return size - (1 - size) * Math.expm1(-writes);
 }
@@ -44,13 +44,13 @@ export function levelBytes(settings: LsmSettings, lastBytes: number): number[] {
 }
 
 /**
- * Returns the size of the batches that a level passes to the next level, which is the number of writes between two
- * compactions of one key. The level holds the fraction `size` of all keys, and receives batches of `batch` writes.
- *
- * Compaction picks the densest file, so a key range is compacted when it has about twice the level's mean density.
- * The resulting equation is solved by bisection.
+ * Returns the size of the batches that a level passes down, if it receives batches of `batch` writes. That is the
+ * number of writes between two compactions of one key. Compaction picks the densest file, so a key range is compacted
+ * when it has about twice the level's mean density.
  */
 export function outgoingBatch(size: number, batch: number): number {
+  // In the steady state, keys leave the level as fast as new keys enter it. Bisect for the outgoing batch that has this
+  // many distinct keys per write.
   const targetKeysPerWrite = ((1 - size) * sizeAfterMerge(0, batch)) / batch;
   let [low, high] = [batch, 1 / targetKeysPerWrite];
   for (let step = 0; step < 30; step++) {
@@ -68,8 +68,9 @@ export function outgoingBatch(size: number, batch: number): number {
 const overhangFiles = 0.15;
 
 /**
- * Returns the entries that compaction writes into a level of `size` for each write, if writes arrive in batches of
- * `batch`. Level 0 is compacted whole, so `overhangFiles` does not apply to a compaction from it.
+ * Returns the write amplification of a level of `size`: the entries that compaction writes into it per incoming write.
+ * Writes arrive in batches of `batch`. Level 0 is compacted whole, so `overhangFiles` does not apply to a compaction
+ * from it.
  */
 export function rewritesPerWrite(size: number, batch: number, isFromLevel0: boolean): number {
   return (

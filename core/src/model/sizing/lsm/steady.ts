@@ -38,8 +38,8 @@ export function steadyLsm(
   const lastLevel =
     levelBytes(settings, totalBytes * (compression.bottommost ?? ratioAt(settings.levels - 1))).length + 1;
   const lastRatio = compression.bottommost ?? ratioAt(lastLevel);
-  // Sizes and batches are fractions of all data. Each level receives the batch that the level above passes on.
-  // `upperBytes` sums the levels between level 0 and the last level.
+  // `size` and `batch` are fractions of all data. Each level receives its batch from the level above. `upperBytes` sums
+  // the levels between level 0 and the last level.
   let [batch, compaction, upperBytes] = [batchBytes / totalBytes, 0, 0];
   for (const [index, bytes] of levelBytes(settings, totalBytes * lastRatio).entries()) {
     const size = bytes / ratioAt(index + 1) / totalBytes;

@@ -14,25 +14,25 @@ import type { LoadName } from './process-needs';
 
 export interface MemoryLoad {
   readonly component: Component;
-  /** The name of the input through which the memory formulas of one process receive this load. */
+  /** The name under which this load is an input of the per-process memory formulas. */
   readonly name: LoadName;
   /** The names of the formulas for the number of items and for their bytes. They are undefined if the load is unknown. */
   readonly count: string | undefined;
   readonly memoryFormula: string | undefined;
-  /** The factor that turns `count` and `memory` into totals over all nodes. */
+  /** The factor that turns the values of these two formulas into totals over all nodes. */
   readonly factor: number;
   /** The quantity with which the load grows. */
   readonly grows: GrowingQuantity;
   /**
-   * The number of copies of a Region that the total covers. If it is set, the load is divided among the nodes by
-   * their copies. Otherwise it is divided evenly.
+   * How many copies of each Region the total includes. If set, each node gets a share of the load in proportion to the
+   * copies that it holds. Otherwise the load is divided evenly.
    */
   readonly copies?: number;
 }
 
 /**
- * Returns at least one load for each component. PD is last, so that a shortage on a shared machine is reported for
- * the other component.
+ * Returns at least one load for each component. PD comes last, so that if PD shares a machine with another component, a
+ * shortage there is attributed to that component.
  */
 function memoryLoadsOf(subject: Subject): MemoryLoad[] {
   const { cluster, workload, stores, replicas, copies, measured } = subject;

@@ -53,11 +53,14 @@ export interface MemoryBudget extends SingleBudget {
   readonly processes: readonly BudgetedProcess[];
   readonly system: SystemNeeds;
   /**
-   * The processes of other clusters on the machine. Their memory is one more part named `caches`, which belongs to no
-   * instance.
+   * The processes of other clusters on the machine. The budget lists their memory as an extra part, which is named
+   * `caches` and belongs to no instance.
    */
   readonly tenants: Tenants | undefined;
-  /** False if parts are missing, because they are fractions of a memory size that no file gives. */
+  /**
+   * False if some parts are missing. That happens when a part is a fraction of the memory, and no file gives the
+   * memory's size.
+   */
   readonly isComplete: boolean;
   /** Everything that does not fit. The first excess sets the status. No other code compares memory with its limits. */
   readonly excesses: readonly MemoryExcess[];
@@ -76,8 +79,8 @@ const maxCacheShare = 0.6;
 const idleBudgetCache = remembered((_: Cluster) => new Map<Plan | undefined, readonly MemoryBudget[]>());
 
 /**
- * Returns the budgets without any load, from the settings alone. They need no description, so they are cheap enough
- * for a rule.
+ * Returns the budgets without any load, from the settings alone. This needs no `Description`, so it is cheap enough for
+ * a lint rule.
  */
 export function idleMemoryBudgets(cluster: Cluster, plan?: Plan): readonly MemoryBudget[] {
   const relevantPlan = planOfIdleMemory(plan);
@@ -125,8 +128,9 @@ export function machineBudgets(
 }
 
 /**
- * Adapts `template` to another process that has the same needs and is also alone on its machine. Returns undefined if
- * the two machines differ in memory. Copying saves time, because a keystroke may need a thousand budgets.
+ * Copies `template`, the budget of a process that is alone on its machine, for another lone process with the same
+ * needs. Returns undefined if the two machines differ in memory. Copying saves time, because the editor may compute a
+ * thousand budgets per keystroke.
  */
 function copyFor(
   template: MemoryBudget | undefined,
@@ -156,8 +160,8 @@ function capOf(instance: Instance): number | undefined {
 }
 
 /**
- * Returns the memory available to a budget: the machine's, or the cap of a lone process in a Pod or on an unknown
- * machine.
+ * Returns the memory available to a budget, which is normally the machine's. If a process is alone in a Pod or on a
+ * machine of unknown size, returns its cap.
  */
 function availableMemoryOf(instances: readonly Instance[]): { bytes: number; isCap: boolean } | undefined {
   const machineBytes = Math.max(
@@ -258,7 +262,7 @@ function excessesOf(
       []
     );
   });
-  // If every process exceeds its cap, the excess of the whole machine is left out, unless its status is worse.
+  // If every process exceeds its cap, the machine's excess is listed only if its status is worse than theirs.
   const isWorthListing =
     capExcesses.length < processes.length ||
     (machineExcess?.status === 'failed' && capExcesses.every(({ status }) => status !== 'failed'));

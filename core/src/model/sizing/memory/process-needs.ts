@@ -27,7 +27,7 @@ import { memorySettings } from './settings';
 export interface MemoryPart {
   readonly name: MemoryPartName;
   readonly formula: string;
-  /** The size of the part. The range is sampled when it is read. */
+  /** The size of the part, as low, middle and high estimates. The low and high ends are computed on first use. */
   readonly bytes: Interval;
 }
 
@@ -147,8 +147,8 @@ export function memorySheet(
 }
 
 /**
- * An override that lifts the quota of TiDB's statistics cache, so that the cache holds all tables. It applies if the
- * machine's memory is unknown, because the quota is a share of that memory.
+ * An override that removes the quota of TiDB's statistics cache, so that the cache holds all tables. The real quota is
+ * a share of the machine's memory, so this override is used when that memory is unknown.
  */
 const statisticsWithoutQuota = { name: 'statistics_quota', expression: '1 PB', source: sources.assumption };
 
@@ -231,7 +231,8 @@ function needsOf(kind: ProcessKind, sheet: Sheet): ProcessNeeds {
   return {
     kind,
     sheet,
-    // Keep `queries` even though its middle estimate is 0 in an idle process, because its high end counts.
+    // Drop the empty parts, except `queries`: in an idle process its middle estimate is 0, but its high end still
+    // counts.
     parts: knownParts.filter(({ name, bytes }) => bytes.mid > 0 || name === 'queries'),
     bytes: sum(knownParts.map(({ bytes }) => bytes.mid)),
     cacheBytes: knownParts.find(({ name }) => name === 'block-cache')?.bytes.mid,
@@ -256,8 +257,8 @@ const withoutOperatingSystem = {
 };
 
 /**
- * Returns the bytes that a process contributes to the estimate of the page cache, which is derived from the memory of
- * the processes that store data. A store or Prometheus contributes its idle memory, and any other process 0.
+ * Returns the idle memory of a process that stores data (a store or Prometheus), and 0 for any other process. The size
+ * of the page cache is estimated from the sum of these values.
  */
 export function pageCacheBasisBytes({ role }: Instance, idle: ProcessNeeds): number {
   return role === 'tikv' || role === 'tiflash' || role === 'monitoring' ? idle.bytes : 0;

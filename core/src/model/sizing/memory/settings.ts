@@ -1,6 +1,6 @@
 /**
- * Overrides the defaults of the memory formulas according to settings and versions. An override is an expression, as
- * text, that replaces the formula of its name.
+ * Adapts the memory formulas to a cluster's settings and version. An override names a formula and gives a new
+ * expression for it.
  */
 
 import { remembered } from '../../../base/collections/remembered';
@@ -44,8 +44,8 @@ function byVersion(name: string, expression: string, version: string): Override 
 }
 
 /**
- * Returns an override for each size that is set. `keys` maps the names of formulas to the keys of settings. A size of
- * 0 is skipped, so pass only keys for which 0 means the default.
+ * Returns an override for each size setting that has a value. `keys` maps formula names to setting keys. A size of 0 is
+ * skipped, so pass only keys for which 0 means the default.
  */
 function sizeOverrides({ stated }: InstanceSettings, keys: Readonly<Record<string, string>>): Override[] {
   const overrides: Override[] = [];

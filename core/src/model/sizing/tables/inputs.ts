@@ -21,8 +21,7 @@ const messages = {
 
 export function tableInputs(tables: readonly SizedTable[], regionBytes: number): Inputs {
   const parts = tables.flatMap(({ rows, indexes }) => [rows, indexes]);
-  // These are the Regions beyond those that the bytes alone would fill. They come from small partitions and from
-  // splits by keys.
+  // Small partitions and splits by key count make more Regions than the bytes alone would fill.
   const extraRegions = Math.floor(sum(parts.map(({ regions, bytes }) => regions - bytes / regionBytes)));
   const [hottestTable] = hotTables(tables);
   const unsized = tables.find(({ table, rows }) => rows.bytes > 0 && tableBytes(table) === undefined);

@@ -31,14 +31,14 @@ export interface SizedTable {
 }
 
 /**
- * The mean size of a Region after merging, as a multiple of `mergeBytes`. A single Region seldom reaches 3 times that
- * threshold. Source: tikv/pd pkg/schedule/checker/merge_checker.go, simulated on partitions of equal size.
+ * The mean size of a Region after merging, as a multiple of `mergeBytes`. A merged Region seldom reaches three times
+ * `mergeBytes`. Source: tikv/pd pkg/schedule/checker/merge_checker.go, simulated on partitions of equal size.
  */
 export const mergedSizeFactor = 1.6;
 
 /**
  * Returns the tables with their sizes. `dataBytes` is the whole cluster's data. If the tables exceed it, they are
- * scaled down. Tables without a size share what the others leave of it.
+ * scaled down. Any remainder is divided among the tables whose size is unknown.
  */
 export function sizedTables(
   tables: readonly Table[],
@@ -49,6 +49,7 @@ export function sizedTables(
   const knownBytes = sum(sizes.map((size) => size ?? 0));
   const totalBytes = dataBytes ?? knownBytes;
   const scale = knownBytes > totalBytes ? totalBytes / knownBytes : 1;
+  // Each partition has one key range for its rows, and one for each index.
   const rangeCountOf = (table: Table) => (table.partitions?.value ?? 1) * (1 + indexCount(table));
   const unsizedRanges = sum(tables.filter((_, index) => sizes[index] === undefined).map(rangeCountOf));
   const bytesPerUnsizedRange = Math.max(0, totalBytes - knownBytes) / Math.max(1, unsizedRanges);
@@ -77,8 +78,8 @@ export function sizedTables(
 }
 
 /**
- * Returns the number of Regions in `ranges` key ranges, each of which is the rows or one index of a partition. Each
- * range starts with one Region, which is split by bytes or keys. PD merges small Regions, also across tables.
+ * Returns the number of Regions in `ranges` key ranges. Each range starts with one Region, which is split by bytes or
+ * keys. PD merges small Regions, also across tables.
  */
 function regionsOf(ranges: number, bytes: number, keys: number, limits: RegionLimits): number {
   const { regionBytes, regionKeys, mergeBytes } = limits;

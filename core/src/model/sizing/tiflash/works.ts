@@ -19,7 +19,7 @@ export function tiflashWorks(source: WorkSource): Work[] {
   const [reader, writer]: [Component, Component] = isOnS3
     ? ['tiflash-compute', 'tiflash-write']
     : ['tiflash', 'tiflash'];
-  // The plan's observations were made before any change, so count the nodes of that earlier cluster (`observedOn`).
+  // If the cluster has been changed, `observedOn` is the original, on which the plan's `observed` values were measured.
   const readerNodes = instancesOf(observedOn?.cluster ?? cluster, reader);
   const typicalCores = sheet.value('tiflash_node_cores')?.mid ?? 1;
   const copies = tiflashCopies || 1;
