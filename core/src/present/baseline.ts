@@ -35,16 +35,16 @@ export function baselineOf(result: CheckResult, toBaselinePath: BaselinePath): B
 }
 
 /**
- * Matches the codes whose messages only quote the file, so that their fingerprints are the same in every release of
- * Regionwise. For these codes, a different fingerprint means a different finding. If such a message is changed, the
- * test of released baselines fails, and the message's code must be removed here.
+ * Finding codes whose fingerprints are the same in every release of Regionwise, because their messages only quote the
+ * file. For these codes, a different fingerprint means a different finding. If you change such a message, remove its
+ * code here. Otherwise the test with the baselines of earlier releases fails.
  */
 const stableCodes =
   /^(?:tiup\/(?!cross-cluster)|json\/|yaml\/duplicate-key$|labels\/value-pattern$)|\/unknown-(?:key|field)$/;
 
 /**
- * The codes whose findings have changed both their line and their message since an earlier release of Regionwise.
- * Neither hash matches a baseline from that release.
+ * An earlier release of Regionwise reported these codes on another line and with another message. So in a baseline from
+ * that release, neither hash matches.
  */
 const movedCodes = new Set(['resources/block-caches', 'resources/memory-on-machine']);
 
@@ -55,9 +55,9 @@ interface Matcher {
 }
 
 /**
- * The matchers from strictest to loosest, so that a new finding cannot use up the entry of an unchanged finding. Each
- * compares the file and the code. The first also compares both hashes, the second only the fingerprint, the third only
- * the anchor, and the last neither.
+ * The matchers, tried from strictest to loosest so that a new finding cannot use up the entry of an unchanged one. All
+ * compare the file and the code. In addition, they compare in turn: both hashes, the fingerprint, the anchor, and
+ * nothing.
  */
 const matchers: readonly Matcher[] = [
   { key: keyOf, applies: () => true },
@@ -71,8 +71,8 @@ const matchers: readonly Matcher[] = [
 ];
 
 /**
- * Returns the result without the findings in the baseline. If more findings match an entry than its `count`, only the
- * first ones are removed. `stale` lists the unmatched entries of files that were checked or no longer exist.
+ * Returns the result without the findings in the baseline. An entry removes at most `count` findings, the first that
+ * match. Unused entries are listed in `stale` if their file was checked or no longer exists.
  */
 export function withoutBaselineFindings(
   result: CheckResult,
@@ -117,7 +117,10 @@ export function withoutBaselineFindings(
   return { ...result, files, summary, baseline: { known: known.size, stale } };
 }
 
-/** Splits a finding into one finding for each occurrence. The further occurrences are its related places with `repeat`. */
+/**
+ * Splits a finding into one finding per occurrence. Occurrences after the first are stored in `related`, marked with
+ * `repeat`.
+ */
 function splitOccurrences(finding: FindingResult): FindingResult[] {
   const repeats = finding.related.flatMap(({ range, message, repeat }) =>
     repeat ? { ...finding, range, message, ...repeat } : [],
@@ -129,8 +132,8 @@ function splitOccurrences(finding: FindingResult): FindingResult[] {
 function joinOccurrences([first, ...others]: readonly FindingResult[]): FindingResult[] {
   if (first === undefined) return [];
   const ranges = new Set(others.map(({ range }) => range));
-  // Related places that are not repeats explain the original first occurrence, so they are dropped if it was removed.
-  // In that case `first` is a repeat, and its range is among the related places.
+  // If the baseline removed the original occurrence, `first` is one of the repeats, so its range appears in `related`.
+  // Then keep only repeats in `related`, because the other entries explain the removed occurrence.
   const wasOriginalRemoved = first.related.some(({ range }) => range === first.range);
   return [
     {

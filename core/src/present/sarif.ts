@@ -112,10 +112,7 @@ function physicalLocationOf(path: string, range: Range): object {
   return { artifactLocation: artifactLocationOf(path), region: sarifRegionOf(range) };
 }
 
-/**
- * Converts a range to a SARIF region, which is a range of text with lines and columns from 1. In both, the end column
- * is exclusive.
- */
+/** Converts a range of text to SARIF's form, whose lines and columns count from 1. The end column stays exclusive. */
 function sarifRegionOf({ start, end }: Range): object {
   return {
     startLine: start.line + 1,

@@ -13,9 +13,8 @@ const messages = {
 };
 
 /**
- * Renders the headline, table, figures, notes and next steps. With `showsAll`, it adds the line that names the
- * cluster, and the sections. Each section is folded in a `<details>` element, which a hover cannot show, so
- * `showsAll` does not suit a hover.
+ * Renders the headline, table, figures, notes and next steps. `showsAll` adds the cluster's name and the detail
+ * sections. Do not set it for a hover, which cannot show the sections' `<details>` elements.
  */
 export function summaryMarkdown(
   summary: Summary,

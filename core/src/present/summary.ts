@@ -59,10 +59,7 @@ export interface Section {
   /** An id that is the same in every language, such as `events` or `assumptions`. Several sections may share an id. */
   readonly id: string;
   readonly title: string;
-  /**
-   * A phrase such as `8 events`. It stands for this section in the sentence that tells the user which details are
-   * folded away.
-   */
+  /** A phrase such as `8 events`. It names this section in the list of details that are folded away. */
   readonly contents?: string;
   readonly text?: string;
   readonly items?: readonly ListItem[];

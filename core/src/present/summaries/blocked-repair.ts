@@ -13,7 +13,10 @@ const messages = {
   tiflash: tr('TiFlash {repair}'),
 };
 
-/** Matches a `level` that is empty or names a role. The phrase then speaks of nodes, not of a level such as a zone. */
+/**
+ * Matches an empty text or a role. For these, the phrase is "waits for the nodes" instead of, say, "waits for the
+ * zone".
+ */
 const notALevelPattern = /^(?:|pd|tidb|tiproxy|tiflash)$/;
 
 /**

@@ -29,7 +29,7 @@ const messages = {
 /** The maximum number of diff lines that are shown for each sign. The JSON has all of them. */
 const maxLinesPerSign = 10;
 
-/** The status whose colour each sign of the diff gets. */
+/** Each sign of the diff borrows the colour of a status. */
 const colourBySign = { '+': 'ok', '-': 'failed', '~': 'warning' } as const;
 
 export function changeSummary(result: ChangeResult, language: Language): Summary {
@@ -66,7 +66,8 @@ export function changeSummary(result: ChangeResult, language: Language): Summary
     ...(rows.length > 0 && {
       table: { columns: columns.slice(0, columnCount), rows: rows.map((row) => row.slice(0, columnCount)) },
     }),
-    // A refused change names a current outage in its verdict already, so only an accepted change gets a note on it.
+    // Add a note on the current outage only if the change is accepted. The verdict of a refused change already mentions
+    // the outage.
     notes: [
       ...(currentOutage === undefined || !result.ok ? [] : [{ text: currentOutage.sentence }]),
       ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes }]),
@@ -83,8 +84,8 @@ function lineText({ sign, subject, from, to }: DiffLine, language: Language): st
 }
 
 /**
- * Returns a step's impact. If the change as a whole `isReversible`, a step without a rollback (`isFinal`) only cleans
- * up, so it is not flagged.
+ * Returns a step's impact. `step.isFinal` means that the step has no rollback. If the change as a whole is reversible,
+ * such a step only cleans up, so it is not flagged.
  */
 function impactOf(step: ChangeStep, isReversible: boolean, language: Language): Value | '' {
   const words = [

@@ -1,7 +1,4 @@
-/**
- * Builds the table that compares the clusters that the `design` command proposes. A design's `survives` is the level
- * whose failure it tolerates, and `holds` is the chance that it lasts until the horizon.
- */
+/** Builds the table that compares the results of the `design` command. */
 
 import { type Format, type Template, tr, verbatim } from '../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
@@ -60,6 +57,7 @@ export function designTitle(design: Design, { designs, recommended }: DesignResu
     return format(
       name === 'cheapest' && name === recommended ? messages.recommendedAndCheapest : designNames[name],
     );
+  // `survives` is the level whose failure a design tolerates. If it is the same, the extra safety comes from replicas.
   if (survives === designs[0]?.survives) return format(messages.replicas, { replicas });
   return format(survives === 'region' ? messages.region : messages.zone);
 }
@@ -85,6 +83,7 @@ export function comparisonOf(result: DesignResult, format: Format): Table {
       [
         designTitle(design, result, format),
         costOf(design),
+        // `holds` is the chance that the design lasts until the horizon.
         format(messages.likely, { share: printLikelihood(design.holds) }),
         riskText(design, format),
         design.nodes

@@ -88,7 +88,7 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
   const guesses = result.guesses.map(({ sentence }) => sentence);
   const horizonText = format(messages.horizon, { horizon: result.horizon });
   const objectiveCosts = result.objectiveCosts.map(({ text }) => format(messages.sentence, { text }));
-  // If no design is possible, the summary gives the first reason, and `instead` lists changes to the plan that help.
+  // If no design is possible, show the first reason, and the changes to the plan that would help (`result.instead`).
   const parts =
     recommended === undefined
       ? {
@@ -181,8 +181,8 @@ function tableOf(design: Design, format: Format): Table {
   // `machines` is set only if nodes share machines. It is 0 for PD on the machines of TiDB.
   const sharesMachines = nodes.some(({ machines }) => machines !== undefined);
   const zones = [...new Set(nodes.flatMap(({ byZone }) => Object.keys(byZone)))];
-  // Returns two cells: the count, such as `6 (+2)` if two of six nodes are new, and the counts by zone, such as `2 +
-  // 2 + 2`.
+  // Returns two cells, such as `6 (+2)` and `2 + 2 + 2`: the count with the new nodes in brackets, and the counts by
+  // zone.
   const countCells = (nodeGroups: readonly DesignNodes[]) => {
     const [count, added] = [
       sum(nodeGroups.map((group) => group.count)),
@@ -231,8 +231,8 @@ function machineText(nodes: DesignNodes, format: Format): string {
 }
 
 /**
- * Formats the size of a machine, such as `16 cores, 64 GiB, 2 TB`. For a Pod, the machine is the Kubernetes Node to
- * buy (`node`). Otherwise it is the hardware of one node (`each`).
+ * Formats the size of the machine to buy, such as `16 cores, 64 GiB, 2 TB`. On Kubernetes, that is the Kubernetes Node
+ * that hosts the Pod, not the Pod itself.
  */
 export function machineSize(
   { machines, each: nodeSize, node: machine = nodeSize }: DesignNodes,

@@ -1,7 +1,6 @@
 /**
- * Builds the table cells that show what a failure does to the service and how it is repaired. A cell has the mark of
- * the condition that the failure breaks. A failure's `healing` describes the repair of TiKV's copies, and
- * `healing.tiflash` describes the repair of TiFlash's replicas.
+ * Builds the table cells that show what a failure does to the service and how it is repaired. If the failure breaks a
+ * condition, the cell shows the mark of that breach.
  */
 
 import { formatIn, type Language, message, tr } from '../../base/messages/message';
@@ -103,8 +102,8 @@ export function serviceCell(
 }
 
 /**
- * Returns why copies on TiKV and TiFlash stay or may stay missing. The reason for TiKV is omitted if its repair is
- * routine.
+ * Explains why missing copies are not rebuilt, or may not be. `healing` describes TiKV's repair, and `healing.tiflash`
+ * TiFlash's. TiKV's reason is omitted if its repair is routine (automatic or not needed).
  */
 export function repairNote(
   { healing }: FailureResult,
@@ -121,7 +120,10 @@ export function repairNote(
   );
 }
 
-/** Returns a cell such as `✓ automatic` or `– waits for the zone`. It names TiFlash if only its replicas stay missing. */
+/**
+ * Returns a cell such as `✓ automatic` or `– waits for the zone`. The text mentions TiFlash if TiFlash's replicas are
+ * the only ones that stay missing.
+ */
 export function repairCell(failure: FailureResult, language: Language): Value {
   const format = formatIn(language);
   const { domains, service, healing, heals: restoresEveryCopy, breaches } = failure;

@@ -84,7 +84,7 @@ export function importSummary(result: ImportResult, language: Language, isWritte
     ]),
   };
   const [mainFile = ''] = files;
-  // The first file is the topology. An import of tables yields only a plan.
+  // The first file is the topology, unless only tables were imported. Then it is a plan.
   const hasTopology = !mainFile.endsWith('.plan.yaml');
   // If no table size is known, the `design` command needs the total size as a flag.
   const hasSize =

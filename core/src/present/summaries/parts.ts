@@ -18,7 +18,7 @@ const messages = {
 
 export interface SummaryOptions {
   readonly language: Language;
-  /** The paths and flags that name the same cluster to another command. Default: the path of its topology. */
+  /** The paths and flags that select this cluster on a command line. Default: the path of its topology. */
   readonly input?: readonly string[];
 }
 
@@ -59,12 +59,12 @@ export function detailSection(text: string, format: Format): Section {
 type Answer = Warned & { readonly path: string; readonly assumptions: readonly string[] };
 
 /**
- * Completes a summary: adds the assumptions, drops empty sections, and chooses the next steps. The next steps are the
- * first of these that applies:
- * - the steps that end a current outage,
- * - the given steps, if `isUrgent` says that they repair a running cluster,
- * - the step of fixing the errors, if the files have errors,
- * - the given steps.
+ * Completes a summary: adds the assumptions, drops empty sections, and chooses the next steps. The first matching case
+ * decides the steps:
+ * - The cluster has an outage now: the steps that end it.
+ * - The caller's steps repair a running cluster (`isUrgent`): those steps.
+ * - The files have errors: one step that says to fix them.
+ * - Otherwise: the caller's steps.
  */
 export function summaryOf(
   result: Answer,

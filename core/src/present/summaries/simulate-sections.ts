@@ -1,6 +1,6 @@
 /**
- * Builds the folded sections of the `simulate` command: expectations, events, operations, stores, load and the range
- * of the repair.
+ * Builds the folded sections of the `simulate` command: expectations, events, operations, stores, load, and the low and
+ * high estimates of the repair.
  */
 
 import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
@@ -69,7 +69,7 @@ function sourceOf(path: string | undefined, line: number | undefined): Value['so
   return path === undefined || line === undefined ? undefined : { path, line };
 }
 
-/** Joins who an event is about and what happens, such as `z2 fails`. No space follows a Chinese character. */
+/** Joins an event's subject and predicate, as in `z2 fails`. No space follows a Chinese character. */
 export function eventSentence({ name, what }: Pick<SimulatedEvent, 'name' | 'what'>): string {
   return /\p{Script=Han}$/u.test(name) ? name + what : `${name} ${what}`;
 }

@@ -76,14 +76,14 @@ function acceptedValue({ series = [] }: SimulateResult, writes: WritesResult, la
   if (limit === null) {
     // Nothing limited the writes. `written` is the rate in bytes per second at one point in time.
     const rate = printBytes(Math.max(0, ...series.map(({ written }) => written)));
-    // `writes.growth` is set if only the plan's growth is simulated. The note then omits the total of the written
-    // bytes. Most of the writes replace rows, so the total would be mistaken for a huge growth.
+    // If the writes only simulate the plan's growth (`writes.growth`), omit the total of the written bytes. Readers
+    // would mistake that total for the growth, although most writes only replace rows.
     const note = format(writes.growth ? messages.rate : messages.allAccepted, { ...bytes, rate });
     return { text: render(printShare(1), language), note };
   }
   return {
     text: render(printShare(acceptedBytes / offeredBytes), language),
-    // Downtime is not marked here, because it has its own figure and its own goal.
+    // Writes lost to downtime get no mark here, because downtime has its own figure and its own goal.
     status: limit === 'unavailable' ? undefined : limit === 'disk-space' ? 'failed' : 'warning',
     note:
       format(messages.partlyAccepted, bytes) + punctuation(language).semicolon + format(limitTexts[limit]),

@@ -1,6 +1,6 @@
 /**
- * Builds the summary of the `simulate` command: downtime, data lost, repair, and TiFlash or the peak load. In the
- * result, `failure` is empty if nothing fails, and `healsMs` is the time at which a temporary failure ends.
+ * Builds the summary of the `simulate` command. Its figures are the downtime, the data lost, the repair, and either the
+ * state of TiFlash or the peak load.
  */
 
 import { formatIn, type Language, render, type Template, tr, translate } from '../../base/messages/message';
@@ -81,13 +81,14 @@ const maxFigures = 4;
 /** The smallest growth of a disk's fill, as a fraction, that is reported. */
 const minReportedGrowth = 0.005;
 
-/** The operations that the figures about writes cover already. */
+/** These operations are left out of the "Operations" figure, because the figures about writes report them. */
 const dataOperations: readonly string[] = ['write', 'delete', 'drop', 'split'];
 
 /** Returns the summary of a simulation, with up to four figures. All times count from the first event. */
 export function simulateSummary(result: SimulateResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
+  // `failure` is empty if nothing fails. `healsMs` is the time at which a temporary failure ends.
   const { cluster, scenario, failure, healsMs, horizonMs, verdict, writes, outage } = result;
   const figure = (label: Template, value: Value): SummaryFigure => ({ label: format(label), ...value });
   const repair = repairValue(result, language);
@@ -116,7 +117,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
           ...(tiflash ? [figure(messages.tiflash, tiflash)] : []),
           ...(!tiflash || load.status ? [figure(messages.load, load)] : []),
         ];
-  // Only four figures are shown, and the others become notes. Figures with a status are the first to be kept.
+  // Only four figures are shown, and the others become notes. Figures with a status have priority.
   const overflowFigures = [
     ...allFigures.filter(({ status }) => status),
     ...allFigures.filter(({ status }) => !status),
@@ -166,11 +167,13 @@ function figuresWithWrites(
   );
   const load = loads.length === 0 ? undefined : loadValue({ ...result, load: loads }, language);
   const isDisturbed = hasFailure || operations.length > 0;
-  // Full disks refuse only writes, possibly on and off. That counts against accepted writes, not as downtime.
+  // A full disk (`fullMs` is set) refuses only writes, and may do so intermittently. That shows in the figure for
+  // accepted writes, and does not count as downtime.
   const hasDowntime = hasFailure || (isDisturbed && writes.fullMs === null);
   return [
     figure(messages.downtime, hasDowntime ? downtimeValue(result, language) : undefined),
     figure(messages.dataLost, loss.status || result.recovery ? loss : undefined),
+    // The disk figure comes early if the result reports the data's growth, and otherwise near the end.
     writes.growth && disk,
     accepted,
     figure(messages.repair, hasFailure ? repairValue(result, language) : undefined),
@@ -221,7 +224,7 @@ function downtimeValue(result: SimulateResult, language: Language): Value {
   }
   const lastingDisturbance = lastingErrors(errors);
   const peak = lastingDisturbance?.share ?? errors.reduce((most, { share }) => Math.max(most, share), 0);
-  // `isPdLeaderAssumed` means that PD members fail, and that the unknown PD leader is assumed to be among them.
+  // If PD members fail and PD's leader is unknown, the leader is assumed to be among them (`isPdLeaderAssumed`).
   const [waiting, disturbed] =
     client.isPdLeaderAssumed && lastingDisturbance === undefined
       ? [messages.allWaiting, messages.allDisturbed]
@@ -268,7 +271,10 @@ function lossValue(result: SimulateResult, language: Language): Value {
     : { text: format(messages.none) };
 }
 
-/** Returns the repair figure if the failure needs no repair. A store that was already down or leaving may need one. */
+/**
+ * Returns the repair figure for a failure that needs no repair. The figure says so if a store needs repair anyway,
+ * because it was already down or leaving.
+ */
 function valueWithoutRepair(result: SimulateResult, language: Language): Value {
   const status = markOf(result, 'repair');
   return { text: formatIn(language)(status === undefined ? messages.notNeeded : messages.earlier), status };
@@ -338,7 +344,10 @@ function peakLoad({ load }: SimulateResult): LoadResult | undefined {
   );
 }
 
-/** Returns a note on the fullest disk if it is nearly full or operations moved data, unless a figure shows it. */
+/**
+ * Returns a note on the fullest disk, if that disk is nearly full or an operation moved data. Returns no note if a
+ * figure already shows the disk.
+ */
 function fullestDiskNote(result: SimulateResult, language: Language): Value[] {
   const { load, stores, operations, writes } = result;
   const addresses = new Set(stores.map(({ address }) => address));

@@ -40,7 +40,7 @@ const messages = {
   later: tr('In month {month}'),
 };
 
-/** The sum of a budget's parts that have the same name. */
+/** The total of all parts with the same name in one budget. */
 export interface NamedPart {
   readonly name: PartName;
   readonly label: string;
@@ -58,7 +58,7 @@ export function isMainPartKnown({ resource, components, parts, neededBytes }: Bu
   return isStoreDisk ? hasPart('reserve') : neededBytes.mid > 0;
 }
 
-/** Returns the budget of a component that has the least room. */
+/** Returns the tightest of a component's budgets for a resource. */
 export function tightestBudgetOf(
   budgets: readonly Budget[],
   resource: Budget['resource'],
@@ -104,7 +104,7 @@ export function namedParts(budget: Budget, language: Language): NamedPart[] {
     });
 }
 
-/** Formats bytes in the units, binary or decimal, in which the budget's total is round: 64 GiB, but 4 TB. */
+/** Formats bytes in binary or decimal units, whichever make the budget's total a round number: 64 GiB, but 4 TB. */
 export function printBudgetBytes(budget: Budget, bytes: number): string {
   return printBytes(bytes, unitFamilyOf(budget));
 }

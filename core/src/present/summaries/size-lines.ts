@@ -1,7 +1,6 @@
 /**
- * Builds the lines below the table of the `size` command: storage, memory, S3 and hot data. The first two are
- * compared with the usual rule of thumb. A profile is a set of formulas: `textbook` follows that rule, and `physical`
- * models the hardware. A figure whose name ends in `@profile` has its value under the profile that was not chosen.
+ * Builds the lines below the table of the `size` command: storage, memory, S3 and hot data. The first two are compared
+ * with the usual rule of thumb, which is what the `textbook` profile computes.
  */
 
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
@@ -66,6 +65,7 @@ function storageLine(result: QuickSizeResult, language: Language): SummaryFigure
     'logical',
     'replicated',
     'provisioned',
+    // The suffix `@profile` selects a figure's value under that profile.
     isTextbook ? 'provisioned@physical' : 'provisioned@textbook',
   ].map((name) => figureNamed(result, `storage.${name}`));
   if (!data?.value || !replicated || !provisioned || !provisionedByOtherProfile) return undefined;
@@ -82,8 +82,8 @@ function storageLine(result: QuickSizeResult, language: Language): SummaryFigure
   const [ifEstimated, ifGiven] = isTextbook
     ? [messages.compressed]
     : [messages.usualFactor, messages.measured];
-  // The size is estimated if its formula has a compression ratio. Otherwise it is given. If both profiles then agree,
-  // both use PD's own count, so there is no usual factor to compare with.
+  // The size is an estimate if its formula has a compression ratio. Otherwise it is given, by the plan or by PD. PD's
+  // count is the same under both profiles, so there is then nothing to compare.
   const template = compression
     ? ifEstimated
     : provisionedByOtherProfile.value === provisioned.value

@@ -1,8 +1,4 @@
-/**
- * Builds the summary of the `size` command, with one row for each component. A component's `Need` has the `present`
- * and the needed `count` of nodes. Its `because` names what sets that count, and `short` is null if the nodes are
- * enough.
- */
+/** Builds the summary of the `size` command, with one row for each component. */
 
 import { costIn, priceAfterOrder } from '../../answers/size/bill';
 import { monthName } from '../../answers/size/dates';
@@ -137,7 +133,10 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   });
 }
 
-/** Returns a note if the nodes are enough but their chance to last is too low, unless the headline says so. */
+/**
+ * Returns a note if the nodes are enough, but their chance of lasting until the horizon is too low. Omits it if the
+ * headline already says so.
+ */
 function lastingNotes(result: SizeResult, format: Format): string[] {
   const { lasts: chanceToLast, outcome } = result;
   if (chanceToLast === null || chanceToLast >= recommendedShare || isEnough(result.needs) === false)
@@ -157,7 +156,7 @@ export function isHeadlineAboutNodeCount({ status, headline, conditions }: Answe
   return status !== 'ok' && headlineCondition?.what === 'nodes';
 }
 
-/** Returns a sentence on the second month in which nodes must be added, if the headline names the first. */
+/** Returns "Then add … by …" for the second purchase of nodes, if the headline announces the first purchase. */
 function secondAdditionSentence({ additions, outcome }: SizeResult, language: Language): string | undefined {
   const [, secondBatch, thirdBatch] = groupBy(additions, ({ month }) => month).values();
   if (secondBatch === undefined || !isHeadlineAboutNodeCount(outcome)) return undefined;
@@ -172,7 +171,7 @@ function secondAdditionSentence({ additions, outcome }: SizeResult, language: La
   });
 }
 
-/** Returns notes on the month that a growing bill refers to, and on the bill with the new nodes. */
+/** Returns up to two notes: which month the bill is for (if it grows), and what it is with the new nodes. */
 function billNotes(result: SizeResult, format: Format): string[] {
   const grows =
     result.forecast.length > 0 && result.bill.some(({ costPerMonth: { low, high } }) => low < high);
@@ -279,6 +278,7 @@ function needsTable(result: SizeResult, language: Language): Table {
 
 /** Returns the cells of the columns *Has* and *Needs*. *Has* counts only the nodes that are in service. */
 function countCells(need: QuickSizeResult['needs'][number], language: Language): Cell[] {
+  // `count` is the needed number of nodes. `short` describes the shortage, and is null if there is none.
   const { present, outOfService, count, safeCount = 0, because, short } = need;
   // If the load is unknown, `count` only repeats the present number of nodes.
   const isCountKnown = because !== null || short !== null || count.mid !== present;
@@ -304,6 +304,7 @@ function countCells(need: QuickSizeResult['needs'][number], language: Language):
 function nodeSection(needs: readonly Need[], language: Language): Section {
   const format = formatIn(language);
   const rows = needs.map(({ component, each, because }) => {
+    // `because` names what determines the needed number of nodes.
     const reason =
       because === null
         ? messages.unknown
@@ -370,7 +371,10 @@ function nextSteps(
   return measureNext.slice(0, 1).map(({ sentence, key }) => ({ title: sentence, commands: [], keys: [key] }));
 }
 
-/** Returns the table of all figures, each beside `name@profile`: its value under the other set of formulas. */
+/**
+ * Returns the table of all figures, with their values under both profiles. The other profile's figures are named
+ * `name@profile`.
+ */
 function figureSection(figures: readonly Figure[], language: Language): Section {
   const format = formatIn(language);
   const chosenProfileFigures = figures.filter(({ name }) => !name.includes('@'));

@@ -102,8 +102,8 @@ function failureRow(failure: FailureResult, language: Language): Cell[] {
   const overloadTexts = overloaded
     .map((overload) => render(overloadMessage(overload), language))
     .filter((text) => !service.text.endsWith(text));
-  // Show the overloads only if the service stays up, or if an overload makes it fail. If the service fails, its cell
-  // has a `note` only when an overload is the cause.
+  // Hide the overloads if the service fails for another reason. The cell of a failed service has a `note` only if an
+  // overload is the cause.
   const showsLoad = overloadTexts.length > 0 && (service.status !== 'failed' || service.note !== undefined);
   // The repair is routine if none is needed, or if PD rebuilds every copy on a machine of its own.
   const isRepairRoutine =

@@ -39,7 +39,10 @@ const messages = {
   why: tr('Find out why PD cannot repair the loss of {domain}.'),
 };
 
-/** The failures of one level across all data classes. `one` is the worst loss of one domain, and `two` that of two. */
+/**
+ * The failures of one level across all data classes. `one` is the worst loss of a single domain, and `two` is the worst
+ * loss of two domains.
+ */
 interface Level {
   readonly name: string;
   readonly failures: readonly FailureResult[];
@@ -47,7 +50,7 @@ interface Level {
   readonly two: WorstFailure | undefined;
 }
 
-/** The mark for each answer to the question that `--down` or `--require` asks: whether taking nodes down is safe. */
+/** The marks for the question of `--down` and `--require`: is it safe to take nodes down? */
 const safetyStatus = { safe: 'ok', unsafe: 'failed', unknown: 'unknown' } as const;
 
 /** The maximum number of rows in the table. If there are more levels, those just below the coarsest are left out. */
@@ -115,8 +118,8 @@ function levelsOf({ levels, classes = [], stores }: SurviveResult): Level[] {
     return { name, failures, ...levelSummary({ ...firstLevel, failures }) };
   });
   const [finest, ...coarser] = allLevels;
-  // Keep the store level only if the loss of a machine is harmful, and the loss of a store has a different effect. The
-  // headline names the smallest harmful failure.
+  // Keep the store level only if losing a machine is harmful, and losing a store has a different effect. The headline
+  // names the smallest harmful failure, which may then be a store.
   const harmOf = (level?: Level) => `${level?.one?.state} ${level?.one?.example.unavailable.toFixed(3)}`;
   const differsFromNextLevel = harmOf(coarser[0]) !== harmOf(finest);
   const isFinestStoreLevel = finest?.name === 'store';
@@ -169,8 +172,8 @@ function rowsOf(levels: readonly Level[], { classes = [] }: SurviveResult, langu
 }
 
 /**
- * Returns the worst pair of failed domains that takes data offline but leaves PD and TiDB running. That pair needs its
- * own row if the level's worst pair stops PD or TiDB, and so would hide it. Returns undefined otherwise.
+ * Returns the worst loss of two domains that takes data offline but leaves PD and TiDB running. It needs a row only if
+ * the level's worst pair hides it, by stopping PD or TiDB without losing data. Otherwise the result is undefined.
  */
 function worstDataOnlyPair({ name, failures, two }: Level): WorstFailure | undefined {
   if (two === undefined || two.example.lost > 0 || !stopsService(two.example.service)) return undefined;
@@ -181,8 +184,8 @@ function worstDataOnlyPair({ name, failures, two }: Level): WorstFailure | undef
 }
 
 /**
- * Returns the failure with the worst repair. A repair that waits has no mark, but ranks as worse than a repair that
- * finishes.
+ * Returns the failure with the worst repair. `repairCell` gives no status if the repair has to wait or is not needed,
+ * so these two cases get names here.
  */
 function worstRepair(failures: readonly FailureResult[]): FailureResult | undefined {
   const rank = (failure: FailureResult) => {
@@ -195,7 +198,9 @@ function worstRepair(failures: readonly FailureResult[]): FailureResult | undefi
   );
 }
 
-/** Returns the next steps. The commands built here change nothing, so they need not be tried on the model first. */
+/**
+ * Returns the next steps to suggest. The commands built here only read, so their effect on the cluster needs no check.
+ */
 function nextSteps(
   result: SurviveResult,
   levels: readonly Level[],

@@ -48,8 +48,8 @@ const messages = {
 };
 
 /**
- * Formats a number of Regions. If the Regions are generated (`made`) instead of read from a dump, it shows a share,
- * because their total may be only assumed.
+ * Formats a number of Regions. For a generated sample (source `made`), returns a percentage instead, because the total
+ * may be only assumed.
  */
 export function regionAmount({ source, count }: RegionCounts, regions: number, language: Language): string {
   return source === 'made' ? render(printShare(regions / Math.max(1, count)), language) : String(regions);
@@ -163,7 +163,6 @@ function regionSections({ rules, orphans, operators, tried }: RegionWhy, languag
     text: sentence,
     items: steps.map(toListItem),
   });
-  // An orphan is a peer that no placement rule needs.
   const orphanNotes = orphans.length === 0 ? [] : [format(messages.orphans, { peers: orphans.join(', ') })];
   return [
     ruleSection(rules, language, ...orphanNotes),

@@ -55,10 +55,7 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
   });
 }
 
-/**
- * Returns how many Regions satisfy their rules (`well`), are being repaired (`helped`), and cannot be repaired
- * (`stuck`).
- */
+/** Returns three counts of Regions: `well` (they satisfy their rules), `helped` (PD is repairing them) and `stuck`. */
 function regionFigures({ regions }: OverallWhy, language: Language): SummaryFigure[] {
   const format = formatIn(language);
   // The source `made` means that the Regions are generated and not from a dump, so their count is not shown.
