@@ -30,7 +30,7 @@ export interface RuleContext {
   readonly locatedStores: (role: 'tikv' | 'tiflash') => readonly LocatedStore[];
   /** Returns the stores in the form that placement rules are matched against. */
   readonly ruleStores: () => readonly RuleStore[];
-  /** Returns the location of an instance. PD and TiDB take that of the stores on their machine. */
+  /** Returns the location of an instance. PD and TiDB get their location from the stores on the same machine. */
   readonly locationOf: (instance: Instance) => InstanceLocation;
   /** Returns the topology with TiUP's defaults filled in. On Kubernetes it has no instances. */
   readonly topology: () => EffectiveTopology;

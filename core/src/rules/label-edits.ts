@@ -48,7 +48,9 @@ export function addLabels(store: Instance, labels: Readonly<Record<string, strin
   return addToConfig(config, labels);
 }
 
-/** Returns edits that add labels to `server.labels`, dotted or nested as the configuration already is. */
+/**
+ * Returns edits that add labels to `server.labels`. They follow the configuration's style: dotted keys or nested maps.
+ */
 function addToConfig(config: MapNode, labels: Readonly<Record<string, string>>): readonly Edit[] {
   const dotted = config.pairs.find(({ key }) => key.text === 'server.labels');
   if (dotted !== undefined) return addToMap(config, ['server.labels'], labels);

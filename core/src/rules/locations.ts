@@ -21,7 +21,9 @@ export interface Level {
 export interface LocatedStore {
   readonly instance: Instance;
   readonly labels: readonly (Label | undefined)[];
-  /** The key of the store's domain at each level, up to its first missing label: the lower-case values, one per line. */
+  /**
+   * The key of the store's domain at each level, such as `['z1', 'z1\nr1']`. The list ends at the first missing label.
+   */
   readonly domainKeys: readonly string[];
 }
 
@@ -64,7 +66,10 @@ export function labelOf(instance: Instance, key: string): Label | undefined {
   return found === undefined || found.value === '' ? undefined : found;
 }
 
-/** These two functions map a list like `Array.map`, and reuse the results for the items that are unchanged. */
+/**
+ * Cached versions of `Array.map`, which reuse the results for unchanged items. The second argument is an extra cache
+ * key.
+ */
 const cachedCompleteness = rememberedEach<LocatedStore, boolean>();
 const cachedLocations = rememberedEach<Instance, LocatedStore>();
 

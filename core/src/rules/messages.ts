@@ -56,7 +56,9 @@ export function deferredFix(template: Template, makeEdits: () => readonly Edit[]
   };
 }
 
-/** Returns a fix that writes another value. Pass `safeFix` as `makeFix` if no other value can be meant. */
+/**
+ * Returns a fix that replaces the text at `at`. Pass `safeFix` as `makeFix` if `value` is the only possible correction.
+ */
 export function valueFix(at: Place, value: string, makeFix: typeof safeFix = choiceFix): Fix[] {
   return makeFix(tr('Change it to {value}'), { value }, [{ at, newText: value }]);
 }

@@ -15,9 +15,9 @@ type CheckResult = { readonly checkIndex: number } & (
 );
 
 /**
- * Returns a function that registers checks. That function takes a check of one item, and returns a check of a whole
- * list. The first check that runs on a list also computes the results of all other registered checks. If a check
- * throws, the exception is stored, and is rethrown only when that check's own results are read.
+ * Creates a registry of checks, and returns its register function. Registering turns a check of one item into a check
+ * of a whole list. The first check to run on a list computes the results of all registered checks. If a check throws,
+ * the exception is stored, and is rethrown only when that check's own results are read.
  */
 export function perItemChecks<Item extends object>() {
   const checks: ItemCheck<Item>[] = [];
@@ -58,7 +58,7 @@ export function perItemChecks<Item extends object>() {
   };
 }
 
-/** An empty list that the items without results share. */
+/** Shared by all items that have no results. */
 const noResults: readonly CheckResult[] = [];
 
 function runCheck<Item>(check: ItemCheck<Item>, checkIndex: number, item: Item): CheckResult | undefined {

@@ -1,7 +1,8 @@
 /**
  * Finds a level on which a custom placement rule does not keep its peers apart. PD's `location-labels` apply only to
- * the default rule. Every other rule has its own list, and loses the levels that this list omits. Source: tikv/pd
- * pkg/schedule/placement/fit.go; pingcap/tidb pkg/ddl/placement/bundle.go, newLocationLabelsFromSurvivalPreferences.
+ * the default rule. Every other rule has its own list of labels, and PD ignores any level that is missing from it.
+ * Source: tikv/pd pkg/schedule/placement/fit.go; pingcap/tidb pkg/ddl/placement/bundle.go,
+ * newLocationLabelsFromSurvivalPreferences.
  */
 
 import { groupBy } from '../base/collections/maps';
@@ -11,15 +12,15 @@ import { labelValue } from '../input/cluster/location';
 import type { RuleContext } from './context';
 import { storesFor } from './placement-stores';
 
-/** One of PD's location labels by which a rule does not separate its peers, although its stores would allow that. */
+/** A level, such as `zone`, that a rule omits although the rule's stores span several domains of that level. */
 export interface LostLevel {
   readonly level: string;
-  /** The number of domains of the level that the rule's stores are in. */
+  /** The number of those domains. */
   readonly places: number;
 }
 
 /**
- * Returns the coarsest level that the rule omits although it could separate the peers. Returns undefined for
+ * Returns the coarsest level that could separate the rule's peers but is missing from the rule. Returns undefined for
  * learners, and for a rule with a single peer.
  */
 export function lostLevel(cluster: Cluster, rule: Rule, context: RuleContext): LostLevel | undefined {

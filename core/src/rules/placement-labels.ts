@@ -1,7 +1,6 @@
 /**
- * Reports the labels that placement rules ask for and that no store has, for both PD's rule files and placement
- * policies. A rule names labels in its constraints, which select stores, and in its location labels, which keep peers
- * apart.
+ * Reports labels that a placement rule uses but no store has. The rules come from PD's rule files or from placement
+ * policies. A rule uses labels in two ways: its constraints select stores, and its location labels keep peers apart.
  */
 
 import { remembered } from '../base/collections/remembered';
@@ -77,8 +76,8 @@ const knownLabels = remembered((stores: readonly RuleStore[]): KnownLabels => {
 });
 
 /**
- * Reports a constraint's unknown key or values. A key that the source text implies but does not spell out (see
- * `isKeyWritten`) is reported only once. `reportedKeys` has the keys that were already reported.
+ * Reports a constraint's unknown key or values. A key can be implied, as `region` is by the policy option REGIONS. An
+ * implied key is reported only once, which `reportedKeys` tracks.
  */
 function* checkConstraint(
   { key, op, values }: LabelConstraint,
@@ -129,8 +128,8 @@ function unknownKey(
 }
 
 /**
- * Returns true if the key is in the source text. The policy options PRIMARY_REGION and REGIONS give only values and
- * imply the key. An implied key has the place of the first value, or a place that is shorter than the key's name.
+ * Returns true if the key is spelled out in the source text. An implied key has no text of its own, so its place is
+ * either that of the first value or too short to hold the key.
  */
 function isKeyWritten(key: string, { key: at, values: [firstValuePlace] }: ConstraintPlaces): boolean {
   return at !== firstValuePlace && at.from !== firstValuePlace?.from && at.to - at.from >= key.length;

@@ -21,8 +21,8 @@ const messages = {
 } as const;
 
 /**
- * Reports each rule that too few stores match. If every rule of a policy has enough stores on its own, it checks
- * whether they also have enough together.
+ * Reports each rule that has too few matching stores. If every rule of a policy passes, also checks that there are
+ * enough stores for all its rules together.
  */
 export function* tooFewStores(cluster: Cluster, context: RuleContext, kind: SetKind): Generator<Violation> {
   const sets = ruleSets(cluster, kind);

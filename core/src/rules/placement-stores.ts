@@ -10,16 +10,15 @@ import { asRunning } from '../input/cluster/as-running';
 import type { Cluster, Instance } from '../input/cluster/cluster';
 import { holdsRegions, storeLabels } from '../model/description/stores';
 
-/** An instance, and the same instance as a store of PD, of which only the id and the labels are filled in. */
+/** An instance with its `Store` for PD's code. Only the store's id and labels are filled in. */
 export interface RuleStore {
   readonly instance: Instance;
   readonly store: Store;
 }
 
 /**
- * Returns the TiKV and TiFlash stores, including the `engine` label that TiFlash gives itself. Compute Nodes hold no
- * Regions and are left out. If there are dumps, the labels come from them, and stores that have left or are leaving
- * the cluster are left out.
+ * Returns the TiKV and TiFlash stores, including the `engine` label that TiFlash gives itself. Omits Compute Nodes,
+ * which hold no Regions. If there are dumps, takes the labels from them, and omits stores that are removed or Offline.
  */
 export function ruleStoresOf(cluster: Cluster): readonly RuleStore[] {
   const dumpedStoreOf = (instance: Instance) => cluster.running?.storeOf.get(instance);

@@ -21,8 +21,8 @@ export interface Rule extends Described {
    */
   readonly onFragments?: boolean;
   /**
-   * The only roles that the rule reads. If this is set, the rule also runs on a TiDB Operator 2 fragment that has a
-   * group for each of them.
+   * The roles that the rule reads. If set, the rule also runs on a TiDB Operator 2 fragment, provided that the fragment
+   * has a group for each of these roles.
    */
   readonly needs?: readonly Role[];
   /**

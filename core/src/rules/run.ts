@@ -34,7 +34,7 @@ export function runRulesOn(
   const standings = standingsOf(cluster);
   for (const rule of rules) {
     if (rule.facts?.some((fact) => standings[fact] === 'unknown')) continue;
-    // On a cluster that exceeds Regionwise's size limits, only the rule that reports this runs.
+    // If a cluster exceeds Regionwise's size limits, only report that.
     if (isTooLarge && rule !== beyondLimit) continue;
     // A rule runs on a fragment only if it allows fragments, or if the fragment has all roles that the rule reads
     // (`needs`).

@@ -1,4 +1,4 @@
-/** Builds the edits with which fixes add settings to `server_configs`. */
+/** Builds the edits that add settings to `server_configs`. The rules use them in their fixes. */
 
 import type { Edit } from '../base/findings/finding';
 import { lineBreakOf, localOffset, setPath } from '../base/text/edit/edit';
@@ -32,9 +32,8 @@ export function setAllShared(
   const shared = mapAt(root, sectionName);
   if (componentEntries.length === 0) return [];
   if (shared === undefined || shared.pairs.length === 0) return addSection(root, byComponent);
-  // Sort the components that the file already has to the front. The new keys of the file's last component are
-  // inserted at the same offset as a new component. They must come first, or they would end up under the new
-  // component.
+  // Handle existing components before new ones. Two edits can insert text at the end of the section: a new key for the
+  // last component, and a whole new component. The key must come first, or it would end up under the new component.
   componentEntries.sort(([a], [b]) => Number(!find(shared, a)) - Number(!find(shared, b)));
   return componentEntries.flatMap(([component, values]) =>
     mapAt(shared, component) === undefined

@@ -1,4 +1,4 @@
-/** Looks up settings in the configuration maps of the files, for rules that need a key for which `Cluster` has no field. */
+/** Looks up settings in the files' configuration maps. Rules use this for settings that are not fields of `Cluster`. */
 
 import { cached } from '../base/collections/maps';
 import { remembered, rememberedEach } from '../base/collections/remembered';
@@ -11,7 +11,7 @@ import type { Found } from '../input/formats/keys';
 import { type ConfigEntry, configEntries, findPath } from '../input/formats/keys';
 import type { RuleContext } from './context';
 
-/** Returns the distinct configuration maps of a component, those of single instances first. */
+/** Returns the distinct configuration maps of a component. Per-instance maps come before shared maps. */
 export function configMaps(cluster: Cluster, context: RuleContext, role: Role): readonly MapNode[] {
   return cached(mapsCacheOf(context), role, () => componentMaps(cluster, role, context.ofRole(role)));
 }
@@ -19,7 +19,7 @@ export function configMaps(cluster: Cluster, context: RuleContext, role: Role): 
 /** The cached maps for each context. A context belongs to one run over one cluster. */
 const mapsCacheOf = remembered((_: RuleContext) => new Map<Role, readonly MapNode[]>());
 
-/** Returns each pair that sets the dotted key `path` for a role, whether the file writes the key dotted or nested. */
+/** Returns every YAML key-value pair that sets `path` for a role. `a.b` matches both `a.b: 1` and `a: {b: 1}`. */
 export function findSetting(
   cluster: Cluster,
   context: RuleContext,
@@ -47,7 +47,7 @@ const settingsCacheOf = remembered((_: RuleContext) => new Map<Role, Settings>()
 /** The settings in a component's maps, with a cache of the lookups so far. */
 interface Settings {
   readonly maps: readonly MapEntries[];
-  /** The keys of all maps. Most keys that rules ask for are not set, and this set shows that without a search. */
+  /** The keys of all maps. Most lookups are for absent keys, which can thus be answered without a search. */
   readonly keys: ReadonlySet<string>;
   readonly lookupCache: Map<string, readonly Found[]>;
 }
@@ -62,8 +62,8 @@ interface MapEntries {
 }
 
 /**
- * Maps a list of configuration maps, and reuses the results for unchanged maps. The extra cache key is not needed
- * here.
+ * Calls a function for each configuration map, and reuses the results for unchanged maps. Its second argument is an
+ * extra cache key, which this file leaves empty.
  */
 const cachedForEachMap = rememberedEach<MapNode, MapEntries>();
 

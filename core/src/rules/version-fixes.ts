@@ -7,8 +7,8 @@ import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
 
 /**
- * Returns one rule's findings. If the version is assumed or unknown, the rule runs again for the oldest known
- * release. A safe fix that is not offered for that release depends on the version, so it is no longer marked as safe.
+ * Runs one rule and returns its findings. If the version is assumed or unknown, the rule also runs for the oldest known
+ * release. A fix then stays safe only if both runs offer it as safe.
  */
 export function withVersionCheckedFixes(
   cluster: Cluster,

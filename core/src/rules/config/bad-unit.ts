@@ -42,7 +42,7 @@ const keysWithLargeSizes = /(?:capacity|reserve-space|write-buffer-size|raft-ent
 function sizeWithoutUnit({ entry, key }: Setting, config: ConfigMap): Violation | undefined {
   const { value } = entry;
   if (config.component !== 'tikv' || key.type !== 'size' || value?.kind !== 'scalar') return undefined;
-  // A number is small with up to four digits, or with up to six for the block cache.
+  // Up to four digits count as small, or up to six for the block cache.
   const smallNumber = entry.key.endsWith('block-cache.capacity') ? /^[1-9]\d{0,5}$/ : /^[1-9]\d{0,3}$/;
   if (!smallNumber.test(value.text) || !keysWithLargeSizes.test(entry.key)) return undefined;
   const units = /capacity$|space$/.test(entry.key) ? ['GiB', 'MiB'] : ['MiB'];

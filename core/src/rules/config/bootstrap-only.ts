@@ -9,7 +9,7 @@ export const bootstrapOnly: Rule = {
   severity: 'information',
   title: tr('PD settings that are read only when the cluster is founded'),
   check: eachConfigMap(function* (config) {
-    // Only a deployed cluster has already stored these settings in etcd, and ignores the file.
+    // PD ignores these settings in the file only after deployment, when it has stored them in etcd.
     if (!config.deployed || config.component !== 'pd') return;
     const persistedSettings = allSettingsOf(config).filter(
       ({ key, entry }) => key.persisted && entry.value !== undefined,

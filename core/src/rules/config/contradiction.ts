@@ -3,7 +3,8 @@ import type { Rule } from '../rule';
 import { refusalsOf } from './refusals';
 
 /**
- * Reports settings that TiKV or PD refuses at start-up. Each modelled start-up check names the rule that reports it.
+ * Reports combinations of settings that TiKV or PD refuses at start-up. `refusalsOf` models the start-up checks, and
+ * returns the failures that belong to this rule.
  */
 export const contradiction: Rule = {
   code: 'config/contradiction',

@@ -64,7 +64,7 @@ export const notInEnum: Rule = {
   }),
 };
 
-/** The allowed word for each common mistake whose spelling is too different for `nearest`. */
+/** Maps common mistakes to the intended word. Their spelling is too different for `nearest` to find it. */
 const synonyms = new Map([
   ['none', 'no'],
   ['warning', 'warn'],

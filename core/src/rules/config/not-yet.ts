@@ -5,7 +5,10 @@ import type { Rule } from '../rule';
 import { eachSetting, loweredIfVersionGuessed, programName, unknownKeySeverity } from './setting-checks';
 import { removalFixes } from './value-fixes';
 
-/** The keys of disaggregated TiFlash. `tiflash/s3-version` reports the version for that feature as a whole. */
+/**
+ * The keys of disaggregated TiFlash. They are skipped here, because the rule `tiflash/s3-version` checks the version
+ * for the whole feature.
+ */
 const disaggregationKeys = /^(?:disaggregated-tiflash|storage\.remote\..+|use-autoscaler|autoscaler-.+)$/;
 
 const messages = {

@@ -21,7 +21,7 @@ export const outOfRange: Rule = {
 /** Checks each value against the bounds in the catalogue of keys, and against 0 if its type is unsigned. */
 const checkCatalogueBounds = eachValue((setting, config) => {
   const { entry, key } = setting;
-  // Skip the bounds of a key whose range the start-up validation checks, because `refusalsOf` reports that key.
+  // Skip the bounds if the start-up validation checks this key's range, because `refusalsOf` then reports it.
   const hasBounds =
     (key.min !== undefined || key.max !== undefined) && !hasSeparateRangeCheck(config.component, key.key);
   if (entry.value === undefined || !(hasBounds || isUnsigned(key))) return undefined;

@@ -1,8 +1,7 @@
 /**
- * Runs our copy of TiKV's and PD's start-up validation on all instances of a cluster, and turns each refusal (a
- * reason why the server would not start) into a violation. An instance has the shared settings of its component,
- * overridden by its own. The validation runs once for each distinct configuration, because this code runs on every
- * keystroke.
+ * Runs our copy of TiKV's and PD's start-up validation on all instances of a cluster. Here a "refusal" is a reason why
+ * the server would not start, and each refusal becomes a violation. An instance's own settings override the shared
+ * settings of its component. This code runs on every keystroke, so each distinct configuration is validated only once.
  */
 
 import { once, remembered } from '../../base/collections/remembered';
@@ -35,7 +34,7 @@ import type { Violation } from '../rule';
 import { programName } from './setting-checks';
 import { changeFixes } from './value-fixes';
 
-/** Returns the refusals that the rule with this code reports. */
+/** Returns the violations for one rule, given by its code. */
 export function refusalsOf(code: string, cluster: Cluster, context: RuleContext): Violation[] {
   const reports =
     reportCache.get(context) ?? servers.flatMap((server) => validateMembers(server, cluster, context));
@@ -46,7 +45,7 @@ export function refusalsOf(code: string, cluster: Cluster, context: RuleContext)
 /** The refusals of all codes, for each context. A context belongs to one run over one cluster. */
 const reportCache = new WeakMap<RuleContext, readonly Report[]>();
 
-/** A refusal as a violation, with the code of the rule that reports it and the entry at which it is reported. */
+/** The violation for one refusal, with its rule's code and the configuration entry that it points to. */
 interface Report {
   readonly code: string;
   readonly entry: ConfigEntry;
@@ -73,9 +72,12 @@ interface RelevantEntries {
   cache?: { readonly inputsKey: string; readonly refused: readonly Refused[]; placed?: PlacedReports };
 }
 
-/** The reports for cached refusals. They point into the files, so they can go stale while the refusals stay valid. */
+/** The reports for cached refusals. Reports hold file positions, so they can go stale while the refusals stay valid. */
 interface PlacedReports {
-  /** The shared entries, and the places of the cores and the memory. If one of them changes, the reports are stale. */
+  /**
+   * The shared entries, and the places where the files state the cores and the memory. A change makes the reports
+   * stale.
+   */
   readonly dependencies: readonly unknown[];
   readonly reports: readonly Report[];
 }
@@ -147,6 +149,7 @@ function validateMembers(server: Server, cluster: Cluster, context: RuleContext)
   let previousEntries: RelevantEntries | undefined;
   for (const member of membersOf(server, cluster, context)) {
     const own = nonEmptyEntriesOf(asMap(member.config));
+    // The result is cached on the member's own entries, or on the shared entries if it has none.
     const relevant = own ?? shared;
     if (relevant === undefined) continue;
     // Rebuild `inputsKey` only if the hardware changes. Skip a member that has the same hardware and the same entries
@@ -196,7 +199,8 @@ function validateMembers(server: Server, cluster: Cluster, context: RuleContext)
         map: own?.entries.includes(entry) ? own.map : (shared ?? relevant).map,
       });
       const reports = cache.refused.flatMap((refused) => {
-        // Report at one of the refusal's keys that a file sets, preferably in the member's own map.
+        // A refusal can involve several keys. Report it at a key that the files set, preferably in the member's own
+        // map.
         const entries = refused.keys.flatMap((key) => values.stated.get(key) ?? []);
         const reportedEntry = entries.find((entry) => own?.entries.includes(entry)) ?? entries[0];
         return reportedEntry === undefined ? [] : toReport(refused, reportedEntry, { values, member, mapOf });

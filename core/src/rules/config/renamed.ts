@@ -27,8 +27,8 @@ export function setsReplacement({ key }: Setting, config: ConfigMap): boolean {
 }
 
 /**
- * Returns a fix that renames a key to its replacement, if the version has the new key and the map does not set it.
- * The value is converted if the new key has another unit or the opposite sense.
+ * Returns a fix that renames a key to its replacement. There is no fix if the cluster's version lacks the new key, or
+ * if the new key is already set. The value is converted if the new key has another unit or the opposite meaning.
  */
 export function renameFixes(setting: Setting, config: ConfigMap): readonly Fix[] {
   const { entry, key } = setting;
@@ -59,8 +59,8 @@ function keepsValue(oldKey: ConfigKey, newKey: ConfigKey): boolean {
   // A missing unit matches `ms` because of `log.slow-threshold`: it is in milliseconds like its replacement, but the
   // catalogue of keys does not say so.
   const isSameUnit = newKey.unit === oldKey.unit || (oldKey.unit === undefined && newKey.unit === 'ms');
-  // Old keys with `block-cache` or `_size_limit` in their names are excluded. Each limits one part, and its
-  // replacement limits the whole, so the value does not carry over.
+  // An old key with `block-cache` or `_size_limit` in its name limits only one part, whereas its replacement limits the
+  // total. So its value does not carry over.
   return (
     isSameType && isSameUnit && !isInverted(oldKey, newKey) && !/block-cache|_size_limit/.test(oldKey.key)
   );
@@ -82,8 +82,8 @@ function convertedValue(
 }
 
 /**
- * Returns edits that replace a setting by the dotted key `to` with `value`, or with the old value if that is
- * undefined. The key is renamed in place if possible, and otherwise moves to the top level of the configuration.
+ * Returns edits that give a setting the dotted key `to`, and also a new `value` if one is passed. The key is renamed in
+ * place if possible. Otherwise the setting moves to the top level of the configuration.
  */
 function moveEdits(
   entry: ConfigEntry,

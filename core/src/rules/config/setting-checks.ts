@@ -35,7 +35,7 @@ export function eachSetting(
  */
 export function eachValue(checkValue: Parameters<typeof eachSetting>[0]): Rule['check'] {
   return eachSetting((setting, config) => {
-    // A missing key counts only if a file states the version (it is not `guessed`), and it is a release number.
+    // Whether TiKV lacks a key is certain only if a file states the version as a release number.
     const isIgnoredByTiKV =
       config.component === 'tikv' &&
       !config.guessed &&
@@ -45,7 +45,10 @@ export function eachValue(checkValue: Parameters<typeof eachSetting>[0]): Rule['
   });
 }
 
-/** Returns the severity of a key that this version lacks: an error if the program rejects it, and otherwise a warning. */
+/**
+ * Returns the severity for a key that the cluster's version lacks: an error if the program rejects it, and otherwise a
+ * warning.
+ */
 export function unknownKeySeverity(config: ConfigMap, key: string): Severity {
   return refusesUnknown(config, key) ? 'error' : 'warning';
 }

@@ -1,7 +1,7 @@
 /**
- * Builds the fix for a misspelt capacity key of TiFlash whose value is a single size. Renaming the key is not enough:
- * TiFlash expects a list of byte counts, and starts only if the list of directories beside it has the same length.
- * Source: TiFlash, StorageConfigParser.cpp.
+ * Builds the fix for a misspelt TiFlash capacity key that is set to a single size. Renaming the key is not enough:
+ * TiFlash expects a list of byte counts, one for each directory, and does not start otherwise. Source: TiFlash,
+ * StorageConfigParser.cpp.
  */
 
 import { tr } from '../../base/messages/message';
@@ -19,8 +19,8 @@ import { renameEdits } from './renamed';
 const title = tr('Replace {key} with {to}: [{bytes}]');
 
 /**
- * Returns the key of the directories that belong to a capacity key, such as `storage.main.dir`. Returns undefined
- * unless `capacityKey` is such a key of TiFlash and the misspelt entry has a single value.
+ * Returns the directory key for a capacity key: `storage.main.dir` for `storage.main.capacity`. Returns undefined if
+ * `capacityKey` is not a TiFlash capacity key, or if the misspelt entry's value is not a scalar.
  */
 export function dirsOfCapacity(
   capacityKey: string,
@@ -31,7 +31,10 @@ export function dirsOfCapacity(
   return isCapacityKey && value?.kind === 'scalar' ? capacityKey.replace(/capacity$/, 'dir') : undefined;
 }
 
-/** Returns the fix that renames the key and writes a list. There is none unless the map has exactly one directory. */
+/**
+ * Returns the fix that renames the key and turns its value into a list. There is a fix only if `dirsKey` lists exactly
+ * one directory.
+ */
 export function capacityFixes(
   entry: ConfigEntry,
   capacityKey: string,

@@ -43,8 +43,8 @@ export const unknownKey: Rule = {
 };
 
 /**
- * Returns true for a known key or section. A key directly below a known key also counts, because `config/wrong-type`
- * reports a map in place of a plain value.
+ * Returns true for a known key or section. It also accepts `a.b` if `a` is a known key with a plain value, because
+ * `config/wrong-type` already reports that mistake.
  */
 function isKnown(component: ConfigComponent, { key, value, parentPath: parentKey }: ConfigEntry): boolean {
   if (configKey(component, key) !== undefined) return true;
@@ -86,8 +86,8 @@ const messages = {
 };
 
 /**
- * Returns the candidate that is `key` with a section before it, such as `replication.max-replicas` for
- * `max-replicas`. Returns undefined if there are several.
+ * Completes a key that lacks its section: `max-replicas` becomes `replication.max-replicas`. Returns undefined unless
+ * exactly one candidate matches.
  */
 function keyWithSection(key: string, candidates: readonly string[]): string | undefined {
   const [only, ...others] = candidates.filter((candidate) => candidate.endsWith(`.${key}`));
@@ -142,7 +142,8 @@ function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined
       ? messages.profile
       : messages.refused
     : messages.ignored;
-  // If the meant key is one of TiFlash's capacity lists, this is the key of the directories that it limits.
+  // Each capacity list of TiFlash belongs to a list of directories. If `meant` is `storage.main.capacity`, for example,
+  // this is `storage.main.dir`.
   const dirsKey = meant === undefined ? undefined : dirsOfCapacity(meant, entry, config);
   const question = dirsKey === undefined ? messages.meant : messages.meantCapacity;
   const hint = otherComponent !== undefined ? messages.inOtherComponent : meant !== undefined ? question : '';

@@ -97,6 +97,7 @@ export function unitFixes({ entry, key }: Setting, config: ConfigMap): readonly 
   const isReadable = (candidate: string) => number !== '' && parse(candidate, config) !== undefined;
   const editsFor = (newText: string): readonly Edit[] =>
     tomlEdits(entry, config, newText) ?? [{ at: value, newText }];
+  // Programs in Rust, such as TiKV, have a unit for days. Programs in Go do not.
   const respelled = (
     key.type === 'size' ? sizeSpellings(number, unit) : durationSpellings(number, unit, isRust(config))
   ).find(isReadable);

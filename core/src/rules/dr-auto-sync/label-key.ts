@@ -6,8 +6,8 @@ import { isTiUP } from '../settings';
 import { drAutoSyncOf } from './mode';
 
 /**
- * Reports a `label-key` that is unset or that stores lack. DR auto-sync uses this label to assign each store to one
- * of its two sites: the primary one, or the one for disaster recovery (DR).
+ * Reports that `label-key` is unset, or that some stores lack the label it names. DR auto-sync uses this label to
+ * assign each store to the primary site or to the disaster recovery (DR) site.
  */
 export const labelKey: Rule = {
   code: 'dr-auto-sync/label-key',

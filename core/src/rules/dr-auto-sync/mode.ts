@@ -1,6 +1,7 @@
 /**
- * Reads PD's settings for DR auto-sync, for the rules that compare them with the stores. This replication mode keeps
- * copies in two data centres, here called sites: the primary site and the disaster recovery (DR) site.
+ * Reads PD's settings for DR auto-sync, so that lint rules can compare them with the stores. DR auto-sync is a
+ * replication mode that keeps copies in two data centres. In this file they are called sites: the primary site and the
+ * disaster recovery (DR) site.
  */
 
 import type { ScalarNode } from '../../base/text/tree/node';

@@ -8,8 +8,9 @@ import { isTiUP } from '../settings';
 import { type DrSetting, drAutoSyncOf, storesOfSite } from './mode';
 
 /**
- * Checks the settings `primary` and `dr` of DR auto-sync. Each names a site (a data centre) by a value of the label
- * `label-key`. Both must be set, must differ, and must match a store.
+ * Checks the settings `primary` and `dr` of DR auto-sync. Each names a site (a data centre) by a label value: with
+ * `label-key: zone`, `primary: east` means the stores with `zone=east`. Both must be set, must differ, and must match a
+ * store.
  */
 export const unknownSite: Rule = {
   code: 'dr-auto-sync/unknown-site',

@@ -10,8 +10,8 @@ export const clusterNotHere: Rule = {
   onFragments: true,
   check: function* (cluster) {
     const { joins, namespace } = cluster.kubernetes ?? {};
-    // `joins` names the TidbCluster that this one joins, and is set only if no file has that cluster. A cluster that
-    // joins itself is left to `k8s/self-reference`.
+    // A TidbCluster can join another. `joins` names that other cluster, but only if it is missing from the files. The
+    // rule `k8s/self-reference` reports a cluster that joins itself.
     const joinsItself = joins?.name.value === cluster.name && joins.namespace === namespace;
     if (joins?.name.at !== undefined && !joinsItself) {
       yield { at: joins.name.at, template: missingClusterMessage, args: { name: joins.name.value } };

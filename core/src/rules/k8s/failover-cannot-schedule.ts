@@ -11,8 +11,8 @@ import { podSetsOf } from './pod-sets';
 const defaultMaxFailoverCount = 3;
 
 /**
- * Reports that TiDB Operator's replacements for the Pods of a failed zone would stay Pending, because the spread over
- * zones forbids more Pods in the other zones.
+ * Reports replacement Pods that would stay Pending. TiDB Operator creates them when a zone fails, but a topology spread
+ * constraint may forbid more Pods in the other zones.
  */
 export const failoverCannotSchedule: Rule = {
   code: 'k8s/failover-cannot-schedule',
@@ -44,8 +44,8 @@ export const failoverCannotSchedule: Rule = {
 };
 
 /**
- * Returns true if `maxSkew`, the largest allowed difference between two zones, lets a zone take one more Pod while a
- * failed zone has none. It assumes three zones.
+ * Returns true if a zone may take one more Pod while a failed zone has none, assuming three zones. `maxSkew` is the
+ * largest allowed difference between the Pod counts of two zones.
  */
 function allowsReplacement({ instances }: PodSet, maxSkew: number): boolean {
   return maxSkew > Math.ceil(instances.length / 3);

@@ -7,10 +7,7 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 import { podSetsOf, podSetting } from './pod-sets';
 
-/**
- * Reports Pods that use the host network if the same component of another cluster does so too, because their ports
- * collide.
- */
+/** Reports two clusters that both run the same component on the host network, where the ports collide. */
 export const hostNetwork: Rule = {
   code: 'k8s/host-network',
   severity: 'information',

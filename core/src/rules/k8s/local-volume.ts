@@ -15,7 +15,7 @@ export const localVolume: Rule = {
   perPlace: ['name'],
   check: function* (cluster) {
     for (const set of podSetsOf(cluster, 'pd', 'tikv', 'tiflash')) {
-      // The first storage class that looks local. A class with a template placeholder is unknown, and is skipped.
+      // Find the first storage class that looks local. Skip names that contain a template placeholder.
       const at = storageClassesOf(set).find(({ text, template }) => !template && isLocalClass(text));
       if (at === undefined) continue;
       yield {

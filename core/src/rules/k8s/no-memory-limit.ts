@@ -6,7 +6,7 @@ import { defaultCacheShareOf } from '../resources/memory/settings';
 import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
 
-/** Reports Pods without a memory limit, whose processes then size themselves by the memory of the whole Kubernetes Node. */
+/** Reports Pods without a memory limit. Their processes base their memory use on the whole Kubernetes Node's memory. */
 export const noMemoryLimit: Rule = {
   code: 'k8s/no-memory-limit',
   severity: 'information',
@@ -61,8 +61,7 @@ const memoryLimitKeys = [
  * Nodes also count, because those Nodes may be reserved for them.
  */
 function isMemoryBounded(set: PodSet): boolean {
-  // Only a size counts as a limit. A fraction or percentage would refer to the Node's memory again, and 0 means no
-  // limit.
+  // Only an absolute size counts. A fraction or percentage is relative to the Node's memory, and 0 means no limit.
   const isBytes = (key: string) =>
     /^[1-9][^%]+$/.test(asScalar(findPath(set.config, key)?.value)?.text ?? '');
   return (

@@ -46,7 +46,7 @@ export const noSpread: Rule = {
 function spreadFix(cluster: Cluster): Fix[] {
   if (cluster.kind !== 'tidbcluster') return [];
   const zoneLevel = cluster.replication.locationLabels.value.find(isZoneKey);
-  // A constraint needs the real Node label. TiDB Operator translates the short name `zoneLevel` only in PD's location
+  // A constraint needs the real Node label. TiDB Operator translates the short name `zone` only in PD's location
   // labels.
   const zoneKeys =
     zoneLevel === undefined ? [] : [zoneLevel === 'zone' ? 'topology.kubernetes.io/zone' : zoneLevel];
@@ -64,7 +64,7 @@ function spreadFix(cluster: Cluster): Fix[] {
 
 /**
  * Returns true if the Pods are spread evenly over named zones. With several TiKV sets, one named zone is enough,
- * because each set may have its own.
+ * because each set may be in a different zone.
  */
 function isPlacedByZones(zones: Zones | undefined, hasSeveralTiKVSets: boolean): boolean {
   return zones?.even === true && (hasSeveralTiKVSets || zones.values.length > 1);

@@ -1,6 +1,6 @@
 /**
- * Finds the sets of Pods of a cluster, and the places of their settings. A set is a component of a TidbCluster, or a
- * group of TiDB Operator 2. Its `pods` is the YAML map that describes the Pods, and its `spec` is the enclosing map.
+ * Finds a cluster's sets of Pods, and the places of their settings. In a `PodSet`, `pods` is the YAML map that
+ * describes the Pods, such as `spec.tikv`, and `spec` is the enclosing map.
  */
 
 import type { MapNode, Place, ScalarNode } from '../../base/text/tree/node';
@@ -16,8 +16,10 @@ export function podSetsOf(cluster: Cluster, ...roles: readonly Role[]): readonly
 }
 
 /**
- * Returns a short place at which to report a missing setting: the first key of `config`, or `config`'s value if that
- * is on one line, or else the place that states the number of Pods.
+ * Returns a short place at which to report a missing setting. It is the first of these that exists:
+ * - the first key in `config`;
+ * - the value of `config`, if it is on one line;
+ * - the number of Pods.
  */
 export function configPlace({ pods, countAt }: PodSet): Place {
   const config = resolve(find(pods, 'config')?.value);

@@ -39,7 +39,7 @@ const messages = {
 type Resource = 'memory' | 'cpu';
 
 /**
- * Reports a request or a limit with a wrong unit. One fix corrects both amounts, because Kubernetes rejects a request
+ * Reports a request or a limit with a wrong unit. The fix corrects both together, because Kubernetes rejects a request
  * above its limit.
  */
 function* wrongUnitsOf(set: PodSet, resource: Resource): Iterable<Violation> {
@@ -62,7 +62,7 @@ function* wrongUnitsOf(set: PodSet, resource: Resource): Iterable<Violation> {
     edits.length === 2
       ? choiceFix(messages.both, { request: newRequest ?? '', limit: correctedLimit ?? '' }, edits)
       : edits.flatMap(({ at, newText }) => valueFix(at, newText));
-  // A request that is only lowered to fit the limit has no wrong unit, so it is not reported.
+  // The fix may lower a request just to fit the corrected limit. Such a request is not reported.
   for (const { at, newText: meant } of correctedRequest === undefined ? limitEdits : edits) {
     const template = resource === 'memory' && at === request ? messages.request : messages[resource];
     yield { at, template, args: { text: at.text, meant }, fixes };

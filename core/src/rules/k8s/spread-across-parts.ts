@@ -6,8 +6,8 @@ import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
 
 /**
- * Reports a component whose Pods come from several TidbClusters that form one cluster. Kubernetes spreads the Pods of
- * each TidbCluster on their own.
+ * Reports a component whose Pods are split over several TidbCluster objects of the same cluster. Kubernetes spreads
+ * each object's Pods separately, so the combined spread may be uneven.
  */
 export const spreadAcrossParts: Rule = {
   code: 'k8s/spread-across-parts',

@@ -22,8 +22,8 @@ const messages = {
 };
 
 /**
- * Returns true if the CPU and the memory request are both tiny, and the memory limit is not. The small memory request
- * is then deliberate, and not a typo. A missing or zero amount counts as infinite.
+ * Returns true if the CPU and memory requests are both tiny, but the memory limit is normal or absent. The small memory
+ * request is then deliberate, and not a typo. A missing or zero amount does not count as tiny.
  */
 export function hasTinyRequests({ container: { requests, limits } }: PodSet): boolean {
   const [cores, memory, limit] = [requests.cpu, requests.memory, limits.memory].map(
@@ -34,7 +34,7 @@ export function hasTinyRequests({ container: { requests, limits } }: PodSet): bo
 
 /**
  * Reports the tiny requests of all these sets of Pods as one finding. Its fix raises each request to the set's memory
- * limit, or without a limit to the memory that the Pods need.
+ * limit. If a set has no limit, the fix requests the memory that its Pods need.
  */
 export function tinyRequestViolations(
   cluster: Cluster,

@@ -10,8 +10,7 @@ export const unevenZones: Rule = {
   severity: 'information',
   title: tr('Stores that do not divide among the zones'),
   check: function* (cluster, { tikv }) {
-    // The rule applies only to a single set of TiKV Pods that must be spread over its zones (`even`), with equal
-    // weights.
+    // The rule applies only if there is one set of TiKV Pods, and it must be spread evenly over its zones.
     const [set, ...otherSets] = podSetsOf(cluster, 'tikv').filter(({ instances }) => instances.length > 0);
     const zones = set?.scheduling.zones;
     if (set === undefined || zones === undefined || otherSets.length > 0 || !zones.even) return;

@@ -49,10 +49,9 @@ function reservedSpace({ config }: PodSet, version: string): string {
 }
 
 /**
- * Returns true if the store's disk size comes from a field that this rule ignores. The size comes from either
- * `limits.storage` or `requests.storage`:
- * - For a local volume only the limit counts, because the volume gets a whole disk or folder whatever it requests.
- * - For any other volume only the request counts, because the rule `k8s/storage-limit` reports a lower limit.
+ * Returns true if the store's disk size comes from a field that this rule ignores:
+ * - `requests.storage` of a local volume, which gets a whole disk or folder whatever it requests.
+ * - `limits.storage` of any other volume, because the rule `k8s/storage-limit` reports a limit below the request.
  */
 function isSizeIrrelevant(set: PodSet, store: Instance | undefined): boolean {
   const storageClass = podSetting(set, 'storageClassName');

@@ -21,7 +21,7 @@ export const zoneNotSpread: Rule = {
     // the Pods.
     const { spread, apart: isKeptApart, zones } = set.scheduling;
     const [firstConstraint] = spread;
-    // Skip Pods whose zones are named. Pods that nothing keeps apart at all are left to `k8s/no-spread`.
+    // Skip the set if its zones are named. If its Pods are not separated in any way, `k8s/no-spread` reports that.
     if (zones !== undefined || (firstConstraint === undefined && !isKeptApart)) return;
     if (spread.some(({ topologyKey }) => isZoneKey(topologyKey))) return;
     yield {

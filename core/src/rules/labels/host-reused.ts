@@ -6,8 +6,8 @@ import { listed, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
 
 /**
- * Reports different machines that have the same labels on all levels, if the finest level names machines, as `host`
- * does.
+ * Reports different machines that have the same labels on all levels. It applies only if the finest level is a machine
+ * label such as `host`.
  */
 export const hostReused: Rule = {
   code: 'labels/host-reused',

@@ -70,7 +70,10 @@ function hasInvalidKey({ labels }: Instance): boolean {
   return labels.some(({ key }) => !isLabelKey(key));
 }
 
-/** Returns the intended key: a key in use with the same letters and digits, or else the trimmed key if that is valid. */
+/**
+ * Guesses which key the user meant. Prefers a key from `used` that has the same letters and digits. Otherwise returns
+ * the trimmed key, if it is valid.
+ */
 function intendedKey(key: string, used: ReadonlySet<string>): string | undefined {
   const lettersAndDigits = (text: string) => text.replace(/[^\p{L}\p{N}]/gu, '').toLowerCase();
   const similarKey = [...used].find(

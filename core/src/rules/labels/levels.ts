@@ -1,4 +1,4 @@
-/** Provides the queries on location levels that several rules share. */
+/** Helpers that several rules use to query the location levels. */
 
 import { survivesAnyOneDomain } from '../../answers/judge/by-counts';
 import type { Cluster } from '../../input/cluster/cluster';

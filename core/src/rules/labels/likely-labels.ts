@@ -8,7 +8,7 @@ import { type Level, labelOf } from '../locations';
 import { choiceFix } from '../messages';
 import type { Fix } from '../rule';
 
-/** The most choices that are offered. With more candidates, no fix is offered. */
+/** With more candidates than this, no fix is offered. */
 const maxChoices = 5;
 
 const title = tr('Add the labels {labels}');

@@ -33,8 +33,8 @@ export const locationLabelsOnInstance: Rule = {
 };
 
 /**
- * Returns a fix that moves the setting to `server_configs.pd`. There is none if the setting occurs several times, or
- * if it is nested and not one dotted key of the instance's `config`.
+ * Returns a fix that moves the setting to `server_configs.pd`. The setting must occur only once, and be written as one
+ * dotted key directly under the instance's `config`. Otherwise there is no fix.
  */
 function moveToSharedFix(cluster: Cluster, context: RuleContext, pd: Instance, pair: Pair): Fix[] {
   const config = pd.config;

@@ -54,7 +54,7 @@ function notAList(cluster: Cluster, node: YamlNode, tikv: readonly Instance[]): 
 
 /**
  * Splits a string into level names: at commas or semicolons, or at spaces if it has neither. An invalid name is
- * replaced by the nearest label key of the stores.
+ * replaced by the most similar label key that a store has.
  */
 function levelNamesIn(text: string, tikv: readonly Instance[]): readonly string[] {
   const names = text.split(/[,，、;]/.test(text) ? /[,，、;]/ : /\s+/).map((name) => name.trim());

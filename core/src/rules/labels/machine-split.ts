@@ -8,8 +8,8 @@ import type { Rule, Violation } from '../rule';
 import { coarserByMachines } from './nesting';
 
 /**
- * Reports stores on one machine whose location labels differ, so that PD takes them for different machines. The
- * severity is lower for TiFlash, and for a trial cluster, which has all its stores on one machine.
+ * Reports stores that share a machine but have different location labels. PD then believes that they are on different
+ * machines. The severity is lower for TiFlash, and for a trial cluster, which has all its stores on one machine.
  */
 export const machineSplit: Rule = {
   code: 'labels/machine-split',
@@ -24,8 +24,8 @@ export const machineSplit: Rule = {
       const lowerSeverity = isTrialCluster ? 'information' : stores === tiflash ? 'warning' : undefined;
       for (const listedStores of byMachine(stores)) {
         if (listedStores.length < 2) continue;
-        // Drop a store that is listed twice. It has a wrong address and not wrong labels, and `tiup/port-conflict`
-        // reports it.
+        // Skip the second entry of a store that is listed twice. The mistake there is the address, not the labels, and
+        // `tiup/port-conflict` reports it.
         const machineStores = listedStores.filter(
           (store) => listedStores.find(({ id }) => id === store.id) === store,
         );
@@ -63,7 +63,10 @@ function levelsToCompare(machineStores: readonly Instance[], levels: readonly Le
   return [...keys].filter((key) => rankOf(key) !== undefined);
 }
 
-/** Returns true if the level names parts of a machine, such as NUMA nodes. `labels/order` checks its position. */
+/**
+ * Returns true if the level divides a machine into parts, such as NUMA nodes. Whether it has the right position among
+ * the levels is left to `labels/order`.
+ */
 function isWithinMachine(level: string, levels: readonly string[], stores: readonly Instance[]): boolean {
   return levels.some((other) => other !== level && coarserByMachines(other, level, stores));
 }
@@ -80,7 +83,7 @@ const messages = {
 interface Mismatch {
   readonly store: Instance;
   readonly label: Label;
-  /** A store on the same machine that has the prevailing value, in its label `expected`. */
+  /** A store on the same machine that has the prevailing value. `expected` is that store's label. */
   readonly other: Instance;
   readonly expected: Label;
 }

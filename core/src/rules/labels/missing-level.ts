@@ -32,8 +32,8 @@ export const missingLevel: Rule = {
 };
 
 /**
- * Reports each store that lacks a level. It skips a level that no store has, and a level whose key the store has
- * misspelt, because other rules report those.
+ * Reports each store that lacks a location label. Two cases are left to other rules: no store has the label, or the
+ * store has misspelt its key.
  */
 function* checkStores(located: readonly LocatedStore[], levels: readonly Level[]): Generator<Violation> {
   const stores = located.map(({ instance }) => instance);
@@ -109,7 +109,7 @@ function copyFromMachineFix(
   return safeFix(messages.add, args, edits);
 }
 
-/** Returns a label for the level and the store that has it, preferably a store on the same machine. */
+/** Finds a store that has a label for this level, preferably on the same machine. Returns the store and its label. */
 function exampleFor(
   store: Instance,
   level: Level,

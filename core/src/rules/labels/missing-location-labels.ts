@@ -73,8 +73,8 @@ function violation(
 }
 
 /**
- * Returns the keys that have a well-known location name, such as `zone`, and that more than half of the stores have,
- * from coarse to fine. Other keys, such as `disk`, are for placement rules and are not levels.
+ * Returns the keys to suggest as levels, coarse to fine. A key must be a well-known location name, such as `zone`, and
+ * more than half of the stores must have it. Other keys, such as `disk`, are for placement rules.
  */
 function suggestedLevels(keys: readonly string[], stores: readonly Instance[]): string[] {
   const locationKeys = keys.filter(

@@ -14,7 +14,7 @@ export const misspeltLabel: Rule = {
   perPlace: ['instance'],
   check: function* (_, context) {
     const { levels } = context.locations;
-    // TiDB uses only the label `zoneLevels`.
+    // TiDB uses only the label `zone`.
     const zoneLevels = levels.filter(({ name }) => name === 'zone');
     for (const [role, expectedLevels] of [
       ['tiflash', levels],

@@ -7,7 +7,10 @@ import { rankOf } from '../../input/cluster/level-names';
 import { type Level, type Locations, labelOf } from '../locations';
 import { isLabelKey } from './key-pattern';
 
-/** Returns the store's label whose key is close to `level` and is not itself a level, if the store lacks `level`. */
+/**
+ * Returns the label whose key looks like a typo for `level`, if the store lacks `level`. Keys that are levels
+ * themselves are skipped.
+ */
 export function misspeltKey(store: Instance, level: string, levels: readonly Level[]): Label | undefined {
   // A level name that TiKV rejects cannot be the intended spelling.
   if (!isLabelKey(level) || store.labels.some((label) => label.key === level)) return undefined;
@@ -33,8 +36,8 @@ export function unusedLevels({ levels, stores }: Locations): Level[] {
 }
 
 /**
- * Returns the key that the stores use in place of a level, such as `az` for `dc`. There must be exactly one level
- * that no store has, and exactly one key that all stores have and that is not a level. Otherwise returns undefined.
+ * Returns the key that the stores use in place of a level, such as `az` for `dc`. Returns undefined unless exactly one
+ * level is unused and the stores have exactly one non-level key in common.
  */
 export function keyInPlaceOfLevel(locations: Locations): string | undefined {
   const unused = unusedLevels(locations);

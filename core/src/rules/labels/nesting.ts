@@ -48,8 +48,8 @@ function coarserByStores(coarse: string, fine: string, stores: readonly Instance
 }
 
 /**
- * Returns true if `fine` names parts of a machine: stores that share a machine differ in `fine` and agree in
- * `coarse`. At least two machines must show this, because the labels of one may be a typo.
+ * Returns true if `fine` names parts of a machine: stores that share a machine differ in `fine` and agree in `coarse`.
+ * At least two machines must show this, because a single machine may have a typo in its labels.
  */
 export function coarserByMachines(coarse: string, fine: string, stores: readonly Instance[]): boolean {
   const sharedMachines = byMachine(stores).filter((group) => group.length > 1);
@@ -64,9 +64,9 @@ function valuesOf(stores: readonly Instance[], key: string): ReadonlySet<string 
 }
 
 /**
- * Returns true if `coarse` should be listed before `fine`. The labels on machines with several stores decide first.
- * After that, the names and the values decide. If those two disagree, neither key belongs before the other, because
- * the values can mislead: racks may have the same names in several zones.
+ * Returns true if `coarse` should be listed before `fine`. The labels on machines with several stores decide first,
+ * then the keys' names and their values. If names and values disagree, the result is false in both directions. The
+ * values do not win, because they can mislead: `rack=r1` may occur in several zones.
  */
 export function belongsBefore(coarse: string, fine: string, stores: readonly Instance[]): boolean {
   if (coarserByMachines(coarse, fine, stores)) return true;
@@ -82,8 +82,9 @@ export function belongsBefore(coarse: string, fine: string, stores: readonly Ins
 const typicalCopies = 3;
 
 /**
- * Returns true if `coarse` has two values and both occur in each of three or more values of `fine`, like two power
- * feeds in every rack. Whatever the names suggest, copies are then further apart with `fine` first.
+ * Returns true for a layout like two power feeds (`coarse`) in every rack (`fine`): `coarse` has two values, `fine` has
+ * three or more, and every combination occurs. Whatever the names suggest, copies are then further apart with `fine`
+ * first.
  */
 function cutsAcross(coarse: string, fine: string, stores: readonly Instance[]): boolean {
   const coarsesByFine = new Map<string, Set<string>>();

@@ -47,7 +47,7 @@ const messages = {
 };
 
 /**
- * Checks a scale-out file without its cluster's topology: reports stores that share a machine if one of them has no
+ * Checks a scale-out file that was given without its base topology. Reports a shared machine if any store on it has no
  * labels.
  */
 function checkFragment(cluster: Cluster, context: RuleContext): Violation | undefined {
@@ -69,13 +69,15 @@ function checkWithoutLabels(cluster: Cluster, context: RuleContext): Violation |
   return found === undefined ? undefined : { ...found, fixes: choiceFix(messages.addHostLabels, {}, edits) };
 }
 
-/** Checks a cluster without a machine level, in which PD cannot tell machines apart within the finest domain. */
+/**
+ * Checks a cluster whose location labels stop above the machines, for example at `rack`. PD then cannot tell the
+ * machines of a rack apart.
+ */
 function checkWithoutMachineLevel(cluster: Cluster, context: RuleContext): Violation | undefined {
   const { levels, complete, domains } = context.locations;
   const finest = levels.at(-1);
   if (finest === undefined || !complete) return undefined;
-  // Skip a cluster that has a machine level. There, the rule `labels/host-reused` reports machines that share a
-  // value.
+  // If there is a machine level such as `host`, the rule `labels/host-reused` checks its values.
   if (levels.some(({ name }) => isMachineLevel(name))) return undefined;
   const finestDomains = domains(levels.length - 1);
   const replicas = cluster.replication.maxReplicas.value;

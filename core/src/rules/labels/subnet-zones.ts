@@ -54,8 +54,8 @@ export function subnetEdits(cluster: Cluster, plan: Plan | undefined): readonly 
     const newHosts = Object.fromEntries(guesses.map(([host, labels]) => [host, { labels }]));
     return setPlanKey(cluster.path, plan, 'hosts', newHosts);
   }
-  // Put the hosts that the plan already has first. The new labels of the plan's last host are inserted at the same
-  // offset as the new hosts, and must come before them.
+  // Edit existing hosts before adding new ones. Both kinds of edit can insert at the end of `hosts`, and there the
+  // labels of the last existing host must come before the new hosts.
   guesses.sort(([a], [b]) => Number(!find(hosts, a)) - Number(!find(hosts, b)));
   return guesses.flatMap(([host, labels]) =>
     mapAt(hosts, host, 'labels')?.pairs.length

@@ -70,7 +70,7 @@ const messages = {
 function violation(storeLabels: Group<StoreLabel>, levels: readonly Level[], isDeployed: boolean): Violation {
   const [first, ...others] = storeLabels;
   const { key } = first.label;
-  // `meant` is the level of which the key is a misspelling, on every store that has the key.
+  // Find the level that the user meant. The key must look like a misspelling of it on all of these stores.
   const meant = levels.find(({ name }) =>
     storeLabels.every(({ store }) => misspeltKey(store, name, levels)?.key === key),
   );
@@ -96,9 +96,9 @@ function violation(storeLabels: Group<StoreLabel>, levels: readonly Level[], isD
 }
 
 /**
- * Returns fixes that rename a key to a level that means the same and that the stores lack, such as `az` to `zone`.
- * Two names mean the same if they have the same `rankOf`. The fixes are not marked as safe, because the label's
- * values may mean something else.
+ * Returns fixes that rename a key to its synonym among the levels, such as `az` to `zone`, if the stores lack that
+ * level. Synonyms have the same `rankOf`. The fixes are not marked as safe, because the label's values may mean
+ * something else.
  */
 function synonymFixes(storeLabels: readonly StoreLabel[], levels: readonly Level[]): Fix[] {
   // Offer no fix if a store has a second unknown key, because it is then unclear which key stands for which level.

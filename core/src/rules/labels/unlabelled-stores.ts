@@ -37,8 +37,8 @@ export const unlabelledStores: Rule = {
 };
 
 /**
- * Returns true if a dump is in use and the file itself gives TiKV labels. The dump shows none, so PD does not know
- * them yet.
+ * Returns true if a dump is in use and the topology file sets labels on a TiKV. The caller has found no labels in the
+ * dump, so PD does not know the file's labels yet.
  */
 function hasLabelsInFile({ running }: Cluster): boolean {
   return running?.written.instances.some(({ role, labels }) => role === 'tikv' && labels.length > 0) === true;

@@ -20,9 +20,9 @@ export const unusedLevel: Rule = {
       // Skip an invalid name. PD rejects it, and the rule `labels/key-pattern` reports that.
       if (!isLabelKey(level.name)) continue;
       const found = violation(level, locations, tikv);
-      // An unused level is only a warning, because PD merely skips it. It stays an error in two cases: it is the
-      // isolation level, or the stores use another key in its place, which TiUP refuses. Only the second case has a
-      // fix.
+      // PD merely skips an unused level, so lower the severity to a warning, except in two cases:
+      // - The stores use another key in its place, which TiUP refuses. Only then does the violation have a fix.
+      // - It is the isolation level.
       const isOnlyIgnored =
         found.fixes?.length === 0 && isolationLevel.toLowerCase() !== level.name.toLowerCase();
       yield isOnlyIgnored ? { ...found, severity: 'warning' } : found;

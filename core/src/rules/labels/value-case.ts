@@ -18,7 +18,6 @@ export const valueCase: Rule = {
 };
 
 interface InstanceLabel {
-  /** A store or a TiDB server. */
   readonly store: Instance;
   readonly label: Label;
 }
@@ -53,7 +52,7 @@ function sameButForCase(context: RuleContext): readonly (readonly InstanceLabel[
   return [...groups.values()];
 }
 
-/** Returns an instance's label values that contain a capital letter, in lower case. */
+/** Finds an instance's label values that contain a capital letter, and returns them lowercased. */
 function capitalizedValuesOf({ labels }: Instance): readonly string[] {
   const lower = labels.flatMap(({ value }) => (value === value.toLowerCase() ? [] : [value.toLowerCase()]));
   return lower.length === 0 ? noValues : lower;

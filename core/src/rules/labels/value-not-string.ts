@@ -14,8 +14,7 @@ export const valueNotString: Rule = {
   title: tr('A label value that is not a string'),
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
-    // The cache's second argument identifies any other input of `nonStringLabels`. It is empty, because there is
-    // none.
+    // The empty string is an extra cache key, which this rule does not need.
     const labels = concat(
       cachedForEachStore([...context.tikv, ...context.ofRole('tiflash')], '', nonStringLabels),
     );

@@ -10,7 +10,7 @@ import { isObviousTypo, isValueTypo, shapeOf } from './value-typo';
 
 /**
  * Reports a label value that occurs in only one domain and is one character away from a common value, such as `rakc1`
- * for `rack1`. A value's parent is its domain on the next coarser level.
+ * for `rack1`.
  */
 export const valueSlip: Rule = {
   code: 'labels/value-slip',
@@ -20,6 +20,7 @@ export const valueSlip: Rule = {
     const { levels } = context.locations;
     for (const role of ['tikv', 'tiflash'] as const) {
       const stores = context.locatedStores(role);
+      // Skip the check if these same locations have already passed it.
       const locationKeys = cachedLocationKeys(
         stores,
         '',
@@ -36,14 +37,14 @@ export const valueSlip: Rule = {
 };
 
 /**
- * Returns one string for each store, with its machine and labels. While none of them changes, as after most
- * keystrokes, it returns the same array.
+ * Maps each store to a string with its machine and labels. It returns the same array as last time if no string has
+ * changed, which is true after most keystrokes.
  */
 const cachedLocationKeys = rememberedEach<LocatedStore, string>();
 /** The arrays from `cachedLocationKeys` in which no typo was found. They need no second check. */
 const typoFreeCache = new WeakSet<readonly string[]>();
 
-/** A label value in lower case within its parent domain, with the stores that have it. */
+/** A label value, in lower case, and its stores within one parent domain. A rack's parent is its zone, for example. */
 interface DomainValue {
   /** The key of the parent domain. It is empty on the coarsest level. */
   readonly parent: string;
@@ -63,8 +64,8 @@ function valueIn({ stores }: Domain, level: number): DomainValue {
 function* checkLevel(values: readonly DomainValue[]): Generator<Violation> {
   const byName = groupBy(values, ({ name }) => name);
   const byParent = groupBy(values, ({ parent }) => parent);
-  // A value is common if it occurs in at least two parents, and in more than half of all parents. The count of all
-  // parents leaves out one, the parent of the possible typo.
+  // A value is common if it occurs in at least two parents, and in more than half of them. The `- 1` leaves out the
+  // parent that has the suspected typo.
   const commonValues = [...byName.values()].filter(
     (occurrences) => occurrences.length >= 2 && occurrences.length * 2 > byParent.size - 1,
   );
@@ -84,8 +85,8 @@ function* checkLevel(values: readonly DomainValue[]): Generator<Violation> {
 }
 
 /**
- * Returns the common value that `value` is a typo for. Only the common values that `value`'s parent lacks are
- * candidates, and exactly one must match. `siblings` are all values in that parent.
+ * Returns the common value that the user probably meant by `value`, if exactly one matches. Common values that already
+ * occur in the same parent (`siblings`) are not considered.
  */
 function meantCommonValue(
   value: DomainValue,
@@ -98,7 +99,10 @@ function meantCommonValue(
   return meant.length === 1 ? meant[0] : undefined;
 }
 
-/** Returns the only sibling that `value` is a typo for, if `value` is on one machine and each sibling is on several. */
+/**
+ * Returns the sibling that the user probably meant by `value`, if exactly one matches. It applies only if `value` is on
+ * one machine and every other sibling is on several.
+ */
 function meantSibling(value: DomainValue, siblings: readonly DomainValue[]): DomainValue | undefined {
   if (isOnSeveralMachines(value)) return undefined;
   if (siblings.some((other) => other !== value && !isOnSeveralMachines(other))) return undefined;

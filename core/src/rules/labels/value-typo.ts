@@ -35,7 +35,10 @@ export function isObviousTypo(value: string, intended: string): boolean {
   return isSeparatorTypo || isInsideWord(longer, index);
 }
 
-/** Masks the numbers and single letters in a value. Values with the same resulting shape form a series. */
+/**
+ * Masks the numbers and single letters in a value: `rack-a1` becomes `rack-@#`. Values with the same shape form a
+ * series.
+ */
 export function shapeOf(value: string): string {
   return value
     .toLowerCase()
@@ -53,8 +56,8 @@ function firstDifference(a: string, b: string): number {
 }
 
 /**
- * Returns true if `index` is in a run of at least four letters. The run's last letter does not count, because it may
- * number a series.
+ * Returns true if `index` is in a word of at least four letters. The last letter does not count, because it may mark a
+ * series, as in `zonea` and `zoneb`.
  */
 function isInsideWord(text: string, index: number): boolean {
   let from = index;

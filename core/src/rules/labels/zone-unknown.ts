@@ -14,8 +14,8 @@ import { survivedLevel } from './levels';
 import { subnetFix } from './subnet-zones';
 
 /**
- * Reports PD and TiDB instances of unknown location, if that location decides whether the cluster survives the loss
- * of a domain. It checks the level on which the stores survive such a loss.
+ * Reports PD and TiDB instances whose unknown location decides whether the cluster survives the loss of a domain. For
+ * example, the stores survive the loss of a zone, but all PD members might be in that zone.
  */
 export const zoneUnknown: Rule = {
   code: 'labels/zone-unknown',
@@ -28,6 +28,7 @@ export const zoneUnknown: Rule = {
     if (level === undefined || isMachineLevel(level.name)) return;
     const domainOf = (instance: Instance) =>
       context.locationOf(instance).location[level.index]?.toLowerCase();
+    // PD needs a majority of its members, and TiDB needs one server.
     const unlocated = [
       ...unlocatedIfDecisive(context.ofRole('pd'), domainOf, (members) => majority(members) - 1),
       ...unlocatedIfDecisive(context.ofRole('tidb'), domainOf, () => 0),
@@ -70,12 +71,12 @@ const messages = {
 };
 
 /**
- * Returns the instances of unknown location if their location is decisive, and otherwise none. Their location is
- * decisive if both of these hold for the loss of the largest domain:
+ * Returns the instances of unknown location if their location is decisive, and otherwise none. It is decisive if both
+ * of these hold for the loss of the largest domain:
  * - Enough instances survive if the unlocated instances are outside that domain.
  * - Too few survive if the unlocated instances are inside it.
  *
- * `maxInsufficient` returns, for a number of instances, the largest number of survivors that is too small.
+ * `maxInsufficient` says how many survivors are still too few, such as 1 for 3 PD members.
  */
 function unlocatedIfDecisive(
   instances: readonly Instance[],

@@ -10,8 +10,8 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 
 /**
- * Reports a PD member in a remote failure domain. A domain counts as remote if all its stores, and no other stores,
- * have a raised election timeout, which is the usual way to keep Raft leaders away from it.
+ * Reports a PD member in a remote failure domain. Users usually keep Raft leaders away from a remote site by raising
+ * its election timeout. So a domain counts as remote if all its stores have a raised timeout and no other store does.
  */
 export const farMember: Rule = {
   code: 'pd/far-member',

@@ -1,7 +1,7 @@
 /**
- * Builds the fix for PD's deprecated `label-property.reject-leader`, which keeps leaders off the stores with a label.
- * The fix comments the setting out, and adds comments with equivalent placement rules that the user can load with
- * `pd-ctl`.
+ * Builds the fix for PD's deprecated `label-property.reject-leader`, which keeps leaders off stores that have a given
+ * label. The fix comments the setting out. It also adds equivalent placement rules as comments, for the user to load
+ * with `pd-ctl`.
  */
 
 import type { Fix } from '../../base/findings/finding';
@@ -33,8 +33,8 @@ export function insteadOfRejectLeader(cluster: Cluster, config: MapNode): readon
 const title = tr('Comment it out, with a rule bundle for pd-ctl below it');
 
 /**
- * Returns a rule bundle, which is PD's JSON for one group of placement rules. It puts followers, which never lead, on
- * the stores with the label, and voters on all other stores. It replaces only the group `pd`, so TiFlash's rules are
+ * Returns a rule bundle, which is PD's JSON for one group of placement rules. Stores that have the label get followers,
+ * which never lead. All other stores get voters. The bundle replaces only the group `pd`, so TiFlash's rules are
  * unaffected.
  */
 function ruleBundleJson(cluster: Cluster, key: string, value: string): string | undefined {

@@ -16,7 +16,7 @@ export const singleMember: Rule = {
     if (machines.size < 3 || replicas < 3) return;
     yield {
       at: members[0]?.head ?? countPlace(cluster, 'pd'),
-      // It is an error if the labels let the data survive the loss of a domain.
+      // If the data could survive the loss of a failure domain, the single PD defeats that design, which is an error.
       severity: survivedLevel(cluster, context) ? 'error' : 'warning',
       template: tr(
         'The only PD: when it fails, no transaction gets a timestamp and the whole cluster stops. Use 3 members on 3 machines.',

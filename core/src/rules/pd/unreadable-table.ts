@@ -11,7 +11,7 @@ import { configKey } from '../../input/schemas/config/catalogue';
 import { eachConfigMap } from '../config/setting-checks';
 import type { Rule, Violation } from '../rule';
 
-/** Reports lists and maps in PD's configuration whose structure PD cannot decode, so that it does not start. */
+/** Reports lists and maps in PD's configuration that have the wrong structure. PD does not start with them. */
 export const unreadableTable: Rule = {
   code: 'pd/unreadable-table',
   severity: 'error',
@@ -115,11 +115,11 @@ function* shapeViolations(
   }
 }
 
-/** The scheduler types that any release from v5.0.0 to v6.6.0 registers. */
+/** The scheduler types that exist in at least one release from v5.0.0 to v6.6.0. */
 const schedulerTypes =
   /^(?:balance-(?:leader|region|witness)|evict-(?:leader|slow-store|slow-trend)|grant-(?:leader|hot-region)|hot-(?:read-|write-)?region|shuffle-(?:leader|region|hot-region)|label|random-merge|scatter-range|split-bucket|transfer-witness-leader|read|write)$/;
 
-/** Reports unknown scheduler types before v7.0.0. Later versions of PD start, and only log the failure. */
+/** Reports unknown scheduler types before v7.0.0. From v7.0.0 on, PD logs an error and starts anyway. */
 function* unknownSchedulers(allEntries: readonly ConfigEntry[], { version }: ConfigMap): Iterable<Violation> {
   if (atLeast(version, 'v7.0.0')) return;
   const list = allEntries.find(({ key }) => key === 'schedule.schedulers')?.value;
@@ -137,12 +137,12 @@ function isDottedLabel({ key, pair, parentPath, value }: ConfigEntry, { deployer
 }
 
 /**
- * Returns true for an entry of `schedule.store-limit` that reaches PD. PD cannot decode any such entry, because the
- * map's keys are store ids, which are numbers in Go. An entry does not reach PD if its key is a YAML number, because
- * TiUP drops it (FlattenMap).
+ * Returns true for an entry of `schedule.store-limit` that reaches PD. PD cannot decode any such entry: keys in its
+ * file are strings, but this map needs numeric store ids.
  */
 function isStoreLimit({ key, parentPath, pair }: ConfigEntry, config: ConfigMap): boolean {
   const limits = 'schedule.store-limit';
   if (!key.startsWith(`${limits}.`) || parentPath.length > limits.length) return false;
+  // TiUP drops an entry whose key is a YAML number (FlattenMap), so PD never sees it.
   return config.deployer !== 'tiup' || decodeConfigScalar(pair.key, config).type === 'string';
 }

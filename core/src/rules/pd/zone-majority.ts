@@ -34,8 +34,8 @@ const messages = {
 function checkByLabels(cluster: Cluster, context: RuleContext): Violation | undefined {
   if (!placedByLabels(cluster, context)) return undefined;
   const members = context.ofRole('pd');
-  // Skip fewer than three members, which no placement can protect. Also skip a majority on one machine, which
-  // `pd/machine-majority` reports.
+  // Skip a PD of fewer than three members, because no placement can protect it. Also skip a majority on one machine,
+  // which `pd/machine-majority` reports.
   if (members.length < 3 || majorityGroup(members, (member) => member.host?.value)) return undefined;
   const { levels, domains } = context.locations;
   for (const index of levels.keys()) {
@@ -86,7 +86,7 @@ function violation(
   };
 }
 
-/** Reports a manifest that allows PD's Pods only one or two zones, so that one zone has the majority. */
+/** Reports a manifest that restricts PD's Pods to one or two zones, so that one zone has the majority. */
 function checkOnKubernetes(cluster: Cluster, context: RuleContext): Violation | undefined {
   const memberCount = context.ofRole('pd').length;
   const sets = podSetsOf(cluster, 'pd');

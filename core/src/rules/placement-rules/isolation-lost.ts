@@ -11,8 +11,9 @@ export const ruleIsolationLost: Rule = {
   check: function* (cluster, context) {
     const { locationLabels } = cluster.replication;
     for (const { rule, at, locationLabels: ruleLabelPlaces } of rulesOfRuleFiles(cluster)) {
-      // Find the coarsest of PD's location labels that the rule omits, although its stores are in several domains of
-      // that level. The result gives the messages their `level` and `places`, the number of those domains.
+      // Find the coarsest location label that PD's settings have and the rule omits. A label counts only if the rule's
+      // stores are in several of its domains. The result has the label (`level`) and the number of those domains
+      // (`places`).
       const omittedLevel = lostLevel(cluster, rule, context);
       if (omittedLevel === undefined) continue;
       yield {

@@ -11,7 +11,7 @@ export const ruleTwoPlaces: Rule = {
   title: tr('Voters without constraints across two sites'),
   check: function* (cluster, { locations }) {
     const top = firstSplittingLevel(locations);
-    // Continue only if the coarsest level that splits the stores has exactly two domains.
+    // Check only clusters with exactly two domains, such as two zones, on the coarsest level where the stores differ.
     if (top?.domains.length !== 2 || !locations.complete) return;
     for (const { rule, at } of rulesOfRuleFiles(cluster)) {
       if (!isUnconstrained(rule) || rule.count < 3) continue;

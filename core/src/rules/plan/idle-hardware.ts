@@ -6,8 +6,8 @@ import { type Hardware, type Plan, speedAlone } from '../../input/formats/plan/p
 import { type IdleKey, reasons } from './idle-reasons';
 
 /**
- * Returns the keys under `hardware` and `hosts` that would be idle. The list may include keys that the plan does not
- * have, which are not reported. Roles that the topology lacks are skipped.
+ * Returns the keys under `hardware` and `hosts` that have no effect if set. Only the keys that the plan really sets are
+ * reported later. A role is skipped if the topology lacks it.
  */
 export function idleHardware({ instances }: Cluster, plan: Plan): IdleKey[] {
   const roleKeys = [...plan.hardware].flatMap(([roleOrDefault, hardware]): IdleKey[] => {
@@ -38,8 +38,8 @@ function otherRoleKeys(path: readonly string[], hardware: Hardware): IdleKey[] {
 }
 
 /**
- * Returns the keys of each entry of `disks` that are idle unless the entry also has a `size`. The first entry with
- * neither a size nor a path is exempt: it states the speed of a disk whose size is given elsewhere.
+ * Returns the keys under `disks` that have an effect only beside a `size`. One entry is exempt: the first with neither
+ * a size nor a path. It states the speed of a disk whose size is given elsewhere.
  */
 function keysOfDisksWithoutSize(path: readonly string[], hardware: Hardware): IdleKey[] {
   const { disks } = hardware;

@@ -27,7 +27,8 @@ export const idleKey: Rule = {
     if (context.plan === undefined) return;
     const facts = factsOf(cluster, context.plan, context);
     const reportedPairs = new Set<Pair>();
-    // These keys would be idle. Only those that the plan has are reported, each with its first reason.
+    // The candidates are keys that would be idle if the plan had them. A key may be listed with several reasons, and
+    // only the first is reported.
     const candidates = [
       ...keysWithoutTarget(facts),
       ...idleZone(cluster, context.plan),
@@ -38,11 +39,12 @@ export const idleKey: Rule = {
       const map = mapAtPath(context.plan.root, path.slice(0, -1));
       const key = String(path.at(-1));
       const pair = find(map, key);
-      // `unless` names a sibling key whose presence gives this key an effect.
+      // The key does have an effect if its map also contains the key named by `unless`.
       const hasEnablingKey = find(map, unless) !== undefined;
       if (map === undefined || pair === undefined || reportedPairs.has(pair) || hasEnablingKey) continue;
       reportedPairs.add(pair);
-      // An unknown level in `objectives.survive` is a warning, because the answers are then for another failure.
+      // An unknown level in `objectives.survive` is a warning: the answers then cover a failure that the user did not
+      // ask about.
       const isUnknownSurvivalLevel = reason === reasons.survive;
       yield {
         at: isUnknownSurvivalLevel ? (asScalar(pair.value) ?? pair.key) : pair.key,
@@ -71,7 +73,7 @@ const roleNames: Readonly<Record<string, string>> = {
   monitoring: 'Prometheus',
 };
 
-/** What the plan and the cluster contain, as far as it decides whether a key is idle. */
+/** The facts about the plan and the cluster that decide whether a key is idle. */
 interface Facts {
   readonly plan: Plan;
   /** Returns true if the topology has the role, or if the plan asks for it. */

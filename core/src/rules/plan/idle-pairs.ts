@@ -49,8 +49,8 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
 }
 
 /**
- * Returns the rows for keys that need another key. `unpricedRole` is a role without a price, if there is one. No cost
- * can be computed in that case.
+ * Returns the rows for keys that need another key. `unpricedRole` is a role without a price, if any. Such a role makes
+ * the other prices idle, because no total cost can be computed.
  */
 function missingKeyRows(cluster: Cluster, plan: Plan, unpricedRole: string | undefined): Row[] {
   const { workload, observed, failures, prices } = plan;
@@ -75,7 +75,7 @@ function missingKeyRows(cluster: Cluster, plan: Plan, unpricedRole: string | und
   ];
 }
 
-/** Returns a table's `clustered` key if the kind of its primary key overrides it. */
+/** Reports a table's `clustered` setting as idle if the table's `primary` setting overrides it. */
 function overriddenTableKeys(table: Table, index: number): IdleKey[] {
   if (table.clustered === undefined || table.clustered.value === isClustered(table)) return [];
   return [

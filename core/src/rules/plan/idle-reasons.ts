@@ -1,7 +1,7 @@
 /** Lists the reasons why a key of a plan is idle, meaning that it changes no answer. */
 import { type Template, tr } from '../../base/messages/message';
 
-/** A key that would have no effect. It is reported only if the plan has it. */
+/** A key that has no effect if it is set. It is reported only if the plan sets it. */
 export interface IdleKey {
   /** The keys and list indexes that lead to the key. */
   readonly path: readonly (string | number)[];

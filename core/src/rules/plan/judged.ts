@@ -16,16 +16,19 @@ export interface PlacedJudgement extends NamedObjectiveJudgement {
   readonly at: Place;
 }
 
-/** The most stores for which a sample of Regions is distributed. More would take too long. */
+/** Above this number of stores, placing a sample of Regions would take too long. */
 const maxSampledStores = 200;
 
-/** Returns the missed and unknown objectives, today and at the horizon, one for each place. A missed one is preferred. */
+/**
+ * Returns the objectives that are missed or unknown, today or at the horizon. Each place in the plan gets at most one
+ * judgement, and `missed` wins over `unknown`.
+ */
 const unmetJudgementsOf = remembered((cluster: Description): PlacedJudgement[] => {
   const { objectives = {}, workload } = cluster.demand.subject.plan ?? {};
   const only = ['survive', 'headroom', 'rto', 'p99', 'restore'] as const;
   const byFormulas = toEnd(judgingObjectives(cluster, 0, { only, depth: 'formulas' }));
-  // Formulas only estimate the share of Regions that a failure affects. The other commands use a sample, so use one
-  // too if `survive` is not met.
+  // Formulas only estimate the share of Regions that a failure affects. If they find `survive` unmet, judge again with
+  // a sample, as the other commands do.
   const needsSample =
     cluster.stores.length <= maxSampledStores &&
     byFormulas.some(({ objective, status }) => objective === 'survive' && status !== 'met');
@@ -62,8 +65,8 @@ export function unmetObjectives(cluster: Cluster, plan: Plan | undefined): Place
 }
 
 /**
- * Returns a missed judgement that is reported on the line of an objective that is met today. It comes from the
- * default headroom, or from the growth until the horizon.
+ * Finds a miss on the plan's line for an objective, although the objective is met today. This happens if growth breaks
+ * it by the horizon, or if the default headroom of `survive` is missed.
  */
 export function missedOnSameLine(
   cluster: Description,

@@ -14,11 +14,7 @@ const title = tr('Add {nodes} to the topology');
 /** The most nodes that the fix adds. A larger number suggests a typo or calls for a new design. */
 const maxAddedNodes = 100;
 
-/**
- * The part of an order that the fix reads. `count` is the number of nodes needed, and `present` is the number that
- * exist. `short` says from which month they are too few, and is null if they are enough. `because` says what decides
- * the count.
- */
+/** `count` nodes are needed, and `present` nodes exist. `short` is null if the existing nodes are enough. */
 type Needed = Pick<Order, 'component' | 'add' | 'short' | 'because' | 'count' | 'present'>;
 
 /**
@@ -31,7 +27,8 @@ export function moreNodesFix(
   needs: readonly Needed[],
   clusters: readonly Cluster[],
 ): Fix | undefined {
-  // `because` is null if a formula in the plan dictates the count. Such a count has not been checked, so skip it.
+  // `because`, the reason for the count, is null if a formula in the plan dictates the count. Such a count has not been
+  // checked, so skip it.
   const orders = needs.filter(({ short, because }) => short !== null && because !== null);
   const missingCount = ({ count, present }: Needed) => count.mid - present;
   if (orders.length === 0 || sum(orders.map(missingCount)) > maxAddedNodes) return undefined;

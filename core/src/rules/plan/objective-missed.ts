@@ -37,7 +37,7 @@ export const objectiveMissed: Rule = {
   },
 };
 
-/** Returns the fix that adds the missing nodes, with the topology's sections that it extends as related places. */
+/** Returns the fix that adds the missing nodes. The related places are the topology sections that get those nodes. */
 function moreNodesRemedy(
   cluster: Description,
   { clusters }: RuleContext,

@@ -21,8 +21,8 @@ export const objectiveUnknown: Rule = {
       cluster,
       plan,
     )) {
-      // `missing` is the kind of input that is lacking. Skip the objectives that no entry in a file can settle:
-      // `p99`, `rto`, and any that lacks a measurement.
+      // Skip the objectives that the user cannot settle by editing a file: `p99`, `rto`, and those that need a
+      // measurement.
       if (
         status !== 'unknown' ||
         missing === undefined ||

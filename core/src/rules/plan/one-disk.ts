@@ -24,7 +24,7 @@ export const oneDisk: Rule = {
     const planMapAt = (...path: string[]) => path.reduce((map, key) => mapAt(map, key), plan?.root);
     const machines = [...byMachine(tikv)].flatMap((stores) => {
       const [{ host, resources }] = stores;
-      // The first of these hardware sections that has a disk applies to the machine.
+      // The machine takes its disks from the first section that sets `disk` or `disks`.
       const map = [
         planMapAt('hosts', host?.value ?? ''),
         planMapAt('hardware', 'tikv'),

@@ -39,7 +39,10 @@ interface RoundTrip {
   readonly time: Planned<'duration'>;
 }
 
-/** Returns the round trip of the coarsest level on which some data class has no majority of voters within one domain. */
+/**
+ * Returns the round trip that a write needs to reach a majority. A write must leave its failure domain if no domain
+ * holds a majority of the voters of its data class. The coarsest level on which this happens gives the round trip.
+ */
 function roundTrip(description: Description, { network }: Plan): RoundTrip | undefined {
   for (const level of ['region', 'zone', 'host'] as const) {
     const time = network[level];

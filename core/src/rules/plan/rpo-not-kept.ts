@@ -20,7 +20,8 @@ export const rpoNotKept: Rule = {
     const level = levelNamed(description.levels, levelName);
     const isMachineLevel = unit === 'machine';
     if (level === undefined && !isMachineLevel) return;
-    // Find a data class whose Regions can lose their quorum with one domain. `all` is a Region's number of voters.
+    // Find a data class whose Regions can lose their quorum when one domain fails. `all` is a Region's number of
+    // voters.
     const exposedVoters = votersBy(description, isMachineLevel ? undefined : level).find(
       ({ all, maxInOneDomain }) => losesQuorum(maxInOneDomain, all),
     );

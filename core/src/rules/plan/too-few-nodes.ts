@@ -41,10 +41,7 @@ const messages = {
   loss: tr('If {failure} fails, {why}. Add a node, or put one elsewhere.'),
 };
 
-/**
- * The components that this rule reports if they have too few nodes to survive a failure. For all other components,
- * other rules report that.
- */
+/** This rule checks only these components for having enough nodes to survive a failure. Other rules check the rest. */
 const redundancyComponents: readonly Component[] = ['tiproxy', 'ticdc'];
 
 /** Returns whether another rule already reports that a component lacks a resource. */
@@ -111,8 +108,10 @@ function reachesLowSpace(cluster: Cluster, context: RuleContext): boolean {
 }
 
 /**
- * Returns true if a shortage is possible: today's load is too high, TiProxy or TiCDC has too few nodes for any load, or
- * PD has fewer members than sizing asks for. This quick test avoids the slow search for node counts.
+ * Tests quickly whether a shortage is possible, to avoid the slow search for node counts. It is possible if:
+ * - today's load is too high,
+ * - TiProxy or TiCDC has too few nodes regardless of the load, or
+ * - PD has fewer members than sizing asks for.
  */
 function mayLackNodes(cluster: Description, isReported: IsReported): boolean {
   const { demand } = cluster;
@@ -139,8 +138,8 @@ function shouldReport({ component, present, short, because }: Order, isReported:
 }
 
 /**
- * Reports TiFlash or TiProxy if a failure that must be survived leaves it unable to serve. A role in `reportedOrders`
- * is skipped.
+ * Reports TiFlash or TiProxy if it stops serving after a failure that the cluster must survive. Skips the roles in
+ * `reportedOrders`.
  */
 function* unservedRoleViolations(
   cluster: Cluster,
@@ -166,8 +165,8 @@ function* unservedRoleViolations(
 }
 
 /**
- * Returns the first failure that must be survived but leaves the role unable to serve: its level, the path of its
- * domain, and the reason.
+ * Searches the failures that the cluster must survive for the first one that stops the role from serving. Returns its
+ * level, the path of its domain, and the reason.
  */
 function firstFatalLoss(description: Description, role: 'tiflash' | 'tiproxy') {
   return wantedLosses(description, 'formulas')
@@ -182,8 +181,8 @@ function firstFatalLoss(description: Description, role: 'tiflash' | 'tiproxy') {
 }
 
 /**
- * Returns the place of the first `SET TIFLASH REPLICA` that asks for several replicas, and whose `LOCATION LABELS` do
- * not start with `level`. Returns undefined if TiFlash would not survive even with that label in all such statements.
+ * Finds the `SET TIFLASH REPLICA` statements that ask for several replicas without `level` first in their `LOCATION
+ * LABELS`. Returns the place of the first such statement, but only if labelling them all would let TiFlash survive.
  */
 function statementLackingLabel(cluster: Cluster, plan: Plan, level: string): Place | undefined {
   const unspreadStatements = statementsInForce(cluster, plan).filter(

@@ -16,8 +16,8 @@ export interface Voters {
 }
 
 /**
- * Returns the location label that a level's name in the plan means. `zone` also matches `topology.kubernetes.io/zone`
- * and `az`.
+ * Finds the location label for a level that the plan names. For example, the plan's `zone` also matches the labels
+ * `topology.kubernetes.io/zone` and `az`.
  */
 export function levelNamed(levels: readonly string[], planName: string): string | undefined {
   const name = planName.toLowerCase();
@@ -31,8 +31,8 @@ export function levelNamed(levels: readonly string[], planName: string): string 
 }
 
 /**
- * Returns the voters of each class of data, by machine if `level` is undefined. A class is omitted if one of its
- * stores has no value for the level, because that store's location is unknown.
+ * Returns, for each data class, how its voters are spread over the domains of `level`. Without a level, the domains are
+ * machines. A class is omitted if one of its stores has no label for the level.
  */
 export function votersBy({ classes, stores }: Description, level: string | undefined): Voters[] {
   const tikv = stores.filter(({ node }) => node.role === 'tikv');

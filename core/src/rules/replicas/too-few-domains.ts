@@ -1,6 +1,6 @@
 /**
- * Reports a cluster in which the loss of one failure domain costs Regions their quorum. It checks the coarsest level
- * that splits the stores.
+ * Reports a cluster in which Regions lose their quorum when one failure domain fails. Only one level is checked: the
+ * coarsest on which the stores are in different domains.
  */
 
 import { copiesInOne, survivesAnyOneDomain } from '../../answers/judge/by-counts';
@@ -23,7 +23,7 @@ export const tooFewDomains: Rule = {
     const { domains } = level;
     const maxCopiesPerDomain = copiesInOne(domains, replicas);
     if (survivesAnyOneDomain(domains, replicas)) return;
-    // Leave the finding to `replicas/even` if the even count is the cause, that is, if one replica fewer would survive.
+    // If the cluster would survive with one replica fewer, the even count is the cause. `replicas/even` reports that.
     if (replicas % 2 === 0 && survivesAnyOneDomain(domains, replicas - 1)) return;
     // Skip the level that is PD's `isolation-level`. PD never puts two copies in one domain there, and
     // `labels/isolation-domains` reports the copies that are then missing.

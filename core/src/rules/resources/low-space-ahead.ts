@@ -7,7 +7,9 @@ import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 import { clusterSizingOf } from './sized';
 
-/** The months that the rule looks ahead. A later date needs no action yet, so only the editor's lens shows it. */
+/**
+ * How far the rule looks ahead. Disks that fill up later need no action yet, so only the editor's lens shows that date.
+ */
 const monthsAhead = 12;
 
 export const lowSpaceAhead: Rule = {

@@ -23,11 +23,11 @@ export const memoryOnMachine: Rule = {
   title: tr('The processes of a machine may take more than its memory'),
   check: function* (cluster, context) {
     for (const shortages of memoryShortages(cluster, context.plan, 'processes')) {
-      // These shortages have the same cause, and the first is the worst. `settingAt` is the place of the setting that
-      // determines the memory of `mainConsumer`, if a file has that setting.
+      // These shortages have the same cause, and the first is the worst.
       const [{ budget, mainConsumer, settingAt, bytes, availableBytes, status }] = shortages;
       const doesNeedExceedMemory = status === 'failed';
       yield {
+        // Point at the main consumer's memory setting, or at its instance if no file has that setting.
         at: settingAt ?? mainConsumer.instance.head,
         severity: doesNeedExceedMemory ? 'warning' : 'information',
         template: doesNeedExceedMemory ? messages.needed : messages.allowed,

@@ -32,8 +32,8 @@ export const noRoomAfterLoss: Rule = {
     if (sizing === undefined || !dataFitsToday(sizing)) return;
     const { description } = sizing;
     const [model] = modelsToJudge(description, 'formulas') ?? [];
-    // Collect the losses of stores after which PD's repair lacks disk space, those of the finest level first. A
-    // repair that is switched off does not count.
+    // Collect the losses of stores after which PD's repair lacks disk space. The smallest failure domains come first.
+    // `repair` says what blocks the repair, and is undefined if nothing does.
     const blockedRepairs = wantedLosses(description, 'formulas')
       .toReversed()
       .flatMap(({ losses }) => losses)

@@ -20,7 +20,6 @@ export const observedMemoryRule: Rule = {
   check: function* (cluster, { plan }) {
     if (cluster.fragment || !memoryRoles.some((role) => plan?.observed[`${role}Memory`])) return;
     for (const observation of observedMemory(describeCluster(cluster, plan))) {
-      // `isRisk` is true if the use is so high that the process could run out of memory.
       const {
         at,
         role,
@@ -44,6 +43,7 @@ export const observedMemoryRule: Rule = {
       } else if (comparedToExpected === 'above')
         yield {
           at,
+          // Warn only if the process could run out of memory.
           severity: isRisk ? 'warning' : 'information',
           template: messages.above,
           args: { sentence },

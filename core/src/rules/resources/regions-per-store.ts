@@ -48,8 +48,7 @@ export const regionsPerStore: Rule = {
       return;
     }
     const sizing = clusterSizingOf(cluster, context);
-    // The formula `peers_most` gives the most peers that a store should hold, and `use` is the fraction of that limit
-    // on the busiest store. Their product is the number of peers on that store.
+    // Peers on the busiest store = its used fraction of the limit × the limit of peers per store (`peers_most`).
     const peers =
       sizing &&
       (usageToday(sizing, 'tikv', 'regions')?.use ?? 0) * (sizing.sheet.value('peers_most')?.mid ?? 0);

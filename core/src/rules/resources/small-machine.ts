@@ -20,7 +20,7 @@ export const smallMachine: Rule = {
   severity: 'warning',
   title: tr('A store on too small a machine'),
   check: function* (cluster, context) {
-    // Only a plan that names a failure to survive shows that the cluster is meant for production.
+    // Skip test clusters. A cluster counts as production only if its plan requires it to survive some failure.
     if ((context.plan?.objectives.survive?.unit ?? 'nothing') === 'nothing') return;
     const [smallTiflash, ...others] = smallTiflashOf(cluster);
     if (smallTiflash !== undefined) {

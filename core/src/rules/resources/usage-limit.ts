@@ -7,6 +7,6 @@ export const usageLimit: Rule = {
   severity: 'error',
   title: tr('memory-usage-limit does not fit the cache or the memory'),
   onFragments: true,
-  // The checks are part of the model of TiKV's start-up validation. This rule reports those that name its code.
+  // The model of TiKV's start-up validation does the checking. This rule reports the errors tagged with its code.
   check: (cluster, context) => refusalsOf('resources/usage-limit', cluster, context),
 };

@@ -20,6 +20,7 @@ export const driftSetting: Rule = {
   check: function* (cluster) {
     const config = cluster.running?.state.config;
     if (cluster.running === undefined || config === undefined) return;
+    // `written` is the cluster as the file describes it, without the dumps.
     const { written } = cluster.running;
     for (const map of configMapsOf(written)) {
       if (map.component !== 'pd') continue;
@@ -35,7 +36,10 @@ export const driftSetting: Rule = {
   },
 };
 
-/** Reports a setting that the file gives another value. PD reads a `persisted` key from the file only at its first start. */
+/**
+ * Reports a setting whose values in the file and in PD differ. PD reads a `persisted` key from the file only at its
+ * first start.
+ */
 function* differingSetting(
   { entry, key }: Setting,
   valueInPd: YamlNode,
@@ -79,8 +83,7 @@ const replicationKeys: readonly (readonly [keyof Replication, string])[] = [
   ['lowSpaceRatio', 'schedule.low-space-ratio'],
 ];
 
-/** This is the cluster as the file describes it, without the dumps. */
-/** Reports settings that the file leaves at their defaults, but that the dump (the origin `state`) has changed. */
+/** Reports settings that the file leaves at their defaults, but that were changed in the running PD (origin `state`). */
 function* changedDefaults(cluster: Cluster, written: Replication, config: MapNode): Iterable<Violation> {
   for (const [field, key] of replicationKeys) {
     if (originOf(written[field]) !== 'default' || originOf(cluster.replication[field]) !== 'state') continue;

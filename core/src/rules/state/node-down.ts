@@ -1,6 +1,6 @@
 /**
- * Reports a node that is down according to PD's list of members, or to pasted output such as that of
- * `tiup cluster display`. `cluster.shown` holds the states from such output.
+ * Reports a node that is down. The state comes from PD's list of members, or from `cluster.shown`, which holds the
+ * pasted output of a command such as `tiup cluster display`.
  */
 
 import { roleName } from '../../base/facts/roles';
@@ -42,8 +42,8 @@ export const nodeDown: Rule = {
       if (!isWorse(reportedState.state, running?.storeOf.get(instance)?.state)) continue;
       const isStateInSameFile = reportedState.at.block.path === head.block.path;
       yield {
-        // For a Pod, which has no `host`, point to the comment in which the `import` command wrote the Pod's state.
-        // `head` would not tell the Pods apart, because all Pods of a component share that place.
+        // All Pods of a component share one `head`, the place that defines them. So for a Pod, which has no `host`,
+        // point to the comment in which `import` wrote the Pod's state.
         at: isStateInSameFile && instance.host === undefined ? reportedState.at : head,
         template: messages.down,
         args: { program: roleName(role), id, word: reportedState.word },

@@ -30,8 +30,8 @@ export const storeNotUp: Rule = {
       const store = running?.storeOf.get(instance);
       const state = shownStateOf(cluster, instance);
       const storeInDump = store?.state === state ? store : undefined;
-      // Skip a state that only the pasted output shows, because `state/node-down` reports it. `Offline` is the
-      // exception, which that rule does not cover.
+      // If the state comes from pasted output and not from a dump, leave it to the rule `state/node-down`. That rule
+      // does not cover `Offline`.
       if (storeInDump === undefined && state !== 'Offline') continue;
       const isStuck = state === 'Offline' && isTiKV(instance) && upStores.length < copies;
       const stateMessage = outageStoreIds.has(instance.id)

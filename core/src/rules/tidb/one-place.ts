@@ -47,13 +47,11 @@ function machineCount(stores: readonly Instance[]): number {
   return stores.every(({ host }) => host !== undefined) ? machines : machines + 1;
 }
 
-/**
- * Returns true if `objectives.survive` covers the failure that the violation is about. Only a violation about a zone
- * has `args.level`.
- */
+/** Returns true if `objectives.survive` requires surviving the failure that the violation describes. */
 function breaksObjective({ survive }: Cluster, context: RuleContext, { args }: Violation): boolean {
   if (survive === undefined || survive.unit === 'nothing') return false;
   if (survive.unit === 'process') return context.ofRole('tidb').length === 1;
+  // A violation without `level` is about a machine, whose loss every remaining objective covers.
   return args?.level === undefined || survive.value.toLowerCase() === String(args.level).toLowerCase();
 }
 

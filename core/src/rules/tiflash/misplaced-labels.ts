@@ -47,8 +47,8 @@ const messages = {
 };
 
 /**
- * Returns a fix that moves the labels to `learner_config`, unless the instance has other labels. If `config` holds only the
- * labels, the fix renames it.
+ * Returns a fix that moves the labels to `learner_config`, unless the instance has other labels. If `config` holds
+ * nothing else, the fix just renames that key.
  */
 function moveLabelsFix(instance: Instance): Fix[] {
   const { node, misplacedLabels, labels } = instance;

@@ -11,7 +11,7 @@ export const replicasExceedNodes: Rule = {
   title: tr('More TiFlash replicas than TiFlash nodes'),
   check: function* (cluster, { plan, ofRole }) {
     const storingNodeCount = ofRole('tiflash').filter(({ tiflashMode }) => tiflashMode !== 'compute').length;
-    // These are the SQL statements that set TiFlash replicas and that no later statement overrides.
+    // Check the SQL statements that set TiFlash replicas, except those overridden by a later statement.
     for (const { name, count, countAt } of statementsInForce(cluster, plan)) {
       if (count <= storingNodeCount) continue;
       yield {
@@ -22,7 +22,7 @@ export const replicasExceedNodes: Rule = {
         args: { wanted: count, table: sqlTableName(name), nodes: storingNodeCount },
       };
     }
-    // `statementByTable` has an entry for each table of the plan that a statement sets. Those were checked above.
+    // Check the plan's tables. Skip a table whose replicas are set by a statement, because it was checked above.
     const { planned: statementByTable } = statedReplicas(cluster, plan);
     for (const [index, { name, tiflash }] of (plan?.workload.tables ?? []).entries()) {
       if (

@@ -12,7 +12,7 @@ export const s3Encryption: Rule = {
   code: 'tiflash/s3-encryption',
   severity: 'error',
   title: tr('Encryption at rest with TiFlash on S3'),
-  // Findings with the same message are joined into one. The list is empty because none of the arguments may differ.
+  // Join findings with the same message into one. `perPlace` lists the arguments that may differ: here, none.
   perPlace: [],
   check: function* (cluster, context) {
     const reportedPairs = new Set<Found['pair']>();

@@ -1,4 +1,4 @@
-/** Reports TiFlash Write and Compute Nodes that lack a setting without which they do not start. */
+/** Reports TiFlash Write and Compute Nodes that cannot start because a required setting is missing. */
 
 import { groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';

@@ -53,10 +53,7 @@ const messages = {
   ),
 };
 
-/**
- * Returns a fix that removes the pair's line. There is none unless the pair is alone on its line, as it is in a
- * multi-line TOML string.
- */
+/** Returns a fix that removes the setting's line. Returns no fix if anything else is on that line. */
 function removeLineFix(pair: Pair): Fix[] {
   const { block, from, to } = pair;
   const start = block.text.lastIndexOf('\n', from - 1) + 1;

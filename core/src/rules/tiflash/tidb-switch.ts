@@ -24,6 +24,7 @@ export const tidbSwitch: Rule = {
   title: tr('TiDB and TiFlash disagree on the architecture'),
   check: function* (cluster, context) {
     const nodes = tiflashNodes(cluster, context);
+    // Only a disaggregated node has a `modeScalar`, the YAML value that sets its mode.
     const disaggregatedNode = nodes.find(({ modeScalar }) => modeScalar !== undefined);
     // Skip a misplaced setting, and a mix of coupled and disaggregated nodes, because other rules report both.
     if (nodes.length === 0 || isMisplaced(cluster)) return;

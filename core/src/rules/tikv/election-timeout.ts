@@ -5,10 +5,7 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 import { findSetting, scalarSetting, settingOf } from '../settings';
 
-/**
- * The election timeout in seconds above which the rule reports. TiDB's documentation recommends 50 to 60 seconds for
- * a distant store.
- */
+/** A longer election timeout is reported. TiDB's documentation recommends 50 to 60 seconds for a distant store. */
 const minReportedSeconds = 60;
 
 export const electionTimeout: Rule = {
@@ -19,7 +16,7 @@ export const electionTimeout: Rule = {
   perPlace: ['store'],
   check: function* (cluster, context) {
     if (findSetting(cluster, context, 'tikv', minTicksKey).length === 0) return;
-    // Several stores may share one setting. Its `pair`, the key and value in the file, is checked only once.
+    // Several stores may inherit the setting from the same key-value pair in the file. Check each pair only once.
     const checkedPairs = new Set<unknown>();
     for (const store of context.tikv) {
       const ticks = settingOf(cluster, store, minTicksKey);

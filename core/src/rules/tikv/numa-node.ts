@@ -21,6 +21,7 @@ export const numaNode: Rule = {
   perPlace: ['host'],
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
+    // Skip the check if no store sets `numa_node`. The empty string is an unused cache key.
     const hasNoBindings = mapBindingsCached(context.tikv, '', bindingOf).every(({ length }) => length === 0);
     if (hasNoBindings) return;
     for (const instances of context.byHost.all) {
@@ -53,10 +54,7 @@ function bindingOf(store: Instance): readonly NumaBinding[] {
   return at === undefined || nodes.length === 0 ? noBindings : [{ store, at, nodes }];
 }
 
-/**
- * Maps a list of instances to their bindings, with a cache. The second argument is an extra cache key, which is not
- * needed here.
- */
+/** Maps a list of instances to their bindings, with a cache. */
 const mapBindingsCached = rememberedEach<Instance, readonly NumaBinding[]>();
 
 /** An empty list that the instances without a binding share. */
@@ -87,8 +85,8 @@ function* missingNodeViolations(bindings: readonly NumaBinding[]): Iterable<Viol
 }
 
 /**
- * Reports the fullest NUMA node if it has at least two stores more than the emptiest. Each store must be bound to
- * exactly one NUMA node, and the machine must not be known to have only one.
+ * Reports the fullest NUMA node if it has at least two stores more than the emptiest. Skips a machine if one of its
+ * stores is bound to several NUMA nodes, or if the plan gives it only one NUMA node.
  */
 function crowdedNodeViolation(bindings: readonly NumaBinding[]): Violation | undefined {
   const [first] = bindings;
@@ -97,7 +95,7 @@ function crowdedNodeViolation(bindings: readonly NumaBinding[]): Violation | und
   const byNode = groupBy(bindings, ({ nodes }) => nodes[0] ?? 0);
   const numaNodeCount = first.store.resources.numaNodes?.value;
   const storeCounts = [...byNode.values()].map(({ length }) => length);
-  // If some NUMA node has no store, the minimum is 0. A machine is assumed to have two NUMA nodes.
+  // If some NUMA node has no store, the minimum is 0. Unless the plan says otherwise, a machine has two NUMA nodes.
   const minStoreCount = byNode.size < (numaNodeCount ?? 2) ? 0 : Math.min(...storeCounts);
   const [fullestNode, fullestBindings] = [...byNode].reduce((a, b) => (b[1].length > a[1].length ? b : a));
   const [lastBinding, ...others] = [...fullestBindings].reverse();

@@ -23,6 +23,7 @@ export const advertiseAddress: Rule = {
     const tlsSetting = writtenScalarAt(topologySectionOf(cluster, context, 'global'), 'enable_tls');
     const expectedScheme = context.topology().global.enable_tls === true ? 'https' : 'http';
     const instances = instancesOf(cluster, context);
+    // The empty string is an extra cache key, which this rule does not need.
     const hasAdvertisedAddress = mapCached(instances, '', hasAdvertiseField);
     for (const { node, section, values } of instances.filter((_, index) => hasAdvertisedAddress[index])) {
       for (const field of section.component === 'pd' ? pdUrlFields : []) {
@@ -44,7 +45,7 @@ export const advertiseAddress: Rule = {
   },
 };
 
-/** Maps a list of instances, with a cache. The second argument is an extra cache key, which is not needed here. */
+/** Maps a list of instances, with a cache. */
 const mapCached = rememberedEach<EffectiveInstance, boolean>();
 
 function hasAdvertiseField({ values }: EffectiveInstance): boolean {

@@ -32,8 +32,8 @@ function problemOf(host: string): HostProblem | undefined {
 }
 
 /**
- * Returns a fix that removes the scheme and the port. If there is a port, the fix is offered as a choice and not as
- * safe, because the port may be needed.
+ * Returns a fix that removes the scheme and the port. A fix that removes a port is not marked as safe, because the port
+ * may be needed.
  */
 function bareHostFix(at: ScalarNode): readonly Fix[] {
   const [, scheme, host, port] = /^([a-z]+:\/\/)?([\w.-]+)(:\d+)?\/?$/i.exec(at.text) ?? [];

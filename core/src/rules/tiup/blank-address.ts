@@ -13,7 +13,6 @@ function placeholderHostOf({ host }: Instance) {
     : undefined;
 }
 
-/** Maps a list of instances, with a cache. The second argument is an extra cache key, which is not needed here. */
 const mapCached = rememberedEach<Instance, ReturnType<typeof placeholderHostOf>>();
 
 export const blankAddress: Rule = {
@@ -23,6 +22,7 @@ export const blankAddress: Rule = {
   title: tr('An address that is still to be filled in'),
   check: function* (cluster) {
     if (!isTiUP(cluster)) return;
+    // The empty string is an extra cache key, which this rule does not need.
     const placeholders = mapCached(cluster.instances, '', placeholderHostOf).filter(
       (host) => host !== undefined,
     );

@@ -1,6 +1,6 @@
 /**
- * Finds the ports and directories that two clusters of one TiUP control machine both use. The exporters are the two
- * monitoring agents that TiUP runs on every machine.
+ * Finds clashing ports and directories between two clusters that share a TiUP control machine. The exporters are the
+ * two monitoring agents that TiUP runs on every machine.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -92,10 +92,7 @@ export function* crossClusterNesting(
   }
 }
 
-/**
- * Pairs each directory of `candidates` with the nearest data directory in `possibleParents` that contains it on the
- * same machine.
- */
+/** Pairs each candidate with its nearest enclosing data directory. Searches the `possibleParents` on the same machine. */
 function pairsWithParentDataDir(candidates: readonly Use<string>[], possibleParents: readonly Use<string>[]) {
   const keyOf = (machine: string, dir: string) => `${machine} ${dir}`;
   const dataDirsByKey = new Map(
@@ -120,8 +117,8 @@ const bothAreExporters: PairTest = (one, other) =>
   one.section === exportersSection && other.section === exportersSection;
 
 /**
- * Yields the pairs that use the same port or directory on one machine. A pair is skipped if `isExporterClash` is true
- * for it and either side sets `ignore_exporter`.
+ * Yields the pairs that use the same port or directory on one machine. If either side sets `ignore_exporter`, clashes
+ * of exporters are skipped. `isExporterClash` recognizes those.
  */
 function* clashes<T>(
   mine: Iterable<Use<T>>,

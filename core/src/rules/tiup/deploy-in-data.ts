@@ -47,8 +47,8 @@ function isInside(dir: string, parent: string): boolean {
 }
 
 /**
- * Returns true if the data directory is the instance's own, or if another rule reports the two instances. That is the
- * case if they share a directory, or if the instance's logs are in the data directory too.
+ * Returns true if the data directory is the instance's own, or if another rule reports the problem. Other rules cover
+ * two instances that share a directory, and logs inside another instance's data directory.
  */
 function shouldSkip(instance: EffectiveInstance, deployDir: string, enclosingData: UsedDir): boolean {
   if (enclosingData.instance === instance || shareDir(enclosingData.instance, instance)) return true;

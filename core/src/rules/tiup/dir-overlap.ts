@@ -40,11 +40,9 @@ interface DirUse {
   readonly dir: string;
   readonly kind: 'data' | 'log';
   readonly field: string;
-  /**
-   * The instance's section, or `monitored` for the exporters' log directory. In that case, `instance` is the first
-   * instance of the host.
-   */
+  /** The instance's section, or `monitored` for the exporters' log directory. */
   readonly section: string;
+  /** The directory's owner. The exporters are not an instance, so the first instance on their host stands in for them. */
   readonly instance: EffectiveInstance;
 }
 
@@ -115,9 +113,9 @@ function exporterDir(instance: EffectiveInstance, dir: string): DirUse {
 
 /** Pairs each directory with an earlier one that equals it, contains it or is inside it. */
 function* overlappingPairs(used: readonly DirUse[]): Iterable<readonly [DirUse, DirUse]> {
-  // This maps each directory so far to its first use.
+  // The first use of each directory seen so far.
   const useByDir = new Map<string, DirUse>();
-  // This maps each directory so far, and each of its parents, to the first use at or below it.
+  // The first use in or below each directory. A use of `/a/b` is recorded under both `/a/b` and `/a`.
   const useByAncestor = new Map<string, DirUse>();
   for (const current of used) {
     const dirAndParents = withParents(current.dir);

@@ -47,6 +47,7 @@ interface DirUse {
  */
 function* dirConflicts({ instances }: EffectiveTopology): Iterable<Violation> {
   const firstUseByKey = new Map<string, DirUse>();
+  // The second argument is an extra cache key, which is not needed here.
   const haveDistinctDirs = mapCached(instances, '', (instance) => hasDistinctDirs(instance));
   // Only instances that share a host, or that repeat a directory themselves, can have a conflict.
   for (const instance of conflictCandidates(instances, haveDistinctDirs)) {
@@ -62,7 +63,6 @@ function* dirConflicts({ instances }: EffectiveTopology): Iterable<Violation> {
   }
 }
 
-/** Maps a list of instances, with a cache. The second argument is an extra cache key, which is not needed here. */
 const mapCached = rememberedEach<EffectiveInstance, boolean>();
 
 function conflictViolation({ instance, field, dir }: DirUse, first: DirUse): Violation {

@@ -17,7 +17,10 @@ const messages = {
   first: tr('The same name is here'),
 } as const;
 
-/** Reports duplicate names. PD members are identified by name, and TiUP requires the same of PD's microservices. */
+/**
+ * Reports duplicate names. PD identifies its members by name, and TiUP also requires unique names for PD's
+ * microservices.
+ */
 export const duplicateName: Rule = {
   code: 'tiup/duplicate-name',
   severity: 'error',

@@ -1,4 +1,4 @@
-/** Builds the fix for a port conflict: the next port that is free on the machine and is no component's default. */
+/** Builds the fix for a port conflict. The fix picks the next free port on the machine, skipping all default ports. */
 
 import type { Edit, Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
@@ -21,7 +21,7 @@ import { absoluteDirs } from './shared-dirs';
 const title = tr('Give {field} the free port {port}');
 
 const maxPort = 65_535;
-/** The number of ports above the conflicting one that are searched. */
+/** How far above the conflicting port to search. */
 const maxSearchedPorts = 1000;
 
 /** A port of an instance. */
@@ -66,9 +66,9 @@ function portEdits({ node, section }: EffectiveInstance, field: string, port: nu
 }
 
 /**
- * Returns the edits that a new port needs in the instance's directories. Directories such as `/data/tikv-20160` are
- * named after the main port, so they are renamed with it. Returns undefined, meaning no fix, if a directory would
- * still be shared. The entry is then probably a copy that belongs on another machine.
+ * Returns the edits that adapt the instance's directories to a new port. Directories such as `/data/tikv-20160` are
+ * named after the instance's main port, so they are renamed with it. Returns undefined, meaning no fix, if a directory
+ * would still be shared with another instance. The instance was then probably pasted and belongs on another machine.
  */
 function dirEdits(
   instance: EffectiveInstance,
@@ -78,8 +78,8 @@ function dirEdits(
 ): readonly Edit[] | undefined {
   const { node, values, section } = instance;
   const isMainPort = field === section.mainPort;
-  // Another port affects no directory. But a duplicate entry needs a new main port too, so its directories are
-  // checked below as if that port were the next one.
+  // Only the main port appears in directory names, so other ports need no edits. But an instance that is listed twice
+  // will need a new main port as well. For such an instance, go on and check the directories with its main port + 1.
   if (!isMainPort && entries.get(entryKeyOf(instance)) === 1) return [];
   const oldMainPort = numberOf(values, section.mainPort);
   const renamedDirs = dirFields.map((name) => {
@@ -108,7 +108,7 @@ interface InUse {
   readonly ports: ReadonlySet<string>;
   /** The number of instances that use each directory, by `host directory`. */
   readonly dirs: ReadonlyMap<string, number>;
-  /** The number of instances for each `entryKeyOf`. It is above 1 if an instance is listed twice. */
+  /** How often each instance is listed, by `entryKeyOf`. */
   readonly entries: ReadonlyMap<string, number>;
 }
 

@@ -28,6 +28,7 @@ export const hiddenPortConflict: Rule = {
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
     const prometheusByHost = prometheusOnDefaultNgPort(cluster, instances);
+    // The empty string is an extra cache key, which this rule does not need.
     const suspectFieldsByInstance = mapCached(instances, '', suspectFields);
     for (const [index, instance] of instances.entries()) {
       for (const field of suspectFieldsByInstance[index] ?? []) {
@@ -49,7 +50,6 @@ export const hiddenPortConflict: Rule = {
   },
 };
 
-/** Maps a list of instances, with a cache. The second argument is an extra cache key, which this rule leaves empty. */
 const mapCached = rememberedEach<EffectiveInstance, readonly string[]>();
 
 /** Returns the instance's port fields whose value is the port of SSH or of ng-monitoring. */

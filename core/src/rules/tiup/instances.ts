@@ -11,7 +11,9 @@ import { isTiUP } from '../settings';
 
 type TopologyCheck = (topology: EffectiveTopology, version: string) => Iterable<Violation>;
 
-/** Returns a rule's `check` that runs on the topology with TiUP's defaults filled in. It finds nothing on Kubernetes. */
+/**
+ * Builds a rule's `check` from checks of the topology, with TiUP's defaults filled in. It finds nothing on Kubernetes.
+ */
 export function onTopology(...checks: readonly TopologyCheck[]): Rule['check'] {
   return function* (cluster, context) {
     if (!isTiUP(cluster)) return;

@@ -17,7 +17,7 @@ export const loopbackHost: Rule = {
   code: 'tiup/loopback-host',
   severity: 'error',
   title: tr('A loopback address in a cluster of several machines'),
-  // No argument of the message may differ from place to place, so only findings with the same message are joined.
+  // Join findings only if their messages are identical. (This lists the message arguments that may differ.)
   perPlace: [],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
@@ -50,10 +50,11 @@ export const loopbackHost: Rule = {
   },
 };
 
-/** Maps a list of instances, with a cache. The second argument is an extra cache key, which is not needed here. */
+/** Maps a list of instances, and caches the result for each instance. */
 const mapCached = rememberedEach<EffectiveInstance, boolean>();
 
 function instancesOnLoopback(instances: readonly EffectiveInstance[]): readonly EffectiveInstance[] {
+  // The empty string is an extra cache key, which is not needed here.
   const areOnLoopback = mapCached(instances, '', ({ host }) => isLoopback(host));
   return instances.filter((_, index) => areOnLoopback[index]);
 }

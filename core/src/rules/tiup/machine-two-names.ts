@@ -20,6 +20,7 @@ export const machineTwoNames: Rule = {
     const firstByMachineKey = new Map<string, EffectiveInstance>();
     const reportedHosts = new Set<string>();
     const instances = instancesOf(cluster, context);
+    // Computes the key of each instance, with a cache. The `''` is an extra cache key, which this rule does not need.
     const machineKeys = mapCached(instances, '', machineKeyOf);
     if (machineKeys.every((machineKey) => machineKey === undefined)) return;
     for (const [index, instance] of instances.entries()) {
@@ -35,12 +36,11 @@ export const machineTwoNames: Rule = {
   },
 };
 
-/** Maps a list of instances, with a cache. The second argument is an extra cache key, which is not needed here. */
 const mapCached = rememberedEach<EffectiveInstance, string | undefined>();
 
 /**
- * Returns a key that identifies the instance's machine, or undefined if only `host` does. The key includes the SSH
- * port, because one `manage_host` may forward its ports to several machines.
+ * Returns a key that identifies the instance's machine, or undefined if the machine is known only by its `host`. The
+ * key includes the SSH port, because one `manage_host` may forward its ports to several machines.
  */
 function machineKeyOf(instance: EffectiveInstance): string | undefined {
   if (isLoopback(hostOf(instance))) return 'loopback';

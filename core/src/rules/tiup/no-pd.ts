@@ -29,7 +29,7 @@ export const noPd: Rule = {
   },
 };
 
-/** Returns a fix that adds the PD and TiDB sections that the file lacks, on machines of the stores. */
+/** Returns a fix that adds the missing PD and TiDB sections. The new servers share machines with the stores. */
 function addServersFix({ root, missing: missingSections }: Cluster, locations: Locations): Fix[] {
   const map = asMap(root);
   const hosts = hostsApart(locations);

@@ -1,6 +1,6 @@
 /**
- * Checks PD's microservices: `global.pd_mode: ms` and the sections of the services must come together, in a version
- * that has them.
+ * Checks PD's microservices. `global.pd_mode: ms` and sections such as `tso_servers` require each other, and the
+ * cluster's version must support microservices.
  */
 
 import { atLeast } from '../../base/facts/versions';

@@ -69,7 +69,7 @@ export const portConflict: Rule = {
     const haveDistinctPorts = mapCached(topology.instances, cacheKey, (instance) =>
       hasDistinctPorts(instance, exporters),
     );
-    // Only instances that share a host, or that have a conflict by themselves, need to be compared.
+    // Check only the instances that share a host, or whose ports clash with each other or with an exporter.
     for (const instance of conflictCandidates(topology.instances, haveDistinctPorts)) {
       const host = hostOf(instance);
       if (host === '') continue;
@@ -115,8 +115,8 @@ function isDuplicateEntry({ later, first }: Clash): boolean {
 }
 
 /**
- * Returns one violation for all ports of an entry that is listed twice. If the location labels of the two differ, the
- * copy was meant for another machine, so new ports are not offered as a fix.
+ * Returns one violation for all ports of an entry that is listed twice. If the two entries have different location
+ * labels, the duplicate was meant for another machine, so new ports are not offered as a fix.
  */
 function duplicateEntryViolation({ later, first }: Clash, clashes: readonly Clash[]): Violation {
   const [laterLabels, firstLabels] = [later, first].map(({ instance }) => labelsOf(instance));
@@ -150,7 +150,7 @@ function hasDistinctPorts(instance: EffectiveInstance, exporters: readonly Expor
   return new Set(ports).size === ports.length;
 }
 
-/** Maps a list of instances, with a cache. The second argument must encode all other inputs of the mapping. */
+/** Works like `instances.map`, with a cache. The cache key must cover every input of the callback except the instance. */
 const mapCached = rememberedEach<EffectiveInstance, boolean>();
 
 function conflictViolation(later: UsedPort, first: UsedPort): Violation {

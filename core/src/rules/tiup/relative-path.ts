@@ -12,7 +12,7 @@ const template = tr(
 /** The fields that name a path on the control machine, on which TiUP runs. */
 const localPathFields = ['rule_dir', 'dashboard_dir', 'config_file'];
 
-/** Maps a list of instances, with a cache. The second argument is an extra cache key, which is not needed here. */
+/** Maps a list of instances, with a cache: `mapCached(instances, extraCacheKey, mapper)`. */
 const mapCached = rememberedEach<EffectiveInstance, readonly Violation[]>();
 
 export const relativePath: Rule = {

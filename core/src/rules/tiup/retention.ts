@@ -21,7 +21,8 @@ export const retention: Rule = {
       const timeField = retentionTimeField((name) => textAt(node, name));
       const time = writtenScalarAt(node, timeField);
       const size = writtenScalarAt(node, 'storage_retention_size');
-      // `retentionTime` and `retentionSize` return what TiUP really uses: a default time, or '' for no size.
+      // `retentionTime` and `retentionSize` return what TiUP really uses. An invalid time becomes the default, and an
+      // invalid size becomes ''.
       if (time !== undefined && retentionTime(time.text) !== time.text.trim()) {
         yield { at: time, template: messages.time, args: { value: time.text } };
       }

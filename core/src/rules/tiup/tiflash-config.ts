@@ -58,7 +58,7 @@ function* reservedKeyViolations(config: MapNode | undefined): Iterable<Violation
   }
 }
 
-/** Reports a missing `storage.main.dir` that another key needs, and directory lists that are not valid. */
+/** Reports invalid directory lists, and any `storage.latest` or `storage.raft` key without `storage.main.dir`. */
 function* storageViolations(config: MapNode | undefined): Iterable<Violation> {
   const mainPair = find(config, mainDirKey);
   const latestPair = find(config, latestDirKey);

@@ -12,7 +12,9 @@ import { instancesOf, topologySectionOf, writtenScalarAt } from './instances';
 
 const dirFields = ['deploy_dir', 'data_dir', 'log_dir'];
 
-/** Maps a list of instances, with a cache. The second argument must encode all other inputs of the mapping. */
+/**
+ * `mapCached(instances, cacheKey, fn)` is a cached `instances.map(fn)`. `cacheKey` must cover all other inputs of `fn`.
+ */
 const mapCached = rememberedEach<EffectiveInstance, readonly Violation[]>();
 
 export const tildeDir: Rule = {

@@ -23,7 +23,7 @@ export const tlsUnsupported: Rule = {
   check: onTopology(function* ({ global, root, instances }, version) {
     if (global.enable_tls !== true) return;
     const tlsSettingAt = find(mapAt(root, 'global'), 'enable_tls')?.value;
-    // Only the sections of TiSpark do not support TLS.
+    // TiSpark is the only component whose sections lack TLS support.
     const instancesWithoutTls = instances.filter(({ section }) => !section.tls);
     for (const [section, [first]] of groupBy(instancesWithoutTls, ({ section }) => section.name)) {
       yield { at: tlsSettingAt ?? placeOf(first, 'host'), template: messages.tispark, args: { section } };

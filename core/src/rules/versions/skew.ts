@@ -60,7 +60,7 @@ function versionOf(set: PodSet): ScalarNode | undefined {
   return version?.template ? undefined : version;
 }
 
-/** Returns the cluster's version if it has one, or else the most common version among the sets. TiKV's wins a tie. */
+/** Returns the cluster-wide version, or else the most common version among the sets. A tie goes to TiKV's version. */
 function referenceVersionOf(sets: readonly PodSet[]): ScalarNode | undefined {
   const clusterVersion = sets.map(({ spec }) => scalarAt(spec, 'version')).find((at) => at !== undefined);
   if (clusterVersion !== undefined) return clusterVersion;

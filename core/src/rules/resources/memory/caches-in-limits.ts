@@ -15,7 +15,7 @@ import { memoryShortages } from './shortages';
  */
 export function* oversizedCaches(cluster: Cluster, context: RuleContext) {
   for (const shortages of memoryShortages(cluster, context.plan, 'cache-in-limit')) {
-    // A group has the shortages that one setting causes, the worst first. `mainConsumer` is the process with the cache.
+    // These shortages all come from one setting, and the worst is first. `mainConsumer` is the process with the cache.
     const [{ mainConsumer, bytes: cacheBytes, availableBytes: limitBytes }] = shortages;
     const [cacheSetting, limit] = [
       scalarSetting(cluster, mainConsumer.instance, cacheKey),

@@ -30,8 +30,8 @@ const titles = {
 };
 
 /**
- * The fractions of a machine's memory that the fix tries, in this order, to give to all processes together. The first
- * is the default limit of a single process. The later fractions are needed for small machines.
+ * How much of a machine's memory all processes may use together. The fix tries these fractions in order. The first is
+ * the default limit of a single process, and the others are needed for small machines.
  */
 const machineShares = [0.8, 0.9, 0.65, 0.5];
 
@@ -39,8 +39,8 @@ const machineShares = [0.8, 0.9, 0.65, 0.5];
 const defaultLimitShares = { tikv: 0.75, others: 0.8 };
 
 /**
- * With the engine `partitioned-raft-kv`, TiKV's memory also depends on its write buffers. These are the key that
- * limits the buffers, and the fraction of the memory that the fix gives them.
+ * The setting that limits TiKV's write buffers, and their fraction of the memory. The fix lowers it only for the engine
+ * `partitioned-raft-kv`, whose memory also depends on these buffers.
  */
 const [buffersKey, buffersShare] = ['rocksdb.write-buffer-limit', 0.2];
 
@@ -60,8 +60,8 @@ export function divideMemoryFix(
   const isShared = shortages.some(({ budget }) => budget.processes.length > 1);
   const makeEdits = (): readonly Edit[] => {
     const [{ settingAt }] = shortages;
-    // `settingAt` is the place of the setting that causes the first shortage. If it is a cache setting that several
-    // machines share, the fix covers all of them that exceed their memory, even those that another finding reports.
+    // `settingAt` is the setting that causes the first shortage. Several machines may share one cache setting. The fix
+    // then covers every such machine that lacks memory, even if it is not in `shortages`.
     const usesCacheSetting = (instance: Instance) =>
       settingAt !== undefined && scalarSetting(cluster, instance, cacheKey) === settingAt;
     const budgetsWithSetting = idleMemoryBudgets(cluster, plan).filter(
@@ -95,9 +95,9 @@ export function divideMemoryFix(
 }
 
 /**
- * Returns the new sizes for one machine, of whose memory the processes may use the fraction `share`. Processes
- * without a limit and those of other clusters (`tenants`) keep their memory. The remaining memory is divided equally
- * among the processes with a limit, but no limit is raised.
+ * Returns the new sizes for one machine. Its processes may use the fraction `share` of its memory. Processes without a
+ * limit and those of other clusters (`tenants`) keep their memory. The rest is divided equally among the processes with
+ * a limit, but no limit is raised.
  */
 function sizesForMachine(
   cluster: Cluster,
@@ -155,8 +155,8 @@ function sizesForProcess(cluster: Cluster, budgeted: BudgetedProcess, bytes: num
         : []),
     ];
   }
-  // Since v6.5, limit the memory that TiDB sees instead of writing TiDB's own limit. That limit is set by SQL, and
-  // defaults to a fraction of the memory that TiDB sees.
+  // Since v6.5, TiDB's own limit is set by SQL, so the fix cannot write it. It defaults to a fraction of the memory
+  // that the process sees, so limit that memory instead.
   if (instance.role === 'tidb' && atLeast(configContextOf(cluster, 'tidb').version, 'v6.5.0'))
     return loweredSize(processLimitKey, bytes).map((size) => ({
       ...size,

@@ -1,6 +1,6 @@
 /**
- * Finds the memory shortages of a cluster. A shortage is an excess of a memory budget (`bytes` do not fit into the
- * available memory), together with the process and the setting that cause it.
+ * Finds the memory shortages of a cluster. A memory budget reports an *excess* when something does not fit. A
+ * *shortage* is an excess together with the process and the setting that cause it.
  */
 
 import { groupBy } from '../../../base/collections/maps';
@@ -20,7 +20,12 @@ import { blobCacheKey, inMemoryKey } from '../../../model/sizing/memory/settings
 import { scalarSetting } from '../../settings';
 import { cacheKey, limitKeys, minServerMemoryBytes, usageLimitKey } from './settings';
 
-/** What is too large: a block cache for its process's limit, all caches for their machine, or the processes together. */
+/**
+ * What does not fit:
+ * - `cache-in-limit`: a block cache exceeds the memory limit of its process.
+ * - `caches`: the caches together exceed the machine's memory.
+ * - `processes`: whole processes exceed the available memory.
+ */
 type Topic = 'cache-in-limit' | 'caches' | 'processes';
 
 export interface MemoryShortage extends BudgetExcess {
@@ -40,11 +45,9 @@ export function memoryShortages(cluster: Cluster, plan: Plan | undefined, topic:
   return [...groupBy(shortages.sort(worstExcessFirst), ({ settingAt: typed }) => typed).values()];
 }
 
-/**
- * Finds the process and the setting behind an excess. `capped` is the process that exceeds its own memory limit, if
- * one does.
- */
+/** Finds the process and the setting behind an excess. */
 function shortageOf(cluster: Cluster, budget: MemoryBudget, excess: MemoryExcess): MemoryShortage {
+  // `capped` is the process that exceeds its own memory limit, if any.
   const { cause, capped, availableBytes: ofBytes, cacheBytes } = excess;
   const bytesOf = (one: BudgetedProcess) =>
     cause === 'caches' ? cacheBytesOf(one) : (one.needs.limitBytes ?? one.needs.bytes);
@@ -71,8 +74,8 @@ function shortageOf(cluster: Cluster, budget: MemoryBudget, excess: MemoryExcess
 }
 
 /**
- * Returns the place of the first setting that determines the process's memory, or else of the limit of its process or
- * Pod.
+ * Returns the place of the first setting that determines the process's memory. Falls back to the place of the memory
+ * limit on the process or Pod.
  */
 function decidingSettingAt(cluster: Cluster, { instance, capBytes }: BudgetedProcess): Place | undefined {
   const settings = [inMemoryKey, blobCacheKey, limitKeys[instance.role], cacheKey].map(

@@ -8,7 +8,10 @@ const messages = {
   tenants: tr('{where}, counting other clusters'),
 };
 
-/** Names the machines or Pods that the first shortage's figures apply to, such as `10.0.1.3` or `9 machines`. */
+/**
+ * Describes where memory is short: `10.0.1.3`, `9 machines` if all have the same figures, or else `10.0.1.3 (the worst
+ * of 9)`.
+ */
 export function shortageScopeText(
   shortages: readonly [MemoryShortage, ...MemoryShortage[]],
 ): Message | string {

@@ -25,8 +25,8 @@ export const processLimitKey = 'memory_limit';
 type Sizes = readonly [NewSize, ...NewSize[]];
 
 /**
- * Returns the edits. A size goes into `server_configs` if all instances that inherit it need the same value, and
- * otherwise into each instance.
+ * Returns the edits that write the sizes. A size goes into `server_configs` if all instances that inherit the setting
+ * need the same value. Otherwise it goes into each instance.
  */
 export function writeSizes(cluster: Cluster, sizes: readonly NewSize[]): Edit[] {
   const root = asMap(cluster.root);
@@ -64,7 +64,7 @@ function mapForKey({ node, config }: Instance, key: string) {
   return asMap(key === processLimitKey ? find(asMap(node), 'resource_control')?.value : config);
 }
 
-/** Returns the value that the instance itself sets for the key, if it does not inherit it. */
+/** Returns the value that the instance itself sets for the key, or undefined if it sets none. */
 function ownValue(instance: Instance, key: string) {
   return asScalar(findPath(mapForKey(instance, key), key)?.value);
 }
