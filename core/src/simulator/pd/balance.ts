@@ -1,7 +1,6 @@
 /**
- * Runs PD's balance-region, balance-leader and evict-leader schedulers on the sampled Regions. Each round of a
- * scheduler may return operators: PD's lists of steps that move a copy or a leader. `choose` makes the schedulers'
- * random choices.
+ * Runs PD's balance-region, balance-leader and evict-leader schedulers on the sampled Regions. The parameter `choose`
+ * makes their random choices.
  */
 
 import { mapped } from '../../base/collections/mapped';
@@ -21,7 +20,9 @@ import type { Timing } from './pace';
 import { type AppliedOperator, runOperator } from './patrol';
 import type { World } from './world';
 
-/** The number of rounds without an operator after which a scheduler is done. A single round may miss a suitable Region. */
+/**
+ * A scheduler is done after this many *quiet* rounds, which produce no operator. One round may miss a suitable Region.
+ */
 const maxQuietRounds = 3;
 
 /**
@@ -63,11 +64,12 @@ export function balanceRegions(
 
 /**
  * Returns PD's view of the cluster with its tolerance scaled to the sample. The tolerance is the imbalance that PD
- * accepts, in Regions. It is divided by the size of the largest simulated Region, measured in real Regions: a
- * simulated Region starts as `weight` real ones, and the largest is now `balancingUnit` times that size.
+ * accepts, counted in real Regions.
  */
 function withSampleTolerance({ now, weight, balancingUnit }: World): ClusterView {
   const maxRegionCount = now.stores.reduce((count, { regionCount }) => Math.max(count, regionCount), 0);
+  // A simulated Region starts with the size of `weight` real ones, and the largest has since changed by the factor
+  // `balancingUnit`. Count the tolerance in Regions of that size.
   const tolerantSizeRatio = Math.max(
     1,
     tolerantRatio(now.config, { resource: 'region', policy: 'size' }, maxRegionCount) /
@@ -93,8 +95,8 @@ const configCache = remembered((config: Config) => ({ config }));
 export function* balancingLeaders(world: World, choose: Choose, maxMoves: number): Generator<number, number> {
   const { regions } = world;
   const { schedule } = world.now.config;
-  // Use a tolerance of one leader if each simulated leader represents several real ones. PD's default of five
-  // leaders, which applies if the setting is 0, would then be too wide.
+  // A setting of 0 selects PD's default tolerance of five leaders. That is too wide if each simulated leader represents
+  // several real ones, so use a tolerance of one.
   const tolerantSizeRatio =
     schedule.tolerantSizeRatio === 0 && world.meanWeight > 1 ? 1 : schedule.tolerantSizeRatio;
   const excessLeaders = excessLeaderCount(world);
@@ -127,8 +129,8 @@ export function evictLeaders(world: World, choose: Choose, storeIndex: number, m
   const rangesByStoreId = new Map([[world.now.stores[storeIndex]?.id ?? 0, allKeys]]);
   const round = roundOf(world, world.now, choose);
   let moved = 0;
-  // The scheduler draws one Region at a time, and many may have no follower that can lead. So give up only after many
-  // misses in a row.
+  // The scheduler picks one random Region at a time, and misses if none of its followers can lead. Such Regions may be
+  // common, so give up only after many misses in a row.
   for (let misses = 0; moved < maxMoves && misses < 3 * world.leadersOn(storeIndex); ) {
     const transferred = transfer(world, evictLeader(round, rangesByStoreId, 1));
     moved += transferred;

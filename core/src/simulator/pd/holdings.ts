@@ -3,8 +3,8 @@
 import { isLearner, type Region } from '../../engines/placement/model/region';
 
 /**
- * The size of a simulated Region as a multiple of its initial size. `regions` scales the number of real Regions that
- * it represents, and `bytes` scales its disk space.
+ * The size of a simulated Region, relative to its initial size. With `regions: 2`, it represents twice as many real
+ * Regions. With `bytes: 2`, it takes twice the disk space.
  */
 export interface RegionScale {
   readonly regions: number;

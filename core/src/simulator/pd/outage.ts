@@ -19,8 +19,9 @@ export interface Election {
 export type Reaches = (one: number, other: number) => boolean;
 
 /**
- * Gives every Region a leader that reaches a majority of its voters, or no leader, and returns the changes. Learners
- * do not vote, and a witness is never chosen because it leads only briefly. Without `reaches` there is no partition.
+ * Elects leaders where needed, and returns the changes. A leader must reach a majority of its Region's voters. If no
+ * peer does, the Region has no leader. Witnesses are never chosen, since they would hand over leadership at once. Pass
+ * `reaches` to model a network partition.
  */
 export function elect(world: World, random: RandomStream, reaches?: Reaches): Election[] {
   const elections: Election[] = [];

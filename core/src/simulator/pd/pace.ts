@@ -1,7 +1,6 @@
 /**
- * Models how fast PD and TiKV move copies: store limits, concurrent operators, and the bandwidth of snapshots. An
- * operator is PD's list of steps for one move. Time passes in slices, and a move may start if each of its limits has
- * room before the slice ends. A simulated copy represents `weight` real copies, and takes as long as all of them.
+ * Models how fast PD and TiKV move copies: store limits, concurrent operators, and the bandwidth of snapshots. Time
+ * passes in slices. A move may start if none of its limits is used up for the current slice.
  */
 
 import {
@@ -67,13 +66,13 @@ export interface Timing {
   /** Returns true if PD can start one more operator of this kind now. */
   canRun(kind: MoveKind): boolean;
   move(move: Move): TransferTime;
-  /** The number of consecutive Regions that a limit may block before PD's patrol of the Regions ends the slice. */
+  /** PD's scan of the Regions stops for the current slice once limits have blocked this many Regions in a row. */
   readonly maxMisses: number;
 }
 
 /**
- * Refilling a whole store takes about this many turns. A store passes its low-space threshold by at most one turn's
- * copies.
+ * The approximate number of slices in which `InTurns` refills a whole store. A store can overshoot its low-space
+ * threshold by the copies of one such slice.
  */
 const maxTurns = 40;
 
@@ -114,8 +113,8 @@ export class InTurns implements Timing {
 }
 
 /**
- * The cost of removing a peer from a down store, as a fraction of the normal cost. 96 MiB stands for any Region that
- * is not small.
+ * The cost of removing a peer from a down store, as a fraction of the normal cost. The Region size of 96 MiB is
+ * arbitrary: only very small Regions have a different cost.
  */
 const downStoreCost = removalCost(96, true) / storeLimitCost(96);
 
@@ -128,7 +127,7 @@ export class Pace implements Timing {
   sliceMs = 1;
   /** The number of moves that began although a store's limit was used up. An invariant requires it to be 0. */
   overruns = 0;
-  /** For each store index, the disk bandwidth that writes leave for snapshots. */
+  /** The disk bandwidth that is not used by writes and is free for snapshots, by store index. */
   readonly spareBytesPerSecond: Float64Array;
   private readonly down: Set<number>;
   /** The earliest times at which each store can receive, give up and send its next copy. */
@@ -148,6 +147,7 @@ export class Pace implements Timing {
 
   constructor(
     private cluster: Description,
+    /** The number of real copies that one simulated copy represents. It takes as long to move as all of them. */
     private readonly weight: number,
   ) {
     [this.nowMs, this.endMs] = [0, 0];
@@ -241,19 +241,19 @@ export class Pace implements Timing {
     return { fromMs, toMs: fromMs + this.copyMsAt(target) * size.bytes + operatorMs };
   }
 
-  /** True if a limit is used up for this slice, so that blocked moves can still run later. */
+  /** True if a limit is used up for this slice. A blocked move may then succeed in a later slice. */
   get isUsedUp(): boolean {
     const isFull = (_: number, storeIndex: number) => !this.hasRoom(storeIndex) || !this.canGive(storeIndex);
     return !this.canRun('replica') || !this.canRun('region') || this.nextReceiveMs.some(isFull);
   }
 
-  /** Returns the limit that these moves keep busy for the longest time. */
+  /** Returns the bottleneck of these moves: the limit that is busy longest. */
   limitOf(moves: readonly Move[]): Limit | undefined {
     const transfers = moves.filter(({ target }) => target >= 0);
     // Returns, for each store on one side of the moves, its limit and how long the moves keep that limit busy.
     const byStore = (name: Limit['name'], side: 'target' | 'source' | 'sender') => {
-      // The amount of each store: Regions for a store limit (`isRate`), and bytes for snapshots. Both are multiples
-      // of the initial size of a simulated Region.
+      // How much each store moves: Regions for a store limit, and bytes for snapshots. Both are relative to the initial
+      // size of a simulated Region.
       const amounts = new Map<number, number>();
       const isRate = name === 'add-peer' || name === 'remove-peer';
       for (const { [side]: storeIndex, size } of name === 'remove-peer' ? moves : transfers)
@@ -321,7 +321,7 @@ export class Pace implements Timing {
     return kind === 'replica' ? replicaScheduleLimit : regionScheduleLimit;
   }
 
-  /** Returns how long a move occupies PD's concurrent operators of its kind. */
+  /** Returns a move's duration, divided by the number of operators of its kind that PD runs at once. */
   private runMs(kind: MoveKind, { regions, bytes }: RegionScale): number {
     return (
       (operatorMs * this.weight * regions + this.copyMsAt(-1) * bytes) /

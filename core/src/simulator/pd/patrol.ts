@@ -16,15 +16,15 @@ import { hasTarget } from './has-target';
 import type { Move, MoveKind, Timing, TransferTime } from './pace';
 import type { World } from './world';
 
-/** The most operators for one Region. A Region that needs more is oscillating between two decisions. */
+/** The maximum number of operators for one Region. A Region that needs more is oscillating between two decisions. */
 const maxOperators = 40;
 
 /** The number of Regions that are checked between two yields. */
 const checksPerYield = 64;
 
 /**
- * Returns the number of running operators of a kind, for the checkers. Merges are simulated separately, so their
- * limit counts as used up.
+ * Tells the checkers how many operators of a kind are running. Merges are simulated elsewhere, so an infinite count
+ * keeps the merge checker from starting any.
  */
 const runningCount = (kind: OperatorKind) => (kind === 'merge' ? Number.POSITIVE_INFINITY : 0);
 /** These inputs of the merge checker are empty, because it never runs here. */
@@ -43,7 +43,10 @@ export class Patrol {
   private stuck: number[] = [];
   /** The number of operators that have run for each Region id. */
   private readonly operatorCounts = new Map<number, number>();
-  /** True once all Regions have been queued, which also looks for better locations of healthy Regions. */
+  /**
+   * True once `survey` has queued all Regions. From then on, the patrol also looks for better locations for healthy
+   * Regions.
+   */
   private isSurveying = false;
   /** A cache of the Regions that needed nothing. It is cleared when the stores or their limits change. */
   private readonly healthyCache = new AlikeRegions();
@@ -91,8 +94,12 @@ export class Patrol {
     this.enqueue(this.world.regions.map(({ id }) => id));
   }
 
-  /** Checks Regions until the time slice is used up. Yields the number left, and returns true if an operator ran. */
+  /**
+   * Checks Regions until PD's limits for this slice of simulated time are used up. Yields the number of Regions left,
+   * and returns true if an operator ran.
+   */
   *running(): Generator<number, boolean> {
+    // A miss is a Region that a limit blocks. Too many misses in a row end the slice.
     const { maxMisses: missesMost } = this.pace;
     const requeued: number[] = [];
     this.healthyCache.clear();
@@ -145,8 +152,8 @@ export class Patrol {
     const [operator] = operators;
     if (operator === undefined) {
       if (obstacle !== undefined) return obstacle === 'temporary' ? 'later' : 'stuck';
-      // The checkers do not report a better location while its store is at its limit. So check again without limits,
-      // and come back later if that finds one.
+      // The checkers do not propose a move to a better store while that store is at its limit. So check again without
+      // limits, and come back later if they then propose one.
       if (this.isSurveying && this.check(region, withoutLimits(this.world.now)).operators.length > 0)
         return 'later';
       if (this.draws === drawsBefore) this.healthyCache.add(region);
@@ -172,7 +179,10 @@ export interface AppliedOperator extends Move, TransferTime {
   readonly after: Region;
 }
 
-/** Applies all steps of an operator at once and schedules its time. Returns undefined if a store's limit is used up. */
+/**
+ * Applies all steps of an operator at once, and lets `pace` decide when the transfer starts and ends. Returns undefined
+ * if a store's limit is used up.
+ */
 export function runOperator(
   world: World,
   pace: Timing,

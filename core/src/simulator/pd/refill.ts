@@ -13,7 +13,7 @@ import { Patrol } from './patrol';
 import { sameMachineShare } from './same-machine';
 import { World } from './world';
 
-/** The state after the repair. The Regions and shares cover only the requested data classes. */
+/** The state after the repair. All fields but `world` cover only the data classes that the caller asked about. */
 export interface RefillResult {
   readonly world: World;
   /** The Regions that keep their quorum but have fewer copies than before. */
@@ -24,11 +24,11 @@ export interface RefillResult {
   readonly together: number;
 }
 
-/** The most turns of balancing. After these, the disks are as even as they will get. */
+/** The maximum number of balancing turns. After these, the disks are as even as they will get. */
 const maxBalancingTurns = 40;
 
 export class Refill {
-  /** Without `givenLayout`, the default layout is built on first use. A layout is the set of sampled Regions. */
+  /** A layout is the set of sampled Regions. Without `givenLayout`, the default layout is built on first use. */
   constructor(
     private readonly cluster: Description,
     private readonly givenLayout?: Layout,

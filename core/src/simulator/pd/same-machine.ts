@@ -1,4 +1,7 @@
-/** Detects Regions that a repair leaves with several copies on one machine, which the next failure would lose together. */
+/**
+ * Detects Regions that have several copies on one machine after a repair. If that machine fails, those copies are lost
+ * together.
+ */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
@@ -25,8 +28,8 @@ export function sameMachineShare(
   // The Regions whose copies have come together on one machine, and those whose copies have been separated.
   const joined = sharedAfter.filter((together, index) => together && !sharedBefore[index]).length;
   const parted = sharedBefore.filter((together, index) => together && !sharedAfter[index]).length;
-  // If some Regions shared a machine before, the rules allow it, and balancing joins and separates copies by chance.
-  // A difference of up to three standard deviations is then ignored (McNemar's test).
+  // If some Regions already had several copies on one machine, the rules allow it. Balancing then brings copies
+  // together and apart at random, so a difference of up to three standard deviations is ignored (McNemar's test).
   const noise = sharedBefore.includes(true) ? 3 * Math.sqrt(joined + parted) : 0;
   return joined - parted > noise ? (joined - parted) / before.length : 0;
 }

@@ -23,17 +23,22 @@ import { storeAfterHeartbeat } from './store-heartbeat';
 export class World {
   /** The Regions. The one with id `n` is at index `n - 1`. */
   readonly regions: Region[];
-  /** The number of real Regions that each simulated Region initially represents. */
+  /**
+   * The number of real Regions that each simulated Region initially represents. This is the unit of all other weights.
+   */
   readonly weight: number;
   /** 1 for each store that is up. */
   readonly alive: Uint8Array;
-  /** The sum of `weightOf` over all Regions. */
+  /** The sum of the weights of all simulated Regions. Each starts with a weight of 1. */
   totalWeight: number;
   /** The size of the largest simulated Region, as a multiple of the initial size. PD balances in steps of this size. */
   balancingUnit = 1;
   /** The ids of the Regions that the balancers leave to the hot-region scheduler. */
   hotRegions: ReadonlySet<number> = new Set();
-  /** Each store's bytes besides its copies, negative if data is yet to arrive. PD sees them after `renewStores`. */
+  /**
+   * A correction to each store's used bytes: overhead, minus the data that has not arrived. PD sees it after
+   * `renewStores`.
+   */
   readonly extraBytes: Float64Array;
   readonly sizeMib: number;
   private readonly sizes: RegionScale[];
@@ -41,6 +46,7 @@ export class World {
   private readonly corrections = new Map<number, number>();
   private readonly held: readonly StoreHoldings[];
   private readonly heldBy = (storeId: number) => this.held[this.storeIndex(storeId)];
+  /** The holdings at the start, against which changes are measured. */
   private baseline: readonly StoreHoldings[];
   private readonly indexById: number[] = [];
   /** For each store, the indexes of all stores on the same disk. */
@@ -192,7 +198,7 @@ export class World {
     return this.sizes[id - 1] ?? initialSize;
   }
 
-  /** Returns a Region's weight. Divided by `totalWeight`, it is the fraction of all Regions that it represents. */
+  /** Returns a simulated Region's weight. `weightOf(id) / totalWeight` is its share of all real Regions. */
   weightOf(id: number): number {
     return Math.max(0, this.sizeOf(id).regions + (this.corrections.get(id) ?? 0));
   }
@@ -211,7 +217,7 @@ export class World {
     return this.weight * (this.totalWeight / this.regions.length || 1);
   }
 
-  /** Returns the total size of a store's simulated copies, as a multiple of the initial size of one. */
+  /** Returns the total size of a store's simulated copies. A copy of the initial size counts as 1. */
   copiesSizeOn(storeIndex: number): number {
     return this.held[storeIndex]?.bytes ?? 0;
   }
@@ -301,7 +307,7 @@ export class World {
     this.receiveHeartbeats();
   }
 
-  /** Makes the stores' current copies the baseline. `figuresOf` adds only later changes to the counts of a dump. */
+  /** Makes the stores' current copies the baseline, so that only later changes are added to the counts from a dump. */
   resetBaseline(): void {
     this.baseline = this.held.map((held) => ({ ...held }));
   }
@@ -321,8 +327,8 @@ export class World {
   }
 
   /**
-   * Returns the bytes of a store's files as the store `seenBy` finds them on their shared disk. A store that is down
-   * deletes no files, so a store that is up finds at least the initial bytes.
+   * Returns the bytes of a store's files, from the viewpoint of the store `seenBy` on the same disk. A down store
+   * cannot delete files, so for a live `seenBy` its files never shrink below their initial size.
    */
   fileBytesOf(storeIndex: number, seenBy: number): number {
     const isKept = this.alive[storeIndex] === 0 && this.alive[seenBy] === 1;

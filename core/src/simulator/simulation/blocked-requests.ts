@@ -46,8 +46,8 @@ export function blockedRequestsOf(
 ): BlockedRequests {
   const { writeShare } = cluster.requests;
   const blockedNodes = new Set([...faults.nodesWith(blocksWrites), ...filledByWrites]);
-  // A store that a dump shows as full counts only as a voter that cannot write, because it has already given its
-  // leaders away. It counts as full for as long as its free space is within TiKV's reserve.
+  // Find the stores that are full in a dump and still have no free space beyond TiKV's reserve. They have already given
+  // their leaders away, so they matter only as voters that cannot write.
   const fullInDump = new Set(fullStores(cluster));
   const stillFull = cluster.stores.flatMap(({ node, store: { capacityBytes } }, storeIndex) =>
     fullInDump.has(node) &&
@@ -91,7 +91,7 @@ export function blockedRequestsOf(
   };
 }
 
-/** Returns the share of the Regions with TiFlash copies that have no such copy on a node that is up. */
+/** Returns the share of TiFlash's Regions whose TiFlash copies are all down. */
 export function tiflashOutageShare({ world, cluster }: Pd): number {
   const tiflashIds = new Set(
     cluster.stores.flatMap(({ node, store }) => (node.role === 'tiflash' ? [store.id] : [])),
@@ -106,7 +106,7 @@ export function tiflashOutageShare({ world, cluster }: Pd): number {
   );
 }
 
-/** Returns the share of requests whose TiDB server a partition separates from PD or from the leader. */
+/** Returns the share of requests whose TiDB server cannot reach PD or the Region's leader because of a partition. */
 function cutOffShare(
   { reaches }: Faults,
   serving: readonly Node[],

@@ -1,4 +1,4 @@
-/** Computes what an application sees during a simulation, from leaders, timestamps, TiDB servers, partitions and disks. */
+/** Computes what an application sees during a simulation: the share of requests that wait or fail, and for how long. */
 
 import { randomStream } from '../../base/random';
 import type { Node } from '../../model/description/nodes';
@@ -27,13 +27,18 @@ const never = Number.POSITIVE_INFINITY;
 /** The time until a load balancer or driver stops using a dead server. It depends on health checks that no file states. */
 const reconnectTime: TimeRange = { low: second, mid: 10 * second, high: 30 * second };
 
-/** The time until restarted processes serve again, including the election timeout in which TiKV refuses to vote. */
+/**
+ * The time until restarted processes serve again. It includes one election timeout, during which a restarted TiKV does
+ * not vote.
+ */
 export const restartTime: TimeRange = { low: 3 * second, mid: 20 * second, high: 120 * second };
 
 /** The time until waiting requests retry. */
 const retryTime: TimeRange = { low: 0, mid: 0, high: 20 * second };
 
-/** The minimum number of sampled retries. With this many, seeds differ by less than half a second of downtime. */
+/**
+ * The minimum number of sampled retries. With this many, the downtime varies by less than half a second between seeds.
+ */
 const minRetries = 600;
 
 /** The service counts as recovered once at most this share of the requests is disturbed. */
@@ -47,8 +52,8 @@ export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
   const { periods, faults } = stage;
   const { isForwarded } = stage.pd.cluster.requests;
   const refused = whileLasting(periods, (period) => period.refused, retryTime);
-  // Refused requests count as failing if a disk may be full, and otherwise as waiting. Requests fail on a full disk,
-  // but only wait on a slow one.
+  // A store refuses requests when its disk is full or slow. They fail on a full disk, but only wait on a slow one. If
+  // any disk may be full, all refused requests count as failing.
   const mayDiskBeFull =
     stage.writing !== undefined ||
     fullStores(stage.pd.cluster).length > 0 ||
@@ -85,8 +90,8 @@ export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
   const remaining = errors.at(-1)?.share ?? 0;
   if (remaining > recoveredShare) return { recoveredMs: null, longestMs: null, errors: thinned(errors) };
   const worstCaseErrors = curveOf('high');
-  // The high end uses a stricter threshold: a tenth of the peak above the final share, if that is below 1 %. In a
-  // large cluster, one store serves less than 1 % of the requests, so its failure would otherwise not count.
+  // In a large cluster, one store serves less than 1 % of the requests, so its failure never exceeds `recoveredShare`.
+  // The worst case therefore uses a stricter threshold: the final share plus a tenth of the peak.
   const strictShare = Math.min(
     recoveredShare,
     remaining + worstCaseErrors.reduce((peak, { share }) => Math.max(peak, share), 0) / 10,
@@ -144,7 +149,7 @@ function after(tMs: number, range: TimeRange): TimeRange {
 function withoutLeader({ gaps, script }: Stage): Disturbance[] {
   const random = randomStream(script.seed, 'clients');
   const { cluster } = script;
-  // Sample the retries of several requests in each gap. Each draw carries an equal part of the share of the gap.
+  // Sample the retries of several requests in each gap. The gap's share of all requests is split evenly among them.
   const draws = Math.ceil(minRetries / gaps.all.length);
   const retried = gaps.all.flatMap((gap) =>
     Array.from({ length: draws }, () => ({
@@ -154,8 +159,8 @@ function withoutLeader({ gaps, script }: Stage): Disturbance[] {
       timeoutMs: gap.loss === 'hang' ? cluster.requests.hang.requestMs : 0,
     })),
   );
-  // If a share changed during a gap, a correction holds the old share minus the new one, until the time of the
-  // change.
+  // A Region's share may change during a gap, and `gap.share` is only the latest value. A correction adds the
+  // difference for the time before the change.
   const corrections = gaps.corrections.map(({ toMs, ...span }) => ({
     ...span,
     toMs: { low: toMs, mid: toMs, high: toMs },
@@ -164,8 +169,8 @@ function withoutLeader({ gaps, script }: Stage): Disturbance[] {
 }
 
 /**
- * Returns a disturbance for each period in which `shareOf` is not 0, and adds `extraTime` to its end. Consecutive
- * such periods disturb for at most `maxMs` in total, because requests are rerouted after that time.
+ * Returns a disturbance for each period in which `shareOf` is not 0, and adds `extraTime` to its end. An unbroken run
+ * of these periods is cut off after `maxMs`, when requests are rerouted.
  */
 function whileLasting(
   periods: readonly Period[],
@@ -187,7 +192,7 @@ function whileLasting(
 /** Returns the disturbances from TiDB servers that failed, or that may have failed because their location is unknown. */
 function lostServers({ faults, periods, script }: Stage): Disturbance[] {
   return faults.all.flatMap(({ failure, fromMs }) => {
-    // Only a failure after which the nodes send nothing counts.
+    // Skip failures in which the nodes still respond.
     if (!silences(failure)) return [];
     const servingBefore = periods.findLast(({ tMs }) => tMs < fromMs)?.serving ?? script.start.nodes;
     const servers = servingBefore.filter(({ role }) => role === 'tidb');

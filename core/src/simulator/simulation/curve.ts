@@ -10,8 +10,8 @@ type Timed<Figures> = Figures & { readonly tMs: number };
 const maxSamples = 160;
 
 /**
- * Records evenly spaced snapshots of some figures over a period of unknown length. These are called samples here.
- * When there are too many, it drops every other sample and doubles the spacing.
+ * Records some figures at regular intervals, for a duration that is not known in advance. When there are too many
+ * samples, it drops every other one and doubles the spacing.
  */
 export class Curve<Figures> {
   private samples: Timed<Figures>[] = [];

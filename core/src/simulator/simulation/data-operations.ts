@@ -34,8 +34,8 @@ export function changeData(stage: Stage, progress: Progress, change: DataChange)
     writes.merges.allow(pieces, nowMs + pd.cluster.view.config.schedule.splitMergeIntervalMs);
     progress.moves.push(...scatter(world, pd.pace, pd.choose, pieces));
     progress.endsMs = Math.max(nowMs, ...progress.moves.map(({ toMs }) => toMs));
-    // Report the limit that slowed the moves only if some Regions are larger than 1 MiB. Smaller Regions count as
-    // empty, and store limits do not apply to those.
+    // Report the limit that slowed the moves, unless all Regions are empty. PD counts a Region of up to 1 MiB as empty,
+    // and applies no store limit to it.
     if (pieces.some(({ bytes, regions }) => bytes > regions * 1024 ** 2))
       progress.limit = pd.pace.limitOf(progress.moves);
     stage.ledger.recount();

@@ -1,6 +1,6 @@
 /**
- * Schedules simulated processes. A process is a generator that yields each condition for which it waits. That lets a
- * rolling restart or a slow disk be written as sequential code.
+ * Schedules simulated processes. A process is a generator that yields whenever it has to wait. This way a rolling
+ * restart or a slow disk can be written as sequential code.
  */
 
 /** A wait that ends at `atMs` or when `until` returns true, whichever comes first. */

@@ -2,7 +2,7 @@
 import type { Process, Wait } from './event-queue';
 import type { Stage } from './stage';
 
-/** The number of batches in an eviction, so that a failure or a timeout can interrupt it partway. */
+/** An eviction runs in this many batches, so that a failure or a timeout can interrupt it partway. */
 const batchCount = 8;
 
 /** Evicts leaders until the store has none or `stop` occurs. Returns the number of simulated leaders that moved. */

@@ -27,9 +27,11 @@ export function fail(stage: Stage, failure: Failure): void {
     const { cluster } = pd;
     const { slowMs } = cluster.requests.hang;
     const [reportsMs, silenceMs] = [keepsReportingMs(cluster, failure), disconnectsMs(cluster)];
-    // A hanging store is silent at first. From `slowMs` until `reportsMs` it reports itself as slow (the event
-    // `stuck`), and then it is silent again. PD may therefore show it as disconnected twice, each time after
-    // `silenceMs` without a heartbeat. `reportsMs` is 0 for a store that does not hang.
+    // PD shows a store as disconnected after `silenceMs` without a heartbeat. For a hanging store that can happen
+    // twice, because the store goes through three phases:
+    // 1. It is silent until `slowMs`.
+    // 2. It reports itself as slow (the event `stuck`) until `reportsMs`, which is 0 for other kinds of failure.
+    // 3. It is silent again.
     if (reportsMs > 0 && silenceMs < slowMs) queue.start(noticing(stage, fault, 'disconnected', silenceMs));
     if (reportsMs > 0) queue.start(noticing(stage, fault, 'stuck', slowMs));
     queue.start(noticing(stage, fault, 'disconnected', reportsMs + silenceMs));
@@ -68,19 +70,17 @@ function lossOf({ how, isDeaf }: Failure): Loss {
   return isDeaf === true ? 'deaf' : 'silence';
 }
 
-/**
- * Adds the event `what` to the timeline once the fault has lasted `afterMs`, unless the fault is over by then. All
- * events need a working PD, except `reported`, in which the leaders report the down peers.
- */
+/** Adds an event to the timeline once the fault has lasted `afterMs`, unless the fault is over by then. */
 function* noticing(stage: Stage, fault: Fault, what: SimulatedEvent['what'], afterMs: number): Process {
   yield { atMs: fault.fromMs + afterMs, until: () => fault.nodes.size === 0 };
+  // `reported` (leaders report their down peers) is the only event that does not need a working PD.
   if (!isFaultOver(stage, fault) && (what === 'reported' || stage.pd.hasMajority))
     stage.note(what, fault.failure);
 }
 
 /**
- * Starts the repair once stores that have been silent since `fromMs` count as down. If a setting changes that delay
- * meanwhile, the new delay applies. The process ends once `isBack` returns true.
+ * Waits until PD counts the failed stores as down, and then starts the repair. The stores have been silent since
+ * `fromMs`. The wait follows any change of PD's settings. The process ends once `isBack` returns true.
  */
 export function* awaitingDownStores(
   stage: Stage,
@@ -105,8 +105,8 @@ export function* awaitingDownStores(
 }
 
 /**
- * Simulates a disk that other data fills up. TiKV transfers its leaders to writable stores without PD. The store
- * accepts writes again once PD has moved enough copies away to free the disk's reserve.
+ * Simulates a disk that is filled by unrelated files. TiKV itself, not PD, transfers the store's leaders to writable
+ * stores. The store accepts writes again once PD has moved enough copies away to free the disk's reserve.
  */
 function* fullDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): Process {
   const { pd, world, faults } = stage;
@@ -132,7 +132,7 @@ function* fullDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): 
     stage.note('hasSpace', fault.failure, node.id);
     stage.update();
   }
-  // The other data stays on the disk until a later `heal` step names the node.
+  // The unrelated files stay on the disk until a later `heal` step names the node.
   const healMs = steps
     .slice(steps.indexOf(fault.failure))
     .find((step) => step.kind === 'heal' && step.nodes.includes(node))?.atMs;

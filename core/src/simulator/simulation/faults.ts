@@ -74,14 +74,12 @@ export class Faults {
       if (!this.removedByRecovery.has(node) && fault.nodes.delete(node)) fault.endedMs.set(node, nowMs);
   }
 
-  /**
-   * Ends the unplanned faults of `nodes`. For a partition, the affected nodes are the side without PD's majority,
-   * which may not be the side that the user named (`failure.named`). In that case, healing a named node ends the
-   * whole fault.
-   */
+  /** Ends the unplanned faults of `nodes`. */
   heal(nodes: readonly Node[], nowMs: number): void {
     for (const fault of this.active.filter(({ isPlanned }) => !isPlanned)) {
       const { named } = fault.failure;
+      // A partition affects the side without PD's majority, but the user may have named the other side. Healing a named
+      // node then ends the whole partition.
       const endsWholeFault =
         nodes.some((node) => named.includes(node)) && [...fault.nodes].some((node) => !named.includes(node));
       this.end(fault, endsWholeFault ? fault.nodes : nodes, nowMs);
@@ -109,7 +107,7 @@ export class Faults {
 
   /** A function that tells whether a request and its response pass between two nodes. Undefined without a partition. */
   get reaches(): ((one: Node, other: Node) => boolean) | undefined {
-    // `cut` has the two sides of a partition, if both still reach a third part of the cluster.
+    // `cut` holds the two sides of a partial partition, in which both sides still reach the rest of the cluster.
     const partitions = this.active.flatMap(({ failure }) => failure.cut ?? []);
     if (partitions.length === 0) return undefined;
     return (one, other) =>

@@ -25,11 +25,11 @@ export interface Gap {
   /** The end of the gap. Infinite while the Region has no quorum. */
   toMs: number;
   /**
-   * The end of the gap if the Region receives requests, which wake it from hibernation sooner. Infinite unless the
-   * leader hangs.
+   * When the gap would end if the Region received requests, which wake it from hibernation. It is computed only for a
+   * leader that hangs, and is infinite otherwise.
    */
   wokenEndMs: number;
-  /** The median end of the gaps of all Regions that lost their leader in the same way and receive requests. */
+  /** When a gap like this one typically ends: the median for Regions that receive requests. */
   medianEndMs: number;
   /** True if the Region kept its quorum throughout. */
   hasKeptQuorum: boolean;
@@ -43,7 +43,7 @@ export interface Gap {
 /** Regions whose elections follow the same distribution. */
 interface Group {
   readonly times: ElectionTimes;
-  /** The times of Regions that receive requests, if they differ from the others. */
+  /** The election times of Regions that requests wake from hibernation. Absent if they equal `times`. */
   readonly wokenTimes?: ElectionTimes;
   readonly gaps: Gap[];
 }
@@ -57,7 +57,7 @@ export class Gaps {
    * start until the change.
    */
   readonly corrections: Span[] = [];
-  /** The last gap of each Region by its id, and the number of voters that were up in it. */
+  /** By Region id: the Region's latest gap, and the number of voters that were up during that gap. */
   private readonly last = new Map<number, { readonly gap: Gap; readonly up: number }>();
   private readonly random: RandomStream;
 
@@ -68,7 +68,7 @@ export class Gaps {
     this.random = randomStream(seed, 'election times');
   }
 
-  /** Opens, extends or ends gaps. A Region that loses its next leader during an election has one longer gap. */
+  /** Opens, extends or ends gaps. A further loss during an open gap extends that gap. */
   note(elections: readonly Election[], loss: Loss, nowMs: number): void {
     const settings = this.cluster.raftstore;
     // Thousands of Regions share the same few distributions.
@@ -102,8 +102,8 @@ export class Gaps {
       // `survivors` counts the voters that stayed up during the gap. It is capped at a minority, because in a
       // partition all voters are up but no majority is connected.
       const survivors = Math.min(openGap?.up ?? 0, majority(voters) - 1);
-      // The election follows the return of stores, and is no failover, if the Region had no quorum before. The same
-      // holds for a Region with fewer than three voters, because its quorum needs all of them.
+      // An election is either a failover, or follows the return of stores. It follows a return if the Region had no
+      // quorum before, or if it has fewer than three voters and so needs all of them.
       const followsReturn = before.leader === null || voters < 3;
       const group = cached(
         groups,
@@ -121,8 +121,8 @@ export class Gaps {
   }
 
   /**
-   * Returns an empty group for Regions that lose their leader but keep their quorum. In a hang, half of these Regions
-   * are assumed to be idle, and so hibernate.
+   * Returns an empty group for Regions that lose their leader but keep their quorum. If the leader hangs, half of these
+   * Regions are assumed to be idle and hibernating.
    */
   private failover(voters: number, survivors: number, how: Loss): Group {
     const { raftstore: settings, requests } = this.cluster;
@@ -151,8 +151,8 @@ export class Gaps {
   }
 
   /**
-   * Records that stores are back. If a leader only hung or paused, its Region may have hibernated meanwhile. It then
-   * keeps that leader, so its gap ends now.
+   * Records that stores are back. If a leader only hung or paused, and no election has finished, for example because
+   * the Region hibernates, the old leader continues and the gap ends now.
    */
   resume(isUp: (storeId: number) => boolean, nowMs: number): void {
     for (const { gap } of this.last.values()) {

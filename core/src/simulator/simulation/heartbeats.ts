@@ -14,8 +14,9 @@ export function disconnectsMs({ raftstore }: Description): number {
 }
 
 /**
- * Returns for how many ms a failed TiKV store still reports to PD. That is 0 unless the store hangs. A hanging store
- * that notices in time that it is slow keeps sending substitute heartbeats.
+ * Returns how long a failed TiKV store keeps reporting to PD, in ms. That is 0 unless the store hangs. In a hung store,
+ * another thread sends substitute heartbeats for a limited time. It does so only if the store detects its own slowness,
+ * after `slowMs`, within that time.
  */
 export function keepsReportingMs({ requests }: Description, { how, domains }: Failure): number {
   const isTikv = domains.some(({ nodes }) => nodes.some(({ role }) => role === 'tikv'));

@@ -1,6 +1,6 @@
 /**
- * Runs PD's hot-region scheduler on the Regions that take a large part of the writes. The scheduler learns their
- * rates from reports, which the leaders send at a fixed interval. An operator is PD's list of steps for one move.
+ * Runs PD's hot-region scheduler on the Regions that take a large part of the writes. The scheduler learns their rates
+ * from reports, which the leaders send at a fixed interval.
  */
 
 import { type Loads, reportSeconds } from '../../engines/placement/schedulers/hot-region/dimension';
@@ -20,15 +20,15 @@ import type { WriteSteps } from './writing';
 const reportMs = reportSeconds * 1000;
 
 /**
- * The scheduler is done after this many reports without a move. It gets longer before its first move, because PD
- * first needs 3 hot reports and 5 minutes of history.
+ * The scheduler stops after this many reports without a move. The limit is higher at first, because PD needs 3 hot
+ * reports and 5 minutes of history before its first move.
  */
 const quietReports = { atFirst: 9, later: 4 };
 
-/** The limit on reports. A scheduler that still finds moves after so many is only swapping Regions. */
+/** The maximum number of reports. A scheduler that still finds moves by then is only moving Regions back and forth. */
 const maxReports = 60;
 
-/** The most Regions that are reported as hot. */
+/** The maximum number of Regions that are reported as hot. */
 const maxHotRegions = 64;
 
 /** Runs the scheduler whenever the writes or the stores have changed, until it finds no move. */
@@ -42,7 +42,7 @@ export function* levellingHotSpots(stage: Stage, steps: WriteSteps): Process {
   }
 }
 
-/** Sends one report after another and runs the scheduler's moves, until it has found none for a while. */
+/** Sends reports and applies the scheduler's moves, until several reports in a row lead to no move. */
 function* levelling(stage: Stage, steps: WriteSteps): Process {
   const { world, pd } = stage;
   const cache = new HotPeerCache();
@@ -111,8 +111,8 @@ function* levelling(stage: Stage, steps: WriteSteps): Process {
 }
 
 /**
- * Returns the pieces that are a single Region and take over a tenth of a store's mean share of the writes, busiest
- * first.
+ * Returns the hot pieces, busiest first. A piece is hot if it is a single Region, and its write rate exceeds a tenth of
+ * an average store's.
  */
 function hotPieces({ world }: Stage, flows: Flows | undefined): Piece[] {
   const minRate = (flows?.accepted ?? 0) / (10 * world.alive.length);

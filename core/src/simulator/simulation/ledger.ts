@@ -1,7 +1,6 @@
 /**
  * Records the results of the repair: the new copies, the stores that filled up, and a curve of the progress. PD moves
- * each copy with an operator. The world applies an operator's whole effect when the operator starts, although the
- * operator ends later.
+ * each copy with an operator. An operator takes time, but the simulated `World` shows its whole effect from its start.
  */
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { Region } from '../../engines/placement/model/region';
@@ -10,8 +9,8 @@ import type { World } from '../pd/world';
 import { Curve, type RepairSample } from './curve';
 
 /**
- * The totals of a repair. Times are in ms from the failure, and `regions` counts the cluster's Regions, not the
- * sampled ones.
+ * The totals of a repair. Times are in ms from the failure. `regions` is scaled up from the sample to the whole
+ * cluster.
  */
 export interface RepairOutcome {
   readonly startsMs: number | undefined;
@@ -28,7 +27,7 @@ interface OperatorRecord {
   readonly done: AppliedOperator;
 }
 
-/** The rounding error that can remain after all parts are subtracted from a share. */
+/** A share within this distance of 0 or 1 is rounded to it, to hide floating-point errors. */
 const roundingError = 1e-12;
 
 export class Ledger {
@@ -39,11 +38,11 @@ export class Ledger {
   private readonly curve = new Curve<Figures>();
   /** The target number of copies of each Region, by its id minus 1. */
   private readonly targetCopies: number[];
-  /** The operators that had not ended at the last recount, and all operators since. */
+  /** The operators that may still be running. `recount` drops those that have ended. */
   private underWay: OperatorRecord[] = [];
   private startsMs: number | undefined;
   private endsMs: number | undefined;
-  /** The number of simulated Regions that lack a copy, and their total weight. */
+  /** The number of simulated Regions that lack a copy, and their total weight in the sample. */
   private lackingCount = 0;
   private lackingWeight = 0;
 
@@ -108,8 +107,8 @@ export class Ledger {
     this.lackingWeight += lackingChange * world.weightOf(after.id);
     const record = { before, done };
     this.underWay.push(record);
-    // Add this operator to the curve's samples that lie after its end. Such samples exist because operators can end
-    // out of order if a sending store is busy.
+    // The curve may already have points later than this operator's end, because operators end out of order if a sending
+    // store is busy. Add this operator's effect to those points.
     this.curve.amend(toMs, (figures) => this.withOperators(figures, [record], 1));
     // `target` is the index of the store that receives a copy, and is negative if there is none.
     if (isRepair && target >= 0 && world.liveCopiesOf(after) > world.liveCopiesOf(before)) {

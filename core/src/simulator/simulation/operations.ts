@@ -1,7 +1,6 @@
 /**
- * Simulates an administrator's operations: scaling out and in, restarting, evicting leaders and changing settings.
- * Each generator is a simulated process, which yields what it waits for. A reload is TiUP's rolling restart, and the
- * members are the nodes that currently belong to the cluster.
+ * Simulates an administrator's operations: scaling out and in, restarting, evicting leaders and changing settings. Each
+ * generator is a simulated process: to wait, it yields a time or a condition. A "reload" is TiUP's rolling restart.
  */
 
 import { removalRefusalOf } from '../../engines/placement/store/life-cycle';
@@ -67,8 +66,8 @@ export function* operating(stage: Stage, progress: Progress): Process {
 }
 
 /**
- * Returns a member on an unreachable machine. It blocks a reload, because TiUP refreshes the files of all nodes
- * before it restarts any. Source: pingcap/tiup, Manager.Reload.
+ * Returns a node of the cluster whose machine is unreachable. Such a node blocks a reload, because TiUP refreshes the
+ * files of all nodes before it restarts any. Source: pingcap/tiup, Manager.Reload.
  */
 function onDeadMachine({ faults, members }: Stage): Node | undefined {
   for (const { failure, nodes, isPlanned } of faults.active) {
@@ -88,10 +87,7 @@ function namesProcess(path: string): boolean {
   return /(?:^|\/)(?:store|pd|tidb|tiflash|tiproxy)=/i.test(path);
 }
 
-/**
- * Returns the reason why an operation is refused, or undefined if it may run. When PD checks whether enough stores
- * remain after one leaves, the joining stores count too.
- */
+/** Returns the reason why an operation is refused, or undefined if it may run. */
 function refusalOf(stage: Stage, { joins, leaves, settings }: Operation): Progress['refusal'] {
   if (!stage.pd.hasMajority) return 'no-pd';
   if (joins.some((node) => stage.members.has(node))) return 'address-in-use';
@@ -99,6 +95,7 @@ function refusalOf(stage: Stage, { joins, leaves, settings }: Operation): Progre
   const pdMembers = [...stage.members, ...joins].filter(({ role }) => role === 'pd');
   if (pdMembers.length > 0 && pdMembers.every((member) => leaves.includes(member))) return 'last-pd';
   const { config, profile } = (settings ?? stage.pd.cluster).view;
+  // PD lets a store leave only if enough stores remain. The joining stores count as remaining.
   const joining = new Set(stage.storesOf(joins).map(({ storeIndex }) => storeIndex));
   const stores = stage.world.now.stores.map((store, storeIndex) =>
     joining.has(storeIndex) ? { ...store, nodeState: 'Serving' as const } : store,
@@ -118,6 +115,7 @@ function refusalOf(stage: Stage, { joins, leaves, settings }: Operation): Progre
 function configure(stage: Stage, { settings, limitsAll }: Operation): void {
   if (settings === undefined) return;
   const before = stage.world.now;
+  // Leaving stores are exempt from the removal limit, until `pd-ctl store limit all` sets it again.
   if (limitsAll === true) stage.pd.pace.drained.clear();
   stage.pd.configure(settings);
   stage.ledger.followRules(before);
@@ -132,8 +130,8 @@ function* scaling(stage: Stage, progress: Progress): Process<number> {
   const leaving = stage.storesOf(leaves).map(({ storeIndex }) => storeIndex);
   let [lastMs, transfersEndMs] = [stage.nowMs, stage.nowMs];
   const removals: AppliedOperator[] = [];
-  // The listener collects the moves that belong to this operation: those to joining stores and from leaving ones. For
-  // `apply`, all moves count except the repair of down stores.
+  // Collect the moves that this operation causes: those to joining stores and from leaving stores. An `apply` operation
+  // may change any setting, so it gets all moves except the repair of down stores.
   const listener: Listener = (before, done, isRepair) => {
     const repairsDownStore = isRepair && world.alive[done.source] === 0;
     if (
@@ -142,6 +140,7 @@ function* scaling(stage: Stage, progress: Progress): Process<number> {
       (what !== 'apply' || repairsDownStore)
     )
       return;
+    // The target is negative if no store receives a copy.
     (done.target >= 0 ? progress.moves : removals).push(done);
     if (before.leader?.storeId !== done.after.leader?.storeId) {
       progress.leaders++;
@@ -172,7 +171,10 @@ function* scaling(stage: Stage, progress: Progress): Process<number> {
   return lastMs;
 }
 
-/** Removes a node. A store is Offline, with its removal limit lifted, until it is empty. Other nodes leave at once. */
+/**
+ * Removes a node. A store stays Offline until it is empty, and is exempt from the removal limit meanwhile. Other nodes
+ * leave at once.
+ */
 function* removing(stage: Stage, operation: Operation, node: Node, lastMoveMs: () => number): Process {
   const { world, pd } = stage;
   const storeIndex = stage.storeIndexOf(node);
@@ -190,8 +192,8 @@ function* removing(stage: Stage, operation: Operation, node: Node, lastMoveMs: (
 }
 
 /**
- * Restarts a node as `tiup cluster reload` does. It evicts the node's leaders until a timeout, restarts it, and then
- * ends the eviction. That also ends an eviction that the user had started before.
+ * Restarts a node as `tiup cluster reload` does: evicts the leaders (with a timeout), restarts the process, and allows
+ * leaders again. The last step also cancels any eviction that the user had started earlier.
  */
 function* restarting(stage: Stage, progress: Progress, node: Node): Process {
   const { world, faults, pd } = stage;

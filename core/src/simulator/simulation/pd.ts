@@ -47,13 +47,13 @@ export class Pd {
   readonly choose: Choose;
   private areRegionsEven: boolean;
   /**
-   * The ids of the stores that balancing skips as sources, because their data has hardly changed. The set exists only
-   * while writes are the only cause of imbalance.
+   * The ids of the stores from which balancing moves no Regions, because their data has hardly changed. Undefined
+   * unless writes are the only cause of imbalance.
    */
   private settledStoreIds: Set<number> | undefined;
   /**
-   * The time from which `balancingLeaders` counts how many leaders may move. Undefined while the leaders are
-   * balanced.
+   * When leader balancing last ran or became due. The time since then limits how many leaders may move. Undefined while
+   * the leaders are balanced.
    */
   private leadersSinceMs: number | undefined = 0;
   /** For each store index, the reasons why the store accepts no leaders. */
@@ -98,7 +98,10 @@ export class Pd {
     return this.runsScheduler('balance-region') && this.cluster.view.config.schedule.regionScheduleLimit > 0;
   }
 
-  /** The time that one simulated leader takes to move. Infinite if `leader-schedule-limit` is 0. */
+  /**
+   * The time to move the leader of one simulated Region, which represents `meanWeight` real Regions. Infinite if
+   * `leader-schedule-limit` is 0.
+   */
   get leaderMoveMs(): number {
     const limit = this.cluster.view.config.schedule.leaderScheduleLimit;
     const raised = this.reloads > 0 ? Math.min(limit + reloadLimit.increase, reloadLimit.max) : 0;
@@ -137,7 +140,7 @@ export class Pd {
   }
 
   /**
-   * Adds one reason to keep leaders off a store, or removes it if `isPaused` is false. The reasons are:
+   * Adds one reason to keep leaders off a store, or removes the reason if `isPaused` is false. The reasons are:
    * - `evicted`: the leaders are being evicted. Two evictions count as one, because the scheduler lists a store only
    *   once.
    * - `filled`: a failure has filled the disk.
@@ -167,8 +170,8 @@ export class Pd {
   /** Runs PD for one time slice that ends by `toMs`. Yields the fraction of the waiting Regions that is done. */
   *working(toMs: number): Generator<number, void> {
     const { world, pace, patrol } = this;
-    // The slice grows with the largest simulated Region. `balancingUnit` is its size, as a multiple of the initial
-    // size.
+    // Larger Regions need a longer slice. `balancingUnit` is the size of the largest simulated Region, as a multiple of
+    // the initial size.
     const endMs = Math.min(toMs, world.nowMs + Math.ceil(pace.sliceMs * Math.max(1, world.balancingUnit)));
     pace.open(world.nowMs, endMs);
     world.renewLimits();
@@ -187,8 +190,8 @@ export class Pd {
       );
     if (hasBalanced) patrol.retry();
     yield 1 - patrol.waitingCount / this.peakWaiting;
-    // If only writes caused the moves (`settledStoreIds` is set), rebalance the leaders only once they are uneven,
-    // because writes cause a few moves in every step.
+    // Writes cause a few moves in every step. So if they are the only cause (`settledStoreIds` is set), wait until the
+    // leaders are uneven before rebalancing them.
     if (hasRepaired || (hasBalanced && (this.settledStoreIds === undefined || areLeadersUneven(world))))
       this.reconsiderLeaders();
     if (hasRepaired || hasBalanced || pace.isUsedUp) return world.receiveHeartbeats(endMs);

@@ -1,6 +1,6 @@
 /**
- * Records, while the simulation runs, the metrics that a scenario's expectations refer to. The curve in the result is
- * too coarse to check the expectations against.
+ * Records the metrics for a scenario's expectations while the simulation runs. The curve in the result is too coarse
+ * for checking them.
  */
 import type { ScriptExpectation } from './script/script';
 import type { SharePoint } from './shares';
@@ -17,8 +17,8 @@ export class Probes {
   }
 
   /**
-   * The next time at which an expectation is checked, so that the simulation can pause at that time. If writes are
-   * simulated, all expectations count. Otherwise only those count that this class measures.
+   * The next time at which the simulation must pause for an expectation. It pauses for the expectations in `curves`, or
+   * for all expectations if writes are simulated.
    */
   get nextMs(): number {
     const { script, writing } = this.stage;

@@ -1,7 +1,6 @@
 /**
  * Simulates PD's online unsafe recovery, `pd-ctl unsafe remove-failed-stores`. PD runs it in phases, which it calls
- * stages; they are unrelated to `Stage`, the simulation's state. A store that the recovery removes is called buried.
- * Source: tikv/pd pkg/unsaferecovery.
+ * stages; they are unrelated to `Stage`, the simulation's state. Source: tikv/pd pkg/unsaferecovery.
  */
 
 import { majority } from '../../base/facts/majority';
@@ -31,9 +30,7 @@ interface BrokenRegion {
   readonly forceMs: number;
 }
 
-/**
- * Runs the recovery from now on. The Regions without a quorum change only at its end, and refuse requests until then.
- */
+/** Runs the recovery. A Region without a quorum stays unchanged and refuses requests until the recovery ends. */
 export function* recovering(stage: Stage, progress: Progress): Process {
   const { pd, world, faults, members } = stage;
   const stores = stage.storesOf(progress.operation.nodes);
@@ -73,7 +70,7 @@ export function* recovering(stage: Stage, progress: Progress): Process {
   stage.update();
 }
 
-/** The number of steps that approximate the Regions' heartbeats, which are spread over one interval. */
+/** The Regions' heartbeats are spread over one heartbeat interval. They are simulated as this many equal batches. */
 const reportSteps = 12;
 
 /**
@@ -129,7 +126,7 @@ function* runningPhases(stage: Stage, recovery: Recovery, timeoutMs: number): Pr
   const haveReported = () => silentStore(stage) === undefined;
   for (const name of phases.filter((one) => one !== 'finished')) {
     recovery.stages.push({ tMs: stage.nowMs, stage: name });
-    // A phase takes one store heartbeat. Forcing leaders takes as many more as pass until the last forced copy leads.
+    // A phase takes one heartbeat interval. The phase 'force leaders' also waits until every forced copy leads.
     const heartbeats = 1 + (name === 'force leaders' ? Math.floor(forceMs / storeHeartbeatMs) : 0);
     yield {
       atMs: Math.min(timeoutMs, stage.nowMs + heartbeats * storeHeartbeatMs),

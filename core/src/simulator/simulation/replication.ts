@@ -19,13 +19,13 @@ import type { Process } from './event-queue';
 import type { Ledger } from './ledger';
 import type { Pd } from './pd';
 
-/** The state at one moment, and the data that the DR site lacks then. */
+/** The replication state at one moment, and the data that a loss of the primary site would put at risk. */
 export interface Exposure {
   readonly tMs: number;
   readonly state: DrState;
   /** Writes since this time may exist only at the primary site. Null if all writes wait for both sites. */
   readonly unsyncedSinceMs: number | null;
-  /** True if some Regions have no voter at the DR site, so that no state protects them. */
+  /** True if some Regions have no voter with data at the DR site. Even `sync` does not protect those Regions. */
   readonly lacksDrVoters: boolean;
 }
 
@@ -48,7 +48,7 @@ function needsBothSites(state: DrState, hasCaughtUp: boolean): boolean {
 
 const never = Number.POSITIVE_INFINITY;
 
-/** The interval at which the writes that wait for a site are recounted during a repair. */
+/** While PD rebuilds copies, the writes that wait for the other site are recounted at this interval. */
 const recountMs = 5 * 60_000;
 
 export class Replication {
@@ -68,7 +68,7 @@ export class Replication {
   constructor(
     private readonly pd: Pd,
     private readonly config: DrAutoSyncConfig,
-    /** Tracks how far the stores that were down lag behind. It is undefined unless writes are simulated. */
+    /** Tracks the lag of stores that return from an outage. It is undefined unless writes are simulated. */
     private readonly absences: Absences | undefined,
   ) {
     // Run two steps of the state machine at once. If a site is down before the first event, PD has already gone from
@@ -78,10 +78,10 @@ export class Replication {
     this.wasPrimaryUp = this.isPrimaryUp;
   }
 
-  /** Returns true if writes to a Region wait for a site. `writableStoreIds` has the ids of the stores whose voters can write. */
+  /** Returns true if writes to a Region must wait because one of its two sites has no writable voter. */
   blocksWrites({ peers }: Region, writableStoreIds: readonly number[]): boolean {
     const voters = peers.flatMap((peer) => (isLearner(peer) ? [] : peer.storeId));
-    // In `sync_recover`, only Regions that have caught up wait. Assume that all have.
+    // In `sync_recover`, a Region needs both sites only once it has caught up. Assume that every Region has.
     const needsBoth = needsBothSites(this.storesStatus.state, true);
     return needsBoth && this.siteCountOf(writableStoreIds) < Math.min(2, this.siteCountOf(voters));
   }
@@ -141,7 +141,8 @@ export class Replication {
     const { world, cluster } = this.pd;
     const { stores, nowMs, profile } = world.now;
     const { status, config, storesStatus } = this;
-    // The clock of PD's view stands still, so the start of `async` is moved back by the time that has passed.
+    // `world.nowMs` advances, but the `nowMs` that the state machine gets is fixed. So the start of `async` is
+    // expressed as that fixed time minus the time since the switch.
     const asyncStartMs = status.asyncStartMs === null ? null : nowMs - (world.nowMs - this.asyncSinceMs);
     return stepDrAutoSync(
       { ...status, asyncStartMs },
@@ -248,7 +249,7 @@ export class Replication {
     return store === undefined ? '' : labelValue(store, this.config.labelKey);
   }
 
-  /** Counts the commit groups of these stores. Each label value is one group, and a store without the label is in none. */
+  /** Counts the different sites of these stores. A store without the site label is in no site. */
   private siteCountOf(storeIds: readonly number[]): number {
     return new Set(storeIds.flatMap((id) => this.siteOf(id) || [])).size;
   }

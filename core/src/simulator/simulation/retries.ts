@@ -9,14 +9,14 @@ import type { TimeRange } from '../../model/results/results';
 import type { Gap } from './gaps';
 
 /**
- * The client's back-off. Pauses between tries double up to the cap, and half of each is random. A request fails once
- * the budget is used up.
+ * The client's back-off. The pause between tries doubles up to `capMs`, and half of each pause is random. `budgetMs`
+ * limits the total of a read's pauses.
  */
 export const backOff = { firstMs: 100, capMs: 2000, budgetMs: 20_000 };
 
 /**
- * The time that a request waits before it returns an error: the budget of a read, which `tidb_backoff_weight` doubles
- * by default. Source: tikv/client-go, getMaxBackoff and DefBackOffWeight.
+ * How long a request waits before it fails. TiDB multiplies the budget by `tidb_backoff_weight`, which defaults to 2.
+ * Source: tikv/client-go, getMaxBackoff and DefBackOffWeight.
  */
 export const requestFailsAfterMs = 2 * backOff.budgetMs;
 
@@ -38,10 +38,11 @@ function longestHangMs(settings: RaftstoreSettings): number {
 }
 
 /**
- * Returns when requests for a Region succeed again after a gap, which is a period without a leader. Times are in ms
- * of the simulation. `mid` is the first retry after the election. `high` adds a whole back-off budget, which requests
- * may use up under load. `low` is the election itself, but no later than the median election, because an application
- * that uses a few Regions does not wait for the slowest one.
+ * Returns the simulated time at which requests succeed again after a gap, during which their Region had no leader.
+ * - `low`: the end of the election, capped at the median over the Regions. An application that uses only a few Regions
+ *   does not wait for the slowest election.
+ * - `mid`: the first retry after the election.
+ * - `high`: allows for a whole back-off budget more, which requests may use up under load.
  */
 export function servedMs(gap: Gap, cluster: Description, random: RandomStream): TimeRange {
   const { fromMs, loss, leaderBackMs: backMs, hasKeptQuorum: isElection } = gap;

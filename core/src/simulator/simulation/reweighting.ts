@@ -33,14 +33,14 @@ type IsGone = (storeId: number) => boolean;
 type Strata = Record<'lost' | 'down' | 'served', number[]>;
 
 /**
- * After copies have moved, the sample is trusted if it has at least this many affected Regions. The error is then
- * about 20 %.
+ * The number of affected Regions from which the sample is accurate enough by itself, with an error of about 20 %. It
+ * applies only after PD has moved copies.
  */
 const minTrustedRegions = 25;
 
 /**
- * The largest share of the sampled Regions that may be strays. A stray is a Region that rounding has put on stores
- * that share no Region in the real cluster.
+ * The largest share of the sampled Regions that may be treated as strays. A stray is a rounding artifact of the sample:
+ * a Region on a combination of stores that no real Region has.
  */
 const maxStrayShare = 0.01;
 
@@ -50,7 +50,7 @@ export class Reweighting {
   private hasMoved = false;
   /** The number of simulated copies that each silent TiKV store had when it stopped answering, by store index. */
   private copiesWhenSilenced = new Map<number, number>();
-  /** The silent and the lost stores for which the weights were last adjusted, as a key. */
+  /** Identifies which stores were silent or lost at the last adjustment of the weights. */
   private lastKey = '';
 
   constructor(
@@ -66,12 +66,12 @@ export class Reweighting {
     });
   }
 
-  /** Adjusts the weights. Call it after stores have gone silent or returned, and before the Regions elect. */
+  /** Adjusts the weights. Call it after stores have gone silent or returned, and before the Regions elect new leaders. */
   fit(isGone: IsGone): void {
     const { world, copiesWhenSilenced: silentBefore } = this;
     const { stores } = this.pd.cluster;
-    // A store that a recovery has removed counts as a move of copies: in both cases the initial cluster no longer
-    // describes the outage. `world.now` is PD's current view of the stores.
+    // Removing a store in a recovery also sets `hasMoved`, because the outage can then no longer be calculated from the
+    // initial cluster. `world.now` is PD's current view of the stores.
     const isRemoved = (storeIndex: number) => world.now.stores[storeIndex]?.nodeState === 'Removed';
     const silentIndexes = [...stores.keys()].filter(
       (storeIndex) => world.alive[storeIndex] === 0 && stores[storeIndex]?.node.role === 'tikv',
@@ -159,8 +159,8 @@ export class Reweighting {
         10,
         Math.ceil((10 * this.world.peersOn(storeIndex)) / (this.copiesWhenSilenced.get(storeIndex) || 1)),
       );
-    // Each step between two fractions adds the outage of the stores that keep at least the higher fraction. For
-    // example, if store A keeps 3 tenths and B keeps all, the result is 0.3 × outage(A, B) + 0.7 × outage(B).
+    // Sum the outage in layers. For example, if store A keeps 3 tenths of its copies and B keeps all, the result is 0.3
+    // × outage(A, B) + 0.7 × outage(B).
     const steps = [...new Set([0, ...storeIndexes.map(tenthsOf)])].sort((a, b) => a - b);
     return steps.slice(1).reduce((sum, tenths, index) => {
       const failed = this.nodesAt(storeIndexes.filter((storeIndex) => tenthsOf(storeIndex) >= tenths));
@@ -202,7 +202,7 @@ export class Reweighting {
     strata[stratum].push(id);
   }
 
-  /** Gives each stray the stores of a served Region of its data class, so that it causes no outage. */
+  /** Moves each stray to the same stores as a served Region of its data class, so that it causes no outage. */
   private replaceStrays(strata: Strata): void {
     const { world } = this;
     if (strata.lost.length > 0 || strata.down.length > strata.served.length * maxStrayShare) return;

@@ -1,4 +1,4 @@
-/** Builds step functions of a share over time. */
+/** Builds step functions that show how a share, such as the share of unavailable Regions, changes over time. */
 
 import { cached } from '../../base/collections/maps';
 
@@ -16,8 +16,8 @@ export interface Span {
 }
 
 /**
- * Returns the share that is affected by any of several causes, with a point at 0 and at each change. The spans of one
- * cause add up, and different causes are independent.
+ * Returns the curve of the share affected by at least one cause. It has a point at time 0 and at each change. The spans
+ * of one cause add up, and different causes combine like independent probabilities.
  */
 export function shareCurve(causes: readonly (readonly Span[])[]): SharePoint[] {
   // Many spans begin and end at the same times, so sort only the distinct times.
@@ -49,12 +49,12 @@ export function shareAt(points: readonly SharePoint[], atMs: number): number {
   return points.findLast(({ tMs }) => tMs <= atMs)?.share ?? 0;
 }
 
-/** The number of points that `thinned` keeps of a fall from the peak to 0. */
+/** For display, a fall from the peak to 0 is reduced to about this many points. */
 const stepsOfAFall = 80;
-/** `thinned` keeps every value that lasts at least this long. */
+/** A value that lasts at least this long is always displayed. */
 const lastingMs = 10_000;
 
-/** Drops points of a curve for display. It keeps every rise, every value that lasts, and a few dozen steps of a fall. */
+/** Reduces the points of a curve for display. Keeps every rise and every long-lasting value, and thins out the falls. */
 export function thinned(points: readonly SharePoint[]): SharePoint[] {
   const minDrop = points.reduce((peak, { share }) => Math.max(peak, share), 0) / stepsOfAFall;
   let lastKeptShare = 0;

@@ -29,15 +29,13 @@ export interface SimulationRun {
   readonly isCutShort: boolean;
 }
 
-/**
- * Returns the number of Regions to simulate for a script. Each simulated Region may represent several real ones. A
- * dump of all Regions gets the largest sample: its Regions are picked without balancing, so a small sample would make
- * evenly filled stores look uneven.
- */
+/** Returns the number of Regions to simulate for a script. Each simulated Region may represent several real ones. */
 export function simulatedRegions({ start, cluster, writing }: Script): number {
   const stores = cluster.stores.length;
   if (start.regions?.isWhole !== true) return sampleSize(stores);
-  // Use fewer Regions with writes, because each step then iterates over all of them.
+  // A dump lists all Regions, and the sample is picked from them without balancing. A small sample would make evenly
+  // filled stores look uneven, so use the largest size. With writes, each step visits every Region, so only raise the
+  // size to that for 128 stores.
   return writing === undefined ? sampleSize(Number.POSITIVE_INFINITY) : sampleSize(Math.max(128, stores));
 }
 
@@ -82,6 +80,7 @@ export function* runningSimulation(
     );
     const nextMs = Math.min(dueMs, untilMs, writing?.writes.nextMs ?? untilMs);
     const isBusy = pd.isWorking && !pd.isSettled;
+    // In the progress bar, this is the first half of PD's work, and balancing the leaders is the second.
     if (isBusy) for (const part of pd.working(nextMs)) yield meter.reach(part / 2);
     if (isBusy && world.nowMs < nextMs) continue;
     for (const part of pd.balancingLeaders(nextMs)) yield meter.reach(nextMs < untilMs ? 0 : 0.5 + part / 2);
@@ -142,8 +141,8 @@ function resumeDumped(stage: Stage, layout: Layout): void {
 }
 
 /**
- * Tracks the completed fraction for a progress bar. It never decreases, and each step of the script has an equal part
- * of it.
+ * Tracks the completed fraction for a progress bar. The fraction never decreases. All steps of the script count
+ * equally.
  */
 class ProgressMeter {
   share = 0;
@@ -163,8 +162,8 @@ class ProgressMeter {
   }
 
   /**
-   * Advances to the fraction `part` of PD's work after the latest step. The elections come first and take 30 % of a
-   * step, as measured on 1,000 stores. PD's work takes the next 65 %.
+   * Advances within the current step. `part` is the completed fraction of PD's work. That work spans 30 % to 95 % of a
+   * step, because the elections take the first 30 % (measured on 1,000 stores).
    */
   reach(part: number): number {
     this.share = Math.max(this.share, (this.begun - 0.7 + 0.65 * part) / Math.max(1, this.steps));

@@ -24,14 +24,17 @@ export function raisesSlowScore({ pd }: Stage, { how }: Failure): boolean {
   return how.kind === 'slowDisk' && how.factor * healthyWriteMs >= pd.cluster.requests.inspectMs;
 }
 
-/** Simulates one store's slow disk. PD evicts its leaders only if it is the only slow store. */
+/**
+ * Simulates one store's slow disk. PD evicts its leaders only if it is the only slow store. Each `yield` waits for a
+ * delay or an `until` condition, whichever comes first.
+ */
 export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: number): Process {
   const { pd, world, faults } = stage;
   const { requests, raftstore } = pd.cluster;
   const isSlow = () => faults.nodesWith((failure) => raisesSlowScore(stage, failure)).has(node);
   const isFast = () => !isSlow();
   const evictedStore = () => world.now.stores.find(({ evictedAsSlow }) => evictedAsSlow);
-  // The `slowDisk` of an earlier failure may already have evicted this store, and then also ends the eviction.
+  // The process of an earlier failure may already have evicted this store. That process will also end the eviction.
   const isAlreadyEvicted = () => world.storeIndex(evictedStore()?.id ?? 0) === storeIndex;
   let state = initialEvictSlowStoreState;
   // The clock of PD's view stands still, so the scheduler is given the simulation's time.
@@ -70,6 +73,7 @@ export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: nu
     if (isSlow()) continue;
     reportScore(1);
     yield { ...stage.after(defaultEvictSlowStore.recoveryMs), until: isSlow };
+    // The recovery time has passed, so this report makes the scheduler release the store.
     if (isFast()) reportScore(1);
   }
   world.change(storeIndex, { evictedAsSlow: false });

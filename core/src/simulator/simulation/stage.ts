@@ -39,7 +39,7 @@ export interface Period extends Outage, BlockedRequests {
   readonly domains: readonly FailedDomain[];
   /** Whether PD, TiDB and the other services can still answer. */
   readonly service: Service;
-  /** The share of the Regions with TiFlash copies whose TiFlash copies are all down. */
+  /** Among the Regions that have TiFlash copies, the share with all of those copies down. */
   readonly noColumns: number;
   /** The simulated Regions without a quorum. */
   readonly offline: readonly Region[];
@@ -90,14 +90,15 @@ export interface Progress {
     | 'last-pd'
     | 'unreachable'
     | undefined;
-  /** The moves of simulated copies for the operation, and the number of simulated leaders that it moved. */
+  /** The moves of simulated copies that the operation caused. */
   readonly moves: AppliedOperator[];
+  /** The number of simulated leaders that the operation moved. */
   leaders: number;
   /** The limit that delayed the moves most. */
   limit: Limit | undefined;
-  /** Stores that were restarted with leaders on them. */
+  /** Stores whose leader eviction timed out, so that they were restarted with leaders on them. */
   readonly timedOut: Node[];
-  /** A down node that a restart waits for or cannot reach. For a recovery, the store that blocks it. */
+  /** For a restart, the down node that it waits for or cannot reach. For an unsafe recovery, the store that blocks it. */
   waitsFor: Node | undefined;
   /** The used share of the fullest TiKV disk at the end of the operation. */
   fill: number | undefined;
@@ -106,7 +107,10 @@ export interface Progress {
 /** The reason why a recovery is refused. `recovery-timeout` and `no-pd` can also end a recovery that has started. */
 export type RecoveryRefusal = 'no-pd' | 'store-up' | 'recovery-running' | 'recovery-timeout' | 'no-recovery';
 
-/** A recovery that PD has accepted. Shares are of all Regions, 0..1, and stay 0 unless it finishes. */
+/**
+ * An unsafe recovery that PD has accepted. The shares below are of all Regions, 0..1, and stay 0 until the recovery
+ * finishes.
+ */
 export interface Recovery {
   readonly stages: { readonly tMs: number; readonly stage: RecoveryStage }[];
   isRunning: boolean;
@@ -137,11 +141,11 @@ export class Stage {
   readonly members: Set<Node>;
   /** The initial figures of each store, by store index. */
   readonly before: readonly StoreFigures[];
-  /** The stores that a dump shows as down, and that the script does not fail itself. */
+  /** The stores that are down from the start, according to a dump. Excludes stores that the script takes down. */
   private readonly downBefore: ReadonlySet<Node>;
   private readonly storeIndexByNode: ReadonlyMap<Node, number>;
   private readonly random: RandomStream;
-  /** Adjusts the weights of the sampled Regions, so that an outage has its calculated size. */
+  /** Adjusts the weights of the sampled Regions, so that an outage has the size that the `survive` command calculates. */
   private readonly reweighting: Reweighting;
 
   constructor(
@@ -161,8 +165,8 @@ export class Stage {
     );
     for (const [node, storeIndex] of this.storeIndexByNode) {
       if (!this.members.has(node)) this.world.change(storeIndex, { nodeState: 'Removed' });
-      // Start a store as up if the script fails it. A dump taken after the failure shows the store as down, but the
-      // simulation begins before the failure.
+      // If the script takes a store down, the store starts as up. A dump taken after the failure shows it as down, but
+      // the simulation begins before the failure.
       if (failing.has(node)) this.world.setUp(storeIndex, true);
     }
     this.downBefore = new Set(
@@ -176,7 +180,8 @@ export class Stage {
     this.writing = writes && new WriteSteps(this, writes);
     this.gaps = new Gaps(cluster, seed);
     this.random = randomStream(seed, 'election');
-    // The leaders of a store that was down before have moved already, so no request waits for them.
+    // A store that is down from the start has already lost its leaders. Elect new ones now, so that no request waits
+    // for them.
     if (this.downBefore.size > 0) elect(this.world, this.random);
     this.replication =
       cluster.requests.drAutoSync && new Replication(this.pd, cluster.requests.drAutoSync, writes?.absences);
@@ -214,8 +219,8 @@ export class Stage {
   }
 
   /**
-   * Runs elections and starts a new period, after faults, members or leaders changed. `loss` says how leaders were
-   * lost, such as by a crash.
+   * Runs elections and starts a new period. Call it after any change of faults, members or leaders. `loss` says how
+   * leaders were lost, such as by a crash.
    */
   update(loss: Loss = 'silence'): void {
     const { world, pd, faults, nowMs } = this;

@@ -1,7 +1,8 @@
 /**
- * Connects the writes to the simulation: writes react to failures, and PD and the records react to writes. The flows
- * are the current write rates, which stay constant from one step to the next. The series is the curve of the writes
- * over time that the result shows.
+ * Connects the simulated writes to the rest of the simulation: failures affect the writes, and the writes affect PD and
+ * the records.
+ * - "Flows" are the current write rates. They stay constant until the next step.
+ * - The "series" is the result's curve of the writes over time.
  */
 
 import type { Node } from '../../model/description/nodes';
@@ -45,8 +46,8 @@ interface StagePart {
 const maxPoints = 500;
 
 /**
- * The change after which PD tries to balance a store again, as a share of its used and of its free bytes. The smaller
- * amount applies. Smaller changes are ignored, because searching for moves is expensive.
+ * PD tries to balance a store again once its data has changed by this fraction of its used bytes or of its free bytes,
+ * whichever is less. Smaller changes are ignored, because searching for moves is expensive.
  */
 const noticeable = { ofUsed: 0.1, ofFree: 0.02 };
 
@@ -54,10 +55,7 @@ const noticeable = { ofUsed: 0.1, ofFree: 0.02 };
 export class WriteSteps {
   /** The nodes whose disks the writes have filled. */
   readonly fullNodes = new Set<Node>();
-  /**
-   * A counter of the changes after which different Regions may be hot. The hot-region scheduler runs again when it
-   * increases.
-   */
+  /** Counts the changes that may make other Regions hot. The hot-region scheduler runs again after each increase. */
   changes = 0;
   private readonly curve = new Curve<Omit<SeriesPoint, 'tMs'>>();
   /** The times that the scenario's expectations refer to. */
@@ -80,7 +78,7 @@ export class WriteSteps {
     this.balancedBytes = stage.before.map(({ usedBytes }) => usedBytes);
     pd.listeners.add((_, done, isRepair) => {
       writes.noteMove(done);
-      // Count the bytes that balancing moves to a store as balanced, so that the store is not then tried as a source.
+      // Growth through balancing must not trigger more balancing, so add the moved bytes to the target's baseline.
       if (!isRepair && done.target >= 0)
         this.balancedBytes[done.target] =
           (this.balancedBytes[done.target] ?? 0) + stage.world.bytesOf([done]);
@@ -104,8 +102,8 @@ export class WriteSteps {
   }
 
   /**
-   * Returns the ids of the stores that grew noticeably since PD last tried them, or of all stores if space was
-   * reclaimed.
+   * Returns the ids of the stores that have grown noticeably since PD last tried to balance them. Returns all ids if
+   * reclaimed space has made a store noticeably smaller.
    */
   private unevenStores(): number[] {
     const { world } = this.stage;

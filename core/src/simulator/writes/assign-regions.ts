@@ -12,8 +12,8 @@ import { randomKeys } from './parts';
 import type { PieceContent, Pieces, Range } from './pieces';
 
 /**
- * Assigns the Regions. Each Region with a tail is simulated individually, on random stores. The rest of a table is
- * spread evenly over the leaders' stores, so that a small sample does not make a store look busy.
+ * Assigns the Regions. Each Region with a tail is simulated individually, on random stores. A table's other Regions get
+ * their leaders evenly on all stores, so that a small sample does not make a store look busy.
  */
 export function assignRegions(world: World, layout: Layout, pieces: Pieces, random: RandomStream): void {
   const byClass = groupBy(layout.regions, ({ id }) => layout.classes[id - 1] ?? 0);
@@ -22,17 +22,17 @@ export function assignRegions(world: World, layout: Layout, pieces: Pieces, rand
       .toSorted((a, b) => (a.leader?.storeId ?? 0) - (b.leader?.storeId ?? 0))
       .map(({ id }) => id);
     const freeIds = byClass.has(dataClass) ? [...classIds] : [];
-    // Adds a new Region on the stores of a random one, and returns its id.
+    // Adds a Region on the same stores as a random existing Region, and returns its id.
     const addRandomRegion = () => world.splitOff(classIds[random.below(classIds.length)] ?? 1);
     const bytes = sum(ranges.map(({ part }) => part.bytes));
     const divisions = ranges.map((range) => divideRange(range, classIds.length / (bytes || 1)));
-    // Interleave the pieces of all tables, so that each table is spread evenly over the list of Regions.
+    // These are the pieces without a tail. They are interleaved, so that each table is spread evenly over `freeIds`.
     const interleaved = divisions
       .flatMap(({ range, rest, count }) =>
         Array.from({ length: count }, (_, index) => ({ range, rest, turn: (index + 0.5) / count })),
       )
       .sort((a, b) => a.turn - b.turn);
-    // Takes a random Region that the pieces without tails do not need. Returns undefined if there is none.
+    // Takes a random free Region, or returns undefined if all are needed for `interleaved`.
     const takeSpareId = () =>
       freeIds.length > interleaved.length ? freeIds.splice(random.below(freeIds.length), 1)[0] : undefined;
     const tails = divisions.flatMap(({ range, tails: rangeTails }) =>
@@ -50,11 +50,12 @@ export function assignRegions(world: World, layout: Layout, pieces: Pieces, rand
 }
 
 /**
- * Divides a range into its Regions with tails, and `count` equal pieces with the content `rest`. If the range has
- * fewer Regions than shards, each Region has several tails.
+ * Divides a range into pieces. Each Region with a tail is one piece in `tails`. The remainder becomes `count` equal
+ * pieces, each described by `rest`. If the range has fewer Regions than shards, a Region can have several tails.
  */
 function divideRange(range: Range, piecesPerByte: number) {
   const { bytes, regions, tails: shards } = range.part;
+  // `randomKeys` is a special value for a range whose new keys arrive anywhere.
   const isRandom = shards === randomKeys;
   const tailRegions = isRandom ? 0 : Math.min(shards, regions);
   const tails = Array.from({ length: tailRegions }, (_, index): PieceContent => {

@@ -13,11 +13,11 @@ import type { Piece, Pieces } from './pieces';
 interface Missed {
   /** New data that the store does not have. */
   bytes: number;
-  /** The bytes appended to the log of each Region, including those of the Region that it was split from. */
+  /** The bytes appended to each Region's Raft log. A Region that splits off inherits this count. */
   logBytes: number;
   /**
-   * The missed writes of the piece from which this piece split off while the store was down. If the parent's log is
-   * truncated, the store misses the split too, and needs snapshots of both pieces.
+   * Set if this piece split off while the store was down: what the store missed of the parent piece. If the parent's
+   * log is truncated, the store misses the split too, and needs snapshots of both pieces.
    */
   readonly parent?: Missed;
 }
@@ -43,13 +43,13 @@ export class Absences {
     private readonly pieces: Pieces,
     private readonly settings: RaftstoreSettings,
   ) {
-    // When a piece splits, the child takes over some of the parent's missed bytes. A child that receives no inserts
-    // (`tails` is 0) holds the newest data, so all its bytes count as missed. Any other child gets a proportional
-    // part.
+    // When a piece splits, the child takes over some of the parent's missed bytes.
     pieces.listeners.push((parent, child, bytes) => {
       for (const missedByPiece of this.missed.values()) {
         const parentMissed = missedByPiece.get(parent);
         if (parentMissed === undefined) continue;
+        // A tail is a point at which rows are appended. A child without tails holds rows that were just appended to its
+        // parent, so all its bytes count as missed. Any other child gets a proportional part.
         const moved = Math.min(
           parentMissed.bytes,
           bytes * (child.tails === 0 ? 1 : parentMissed.bytes / (parent.bytes + bytes || 1)),
@@ -102,8 +102,8 @@ export class Absences {
     for (const [storeIndex, isUp] of this.world.alive.entries()) {
       // Skip a store that has neither gone down nor come back since the last call.
       if ((isUp === 0) === this.missed.has(storeIndex)) continue;
-      // Make the Regions that split off from now on start a new piece, because they miss other writes than earlier
-      // ones. `splitOffPiece` is the piece that has collected such Regions so far.
+      // A piece collects the Regions that split off from it in `splitOffPiece`. Start a new one, because the Regions
+      // that split off after this moment miss different writes.
       for (const { pieces } of this.pieces.ranges)
         for (const piece of pieces) piece.splitOffPiece = undefined;
       if (isUp === 0) this.missed.set(storeIndex, new Map());

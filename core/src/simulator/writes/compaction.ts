@@ -8,7 +8,7 @@ import type { Costs } from './costs';
 
 /** The bandwidth and the write amplification of a disk at one moment. */
 export interface DiskTraffic {
-  /** The bytes per second that reads and snapshots leave for writes. */
+  /** The bandwidth available for writes, in bytes per second, after subtracting reads and snapshots. */
   readonly capacity: number;
   /** The bytes of disk traffic for each written byte. */
   readonly trafficPerByte: number;
@@ -35,8 +35,8 @@ export class Compaction {
     const { softBytes, hardBytes } = this.limits;
     const refused =
       naturalLog(Math.max(1, this.backlogBytes / softBytes)) / naturalLog(hardBytes / softBytes);
-    // Flow control never admits less than the disk can sustain, and the disk never takes more than its logs and
-    // flushes allow.
+    // Admit at least the rate that the disk can sustain with compaction. Admit at most the rate at which logs and
+    // flushes alone saturate the disk.
     return Math.min(
       capacity / (rate * promptTrafficPerByte),
       Math.max(1 - refused, capacity / (rate * trafficPerByte)),

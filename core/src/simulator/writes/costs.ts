@@ -24,11 +24,14 @@ export class Costs {
   /** Bytes on a disk for each byte of a copy. */
   readonly diskPerByte: number;
   /**
-   * True if the Raft log, the memtables and TiKV's placeholder file must be added to the data on a disk. It is false
-   * if the disks' usage was measured or stated, because that includes them already.
+   * True if the disk usage must be increased by the overhead: the Raft log, the memtables and TiKV's placeholder file.
+   * False if the usage was measured or stated, since it then includes the overhead.
    */
   readonly addsOverhead: boolean;
-  /** The pending compaction bytes from which TiKV's flow control refuses some writes (soft), and all writes (hard). */
+  /**
+   * The limits on pending compaction bytes. TiKV refuses some writes above the soft limit, and all above the hard
+   * limit.
+   */
   readonly backlog: { readonly softBytes: number; readonly hardBytes: number };
   /** The sizes of a store's Raft log and memtables. */
   readonly files: StoreFiles;
@@ -43,8 +46,8 @@ export class Costs {
     // Without an amount of data the formula has no value. The fallback is the typical compression ratio times the
     // space amplification, with TiKV's defaults.
     this.diskPerByte = this.figure('disk_per_byte') || 0.4 * 1.11;
-    // Compare the description's bytes of one copy on disk with the result of the formulas. If the two agree within 1
-    // %, the description's value was computed by the formulas, and not measured or stated.
+    // Find out whether the disk usage came from the formulas, or was measured or stated. Assume the formulas if their
+    // size for one copy is within 1% of the description's.
     const describedBytes = data.regions * data.copyBytes;
     const modelledBytes = this.figure('storage_provisioned') / subject.replicas;
     this.addsOverhead =

@@ -1,4 +1,7 @@
-/** Models the disk of one store under writes: its Raft log, its memtables, its reserve, and its bandwidth. */
+/**
+ * Models the disk of one store under writes: its Raft log, its memtables, its bandwidth, and its reserve (the space
+ * that `storage.reserve-space` keeps free).
+ */
 
 import { ordinarySsd } from '../../base/facts/hardware';
 import type { Description } from '../../model/description/describe';
@@ -20,8 +23,9 @@ const fewCores = 4;
 export class Disk {
   readonly compaction: Compaction;
   readonly isTikv: boolean;
-  /** Whether the disk has reached `storage.reserve-space`, and when it first refused writes. */
+  /** True if only the reserve is left, so that the store refuses writes. */
   isFull = false;
+  /** The time at which the store first refused writes. */
   refusesAtMs: number | undefined;
   /** Bytes that snapshots have read and written since the last step. */
   snapshotBytes = 0;
@@ -44,7 +48,7 @@ export class Disk {
   private readonly bandwidth: number;
   /** The reserved space. Undefined if the fill of the disk is not known. */
   private readonly reserveBytes: number | undefined;
-  /** The bytes of writes to its Regions for which the store had no room. It lags behind the other stores by this amount. */
+  /** The bytes that the store refused for lack of room. It lags behind the other stores by this amount. */
   private refusedBytes = 0;
   /** The initial bytes of the store's copies and of its Raft log. */
   private readonly atStart: { readonly bytes: number; readonly logBytes: number };
@@ -75,7 +79,7 @@ export class Disk {
     this.bandwidth = this.isTikv
       ? speed / cluster.stores.filter((other) => other.disk === disk).length
       : Number.POSITIVE_INFINITY;
-    // Asking about a disk without any free space gives the size of the reserve.
+    // `diskReserve` reports the reserve only for a disk that has reached it, so pass a disk with no free space.
     const reserve = cluster.diskReserve({ capacityBytes: world.capacityOf(storeIndex), availableBytes: 0 });
     this.reserveBytes = this.isTikv && knowsFill({ cluster }) ? (reserve?.reserveBytes ?? 0) : undefined;
   }
@@ -95,11 +99,12 @@ export class Disk {
       : 1 - world.freeBytes(storeIndex) / world.capacityOf(storeIndex);
   }
 
-  /** Returns the size of the Raft log and memtables after `writtenBytes`. The kept log never exceeds the data. */
+  /** Returns the size of the Raft log and memtables once the store has written `writtenBytes`. */
   private overheadBytes(writtenBytes: number): number {
     const { world, storeIndex, costs, atStart } = this;
     if (!this.isTikv || !costs.addsOverhead) return 0;
     const grownBytes = Math.max(0, world.copiesBytesOn(storeIndex) - atStart.bytes) / costs.diskPerByte;
+    // The Raft log that the store keeps is never larger than its data.
     const keptLogBytes = Math.min(
       costs.raftLogBytes(world.figuresOf(storeIndex).peers),
       atStart.logBytes + grownBytes,
@@ -134,8 +139,8 @@ export class Disk {
     world.extraBytes[storeIndex] = overhead - missedBytes;
     const wantedBytes = world.figuresOf(storeIndex).usedBytes;
     const room = this.roomBytes;
-    // The store refuses the bytes that do not fit, but at most those that it has refused before plus those that are
-    // new since the last measurement. Existing data stays, even if something else has filled the disk.
+    // The store refuses the bytes that do not fit. The refused amount can grow only by what is new since the last
+    // measurement, because existing data stays even if something else fills the disk.
     this.refusedBytes = Math.max(0, Math.min(-room, this.refusedBytes + wantedBytes - this.wantedBytes));
     this.wantedBytes = wantedBytes;
     world.extraBytes[storeIndex] = overhead - missedBytes - this.refusedBytes;
@@ -153,7 +158,7 @@ export class Disk {
     this.traffic = {
       capacity: Math.max(bandwidth / 10, bandwidth - reads - this.snapshotRate),
       trafficPerByte,
-      // The prompt traffic is that of logs and flushes, which cannot be deferred as compaction can.
+      // "Prompt" traffic comes from logs and flushes. Unlike compaction, it cannot be deferred.
       promptTrafficPerByte: Math.min(trafficPerByte, costs.figure('log_work') + costs.figure('flush_work')),
     };
   }
@@ -167,8 +172,8 @@ export class Disk {
   }
 
   /**
-   * Returns the bytes per second that are left for snapshots beside writes of `rate` bytes per second, but at least
-   * half of the bandwidth.
+   * Returns the bandwidth that is left for snapshots while the store writes `rate` bytes per second. Snapshots always
+   * get at least half of the disk's bandwidth.
    */
   snapshotBandwidthBeside(rate: number): number {
     return Math.max(this.bandwidth / 2, this.bandwidth - rate * this.traffic.trafficPerByte);

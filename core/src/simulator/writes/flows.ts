@@ -1,7 +1,6 @@
 /**
- * Computes the flows: how much of the offered writes the cluster accepts now. A stream is a source of writes into one
- * or more key ranges. If a limit slows any part of a stream, it slows the whole stream, because clients wait for
- * their responses. The gates are the limits before the stores: TiDB's CPU, PD's timestamps and the network.
+ * Computes how much of the offered writes the cluster accepts now. A stream is a source of writes into one or more key
+ * ranges. If a limit slows any part of a stream, it slows the whole stream, because clients wait for their responses.
  */
 
 import { cached } from '../../base/collections/maps';
@@ -22,7 +21,7 @@ export interface Flows {
   readonly offered: number;
   readonly accepted: number;
   readonly refused: ReadonlyMap<Cause, number>;
-  /** For each store index, the writes that it leads (`leads`), and that it applies as leader or follower (`copies`). */
+  /** The write rates by store index. `leads` counts a store's leaders only, and `copies` all its peers. */
   readonly leads: Float64Array;
   readonly copies: Float64Array;
   /** For each store index, the cores that the writes demand. */
@@ -38,6 +37,7 @@ export interface Flows {
 export interface Limits extends Obstacles {
   /** The share of the requests that reach TiKV at all. */
   readonly served: number;
+  /** The limits that a request passes before it reaches a store: TiDB's CPU, PD's timestamps and the network. */
   readonly gates: Gates;
   /** The plan's reads, which pass the same gates as the writes. */
   readonly reads: Reads;
@@ -52,8 +52,8 @@ export interface Limits extends Obstacles {
 }
 
 /**
- * One stream with its accepted `rate` so far. Each target is a key range, its share of the stream's bytes, and how
- * its writes spread over the stores.
+ * One stream with its accepted `rate`, which each limit reduces in turn. A target has a key range, that range's share
+ * of the stream's bytes, and the spread of its writes over the stores.
  */
 interface Flow {
   readonly stream: Stream;
@@ -63,7 +63,7 @@ interface Flow {
 
 /** Returns the flows, and sets `inserts` and `updates` of their pieces. The caller must reset the previous rates to 0. */
 export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, limits: Limits): Flows {
-  // There is one cache for the streams that go where new keys arrive, and one for those that spread over all data.
+  // A range has two spreads, so there are two caches: one for writes of new keys, and one for writes all over the data.
   const spreadCaches = [new Map<Range, Spread>(), new Map<Range, Spread>()] as const;
   const flows = streams.flatMap((stream): Flow[] => {
     if (!(stream.offered > 0)) return [];
@@ -95,7 +95,8 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
             (rates[storeIndex] ?? 0) + flow.rate * share * factorOf(spread, storeIndex, flow);
     return rates;
   };
-  // Reduces each flow to the smallest of `shares` among the stores that lead some of its writes.
+  // `shares` has the fraction of writes that each store can accept. A flow is slowed to the smallest fraction among its
+  // leaders' stores.
   const throttleAtLeaders = (limit: WriteLimit, shares: Float64Array) => {
     const overloaded = [...shares.keys()].filter((storeIndex) => (shares[storeIndex] ?? 1) < 1);
     throttle(limit, ({ targets }) =>
@@ -108,6 +109,7 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
     );
   };
 
+  // Writes to a full disk get past this limit, so that the next one records them under `disk-space`.
   throttle(
     'unavailable',
     ({ targets }) =>
@@ -117,8 +119,8 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
     acceptedRowShare(targets, ({ acceptedShare: open, noSpaceShare: full }) => open / (open + full || 1)),
   );
   const { gates, reads } = limits;
-  // Returns the share of a flow that passes a gate whose utilisation today is `use`. Only the plan's streams pass
-  // gates.
+  // Returns the share of a flow that gets through a gate. `use` is the gate's utilisation under today's load. Only the
+  // plan's workload is limited here, not a scenario's extra writes.
   const passing = (use: number) => (flow: Flow) =>
     flow.stream.isPlanned ? flow.stream.offered / (flow.rate * use * reads.queryGrowth || 1e-9) : 1;
   throttle('tidb-cpu', passing(gates.tidbCpu));

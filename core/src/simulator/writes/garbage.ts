@@ -1,6 +1,6 @@
 /**
- * Models when space is reclaimed: old versions, deleted rows and dropped tables wait for TiDB's garbage collection
- * (GC). GC removes only what is older than the safe point, which trails the current time by the GC life time
+ * Models when TiDB's garbage collection (GC) frees the space of old versions, deleted rows and dropped tables. GC
+ * removes only what is older than the safe point. The safe point trails the current time by the GC life time
  * (`lifeMs`).
  */
 
@@ -15,9 +15,8 @@ const roundMs = 10 * 60_000;
 const tombstoneBytes = 30;
 
 /**
- * The time that TiKV's check for compaction takes for each Region, and the share of dead rows from which it compacts.
- * TiKV checks 100 Regions of a store every 5 minutes, and compacts those with 20 % dead rows. Source: tikv/tikv
- * store/config.rs.
+ * TiKV checks 100 Regions of a store every 5 minutes, and compacts those in which at least 20 % of the rows are dead.
+ * `regionMs` is the resulting time per Region. Source: tikv/tikv store/config.rs.
  */
 export const compactCheck = { regionMs: (5 * 60_000) / 100, share: 0.2 };
 
@@ -25,11 +24,9 @@ export const compactCheck = { regionMs: (5 * 60_000) / 100, share: 0.2 };
 interface Removal {
   readonly range: Range;
   readonly atMs: number;
-  /**
-   * The bytes still to be freed, and the bytes freed per ms after the safe point has passed. Both are infinite for a
-   * drop.
-   */
+  /** The bytes still to be freed. Infinite for a drop. */
   bytes: number;
+  /** The bytes freed per ms, once the safe point has passed `atMs`. Infinite for a drop. */
   readonly perMs: number;
 }
 
@@ -53,8 +50,8 @@ export class Garbage {
 
   /** Returns the next time at which space is reclaimed, or infinity if there is none. */
   nextMs(nowMs: number, lifeMs: number): number {
-    // A removal behind the safe point is due when it ends, but no sooner than in a minute and no later than in six
-    // rounds. Any other removal waits for the first GC round after its life time.
+    // A removal older than the safe point is in progress, so use its finishing time, clamped to between one minute and
+    // six GC rounds from now. A newer removal waits for the first round after the GC life time.
     const times = this.removals.map(({ atMs, bytes, perMs }) =>
       atMs < this.safePointMs
         ? nowMs + Math.max(60_000, Math.min(bytes / perMs, 6 * roundMs))
@@ -98,7 +95,7 @@ export class Garbage {
     }
   }
 
-  /** Discards the data of a piece whose Regions an unsafe recovery has recreated empty. */
+  /** Discards the data of a piece, after unsafe recovery has replaced its Regions with empty ones. */
   lose(id: number): void {
     for (const piece of this.pieces.ranges.flatMap(({ pieces }) => pieces.filter((one) => one.id === id))) {
       this.addedBytes -= piece.bytes;
@@ -106,7 +103,7 @@ export class Garbage {
     }
   }
 
-  /** Runs garbage collection from `sinceMs` to `nowMs`. `bytes` were overwritten in that time. */
+  /** Runs garbage collection for the time from `sinceMs` to `nowMs`. */
   collect(sinceMs: number, nowMs: number, lifeMs: number, bytes: number): void {
     const previousSafePointMs = this.safePointMs;
     this.safePointMs = Math.max(previousSafePointMs, roundAfter(nowMs) - roundMs - lifeMs);
@@ -119,8 +116,8 @@ export class Garbage {
       this.resize(range, -freed);
       range.deadBytes = Math.max(0, range.deadBytes - freed);
       removal.bytes = range.bytes < 1 ? 0 : removal.bytes - freed;
-      // Let PD merge the range's Regions: from `sinceMs` on for deleted rows, which were freed gradually, and from
-      // `nowMs` on for a dropped range, which is freed only now.
+      // Let PD merge the shrunken Regions. Deleted rows have been freed gradually since `sinceMs`, but a dropped range
+      // is freed only now.
       this.merges.allow(range.pieces, perMs === Number.POSITIVE_INFINITY ? nowMs : sinceMs);
       if (removal.bytes < 1 && range.part.isRows)
         this.freed.push({ table: range.part.table ?? '', tMs: nowMs });

@@ -9,8 +9,9 @@ import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 
 export interface Gates {
-  /** The utilisation of TiDB's CPU and of PD's timestamps by the plan's queries today. Each may exceed 1. */
+  /** The utilisation of TiDB's CPU under today's workload. May exceed 1. */
   readonly tidbCpu: number;
+  /** The same for PD's capacity to issue timestamps. */
   readonly timestamps: number;
   /** The network bandwidth of one machine in bytes per second. Infinite if the plan does not give it. */
   readonly networkBandwidth: number;

@@ -11,8 +11,8 @@ import type { Piece, Pieces } from './pieces';
 const mib = 1024 ** 2;
 
 /**
- * The merges per second for each concurrent merge that `merge-schedule-limit` allows. With the default limit of 8,
- * this gives the slowest published rate. Source: tikv/pd#1789.
+ * The merges per second for each unit of `merge-schedule-limit`. With the default limit of 8, this gives the slowest
+ * published rate. Source: tikv/pd#1789.
  */
 const mergesPerSecond = 2;
 
@@ -40,8 +40,8 @@ export class Merges {
   }
 
   /**
-   * Performs the merges that PD had time for since `sinceMs`. `cluster` has the current settings. A piece that may not
-   * merge yet, or for which no time is left, only sets `nextMs`.
+   * Performs the merges that PD had time for since `sinceMs`. `cluster` has the current settings. If a piece may not
+   * merge yet, or the time is used up, `nextMs` schedules another try.
    */
   run(cluster: Description, sinceMs: number, isPdWorking: boolean): void {
     const { nowMs } = this.world;
@@ -96,7 +96,7 @@ export class Merges {
   /** Merges a piece's Regions for up to `seconds`, and returns the seconds used. */
   private merge(piece: Piece, seconds: number, cluster: Description, limit: number): number {
     const secondsPerMerge = Math.max(1 / (limit * mergesPerSecond), moveSeconds(cluster, piece));
-    // Merging ends when the Regions have a mean size of `mergedSizeFactor` times the size up to which PD merges.
+    // Merging ends when the Regions' mean size reaches `smallBytes` × `mergedSizeFactor`.
     const minRegions = Math.max(1, Math.ceil(piece.bytes / (this.smallBytes(piece) * mergedSizeFactor)));
     const possibleMerges = Math.max(0, piece.regions - minRegions);
     const merged = Math.min(possibleMerges, seconds / secondsPerMerge);
@@ -111,13 +111,14 @@ export class Merges {
   }
 
   /**
-   * Merges the last Region of a piece into an adjacent piece, or into another table if the piece's table was dropped.
-   * Returns the number of Regions removed.
+   * Merges the only remaining Region of a piece into an adjacent piece, or into another table if the piece's table was
+   * dropped. Returns the number of Regions removed.
    */
   private absorb(piece: Piece, { view }: Description): number {
     const { range, regions } = piece;
     const index = range.pieces.indexOf(piece);
-    // A tail is a point where rising keys arrive. A piece with a tail must stay a single Region.
+    // A tail is a point where inserts with ascending keys arrive. A piece with a tail must stay a single Region, so it
+    // can join only a piece of one Region. The count `randomKeys` (infinity) means that inserts arrive everywhere.
     const hasTail = ({ tails }: Piece) => tails > 0 && tails < randomKeys;
     const target = [range.pieces[index + 1], range.pieces[index - 1]].find(
       (other) =>
@@ -148,8 +149,8 @@ export class Merges {
  */
 function moveSeconds({ stores, storeLimits, view }: Description, { bytes, regions }: Piece): number {
   const copies = view.config.replication.maxReplicas;
-  // A copy must move unless the adjacent Region is on its store already, which has the chance `copies / stores`. A move
-  // is weighted by its cost in the store limit, relative to that of a full Region of 96 MiB.
+  // With probability `copies / stores`, a copy's store also holds the adjacent Region. The other copies must move. Each
+  // move is weighted by its store limit cost, where a full Region of 96 MiB counts as 1.
   const moves =
     (copies * Math.max(0, 1 - copies / stores.length) * storeLimitCost(bytes / regions / mib)) /
     storeLimitCost(96);

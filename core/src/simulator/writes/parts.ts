@@ -1,6 +1,7 @@
 /**
- * Lists the parts, which are the key ranges that writes go to: the rows and indexes of the plan's tables, and all
- * other data. A tail is a point in a part where rising keys arrive.
+ * Divides the data into key ranges, called parts, for the simulation of writes: the rows of each table in the plan, its
+ * indexes, and all other data. A tail is a spot in a part where inserts concentrate, such as the end of an
+ * AUTO_INCREMENT table.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -12,7 +13,7 @@ import { shardsOf } from '../../model/sizing/tables/hot-table';
 import type { SizedTable } from '../../model/sizing/tables/regions';
 import type { Costs } from './costs';
 
-/** The number of tails of a part with random keys, whose inserts arrive at all its keys. */
+/** The tail count for a part with random keys. It is infinite because an insert can land anywhere. */
 export const randomKeys = Number.POSITIVE_INFINITY;
 
 /**
@@ -22,17 +23,17 @@ export const randomKeys = Number.POSITIVE_INFINITY;
 const maxTails = 256;
 
 /**
- * Only this many of the largest tables get parts of their own, besides those that the scenario names. All other
+ * Only this many tables, the largest ones, get their own parts. So does any table named in the scenario. The remaining
  * tables count as data with random keys.
  */
 const maxTables = 24;
 
-/** The initial state of a key range. Bytes are of one copy before compression. */
+/** The initial state of a key range. Sizes are for one uncompressed copy. */
 export interface Part {
   /** Undefined for the data that no table describes. */
   readonly table: string | undefined;
   readonly isRows: boolean;
-  /** The index of the class of data whose rules place the range. */
+  /** The index of the range's data class. */
   readonly dataClass: number;
   readonly entryBytes: number;
   /** The number of entries for each row of the table: 1 for the rows, or else the number of indexes in this part. */

@@ -1,7 +1,6 @@
 /**
- * Tracks the data in the simulated Regions ("pieces"): how much each holds, of which table, and how it grows and
- * splits. A "part" is the key range of a table's rows or indexes, and a "tail" is a point in it where rising keys
- * arrive.
+ * Tracks the data of each piece: its size, its table, and how it grows and splits. A *part* is the key range of a
+ * table's rows or indexes. A *tail* is a point in a part where rising keys, such as auto-increment ids, arrive.
  */
 
 import type { RegionLimits } from '../../engines/placement/model/config';
@@ -19,12 +18,13 @@ export interface Piece {
   /** The piece's share of the inserts into its part. */
   share: number;
   /**
-   * The number of tails in the piece, or `randomKeys` (infinity). A piece with a finite, positive number is a single
-   * Region.
+   * The number of tails in the piece, or `randomKeys` (infinity) if inserts arrive all over it. A piece with actual
+   * tails is always a single Region.
    */
   tails: number;
-  /** The number of equal Regions from which the piece's Regions have split, and the piece's size at its next split. */
+  /** The number of equal Regions that the piece started with, before they grew and split. */
   originalRegions: number;
+  /** The piece's size at which its Regions split next. */
   splitsAtBytes: number;
   /** The piece that collects the Regions that split off this tail. */
   splitOffPiece: Piece | undefined;
@@ -45,8 +45,8 @@ export interface Range {
   deadBytes: number;
   isDropped: boolean;
   /**
-   * A Region splits when it reaches `maxSizeFactor` times `splitBytes`, and is cut after `splitBytes`. The latter
-   * reflects both the byte limit and the key limit.
+   * A Region splits when it reaches `maxSizeFactor` × `splitBytes`, and its first `splitBytes` become one Region.
+   * `splitBytes` respects both of TiKV's limits: on bytes and on keys.
    */
   readonly splitBytes: number;
   readonly maxSizeFactor: number;
@@ -61,7 +61,7 @@ export type SplitListener = (parent: Piece, child: Piece, bytes: number) => void
 /** The target number of pieces. With a few dozen on each store, PD can balance the disks to within a few percent. */
 const targetPieces = { eachStore: 16, least: 512, most: 4096 };
 
-/** A piece that takes more than this fraction of a store's mean share of the inserts is simulated Region by Region. */
+/** A piece is busy if it gets more than this fraction of an average store's inserts. Busy pieces are cut smaller. */
 const busyShare = 1 / 8;
 
 export class Pieces {
@@ -249,11 +249,12 @@ export class Pieces {
   }
 
   /**
-   * Counts the splits of a piece that grows evenly over its keys. It then cuts the piece while it is too large or too
-   * busy to be simulated as one.
+   * Counts the Region splits in a piece that grows evenly over its keys. Then cuts the piece until it is neither too
+   * large nor too busy.
    */
   private splitEvenly(piece: Piece, targetPieceBytes: number): void {
     const { splitBytes, maxSizeFactor } = piece.range;
+    // Equal Regions reach the size limit together, so they split in waves.
     const wavesIn = ({ bytes, originalRegions: childOriginalRegions }: Piece) =>
       wavesOf((bytes * (1 + this.garbageRatio)) / childOriginalRegions / splitBytes, maxSizeFactor);
     if (
@@ -289,7 +290,10 @@ export class Pieces {
     }
   }
 
-  /** Returns true if `other` still has Regions, takes no inserts, and is on the same stores as `one`. */
+  /**
+   * Returns true if `other` can take the Regions that split off `one`. It must still have Regions, get no inserts, and
+   * be on the same stores.
+   */
   private canCollectFor(one: Piece, other: Piece): boolean {
     const [peers = [], otherPeers = []] = [one, other].map(({ id }) => this.world.regions[id - 1]?.peers);
     return (

@@ -1,7 +1,4 @@
-/**
- * Simulates `SPLIT TABLE`: cuts the rows of a table evenly, and has PD scatter the new Regions. A piece's `share` is
- * its share of the inserts, and its `tails` is the number of points in it where rising keys arrive.
- */
+/** Simulates `SPLIT TABLE`: cuts the rows of a table evenly, and has PD scatter the new Regions. */
 
 import { sum } from '../../base/collections/sum';
 import type { Choose } from '../../engines/placement/choice';
@@ -14,15 +11,18 @@ import type { World } from '../pd/world';
 import { randomKeys } from './parts';
 import type { Piece, Pieces, Range } from './pieces';
 
-/** The most new pieces. Beyond this number, each represents several Regions. */
+/** The maximum number of new pieces. If there are more new Regions, each piece represents several. */
 const maxPieces = 512;
 
 /** Cuts each partition into `regions` Regions. Returns the pieces that were cut or created. */
 export function presplit(pieces: Pieces, range: Range, regions: number): Piece[] {
   const cuts = (regions - 1) * range.part.partitions;
+  // `share` is a piece's share of the inserts.
   const written = range.pieces.filter(({ share }) => share > 0);
   const childrenPerPiece = Math.ceil(Math.min(cuts + 1, maxPieces) / Math.max(1, written.length));
   const regionsAfter = sum(written.map((piece) => piece.regions)) + cuts;
+  // A tail is a point where rising keys, such as auto-increment ids, are inserted. Each child needs at least one. With
+  // random keys, `tails` is the constant `randomKeys`, which is infinity.
   const resulting = written.flatMap((piece) =>
     cutEvenly(pieces, piece, Math.min(childrenPerPiece, piece.tails)),
   );
@@ -75,7 +75,7 @@ export function scatter(
     if (!scattered.ok || scattered.operator === undefined) continue;
     const after = applyOperator(region, scattered.operator);
     world.put(after);
-    // An empty Region, which is one of up to 1 MiB, does not count against the store limit.
+    // A Region of up to 1 MiB is considered empty, and does not count against the store limit.
     const size = { ...world.sizeOf(id), ...(bytes <= regions * 1024 ** 2 ? { regions: 0 } : {}) };
     const sender = world.storeIndex(region.leader?.storeId ?? 0);
     for (const { storeId } of after.peers) {

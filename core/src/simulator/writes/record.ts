@@ -8,10 +8,12 @@ import type { Disk } from './disk';
 import type { Cause, Flows } from './flows';
 import type { Range } from './pieces';
 
-/** A Region is never reported as hot if it takes less than this share of the most that one Region can accept. */
+/** A Region counts as busy enough to be hot only above this fraction of its maximum write rate. */
 const harmlessShare = 0.02;
 
-/** A key range with one Region that was hot: it took more writes than an average store, or refused some. */
+/**
+ * A key range that had a hot Region. A Region is hot if it takes more writes than an average store, or refuses writes.
+ */
 export interface HotRange {
   readonly range: Range;
   /** The store index of that Region's last leader. */
@@ -71,8 +73,8 @@ export class WriteRecord {
   }
 
   /**
-   * The range that was hot the longest. Undefined unless it was hot for at least half of `writingSeconds`, or hot
-   * Regions were the limit that refused the most writes.
+   * The range that was hot the longest. It is reported only in two cases: it was hot for at least half of
+   * `writingSeconds`, or hot Regions were the main cause of refused writes.
    */
   get hot(): HotRange | undefined {
     const [longest] = [...this.hotRanges.values()].sort((a, b) => b.seconds - a.seconds);
@@ -86,7 +88,7 @@ export class WriteRecord {
     return this.busiestShareSeconds / (this.writingSeconds || 1);
   }
 
-  /** Returns one point of the result's curve of the writes, for the current state and these write rates. */
+  /** Returns one point of the result's time series, for the current state and these write rates. */
   point({ offered, accepted, leads }: Flows): Omit<SeriesPoint, 'tMs'> {
     const { world } = this;
     const tikvDisks = this.disks.filter(({ isTikv, storeIndex }) => isTikv && world.peersOn(storeIndex) > 0);

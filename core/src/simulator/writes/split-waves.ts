@@ -18,8 +18,8 @@ export function wavesOf(size: number, maxSize: number): Waves {
   // The fractions of a Region that go to the left and to the right part of a split.
   const [left, right] = [1 / maxSize, 1 - 1 / maxSize];
   let [regions, largest] = [0, 0];
-  // Each pass handles one generation of splits. Regions that were the left part equally often have the same size, so
-  // they are counted as one group.
+  // Each pass handles one generation of splits. A Region's size depends on how many left and right parts it descends
+  // from, but not on their order. Regions of equal size form one group.
   for (let groups = [{ size, count: 1 }]; groups.length > 0; ) {
     const next: typeof groups = [];
     for (const { size: groupSize, count } of groups) {

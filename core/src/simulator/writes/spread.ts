@@ -1,4 +1,4 @@
-/** Computes the spread of the writes into a key range: which pieces and which stores receive them. */
+/** Computes how the writes to a key range are spread over its pieces and over the stores. */
 
 import { majority } from '../../base/facts/majority';
 import { isLearner, type Region } from '../../engines/placement/model/region';
@@ -12,8 +12,8 @@ export type BlockedStores = ReadonlyMap<number, WriteRefusal>;
 export type WriteRefusal = 'disk-space' | 'unavailable';
 
 /**
- * Returns true if writes to a Region wait for the other site of DR auto-sync. `writing` has the ids of the stores
- * whose voters can write. It is undefined without DR auto-sync.
+ * A function that returns true if writes to a Region wait for the other site of DR auto-sync, or undefined if DR
+ * auto-sync is off. `writing` has the ids of the stores whose voters can write.
  */
 export type WaitsForSite = ((region: Region, writing: readonly number[]) => boolean) | undefined;
 
@@ -67,8 +67,8 @@ export function spreadOf(world: World, range: Range, byKeys: boolean, obstacles:
       if (world.alive[storeIndex] === 1) copies[storeIndex] = (copies[storeIndex] ?? 0) + share;
       if (peer.id === region.leader?.id) leads[storeIndex] = (leads[storeIndex] ?? 0) + share;
     }
-    // Divide the share among the piece's Regions. A tail is a point where rising keys arrive, and a piece with tails
-    // is a single Region. `randomKeys` is the value of `tails` for a piece whose inserts arrive at all its keys.
+    // Divide the share among the piece's Regions. `tails` counts the points at which ascending keys are appended, and
+    // is infinite (`randomKeys`) if inserts go everywhere. A piece with a finite, positive count is a single Region.
     const sharePerRegion =
       share / (piece.tails > 0 && piece.tails < randomKeys ? 1 : Math.max(1, piece.regions));
     if (sharePerRegion > busiestShare) [busiestShare, busiestPiece] = [sharePerRegion, piece];

@@ -8,7 +8,7 @@ import type { InstanceSettings } from '../../input/config/instance-settings';
 
 const mib = 1024 ** 2;
 
-/** All sizes are in bytes. The sizes of writes are of one copy before compression. */
+/** All sizes are in bytes. Written bytes are counted for one copy, before compression. */
 export class StoreFiles {
   /** The total size of one memtable of each column family. */
   private readonly bufferBytes: number;
@@ -31,21 +31,21 @@ export class StoreFiles {
 
   /**
    * Returns the size of the Raft log on disk. `appendedBytes` were written to the log, and the Regions still need
-   * `keptBytes` of them. Raft Engine deletes no file until the log reaches `purgeBytes`. It has two queues of files,
-   * and counts the open file of each queue as full, so one file is added for the second queue. Source: tikv/raft-engine
+   * `keptBytes` of them. Raft Engine deletes no file until the log reaches `purgeBytes`. Source: tikv/raft-engine
    * src/purge.rs, needs_rewrite_log_files, and src/file_pipe_log/pipe.rs, total_size.
    */
   logBytes(keptBytes: number, appendedBytes: number): number {
     const { fileBytes, purgeBytes } = this;
     if (fileBytes === 0) return keptBytes;
     const bytes = Math.min(purgeBytes, Math.max(keptBytes, appendedBytes));
+    // Raft Engine counts an open file as full. The `+ 1` is the open file of its second queue, the rewrite queue.
     return (Math.max(1, Math.ceil(bytes / fileBytes)) + 1) * fileBytes;
   }
 
   /**
-   * Returns the extra space that recent writes take in memtables compared with SST files. Once the writes have filled
-   * the memtables, these count as full from then on, because the peak of the used space decides when a store refuses
-   * writes. Source: tikv/tikv components/engine_rocks/src/util.rs, get_engine_cf_used_size.
+   * Returns how much more space recent writes take in memtables than they would in SST files. Flushes are ignored: once
+   * filled, the memtables count as full, because the peak use decides when a store refuses writes. Source: tikv/tikv
+   * components/engine_rocks/src/util.rs, get_engine_cf_used_size.
    */
   memtableBytes(writtenBytes: number): number {
     return Math.min(writtenBytes, this.bufferBytes) * Math.max(0, 1 - this.diskPerByte);

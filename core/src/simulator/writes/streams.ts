@@ -1,7 +1,6 @@
 /**
  * Builds the streams of writes that applications send: those of the plan, and those of the scenario. A `Range` is the
- * key range of a table's rows or indexes, and its `part` has its initial figures. A tail is a point in a range where
- * rising keys arrive.
+ * key range of a table's rows or indexes. `range.part` describes that data at the start of the simulation.
  */
 
 import { groupBy } from '../../base/collections/maps';
@@ -12,7 +11,7 @@ import type { Pieces, Range } from './pieces';
 
 /** A stream of rows with their index entries. If one Region refuses its entry, the whole row is not written. */
 export interface Stream {
-  /** The offered bytes per second, of one copy before compression. */
+  /** The bytes per second that the applications try to write, counted for one copy before compression. */
   readonly offered: number;
   /** The key ranges that the stream writes to, each with its share of the bytes. */
   readonly targets: readonly { readonly range: Range; readonly share: number }[];
@@ -24,7 +23,7 @@ export interface Stream {
    * - `rolling`: new rows at the position of their keys, while as many old rows are deleted.
    */
   readonly kind: 'insert' | 'even' | 'update' | 'rolling';
-  /** True if the stream is part of the plan's queries, and not a `do: write`. */
+  /** True if the stream comes from the plan's queries, and not from a scenario's `do: write` event. */
   readonly isPlanned?: boolean;
   /** The CPU seconds for each byte, on all stores together. */
   readonly cpuPerByte: number;
@@ -58,11 +57,8 @@ export function loadStreams({ table, bytesPerSecond }: Load, pieces: Pieces, cos
 }
 
 /**
- * Returns the plan's writes and reads between two times. The growth is inserted into the tables in proportion to their
- * initial sizes, and all other writes overwrite rows.
- *
- * A table with rising keys is the exception. As in the `size` command, at least `insert_share` of its writes are
- * inserts, so some of its updates become writes of the kind `rolling`.
+ * Returns the plan's writes and reads between two times. The data growth becomes inserts, which the tables share in
+ * proportion to their initial sizes. All other writes are updates.
  */
 export function planStreams(
   { demand }: Description,
@@ -83,7 +79,8 @@ export function planStreams(
   const live = pieces.ranges.filter(({ isDropped }) => !isDropped);
   const totalBytes = sum(pieces.ranges.map(({ part }) => part.bytes));
   const tables = [...groupBy(live, ({ part }) => part.table ?? part.dataClass).values()];
-  // The fraction of the updates that must become `rolling` writes, so that the inserts reach `insert_share`.
+  // A table with rising keys is an exception. As in the `size` command, inserts are at least `insert_share` of its
+  // writes. To reach that share without extra growth, this fraction of its updates becomes `rolling` writes.
   const rollingShare = Math.min(
     1,
     (writeRate * costs.figure('insert_share') - insertRate) / (writeRate - insertRate) || 0,
@@ -116,8 +113,9 @@ export function planStreams(
     ),
   ];
   return {
-    // If the plan has queries, the writes take the CPU that sizing computes for them. `shareByCopies` is the fraction
-    // of TiKV's CPU work that the stores share by their copies of Regions. It counts as writes, and the rest as reads.
+    // If the plan has queries, TiKV's CPU work comes from the sizing formulas. `shareByCopies` is the fraction of that
+    // work that is spread over all copies of the Regions. This fraction is charged to the writes, and the rest to the
+    // reads.
     streams: streams.map((stream) => ({
       ...stream,
       isPlanned: true,
@@ -141,10 +139,12 @@ export function planStreams(
 }
 
 /**
- * Returns true if a range holds rows, and each of its partitions has a single tail. It returns false if the pieces
- * have more tails than the table, which happens when the simulation tries the advice to shard it.
+ * Returns true if a range holds rows with rising keys, so that each partition has a single tail: a point where the new
+ * keys arrive.
  */
 function isRising({ part, pieces }: Range): boolean {
+  // The last test excludes a table that the simulation has sharded as a trial. Its pieces have more tails than the
+  // table had at the start.
   return (
     part.isRows && part.tails === part.partitions && sum(pieces.map(({ tails }) => tails)) < 2 * part.tails
   );

@@ -1,7 +1,4 @@
-/**
- * Simulates writes as flows with constant rates from one step to the next. Single rows are not simulated. A tail is a
- * point in a table where rising keys arrive.
- */
+/** Simulates writes as flows whose rates are constant within each time step. Single rows are not simulated. */
 
 import { sum } from '../../base/collections/sum';
 import { randomStream } from '../../base/random';
@@ -29,7 +26,9 @@ export interface Writing {
   readonly isPlanned: boolean;
   /** The tables that the scenario names. */
   readonly tables: ReadonlySet<string>;
-  /** A table whose rising keys are sharded from the start, to find out whether the advice to shard it would help. */
+  /**
+   * A table to shard from the start, to test whether sharding would spread its rising keys, such as auto-increment ids.
+   */
   readonly sharded?: { readonly table: string; readonly shards: number };
 }
 
@@ -40,9 +39,9 @@ export interface Conditions {
   /** The share of the requests that reach TiKV. */
   readonly served: number;
   readonly serving: readonly Node[];
-  /** True if PD can allocate ids for splits, and can merge. */
+  /** True if PD can allocate ids for splits and can merge Regions. */
   readonly isPdWorking: boolean;
-  /** The stores that a failure stops from writing, by store index. */
+  /** The stores that cannot write because of a failure, by store index. */
   readonly blocked: BlockedStores;
   /** The factor by which a failure slows the disk of a store, by store index. */
   readonly slowness: ReadonlyMap<number, number>;
@@ -51,9 +50,8 @@ export interface Conditions {
 
 /**
  * The limits on the length of a step:
- *
  * - `least`: a simulation has at least this many steps.
- * - `diskShare`: a disk may fill by this share of its size in one step, even if it is closer than that to a limit.
+ * - `diskShare`: steps get shorter as a disk nears a space limit, but may always fill this share of the disk.
  * - `storeShare`: in one step, rising keys add at most this share to a store's data.
  */
 const stepLimits = { least: 200, diskShare: 0.001, storeShare: 0.05 };
@@ -77,7 +75,11 @@ export class Writes {
   private stepSeconds = 1;
   /** True if, since the disks were last measured, a copy has moved to a disk without room for all of it. */
   private hasFilledDisk = false;
-  /** The size of a copy in the description, divided by its size in this simulation of writes. */
+  /**
+   * The factor that corrects the size of TiFlash's copies. The description counts TiKV's Raft log as part of a copy.
+   * This simulation counts the log separately, so its copies are smaller. TiFlash has no such log, so its copies are
+   * scaled back up to the description's size.
+   */
   private readonly tiflashScale: number;
 
   constructor(
@@ -100,13 +102,11 @@ export class Writes {
       copyBytes,
     });
     assignRegions(world, layout, this.pieces, randomStream(seed, 'tables'));
-    // Sharding multiplies the number of tails in the key range of the table's rows.
+    // A tail is a point in a key range where rising keys arrive. Sharding multiplies the number of tails.
     const [rows] = writing.sharded ? this.pieces.rangesOf(writing.sharded.table) : [];
     for (const piece of rows?.pieces ?? []) piece.tails *= writing.sharded?.shards ?? 1;
     this.pieces.publish();
     world.resetBaseline();
-    // The description counts TiKV's Raft log in the bytes of a copy, but this simulation counts the log separately.
-    // TiFlash has no such log, so `measure` uses this ratio to give TiFlash's copies the description's size.
     this.tiflashScale =
       (start.data.regions * start.data.copyBytes) / (costs.dataBytes * costs.diskPerByte) || 1;
     this.merges = new Merges(world, this.pieces);
@@ -132,8 +132,8 @@ export class Writes {
   }
 
   /**
-   * True if bytes are conserved: the pieces hold the initial data plus inserts minus freed bytes, and the stores hold
-   * the pieces.
+   * True if no bytes were lost or invented. The pieces must add up to the initial data plus inserts minus freed bytes,
+   * and the stores' data must add up to all copies of the pieces.
    */
   get isConserved(): boolean {
     const { world, pieces } = this;
@@ -195,8 +195,9 @@ export class Writes {
     this.hasFilledDisk = false;
     for (const disk of this.disks) {
       const { storeIndex } = disk;
-      // A store that was down lacks the bytes that it missed. That does not apply to a Write Node, whose copies are in
-      // S3 and whose `diskBytesAt` is 0. The second term gives TiFlash's copies the description's size.
+      // The argument is the bytes to subtract from the disk's copies. The first term is the writes that the store
+      // missed while it was down. It is 0 for a Write Node, whose copies are in S3. The second term applies
+      // `tiflashScale`.
       disk.measure(
         (world.diskBytesAt(storeIndex) && this.absences.missedBytes(storeIndex)) -
           (disk.isTikv ? 0 : (this.tiflashScale - 1) * world.copiesBytesOn(storeIndex)),
@@ -210,8 +211,7 @@ export class Writes {
   followStores({ snapshotBytesPerSecond }: Description): number[] {
     const returned = this.absences.follow((storeIndex) => {
       const spareBandwidth = this.pace.spareBytesPerSecond[storeIndex] ?? Number.POSITIVE_INFINITY;
-      // The limit is twice `hot_region_bytes`: a store applies its log with two threads, and that formula is the rate
-      // of one thread.
+      // `hot_region_bytes` is the rate at which one thread applies the Raft log, and a store has two such threads.
       const logRate = Math.min(
         2 * this.costs.figure('hot_region_bytes'),
         spareBandwidth / (this.disks[storeIndex]?.traffic.trafficPerByte ?? 1),
@@ -337,9 +337,8 @@ export class Writes {
   }
 
   /**
-   * Returns the bytes that rising keys may add to their stores in one step, before PD spreads those bytes. The amount
-   * shrinks near a disk's limit and near the end of the simulation, because a large step would then make a store look
-   * too full.
+   * Returns the bytes that a tail may add to its stores in one step, before PD can spread them. The amount shrinks near
+   * a disk's limit and near the end of the simulation, because a large step would then make a store look too full.
    */
   private tailBytes({ copies, accepted }: Flows, lowSpaceRatio: number, leftSeconds: number): number {
     const { world, pieces } = this;
@@ -358,7 +357,7 @@ export class Writes {
     );
   }
 
-  /** Returns the GC life time, for which old versions of rows are kept. */
+  /** Returns how long old versions of rows are kept. */
   private lifeMs({ gcLifeMs }: Description): number {
     return gcLifeMs ?? 1000 * this.costs.figure('gc_life_time');
   }

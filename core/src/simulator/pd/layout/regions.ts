@@ -19,17 +19,17 @@ import { type EmptyStores, emptyStores, samplingOf } from './sampled';
 
 export interface Layout {
   readonly regions: readonly Region[];
-  /** The number of real Regions that each represents. 1 if the layout has all Regions. */
+  /** The number of real Regions that one of these Regions represents. 1 if the layout has all Regions. */
   readonly weight: number;
-  /** The index of each Region's class of data in the description. Always 0 for a dump, which has no classes. */
+  /** For each Region, the index of its data class in the description. Always 0 for a dump, which has no classes. */
   readonly classes: Uint8Array;
   /** True if the Regions come from a dump instead of a generated sample. */
   readonly isDumped: boolean;
 }
 
 /**
- * The bounds on the number of sampled Regions. With 16 Regions a store, a simulated repair ends within 4 % of the
- * time that simulating all Regions gives. With 8 it ends 8 % early.
+ * The bounds on the number of sampled Regions. With 16 Regions per store, the repair time is within 4 % of a simulation
+ * of all Regions. With 8 per store, it is 8 % too short.
  */
 const sampleLimits = { perStore: 16, least: 512, most: 8192 };
 
@@ -62,7 +62,7 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
     const picked: Region[] = [];
     for (let position = 0; position < count; position++) {
       const region = regions.at(Math.floor(((position + 0.5) * regions.count) / count));
-      // TiFlash peers that unknown rules have placed are dropped, because the known rules would remove them.
+      // Drop the TiFlash peers whose placement rules are not known. The simulated PD would remove them as orphans.
       if (region !== undefined)
         picked.push({ ...withoutPeersOfUnknownRules(cluster, region), id: position + 1 });
     }
@@ -79,7 +79,7 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
     cumulativeShare += dataClass.share;
     const classRegions = Math.max(1, Math.round(cumulativeShare * count) - regionsBefore);
     const rules = rulesInForce(cluster, dataClass);
-    // The bytes in `emptyCluster` are those on TiKV, so scale them up by the copies that the rules put on TiFlash.
+    // `emptyCluster.dataBytes`, the data to place, counts only the copies on TiKV. Scale it up to include TiFlash's.
     const dataBytes =
       (emptyCluster.dataBytes * sum(rules.map(({ count }) => count))) / (tikvCopies(rules) || 1);
     const placed = yield* samplingOf(
@@ -97,8 +97,8 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
 }
 
 /**
- * Returns all stores without their data, including TiFlash's. The TiKV stores and the amount of data are those that
- * the `survive` command samples, so that both commands fill the disks equally.
+ * Returns all TiKV and TiFlash stores, emptied, and the amount of data to place on them. The TiKV figures are the same
+ * as in the sample of `survive`, so that the disks are equally full there and in a simulation.
  */
 function withTiflashStores(cluster: Description): EmptyStores {
   const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
@@ -114,8 +114,8 @@ function withTiflashStores(cluster: Description): EmptyStores {
 }
 
 /**
- * Returns the rules under which a data class was placed. If no store matches any of its voter rules, PD could never
- * move its data. The rules of the first class then apply, or else PD's default rules.
+ * Returns the rules under which a data class was placed. These are normally its own. But if no store matches any of its
+ * voter rules, PD cannot have applied them. The rules of the first class are then used, or else PD's default rules.
  */
 function rulesInForce({ classes, stores, view }: Description, dataClass: DataClass): readonly Rule[] {
   const hasVoter = ({ rules }: DataClass) =>

@@ -20,7 +20,7 @@ const placeholderDiskBytes = 1e12;
 
 /** The inputs of a sample. */
 export interface EmptyStores {
-  /** The stores, up and without the data to place. Each id is the store's index plus 1. */
+  /** The stores, all up and holding no Regions yet. Each id is the store's index plus 1. */
   readonly stores: readonly Store[];
   /** The total size of all copies. */
   readonly dataBytes: number;
@@ -43,7 +43,7 @@ export function emptyStores(
   described: readonly DescribedStore[],
 ): EmptyStores {
   const pdStores = described.map(({ store }) => store);
-  // If the size of any disk is unknown, all disks count as equal, because it cannot be compared with the known sizes.
+  // One disk of unknown size cannot be compared with the others, so all disks then count as equal.
   const knowsDisks = pdStores.every(({ capacityBytes }) => capacityBytes > 0);
   const usedBytes = knowsDisks && !data.isAssumed ? sum(pdStores, (store) => store.usedBytes) : 0;
   const capacityBytes = sum(pdStores, (store) => (knowsDisks ? store.capacityBytes : placeholderDiskBytes));
@@ -62,9 +62,9 @@ function sum(stores: readonly Store[], figure: (store: Store) => number): number
 }
 
 /**
- * Returns the store, up and without its data but with the other files on its disk. The capacity is rounded to two
- * significant digits, and the share of the other files to a multiple of 5 %. Otherwise no two stores of a dump would
- * count as equal.
+ * Returns a copy of the store that is up and holds no Regions. Other files on its disk remain. The capacity is rounded
+ * to two significant digits, and the share of the other files to a multiple of 5 %. Otherwise no two stores of a dump
+ * would count as equal.
  */
 function emptied(store: Store, id: number, knowsDisks: boolean): Store {
   const { labels, capacityBytes, availableBytes, usedBytes, regionWeight, leaderWeight } = store;

@@ -1,4 +1,4 @@
-/** Resolves the scenario events that change data against the plan's tables. */
+/** Turns a scenario's `write`, `delete`, `drop` and `split` events into changes of the plan's tables. */
 
 import { nearestWords } from '../../../base/collections/nearest-words';
 import { type Message, message, tr } from '../../../base/messages/message';

@@ -1,8 +1,4 @@
-/**
- * Builds the step of one failure, and the script that `simulate --fail` runs. A script is the list of steps of a
- * simulation, with all names resolved to nodes. "Bucket" means TiFlash's S3 storage. The `possibleNodes` of a
- * failure domain are the nodes that may be in it, because their location is unknown.
- */
+/** Builds the step of one failure, and the script that `simulate --fail` runs. "Bucket" means TiFlash's S3 storage. */
 
 import { majority } from '../../../base/facts/majority';
 import { message, tr } from '../../../base/messages/message';
@@ -62,7 +58,7 @@ export interface OneFailure {
   readonly seed: number;
 }
 
-/** Returns the script of a single failure and, optionally, its end. */
+/** Returns the script of a single failure, with a heal step if `healsMs` is given. */
 export function failureScript(cluster: Description, request: OneFailure): Result<Script> {
   const { fail, how = 'crash', healsMs, untilMs, seed } = request;
   const problem = request.writes === true ? noPlannedWrites(cluster) : undefined;
@@ -83,13 +79,11 @@ export function failureScript(cluster: Description, request: OneFailure): Result
   };
 }
 
-/**
- * Returns the failure of `subject` at time 0, or a problem such as an unknown name. `subject` is what fails, as the
- * user wrote it. If the zones of some machines can be guessed from their subnets, the step's `likely` has the failure
- * under that guess.
- */
+/** Returns a step that fails `subject`, such as `zone=z3`, at time 0, or a problem such as an unknown name. */
 export function failureStep(layout: Layout, subject: string, how: FailureMode): Result<Failure> {
   const certain = stepBy((text) => resolveFailure(layout, text), layout, subject, how);
+  // `possibleNodes` have an unknown location, so they may be in the domain. If their subnets suggest their zones, build
+  // the failure again under that guess, and attach it as `likely`.
   if (
     !certain.ok ||
     !certain.result.domains.some(({ possibleNodes: perhaps }) => guessedMachines(perhaps).length > 0)

@@ -1,7 +1,4 @@
-/**
- * Builds the script of a common operation, for users without a scenario file. A script is the list of steps of a
- * simulation.
- */
+/** Builds the simulation script for a restart or a scale-in, for users without a scenario file. */
 
 import type { Result } from '../../../base/result';
 import type { Description } from '../../../model/description/describe';
@@ -15,7 +12,7 @@ export interface OneOperation {
   readonly seed: number;
 }
 
-/** Returns the script of a scenario with a single `do` event. */
+/** Returns a script whose only step is the operation. */
 export function operationScript(
   cluster: Description,
   { operation, store, seed }: OneOperation,

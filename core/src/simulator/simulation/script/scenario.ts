@@ -1,7 +1,7 @@
 /**
- * Resolves a scenario against its cluster into findings and a script: the steps of a simulation, with all names
- * resolved to nodes. The `check` and `simulate` commands both use it. In this file, a `subject` is the target of an
- * event as the user wrote it, and "bucket" means TiFlash's S3 storage.
+ * Resolves a scenario against its cluster. The result is a script, in which all names are resolved to nodes, and a list
+ * of findings. The `check` and `simulate` commands both use it. In this file, a `subject` is the text that names what
+ * an event acts on, such as `zone=z1`, and "bucket" means TiFlash's S3 storage.
  */
 
 import type { Finding } from '../../../base/findings/finding';
@@ -153,7 +153,10 @@ class EventResolver {
 
   constructor(
     start: Description,
-    /** The cluster with the nodes of all targets, and with the settings and the version after the events so far. */
+    /**
+     * The cluster with the settings and the version that the events so far have produced. It already has the nodes of
+     * all targets.
+     */
     public settings: Description,
     private readonly targets: ScenarioContext['targets'],
   ) {
@@ -166,7 +169,6 @@ class EventResolver {
     if (event.kind === 'heal') return this.heal(subject, at);
     const failure = failureStep(this.places, subject, event.how);
     if (!failure.ok) return this.report('unknownName', at, failure.problem);
-    // `named` are the nodes that `subject` names.
     const { named, domains } = failure.result;
     if (this.lacksBucket && domains.every(isBucket))
       this.report('overlap', at, message(messages.down, { subject }));
@@ -331,7 +333,7 @@ class EventResolver {
     };
   }
 
-  /** Returns the nodes that a change of version restarts, in TiUP's order, and records the new version. */
+  /** Records the new version, and returns the nodes that must restart for it, in TiUP's order. */
   private upgraded({ version, isVersionAssumed }: Description, nodes: readonly Node[]): Node[] {
     if (isVersionAssumed || version === this.settings.version) return [];
     this.settings = { ...this.settings, version };

@@ -41,13 +41,13 @@ export interface Failure extends Timed {
   readonly how: FailureMode;
   /** The nodes that `subject` names. Healing one of them ends a partition. */
   readonly named: readonly Node[];
-  /** The two sides of a partition, if both remain connected to a third part of the cluster. */
+  /** Present for a partial partition: `from` and `to` cannot reach each other, but both reach the other nodes. */
   readonly cut?: { readonly from: ReadonlySet<Node>; readonly to: ReadonlySet<Node> } | undefined;
   /** True if the partition is one-way, so that the failed nodes still send but receive nothing. */
   readonly isDeaf?: boolean | undefined;
   /**
-   * The same failure under the guess that machines without a zone are in the zone of their subnet. It is absent if no
-   * such guess is involved.
+   * A variant of this failure, in which the zones of unlabelled machines are guessed from their subnets. It is absent
+   * if no zone is guessed.
    */
   readonly likely?: Pick<Failure, 'domains' | 'named' | 'cut' | 'isDeaf'>;
 }
@@ -66,9 +66,9 @@ export interface Operation extends Timed {
   /** The nodes that join the cluster, and those that leave it. */
   readonly joins: readonly Node[];
   readonly leaves: readonly Node[];
-  /** The nodes that are restarted or upgraded, whose leaders are evicted, or that a recovery removes. */
+  /** The nodes that the operation acts on: in a restart, an upgrade, an eviction of leaders or a recovery. */
   readonly nodes: readonly Node[];
-  /** PD's settings and rules, and the labels and disks of the stores, from now on. */
+  /** The cluster from this step on. It supplies PD's settings and rules, and the stores' labels and disks. */
   readonly settings?: Description;
   readonly data?: DataChange;
   /** True if the next step does not wait until new stores are filled. */
@@ -91,7 +91,7 @@ export type DataChange =
 
 export interface ScriptExpectation extends Omit<Expectation, 'place' | 'store'> {
   readonly line: number;
-  /** The stores that `usedShare` is about. */
+  /** The stores to check, if the expectation is about how full their disks are. */
   readonly stores: readonly Node[];
 }
 
@@ -110,5 +110,5 @@ export function maxSimulatedDays({ writing }: Pick<Script, 'writing'>): number {
   return writing === undefined ? 30 : 3653;
 }
 
-/** The default duration, one year, of a simulation that has only the plan's writes. */
+/** The default duration of a simulation in which nothing happens except the plan's writes. */
 export const defaultGrowthMs = 365 * 86_400_000;
