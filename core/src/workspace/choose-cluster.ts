@@ -1,7 +1,4 @@
-/**
- * Chooses the cluster that a command is about, or explains why there is none. In a file, `companion` means that the
- * user did not request it, and that it is read only for the sake of another file.
- */
+/** Chooses the cluster that a command is about, or explains why there is none. */
 
 import { emptyRefusal, syntaxRefusal } from '../base/findings/broken-text';
 import { tr } from '../base/messages/message';
@@ -46,6 +43,7 @@ export function chooseCluster(workspace: Workspace, name: string | undefined): R
     const [wrongFileAdvice] = workspace.files.flatMap(
       ({ path, parsed }) => adviceForUnreadableFile(path, parsed.text) ?? [],
     );
+    // A `companion` file was not requested by the user. It was read only because another file needs it.
     const requestedFiles = workspace.files.filter(({ companion }) => !companion);
     const problem =
       unreadTopologyProblem(workspace) ??

@@ -6,14 +6,12 @@ import type { Cluster } from '../input/cluster/cluster';
 import { type EffectiveTopology, hostOf, idOf, machineOf } from '../input/formats/tiup/effective';
 import { topologyOf } from '../input/formats/tiup/of-cluster';
 
-/**
- * A cluster with the machines that it occupies. Each of its `ids` names one instance by its section, such as
- * `tikv_servers`, and its address and port.
- */
+/** A cluster with the machines that it occupies. */
 export interface ClusterFootprint {
   readonly cluster: Cluster;
   readonly topology: EffectiveTopology;
   readonly machines: ReadonlySet<string>;
+  /** One id per instance, made of its section (such as `tikv_servers`), its address and its port. */
   readonly ids: ReadonlySet<string>;
 }
 

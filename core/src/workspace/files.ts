@@ -26,7 +26,9 @@ export interface InputFile {
   readonly inFolder?: true;
   /** Set if the file is a dump, from the folder that `--state` names or from a folder named `state`. */
   readonly state?: true;
-  /** The nodes that the file lists, if it is pasted output, such as that of `tiup cluster display`, beside a topology. */
+  /**
+   * The nodes that the file lists. Set only for pasted output beside a topology, such as `tiup cluster display` output.
+   */
   readonly nodes?: readonly ImportedNode[];
   /** The encoding of the file, if it is not UTF-8. */
   readonly encoding?: string;
@@ -54,7 +56,7 @@ export function changedFiles(files: readonly InputFile[], changes: readonly File
   ];
 }
 
-/** Returns a file's comment `# regionwise: base=FILE`, which names the file that it extends or belongs to. */
+/** Returns the comment `# regionwise: base=FILE`, with which a file says that it extends or belongs to FILE. */
 export function baseDirective({ directives }: ParsedFile): Directive | undefined {
   return directives.find(({ name }) => name === 'base');
 }

@@ -7,8 +7,8 @@ import { joinGroups } from '../input/formats/operator/groups/cluster';
 import { baseOf, joinParts } from '../input/formats/operator/join';
 
 /**
- * Joins the manifests of each cluster. `earlierPaths` are the files that describe an earlier state of a cluster,
- * because another file names them as its base. They are joined only with one another, never with the present state.
+ * Joins the manifests of each cluster. The files in `earlierPaths` describe a cluster before a change, and another file
+ * names them as its base. They are joined only with one another, never with the present state.
  */
 export function joinKubernetes(clusters: readonly Cluster[], earlierPaths: ReadonlySet<string>): Cluster[] {
   const onKubernetes = clusters.filter(({ kubernetes }) => kubernetes !== undefined);
@@ -22,8 +22,8 @@ export function joinKubernetes(clusters: readonly Cluster[], earlierPaths: Reado
 }
 
 /**
- * Joins the files of one Operator v2 cluster, which may each have some of its groups, such as a TiKVGroup. Files that
- * define the same object are alternative versions, and stay separate.
+ * Joins the files of each Operator v2 cluster. Its groups, such as a TiKVGroup, may be spread over several files. Files
+ * that define the same object are alternative versions, and stay separate.
  */
 function joinOperatorV2(clusters: readonly Cluster[]): Cluster[] {
   const byName = groupBy(
@@ -53,8 +53,8 @@ function defineSameObject(parts: readonly Cluster[]): boolean {
 }
 
 /**
- * Merges each TidbCluster into the TidbCluster that its `spec.cluster` names, which `baseOf` finds. The result has
- * one cluster for each TidbCluster that joins no other.
+ * Merges each TidbCluster into its base: the TidbCluster named in its `spec.cluster`. Only the clusters without a base
+ * remain.
  */
 function joinTidbClusters(clusters: readonly Cluster[]): Cluster[] {
   const partsByBase = groupBy(clusters, (cluster) => baseOf(cluster, clusters));

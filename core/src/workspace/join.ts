@@ -58,8 +58,9 @@ function basesOf(files: readonly ReadFile[]): ReadonlySet<string> {
 }
 
 /**
- * Returns the base of a scale-out file: the topology that the directive names, or else the only one in the same
- * folder. Topologies that lack no section are preferred. Returns undefined unless exactly one remains.
+ * Returns the base of a scale-out file. The candidates are the topologies in the file that the directive names, or
+ * without a directive, all topologies in the same folder. Those with no missing section are preferred. Returns
+ * undefined unless exactly one candidate remains.
  */
 function findBase(
   file: ReadFile,

@@ -1,4 +1,7 @@
-/** Handles the topology files that a scenario's operations name, which extend or replace its cluster. */
+/**
+ * An operation in a scenario may refer to a topology file that extends or replaces the cluster. This module handles
+ * those files.
+ */
 
 import type { Cluster } from '../input/cluster/cluster';
 import { isDescribedIn } from '../input/cluster/described-in';
@@ -8,9 +11,8 @@ import { scenarioTargets } from './scenario-targets';
 import type { Workspace } from './workspace';
 
 /**
- * Returns the clusters without those that are only a later state of another. A later state is a topology that a
- * scenario's operation names, or a scale-out file that the user did not request (`companion`). A cluster that a
- * scenario starts from is always kept.
+ * Drops the clusters that are only a later state of another cluster: the targets of a scenario's operations, and
+ * scale-out files that the user did not ask for. A scenario's starting cluster is always kept.
  */
 export function withoutLaterStates(clusters: readonly Cluster[], { files }: Workspace): readonly Cluster[] {
   if (clusters.length < 2) return clusters;
@@ -19,6 +21,7 @@ export function withoutLaterStates(clusters: readonly Cluster[], { files }: Work
     topology ? resolvePath(path, topology.value) : [],
   );
   const targets = new Set(scenarioTargets(scenarios, clusters).map(({ target }) => target));
+  // A file has `companion` set if it was only loaded along with a requested file.
   const isUnrequestedScaleOut = ({ kind, path }: Cluster) =>
     kind === 'tiup-scale-out' && files.some((file) => file.companion && file.path === path);
   return clusters.filter(
@@ -29,8 +32,8 @@ export function withoutLaterStates(clusters: readonly Cluster[], { files }: Work
 }
 
 /**
- * Returns the cluster with the instances that a scenario adds, appended after its own. They come from the topologies
- * that its operations name, which are the events of the kind `do`.
+ * Appends to the cluster the instances that a scenario adds. They come from the topology files of the scenario's
+ * operations (`do` events).
  */
 export function withScenarioInstances(
   cluster: Cluster,

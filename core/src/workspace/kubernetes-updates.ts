@@ -1,4 +1,7 @@
-/** Checks the update of Kubernetes manifests from their base: the earlier version that `# regionwise: base=FILE` names. */
+/**
+ * Checks the changes between a Kubernetes manifest and its base: an earlier version, named by `# regionwise:
+ * base=FILE`.
+ */
 
 import type { Finding } from '../base/findings/finding';
 import { message, tr } from '../base/messages/message';
@@ -18,7 +21,7 @@ const messages = {
   before: tr('It was here.'),
 };
 
-/** Returns the findings on the update from the base, for each object that both files have. */
+/** Compares each object with the same object in its file's base, and returns the findings. */
 export function kubernetesUpdates(files: readonly ReadFile[]): Finding[] {
   const findings: Finding[] = [];
   for (const { parsed, read } of files) {

@@ -49,8 +49,8 @@ export function labelWordsOf({ placement, tiflashStatements = [] }: Cluster): La
 }
 
 /**
- * Returns the occurrences of names in a cluster, in its scale-out files and, for a scale-out file, in the topology
- * that it extends.
+ * Returns the occurrences of names in a cluster and its related clusters. A topology and its scale-out files are
+ * related.
  */
 export function namesAround(cluster: Cluster, { clusters, plans }: Workspace): NameUse[] {
   const ownUses = namesOf(cluster, plans.get(cluster));
@@ -145,7 +145,7 @@ function* instanceNames({ instances }: Cluster): Iterable<NameUse> {
   }
 }
 
-/** The names of each kind that PD, DNS and YAML all accept, and that need no escaping inside quotes. */
+/** The valid names of each kind. PD, DNS and YAML all accept them, and they need no escaping inside quotes. */
 const validNamePatterns: Readonly<Record<NameKind, RegExp>> = {
   host: /^[\w.:-]+$/,
   'label-key': /^\$?[A-Za-z0-9](?:[\w./-]*[A-Za-z0-9])?$/,

@@ -1,7 +1,9 @@
 /**
- * Decides which files belong to a given file. The command line and the editor share this code, and so read the same
- * cluster. Some files belong by their names, and others by their content. A file's base is the file that it builds
- * on. The file can name its base in a directive, which is a comment such as `# regionwise: base=FILE`.
+ * Decides which files belong to a given file, by their names or by their content. The command line and the editor share
+ * this code, so both see the same cluster.
+ *
+ * A file may build on another file, its *base*, as a scale-out file builds on a topology. It can name the base in a
+ * *directive*, the comment `# regionwise: base=FILE`.
  */
 
 import type { Directive } from '../base/text/tree/node';
@@ -38,7 +40,7 @@ const dumpNames = [
   'grant-leader',
 ].map((name) => `state/${name}.json`);
 
-/** The most files in a folder that are searched for related files. A larger folder is read only if the user names it. */
+/** A folder with more files than this is not searched for related files. It is read only if the user names it. */
 export const maxRelatedFiles = 100;
 
 /** The maximum length of a related file. A longer file is assumed to be generated, and is not read. */
@@ -61,11 +63,11 @@ export function isDumpName(path: string): boolean {
 
 /**
  * Returns the files that belong to a file by name:
- * - to a topology: its plan, its scenario, and the dumps in the folder `state`;
- * - to a plan: its topology and those dumps;
- * - to a file of rules or policies: `topology.yaml` or `topology.yml`.
+ * - to a plan: its topology, and the dumps in the folder `state`;
+ * - to a topology: its plan, its scenario, and either its named base or else the dumps;
+ * - to a file of rules or policies: its named base, or else `topology.yaml` and `topology.yml`.
  *
- * If a file other than a plan names a base, that base and its plan replace the dumps or the default topology.
+ * A base always comes with its plan.
  */
 export function neighboursOf(path: string, directives: readonly Directive[]): readonly Neighbour[] {
   const fileName = path.slice(path.lastIndexOf('/') + 1);
@@ -83,7 +85,7 @@ export function neighboursOf(path: string, directives: readonly Directive[]): re
   ];
 }
 
-/** Returns the topologies that a scenario or its operations (`do`) name. Their related files belong to the scenario too. */
+/** Returns the topologies named in a scenario, including its `do` events. Their related files belong to it too. */
 export function topologiesOf({ topology, events }: Scenario): readonly string[] {
   const named = [topology, ...events.map((event) => (event.kind === 'do' ? event.topology : undefined))];
   return [...new Set(named.flatMap((name) => name?.value ?? []).map(withSlashes))].filter(isLocalYaml);
@@ -123,7 +125,7 @@ export function isWorthReading(name: string, text: string): boolean {
  * - the cluster's other manifests, its TidbMonitor, and the base of a scale-out file;
  * - the plans of those files;
  * - the cluster's rules and policies;
- * - the scale-out files that add machines from the plans.
+ * - the scale-out files for machines that those plans list.
  */
 export function relatedByContent<F extends ReadFile>(mainFile: ReadFile, others: readonly F[]): readonly F[] {
   const siblings = others.filter(({ parsed }) => sameFolder(parsed.path, mainFile.parsed.path));

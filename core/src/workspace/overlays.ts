@@ -3,8 +3,8 @@
 import type { Cluster } from '../input/cluster/cluster';
 
 /**
- * Turns each patch into a fragment, because its PD and TiKV sections are not a cluster by themselves. A manifest is a
- * patch if it states no version, while another manifest of the same TidbCluster does.
+ * Marks patches as fragments, because a patch does not describe a whole cluster. A manifest counts as a patch if it has
+ * no version but another manifest of the same TidbCluster has one.
  */
 export function withPatches(clusters: readonly Cluster[]): readonly Cluster[] {
   const isWholeTidbCluster = ({ kind, fragment }: Cluster) => kind === 'tidbcluster' && !fragment;

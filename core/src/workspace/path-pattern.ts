@@ -11,8 +11,8 @@ declare const require: (name: 'ignore') => typeof ignore;
  * `.gitignore`, and `path` is relative to the settings file.
  */
 export function matchesPath(pattern: string, path: string): boolean {
-  // Try the pattern both as `.gitignore` reads it and in its legacy meaning. A leading `!` or `#` is escaped, because
-  // a single pattern cannot be a negation or a comment.
+  // Try both the standard pattern and its form for older settings files. A leading `!` or `#` is escaped, because a
+  // single pattern cannot be a negation or a comment.
   const patterns = [pattern.replace(/^\.\//, '/'), legacyPattern(pattern)].map((one) =>
     one.replace(/^[!#]/, '\\$&'),
   );

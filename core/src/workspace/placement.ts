@@ -1,6 +1,6 @@
 /**
- * Attaches placement rules and policies to the cluster that they apply to. Their file can name that cluster's
- * topology as its base, in the comment `# regionwise: base=FILE`.
+ * Attaches placement rules and policies to their cluster. A file of rules or policies can name the cluster's topology
+ * with the comment `# regionwise: base=FILE`.
  */
 
 import type { Finding } from '../base/findings/finding';
@@ -65,8 +65,9 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
 }
 
 /**
- * Returns the cluster that the file at `path` applies to: the one that `base` names, or else the only one in its
- * folder. If the folder has none, returns the only cluster of all.
+ * Returns the cluster that the file at `path` applies to. If `base` is given, looks only in that file. Otherwise looks
+ * in the folder of `path`, or among all clusters if that folder has none. Returns undefined unless it finds exactly
+ * one.
  */
 export function clusterFor(
   clusters: readonly Cluster[],

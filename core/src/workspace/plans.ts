@@ -1,7 +1,4 @@
-/**
- * Attaches plans to the clusters that they describe. The base of a scale-out file is the topology that it extends.
- * The cluster of a scale-out file has the YAML `root` of its base, so `root.block.path` is the path of the base.
- */
+/** Attaches plans to the clusters that they describe. */
 
 import type { Finding } from '../base/findings/finding';
 import { newFinding } from '../base/findings/finding';
@@ -58,8 +55,8 @@ const messages = {
 export { planPath };
 
 /**
- * Applies each plan to its cluster. Reports the hosts of a plan that have no instance, neither today nor after a
- * scale-out file or a scenario.
+ * Applies each plan to its cluster. Reports a host in the plan if it runs no instance, even after the scale-out files
+ * and scenarios.
  */
 export function applyPlans(
   clusters: readonly Cluster[],
@@ -71,8 +68,9 @@ export function applyPlans(
   const plannedClusters = clusters.map((cluster) => {
     const [plan] = filesOf(cluster).flatMap((path) => planByPath.get(planPath(path).toLowerCase()) ?? []);
     if (plan === undefined) {
-      // A scale-out file gets the hardware from its base's plan. That plan is not recorded in `planByCluster`,
-      // because the plan's measurements were made with fewer stores.
+      // A scale-out file extends a base topology, whose path is `root.block.path`. It takes its hardware from the
+      // base's plan. That plan is not recorded in `planByCluster`, because its measurements were made with fewer
+      // stores.
       const basePlan =
         cluster.kind === 'tiup-scale-out'
           ? planByPath.get(planPath(cluster.root?.block.path ?? '').toLowerCase())
@@ -114,7 +112,8 @@ function laterStates(
 /** Returns the cluster with the version, the hardware and the locations of a plan. */
 export function withPlanApplied(cluster: Cluster, plan: Plan): Cluster {
   const instances = cluster.instances.map((instance) => {
-    // Only TiFlash and Pods get `plannedDomains`. A Pod has no host, so the plan lists it under its name.
+    // Attach the machine's location from the plan, but only to TiFlash and to Pods. A Pod has no host, so the plan
+    // lists it by name.
     const takesPlannedDomains = instance.role === 'tiflash' || instance.host === undefined;
     const host = takesPlannedDomains ? plan.hosts.get(instance.host?.value ?? instance.id) : undefined;
     return host === undefined ? instance : { ...instance, plannedDomains: labelsOf(host) };
@@ -123,8 +122,8 @@ export function withPlanApplied(cluster: Cluster, plan: Plan): Cluster {
 }
 
 /**
- * Returns the plan with the level in `objectives.survive` expanded to the cluster's name for it, such as
- * `topology.kubernetes.io/zone` for `zone`.
+ * Expands the level in the plan's `objectives.survive` to the cluster's full label name. For example, `zone` may become
+ * `topology.kubernetes.io/zone`.
  */
 function withFullLevel(plan: Plan, { replication }: Cluster): Plan {
   const { survive } = plan.objectives;
@@ -134,7 +133,7 @@ function withFullLevel(plan: Plan, { replication }: Cluster): Plan {
   return { ...plan, objectives: { ...plan.objectives, survive: { ...survive, value } } };
 }
 
-/** Returns a finding if the plan's key `sites`, which lists the zones of the Kubernetes Nodes, gives no Pod a label. */
+/** Reports the plan's `sites` (the zones of the Kubernetes Nodes) if no Pod gets a label from them. */
 function unusedSitesFindings({ root, path }: Plan, clustersOfPlan: readonly Cluster[]): Finding[] {
   const at = find(root, 'sites')?.key;
   // A label comes from `sites` if its value is written in the plan. A region label always counts as coming from

@@ -1,19 +1,19 @@
-/** Finds the clusters that the operations of scenarios name. */
+/** Finds the target clusters of a scenario, such as the topology file given to an `apply` operation. */
 
 import type { Cluster } from '../input/cluster/cluster';
 import { isDescribedIn } from '../input/cluster/described-in';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { resolvePath } from './paths';
 
-/** The cluster that a scenario starts from, and a cluster that one of its operations names. */
+/** The cluster that a scenario starts from, and the target cluster of one of its operations. */
 export interface ScenarioTarget {
   readonly base: Cluster;
   readonly target: Cluster;
 }
 
 /**
- * Returns the clusters that the operations of these scenarios name. An operation is an event of the kind `do`, such
- * as `scaleOut` or `apply`. Only the clusters in `clusters` are found.
+ * Returns the target clusters of the operations in these scenarios. An operation is an event of the kind `do`, such as
+ * `scaleOut` or `apply`. Searches only `clusters`.
  */
 export function scenarioTargets(
   scenarios: readonly Scenario[],

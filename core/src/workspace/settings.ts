@@ -1,8 +1,4 @@
-/**
- * Applies Regionwise's settings files, and decides which findings their `ignore` entries silence. A `Governed` links
- * a checked file to one settings file that applies to it. `by` is the path of the settings file, and `within` is the
- * checked file's path relative to the folder of the settings file.
- */
+/** Applies Regionwise's settings files, and decides which findings their `ignore` entries silence. */
 
 import { parseFile } from '../base/text/parse';
 import { isSettings, readSettings } from '../input/formats/settings/read';
@@ -24,14 +20,15 @@ export function settingsAmong(files: readonly InputFile[]): SettingsByPath {
 }
 
 /**
- * Returns a predicate for the findings that a file's settings silence. `today` is a date such as `2027-06-30`.
- * Without it, no `ignore` entry expires.
+ * Returns a predicate that is true for the silenced findings of one file. `governed` lists the settings files that
+ * apply to the file. `today` is a date such as `2027-06-30`. Without it, no `ignore` entry expires.
  */
 export function silencedBySettings(
   governed: readonly Governed[],
   settings: SettingsByPath,
   today: string | undefined,
 ): Silenced {
+  // `by` is the path of a settings file. `within` is the checked file's path, relative to that settings file's folder.
   const entries = governed.flatMap(({ by, within }) =>
     (settings.get(by)?.ignore ?? []).filter(
       (entry) => !hasExpired(entry, today) && (entry.path === undefined || matchesPath(entry.path, within)),

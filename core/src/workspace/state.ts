@@ -22,8 +22,8 @@ export function applyState(planned: PlannedClusters, dumps: readonly Dump[]): Pl
 }
 
 /**
- * Returns the clusters whose topology is next to `folder`, if that folder is named `state`. Fragments are left out.
- * The folder's dumps then apply to no other cluster.
+ * Returns the clusters that own a folder of dumps. A cluster owns the folder named `state` next to its topology file,
+ * and those dumps apply to no other cluster. Fragments own no folder.
  */
 export function clustersBeside(folder: string, clusters: readonly Cluster[]): Cluster[] {
   return clusters.filter(({ path, fragment }) => !fragment && folder === resolvePath(path, 'state'));
@@ -36,8 +36,8 @@ function applyFolder(planned: PlannedClusters, folder: string, dumps: readonly D
   const wholeClusters = planned.clusters.filter(({ fragment }) => !fragment);
   const adjacentClusters = clustersBeside(folder, wholeClusters);
   const candidates = adjacentClusters.length > 0 ? adjacentClusters : wholeClusters;
-  // A scale-out file includes the topology that it extends, and may match more stores. That topology must still get
-  // the dumps, so the best match is also sought without the scale-out files.
+  // The cluster of a scale-out file includes the base topology, so it may match more stores than the base does. The
+  // base must get the dumps too, so a second search leaves out the scale-out files.
   const withoutScaleOuts = candidates.filter(({ kind }) => kind !== 'tiup-scale-out');
   const matchedClusters = new Set([
     ...bestMatches(candidates, state),

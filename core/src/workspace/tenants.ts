@@ -11,7 +11,7 @@ import { idleNeeds } from '../model/sizing/memory/process-needs';
 import { coexisting } from './coexisting';
 import { type PlannedClusters, withPlanApplied } from './plans';
 
-/** Adds to each cluster with a plan the cores and the memory that other clusters use on its machines. */
+/** Sets `tenants` on each cluster that has a plan: the cores and the memory that other clusters use on its machines. */
 export function withTenants(planned: PlannedClusters): PlannedClusters {
   if (planned.plans.size === 0) return planned;
   const coexistingClusters = coexisting(planned.clusters);

@@ -16,7 +16,7 @@ const noStores = tr(
 export function unanswerable(cluster: Cluster, workspace: Workspace): Message | undefined {
   const unreadFile = refusingFile(cluster, workspace);
   if (unreadFile !== undefined) return unreadFile.reason;
-  // `shown.unseen` lists the facts that the imported output lacked.
+  // The cluster was imported from output that showed neither the stores' labels nor any TiKV.
   if (cluster.shown?.unseen.has('store-labels') && !cluster.instances.some(isTiKV))
     return message(noStores, { path: cluster.path });
   return templateRefusal(cluster, workspace) ?? exceededLimits(cluster)[0]?.message;

@@ -1,9 +1,6 @@
 /**
- * Lists the plans and dumps that exist but cannot be read. The list decides whether a command refuses to answer,
- * whether a verdict's condition on the files holds, and which findings the topology gets.
- *
- * A file's `companion` flag means that the user did not request the file. Its `unreadable` field is the reason why
- * its text could not be loaded.
+ * Lists the plans and dumps that exist but cannot be read. Such a file causes a finding. It also makes the commands
+ * refuse to answer, or at least keeps their verdict from being ✓.
  */
 
 import { remembered } from '../base/collections/remembered';
@@ -23,7 +20,7 @@ export interface UnreadFile {
   readonly file: AnalysedFile;
   /** A sentence with the path of the file and the cause. */
   readonly reason: Message;
-  /** True if the commands refuse to answer. Otherwise they answer without the unread part, and give no tick. */
+  /** True if the commands refuse to answer. Otherwise they answer without the unread part, but never with ✓. */
   readonly refuses: boolean;
   readonly code: Finding['code'];
   readonly severity: Finding['severity'];
@@ -51,7 +48,7 @@ export function unreadFiles(cluster: Cluster, { files, clusters }: Workspace): r
   });
 }
 
-/** Returns an unread file that blocks every answer on a cluster, because an answer without it could be the opposite. */
+/** Returns an unread file that makes the commands refuse, because its content could reverse their answer. */
 export function refusingFile(cluster: Cluster, workspace: Workspace): UnreadFile | undefined {
   return unreadFiles(cluster, workspace).find(({ refuses }) => refuses);
 }
@@ -61,21 +58,20 @@ export function unreadHeadline({ file }: UnreadFile): Message {
   return message(messages.headline, { name: nameOf(file.path) });
 }
 
-/**
- * Returns the findings for unread files. A file that was not requested, not loaded or not recognised cannot show a
- * finding itself, so it is reported at the first section of its topology.
- */
+/** Returns the findings for unread files. */
 export function unreadFindings(workspace: Workspace): Finding[] {
   return workspace.clusters.flatMap((cluster) =>
     unreadFiles(cluster, workspace).flatMap(({ file, code, severity, reason }) => {
       const { path, parsed, read, companion, unreadable } = file;
       const finding = { code, severity, related: [], fixes: [] };
+      // A file cannot show a finding if the user did not request it (`companion`), or if it was not loaded or not
+      // recognised. Report it at the first section of its topology instead.
       if (companion || unreadable !== undefined || (read.kind === 'none' && !isPlanName(path))) {
         const at = cluster.sections.find(({ key }) => isIn(key, cluster.path))?.key ?? cluster.place;
         return { ...finding, message: reason, at };
       }
-      // Errors in dumps and in YAML syntax were reported when the file was read. That leaves a file that is named
-      // like a plan and is not one. It is reported on its first line.
+      // Errors in dumps and in YAML syntax are already reported. The remaining case is a file with a plan's name but
+      // other content. Report it on its first line.
       const { text, problems } = parsed;
       if (!isPlanName(path) || (read.kind !== 'none' && problems.length > 0)) return [];
       const at = { block: { path, text, start: 0 }, from: 0, to: Math.max(1, text.search(/[\r\n]|$/)) };
@@ -88,7 +84,7 @@ function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** Returns the files whose plans apply to a cluster. A scale-out file also uses the plan of its base. */
+/** Returns the files whose plans apply to a cluster. A scale-out file also uses the plan of the topology it extends. */
 function plannedFiles(cluster: Cluster): string[] {
   return [...filesOf(cluster), cluster.root?.block.path ?? cluster.path];
 }
@@ -113,16 +109,16 @@ function unreadPlan(file: AnalysedFile): UnreadFile[] {
 
 function unreadDump(file: AnalysedFile, files: readonly AnalysedFile[]): UnreadFile[] {
   const { path, dump, unreadable, companion } = file;
-  // A dump of rules that was found in a folder, or is open in the editor, is parsed as an ordinary file and has no
-  // `dump`. It is therefore recognised by its name, and checked for syntax errors.
+  // A dump of placement rules is parsed as an ordinary file if it was found in a folder or is open in the editor. It
+  // then has no `dump` field, so recognise it by its name and check it for syntax errors.
   const loadProblem = unreadable ?? (isDumpName(path) ? syntaxRefusal([file]) : undefined);
   if (loadProblem !== undefined)
     return [{ file, reason: loadProblem, refuses: true, code: dumpCode.broken, severity: 'error' }];
   if (dump === undefined) return [];
   const fault = dump.findings.find(({ severity }) => severity === 'error') ?? dump.findings[0];
   if (dump.contents !== undefined || fault === undefined) return [];
-  // A dump that was not requested is ignored if it is JSON that pd-ctl does not print (`isForeign`), and its folder
-  // has no real dump. The folder may belong to another program.
+  // Ignore a file that probably belongs to another program: the user did not request it, its JSON is not from pd-ctl,
+  // and its folder has no real dump.
   const hasDumps = files.some((other) => other.dump?.contents && sameFolder(other.path, path));
   if (companion && dump.isForeign && !hasDumps) return [];
   const { code, severity } = fault;

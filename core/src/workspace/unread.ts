@@ -1,4 +1,4 @@
-/** Builds the warnings that precede an answer on a cluster whose files could not be read completely. */
+/** Builds the warnings about files that could not be read completely. They are shown before an answer. */
 
 import { firstSyntaxError } from '../base/findings/broken-text';
 import type { Finding } from '../base/findings/finding';
@@ -32,13 +32,11 @@ const messages = {
   refused: tr('{written} is not a value of {key}. PD’s default, {counted}, is used instead.'),
 };
 
-/**
- * Returns a message for a requested file that looks like a topology but is too large, too deeply nested or not text.
- * A file with the flag `companion` was not requested, and is skipped.
- */
+/** Returns a message if a requested file looks like a topology but is too large, too deeply nested or not text. */
 export function unreadTopologyProblem({ files }: Workspace): Message | undefined {
   for (const { path, parsed, read, companion } of files) {
     const [problem] = parsed.problems;
+    // `companion` marks a file that the user did not request.
     if (companion || read.kind === 'none' || read.clusters.length > 0 || problem === undefined) continue;
     if (!holdsClusters(read.kind)) continue;
     return message(messages.unread, { path, reason: syntaxFinding(problem).message });
@@ -78,8 +76,8 @@ export function unreadParts(cluster: Cluster, workspace: Workspace): Message[] {
 function errorMessagesOf(file: AnalysedFile, workspaceFindings: readonly Finding[]): Message[] {
   const { path, parsed, read } = file;
   const lines = () => new LineIndex(parsed.text, parsed.whole);
-  // Do not count the error about missing volumes if a comment silences it. Manifests that older versions of
-  // Regionwise imported have no volumes and such a comment, but nothing in them is left unread.
+  // Ignore the error about missing volumes if a comment silences it. Older versions of `import` wrote such manifests,
+  // and they can be read completely.
   const isExcused = (finding: Finding) =>
     finding.code === 'operator/storage-request' && readSuppressions(parsed, lines())(finding);
   const errors = [

@@ -54,13 +54,13 @@ export interface Workspace {
   readonly findings: readonly Finding[];
 }
 
-/** A cluster version and a cluster name that override the files, and a fallback version for files that state none. */
+/** A cluster's version and name, when they come from outside its files. The two flags override the files. */
 export interface VersionOptions {
   /** The value of `--cluster-version`. */
   readonly clusterVersion?: string;
   /** The value of `--cluster-name`. */
   readonly clusterName?: string | undefined;
-  /** The fallback version, from a settings file. */
+  /** The version for files that state none. It comes from a settings file. */
   readonly defaultVersion?: string;
 }
 
@@ -79,8 +79,8 @@ function readRuleDump(path: string, root: YamlNode): ReadRules | undefined {
 }
 
 /**
- * Reads a dump without the YAML parser, because a dump may be gigabytes long. `whole` is the complete text if `text`
- * is only its beginning.
+ * Reads a dump without the YAML parser, because a dump may be gigabytes long. For a long dump, `text` is only the
+ * beginning, and `whole` gives the complete text.
  */
 function analyseDump({ path, text, whole }: InputFile, previous?: AnalysedFile): AnalysedFile {
   if (previous?.dump !== undefined && previous.parsed.text === text && whole === undefined) return previous;
@@ -187,14 +187,15 @@ function withVersion(cluster: Cluster, options: VersionOptions): Cluster {
 }
 
 /**
- * Records in `cluster.shown` what pasted output, such as that of `tiup cluster display`, says of the nodes:
+ * Reads pasted output, such as that of `tiup cluster display`, and records in `cluster.shown`:
  * - the worst state of each node that is not up,
  * - the PD leader,
- * - the roles of which the output lists every node.
+ * - the roles whose nodes all appear in the output.
  *
- * A node that the cluster lacks is ignored. Only a file of pasted output has `nodes`.
+ * Ignores nodes that are not in the cluster.
  */
 function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster {
+  // Only a file of pasted output has `nodes`.
   const outputs = files.filter(({ nodes }) => nodes !== undefined);
   if (outputs.length === 0) return cluster;
   const states = new Map(cluster.shown?.states);
@@ -225,7 +226,7 @@ function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster
   const fullySeenRoles = [...groupBy(cluster.instances, ({ role }) => role)].flatMap(([role, instances]) =>
     instances.every(({ id }) => seenIds.has(id)) ? role : [],
   );
-  // `unseen` lists what the output of an imported cluster did not show. It is kept unchanged.
+  // Keep `unseen` as it is. It lists the settings that are unknown, such as `max-replicas`.
   const { unseen = new Set([]), seenRoles = [] } = cluster.shown ?? {};
   return {
     ...cluster,
