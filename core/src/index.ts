@@ -1,9 +1,9 @@
 /**
  * The public library. Each function takes files and returns the result that `--format json` prints. Every function is
  * synchronous and reads only its arguments. Unusable input gives `{ ok: false, problem }`. See
- * docs/reference/library.md. In the functions below, `call` validates the options and fills in their defaults.
- * `withPasted` converts any pasted output of a tool, such as `tiup cluster display`, into a topology. `linkFiles`
- * finds the dumps and the settings files among the files by their paths.
+ * docs/reference/library.md.
+ * An input file may also hold *pasted* output of a tool, such as `tiup cluster display`, which is converted into a
+ * topology first.
  */
 
 import { toEnd } from './base/steps';
@@ -47,8 +47,12 @@ export type {
   WhyResult,
 };
 
-/** Finds mistakes in the files. A malformed file gives findings. Only pasted output that is cut off gives a `problem`. */
+/**
+ * Finds mistakes in the files. A malformed file is reported in the findings. Only truncated pasted output is a
+ * `problem`.
+ */
 export function check(files: readonly InputFile[], options: CheckOptions = {}): Outcome<CheckResult> {
+  // `call` validates the options and fills in their defaults.
   return call('check', [files], options, (validOptions) =>
     withPasted(
       files,
@@ -97,9 +101,9 @@ export function why(files: readonly InputFile[], options: WhyOptions = {}): Outc
 }
 
 /**
- * Finds three designs for a plan: the cheapest cluster, the recommended one, and a safer one. `files` holds the plan,
- * and may be empty if the options state the requirements. The result's `files` holds the files of each design. A plan
- * that no design meets gives a result, not a `problem`.
+ * Finds three designs for a plan: the cheapest cluster, the recommended one, and a safer one. Pass the plan in `files`,
+ * or pass no files and state the requirements in `options`. The result includes the generated files of each design.
+ * Finding no design is a normal result, not a `problem`.
  */
 export function design(
   files: readonly InputFile[],
