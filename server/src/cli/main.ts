@@ -10,7 +10,7 @@ import { processTerminal } from './terminal';
 
 const argv = process.argv.slice(2);
 
-/** The callback runs if standard output cannot be written. */
+/** The terminal of this process. It calls the given function if it cannot write to standard output. */
 const terminal = processTerminal((error) =>
   reportFailure(message(cliMessages.outputBroken, { reason: errorCodeOrMessage(error) })),
 );

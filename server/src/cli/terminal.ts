@@ -55,7 +55,10 @@ function isRegularFile(descriptor: number): boolean {
   }
 }
 
-/** Returns a function that writes to a stream until a write fails. A closed pipe (`| head`) is not a failure. */
+/**
+ * Returns a function that writes to a stream, and does nothing after the first error. A closed pipe (`| head`) is not
+ * reported as an error.
+ */
 function createWriter(
   stream: NodeJS.WriteStream & { readonly fd: number },
   onWriteError: (error: unknown) => void,

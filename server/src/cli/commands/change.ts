@@ -72,8 +72,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const dumps =
     stateFolder === undefined ? { files: [], refusals: [] } : await readStateFiles(stateFolder, terminal);
   if (dumps.refusals[0] !== undefined) return refuse(dumps.refusals[0]);
-  // The dumps of `--state` describe today's cluster. A side may have read the same files, so they are removed from
-  // both sides first.
+  // The dumps of `--state` belong only to today's cluster. The folder OLD or NEW may contain them too, so remove them
+  // from both lists, and then add them once to today's files.
   const isNotDump = ({ path }: InputFile) => dumps.files.every(({ file }) => file.path !== path);
   const progress = new Progress('change', terminal);
   const answer = planChange(
@@ -104,8 +104,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
 }
 
 /**
- * Reads one side of the change: the old files or the new ones. Refuses if a file is unreadable, because its contents
- * would look removed.
+ * Reads the files of the operand OLD or NEW. Refuses if a file is unreadable, because skipping it would look like a
+ * change to the cluster.
  */
 async function readSide(operand: string, { terminal, flags }: Call): Promise<readonly InputFile[] | Refusal> {
   // An operand that is not on the disk may have the form `REVISION:PATH`.

@@ -1,4 +1,4 @@
-/** This module implements `check --fix`. It writes the safe fixes to the files, shows a diff, or prints the fixed text. */
+/** Implements `check --fix`, which writes the safe fixes to the files, shows a diff, or prints the fixed text. */
 
 import { type Message, message } from '#core/base';
 import { type AnalysisOptions, type FixedFiles, fixAll } from '#core/check';

@@ -108,7 +108,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const ms = Math.round(terminal.nowMs() - startMs);
   const fullResult = withFixed({ ...checkResult, summary: { ...checkResult.summary, ms } }, fixOutcome);
   const printToStderr = (message: Message) => terminal.err(`regionwise: ${render(message, language)}\n`);
-  // A baseline is written only if all files were read, because it would otherwise lack their findings.
+  // Write a baseline only if all files were read. Otherwise it would lack the findings of the unread files.
   const readErrors = [...input.refusals, ...input.folderErrors];
   if (flags.has('write-baseline') && readErrors.length === 0) {
     const confirmation = await writeBaseline(fullResult, input, call);
@@ -161,7 +161,7 @@ function reachesFailThreshold(
   });
 }
 
-/** Returns the language of the first file whose settings specify a language. A run uses only one language. */
+/** Returns the first output language that is configured for any of the files. A run uses only one language. */
 function languageFromSettings(files: readonly InputFile[], settings: SettingsByPath): Language | undefined {
   for (const { governed: applicableSettings = [] } of files) {
     const configuredLanguage = nearestSetting(applicableSettings, settings, ({ language }) => language);

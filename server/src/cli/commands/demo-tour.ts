@@ -1,6 +1,6 @@
 /**
- * This module implements `demo --tour`. The tour has four steps: a mistake in a cluster's files, the fix, a simulated
- * failure, and the sizing. The fix is applied only in memory.
+ * Implements `demo --tour`. The tour has four steps: a mistake in a cluster's files, the fix, a simulated failure, and
+ * the sizing. The fix is applied only in memory.
  */
 
 import { formatIn, message, type Template, tr } from '#core/base';
@@ -58,7 +58,7 @@ export function runTour(originalFiles: readonly InputFile[], call: Call): Tour |
   if (!survivalAfterFix.ok) return refuse(survivalAfterFix.problem);
   const sized = size(fixedFiles, options);
   if (!sized.ok) return refuse(sized.problem);
-  // Fail the first single domain of the first level, such as one zone.
+  // Fail one domain of the first level, such as one zone.
   const domainToFail = survivalAfterFix.result.levels[0]?.failures.find(({ domains }) => domains.length === 1)
     ?.domains[0];
   const simulated =

@@ -25,7 +25,7 @@ const messages = {
   noSafer: tr('No safer design was found, so nothing was written. Leave out --choose.'),
 } as const;
 
-/** The name that the result has for the design that the user selects with `--choose recommended`. */
+/** The result's name for the recommended design. On the command line, it is `--choose recommended`. */
 const recommendedName = 'least-regret';
 
 /** The flags that state the requirements for the design. */
@@ -163,8 +163,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const planStats = path === '-' ? undefined : await stat(resolve(terminal.cwd, path));
   if (paths.length > 1 || planStats?.isDirectory())
     return refuse(message(messages.onePlan, { paths: paths.join(', ') }));
-  // Refuse an oversized file here. If `readInput` does not recognise such a file, it silently returns only the
-  // beginning.
+  // Refuse an oversized file here, because `readInput` silently truncates an oversized file of unknown kind.
   if (planStats !== undefined && planStats.size > limits.fileLength) {
     const [size, limit] = [Math.ceil(planStats.size / 2 ** 20), limits.fileLength / 2 ** 20];
     return refuse(message(cliMessages.tooLarge, { path, size, limit }));
@@ -200,8 +199,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   );
   const answer = toEnd(steps, (fractionDone, preview?: DesignResult) => {
     progress.report(fractionDone);
-    // A preview is the result so far. Print none if files will be written, because a failed write must refuse the
-    // command before any output.
+    // A preview is the result so far. Skip it if files will be written: if writing fails, the command must print only
+    // the error.
     if (preview !== undefined && (outputFolder ?? htmlPath) === undefined) printer.preview(preview);
   });
   if (!answer.ok) return refuse(answer.problem);
@@ -209,8 +208,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const chosenIndex = result.designs.findIndex(({ name }) => name === chosenName);
   if (outputFolder !== undefined) {
     if (result.ok && chosenIndex < 0 && chosenName === 'safer') return refuse(message(messages.noSafer));
-    // `chosenIndex` is -1 without `--choose`, and if the recommended design is listed only as the cheapest one. In
-    // both cases, write the cheapest design, which has index 0.
+    // `chosenIndex` is -1 without `--choose`. It is also -1 if the recommended design is the cheapest one, and so has
+    // no entry of its own. In both cases, write the cheapest design, which has index 0.
     const files = (answer.result.files[Math.max(0, chosenIndex)] ?? []).map(({ path, text }) => ({
       path: pathIn(outputFolder, path),
       text,

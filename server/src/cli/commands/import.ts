@@ -68,7 +68,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const liveSources = ['PD', 'Prometheus'].filter((name) => flags.has(name.toLowerCase()));
   if (paths.length + liveSources.length === 0) return refuse(message(messages.noFiles));
   const outputFolder = flags.text('output');
-  // With `--update`, files alone are added to the earlier import. If a server was read, the import is refreshed below.
+  // `--update` without a server only adds the files to the earlier import. `--update` with a server is handled below.
   if (outputFolder !== undefined && flags.has('update') && liveSources.length === 0)
     return addToFolder(call, outputFolder, files);
   const liveOptions = liveSources.length > 0 && { parts: liveAnswer.result, sources: liveSources };

@@ -124,14 +124,11 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
   return exitCode.clean;
 }
 
-/**
- * Returns the new files, answering each question from its flag or with the suggested value. If a workload is given
- * without `--machines`, the search of `design` chooses the machines.
- */
+/** Returns the new files. Each question is answered by its flag, or else by the suggested value. */
 function filesFrom(flags: FlagValues, options: StarterOptions): NewFiles | Refusal {
   const flagEntries = answerFlags.map(({ name }) => [name, flags.text(name)]);
-  // `countedStart` runs the search of `design`, and returns files or a problem. It returns undefined if no search
-  // applies, and the questions below then decide.
+  // If a workload is given without `--machines`, `countedStart` chooses the machines as the `design` command does.
+  // Otherwise it returns undefined.
   const designedStart = countedStart(Object.fromEntries(flagEntries), options);
   if (designedStart !== undefined && 'files' in designedStart) return designedStart.files;
   if (designedStart !== undefined) {

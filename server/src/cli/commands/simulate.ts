@@ -144,7 +144,10 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   return refusal ?? (result.verdict.ok ? exitCode.clean : exitCode.findings);
 }
 
-/** Simulates the failure of `--fail`, or else a scenario, or else only the writes of `--writes`. */
+/**
+ * Simulates the failure given by `--fail`, or else a scenario. With neither, `--writes` simulates the plan's writes
+ * alone.
+ */
 function runSimulation(
   call: Call,
   input: InputSet,
@@ -184,7 +187,7 @@ function runSimulation(
   return simulateFiles(input.files, { ...options, scenario });
 }
 
-/** Returns the path of `--scenario`, or else the scenarios among the operands. Scenarios that were not named are ignored. */
+/** Returns the path given by `--scenario`, or else the scenario files that the command line names directly. */
 function scenariosOf(
   { flags, paths, terminal }: Call,
   { files, absolutePaths, stdinPath }: InputSet,

@@ -108,9 +108,9 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   return exitCode.clean;
 }
 
-/** Refuses an unknown figure. Suggests up to four figures whose names begin with it, or else the most similar name. */
+/** Refuses an unknown figure. Suggests up to four names that begin with `name`, or else the most similar name. */
 function refuseUnknownFigure(name: string, names: readonly string[], { language }: Call): Refusal {
-  // A name with `@` is the variant of a figure for the sizing profile that was not chosen, and is not suggested.
+  // Skip the names with `@`, which belong to the sizing profile that is not in use.
   const namesWithPrefix = [...new Set(names)].filter(
     (one) => one.startsWith(`${name.toLowerCase()}.`) && !one.includes('@'),
   );

@@ -1,4 +1,4 @@
-/** This module implements `import FILE --update`, which adds saved output to the folder of an earlier import. */
+/** Implements `import FILE --update`, which adds saved command output to the folder of an earlier import. */
 
 import { readFile, rename } from 'node:fs/promises';
 import { resolve } from 'node:path';

@@ -19,10 +19,7 @@ interface Checkpoint {
  * long read, `onRead` receives the current byte offset.
  */
 export class LongFile implements LongText {
-  /**
-   * The positions reached so far, in order. The text between two of them is ASCII if both offsets grow by the same
-   * amount.
-   */
+  /** The positions reached so far, in order. */
   private readonly checkpoints: Checkpoint[];
 
   constructor(
@@ -54,7 +51,7 @@ export class LongFile implements LongText {
     }
   }
 
-  /** Returns the nearest position at or before a text offset whose byte offset is known. */
+  /** Returns the nearest known position at or before a text offset. */
   private checkpointBefore(offset: number): Checkpoint {
     const { checkpoints } = this;
     let [low, high] = [0, checkpoints.length - 1];

@@ -46,8 +46,8 @@ export async function writeFileAtomically(path: string, content: string | Uint8A
 }
 
 /**
- * The errors after which a file is overwritten in place. They occur if its folder is read-only, if another user owns
- * the file, or if the file is mounted on its own into a container.
+ * If the atomic replacement fails with one of these errors, the file is overwritten in place. They occur if the folder
+ * is read-only, if another user owns the file, or if the file is mounted on its own into a container.
  */
 const overwriteInPlaceCodes = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EXDEV'];
 

@@ -15,7 +15,9 @@ const isAddressMessage = tr(
   'An address was given in place of a file. Read a running cluster with --pd URL or --prometheus URL, and put a password into REGIONWISE_PD_PASSWORD or REGIONWISE_PROMETHEUS_PASSWORD.',
 );
 
-/** The size limit of an input. A schema of 100,000 tables is smaller, so a larger file is probably a dump with data. */
+/**
+ * The size limit of an input. A schema of 100,000 tables is smaller, so a larger file is probably an export with rows.
+ */
 const maxMebibytes = 256;
 const maxBytes = maxMebibytes * 2 ** 20;
 
@@ -45,8 +47,8 @@ async function readPath(path: string, cwd: string): Promise<Uint8Array | Message
     if (size > maxMebibytes) return message(cliMessages.tooLarge, { path, size, limit: maxMebibytes });
     return await readAtMost(resolve(cwd, path), maxBytes);
   } catch (error) {
-    // The pattern matches a URL or `user:password@host`. The message does not repeat the operand, because any part of
-    // it may be a password.
+    // The pattern matches a URL or `user:password@host`. The message leaves out `path`, because it may contain a
+    // password.
     if (/^[a-z][a-z\d+]+:\/\/|^[^:/\\]+:[^\\].*@/is.test(path)) return message(isAddressMessage);
     const reason = errorCodeOrMessage(error);
     return message(reason === 'ENOENT' ? cliMessages.noSuchPath : cliMessages.unreadable, { path, reason });

@@ -48,9 +48,9 @@ export interface InputSet {
 const defaultStdinName = '<stdin>';
 
 /**
- * Reads files, folders (recursively) and `-` (standard input), each file once. Standard input replaces the file
- * `stdinFilename`, whose related files are then found as usual. If `withDumps` is true, the dumps beside a topology
- * are read too.
+ * Reads files, folders (recursively) and `-` (standard input), each file once. If `stdinFilename` is given, standard
+ * input is treated as that file's content, and its related files are read from disk. If `withDumps` is true, the dumps
+ * beside a topology are read too.
  */
 export async function readInput(
   paths: readonly string[],
@@ -63,7 +63,7 @@ export async function readInput(
   const folderErrors: Message[] = [];
   /** The files read so far, by absolute path. The value is undefined if the file was unreadable. */
   const filesByAbsolutePath = new Map<string, InputFile | undefined>();
-  // The absolute path of each operand, in the letter case that its folder lists.
+  // The absolute path of each operand, with the letter case that it has on disk.
   const absoluteByOperand = new Map<string, string>();
   for (const path of paths)
     absoluteByOperand.set(path, await withListedSpelling(resolve(terminal.cwd, path)));
@@ -114,9 +114,8 @@ export async function readInput(
     );
   }
   const relatedFiles = await readRelatedFiles(filesByAbsolutePath, withDumps);
-  // An unreadable related file is an error. The exception is a file that is needed only indirectly (`companion`),
-  // such as the plan of a related topology: the core library decides whether it matters. An unreadable dump (`state`)
-  // is always an error.
+  // Refuse an unreadable related file if it is needed directly or is a dump (`state`). For a file that is needed only
+  // indirectly (`companion`), such as the plan of a related topology, the core library decides.
   refusals.push(
     ...relatedFiles.flatMap(({ file }) => (file.companion && !file.state ? [] : (file.unreadable ?? []))),
   );
@@ -146,8 +145,8 @@ export async function readInput(
 }
 
 /**
- * Adds the settings files that apply, and lists them in the `governed` field of each file to which they apply. Skips
- * unreadable settings files.
+ * Adds the applicable settings files to the input, skipping unreadable ones. Each input file lists its settings files
+ * in `governed`.
  */
 async function withSettingsFiles(
   files: readonly InputFile[],
@@ -221,7 +220,7 @@ async function expandOperand(path: string, absolute: string): Promise<OperandExp
   }
 }
 
-/** Adds the files below a folder that may be inputs to `expansion`, sorted by name. */
+/** Searches a folder recursively, in order of name, and adds the possible input files to `expansion`. */
 async function walk(folder: string, entries: readonly Entry[], expansion: OperandExpansion): Promise<void> {
   for (const { name, isFolder } of entries) {
     const path = join(folder, name);
@@ -237,7 +236,7 @@ async function walk(folder: string, entries: readonly Entry[], expansion: Operan
   }
 }
 
-/** Reads one file, or returns an error message. `isNamed` is true if the file is itself an operand. */
+/** Reads one file, or returns an error message. */
 async function readInputFile(absolute: string, path: string, isNamed = false): Promise<InputFile | Message> {
   try {
     let maxBytes: number = limits.fileLength;
@@ -247,11 +246,10 @@ async function readInputFile(absolute: string, path: string, isNamed = false): P
       return bytes === undefined ? inputTooLongMessage(path, maxPastedBytes) : { path, ...decodeText(bytes) };
     }
     if (stats.size > maxBytes) {
-      // An oversized file is no error if Regionwise does not read its format. Only its beginning is returned then.
       const head = decode(await readFirstBytes(absolute, headBytes));
       const hasUnknownFormat = !isPlanName(path) && analyseFile(path, head).read.kind === 'none';
-      // Pasted output that is named as an operand is the exception. It is read in full, because its beginning would
-      // describe only a part of the cluster.
+      // An oversized file of unknown format is no error, and its head is enough. But pasted command output given as an
+      // operand is read in full, because its head would describe only a part of the cluster.
       if (hasUnknownFormat && !(isNamed && looksPasted(head))) return { path, text: head };
       if (hasUnknownFormat) maxBytes = maxPastedBytes;
     }

@@ -1,8 +1,4 @@
-/**
- * This module finds the related files of a file that is named on the command line, such as its plan and its dumps.
- * The flag `companion` marks a related file that is read only because another file needs it, and that gets no
- * findings.
- */
+/** This module finds the files related to a file from the command line, such as its plan and its dumps. */
 
 import { readdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -37,7 +33,7 @@ export class RelatedFileFinder {
   /** The files that are already part of the run, by absolute path. The value is undefined if a file could not be read. */
   private readonly knownFiles: Map<string, InputFile | undefined>;
   private readonly listingCache = new Map<string, Promise<readonly string[]>>();
-  /** The folders that need no further search, because all their candidates are known or there are too many. */
+  /** The folders that need no further search: all their candidate files are known, or they have too many to read. */
   private readonly finishedFolders = new Set<string>();
 
   /**
@@ -75,6 +71,7 @@ export class RelatedFileFinder {
       );
       for (const topology of topologies) related.push(topology, ...(await this.findFor(topology)));
     }
+    // `companion` marks a file that is read only because another file needs it. Such a file gets no findings.
     return related.map((located) => ({ ...located, file: { ...located.file, companion: true } }));
   }
 

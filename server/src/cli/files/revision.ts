@@ -46,8 +46,8 @@ export async function readRevision(
   try {
     const entry = await git.entry(revision, path).catch(() => git.entry(revision, `/${path}`));
     if (entry.isBrokenLink) return refuse(message(danglingLink, { operand: `${revision}:${path}` }));
-    // Copy only the files that may describe a cluster. For a single file, `entry.files` lists the candidates for its
-    // related files.
+    // Copy only the files that may describe a cluster. If `entry` is a single file, copy it and its related files,
+    // which are picked from `entry.files`.
     const filesToCopy = entry.isFolder
       ? entry.files.filter(
           (file) => mayBelong(file.path) && !/(?:^|\/)state\//.test(file.path.slice(entry.path.length)),

@@ -32,7 +32,10 @@ async function matchesOf(pattern: string, cwd: string): Promise<string[]> {
   return matchingPaths;
 }
 
-/** Returns a test for names. As in a POSIX shell, a wildcard does not match a leading dot. On Windows it ignores case. */
+/**
+ * Returns a function that matches file names against `pattern`. As in a POSIX shell, a wildcard does not match a
+ * leading dot. Case is ignored on Windows.
+ */
 function nameMatcher(pattern: string): (name: string) => boolean {
   const source = pattern
     .replace(/[$()+.[\\\]^{|}]/g, '\\$&')
@@ -54,7 +57,7 @@ export async function withListedSpelling(absolute: string): Promise<string> {
   return join(dirname(absolute), names.find((listed) => isSameName(listed, name)) ?? name);
 }
 
-/** Returns whether two names are the same on a disk that ignores case and the form of accents. */
+/** Returns whether two names are equal, ignoring case and Unicode normalization as some file systems do. */
 export function isSameName(one: string, other: string): boolean {
   return one.normalize().toLowerCase() === other.normalize().toLowerCase();
 }

@@ -40,8 +40,8 @@ export async function readStateFiles(folder: string, terminal: Terminal): Promis
 }
 
 /**
- * Returns the names of the JSON files in a folder, or an error message. A subfolder with the name of a dump is
- * included, so that it is reported as unreadable.
+ * Returns the names of the JSON files in a folder, or an error message. A subfolder named like a dump, such as
+ * `stores.json`, is listed too, so that the user is told it cannot be read.
  */
 async function jsonFilesOf(absoluteFolder: string, folder: string): Promise<string[] | Message> {
   try {

@@ -39,8 +39,8 @@ const maxReplyBytes = 64e6;
 /** The number of characters of a reply that an error message quotes. */
 const excerptLength = 200;
 /**
- * Secrets are masked in this many characters of a reply before the excerpt is cut from it. The number is far larger
- * than an excerpt, so that no secret is cut in two before masking.
+ * The number of leading characters of a reply that are searched for secrets. It is far larger than an excerpt, so that
+ * a secret that crosses the excerpt's end is still found and masked.
  */
 const maskingWindowLength = 2 ** 20;
 /** The longest delay that a Node timer supports. */

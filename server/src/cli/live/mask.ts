@@ -25,8 +25,9 @@ function patternOfAllSpellings(character: string): string {
   const forms = [
     // Percent encoding. A proxy may encode the percent signs again, as `%25`.
     [...Buffer.from(character)].map((byte) => `%(?:25)*${hex(byte, 2)}`).join(''),
-    // The JSON escape `\uXXXX`, followed by the numeric and named entities of HTML.
+    // The JSON escape `\uXXXX`.
     unicodeEscapes.map((unit) => `\\${unit}`).join(''),
+    // The numeric and named entities of HTML.
     `&#0*${codePoint};|&#x0*${hex(codePoint, 1)};`,
     ...(entity === undefined ? [] : [`&${entity};`]),
     ...(character === ' ' ? ['\\+'] : []),

@@ -32,8 +32,9 @@ const maxDays = 3650;
 const maxCertificateBytes = 8 * 2 ** 20;
 
 /**
- * Reads the servers of `--pd` and `--prometheus`, and returns what they say of the cluster as a list of inventories.
- * `files` are the other inputs of the import. Without either flag, it returns an empty list and uses no network.
+ * Queries the servers given by `--pd` and `--prometheus`, and returns inventories: the facts that each reports about
+ * the cluster. `files` are the other inputs of the import. With neither flag, it returns an empty list and uses no
+ * network.
  */
 export async function readLive(
   call: LiveCall,
@@ -45,6 +46,7 @@ export async function readLive(
     const [pd, prometheus] = (['pd', 'prometheus'] as const).map((flag) => {
       const text = flags.text(flag);
       const endpoint = text === undefined ? undefined : readEndpoint(flag, text, terminal.env);
+      // An invalid URL gives a `Message` instead of an endpoint.
       if (endpoint !== undefined && 'template' in endpoint) throw new LiveError(endpoint);
       return endpoint;
     });
@@ -133,7 +135,10 @@ async function readCertificates(
   return tls;
 }
 
-/** Runs the generator `measureCluster`, which yields queries, receives their series, and returns the inventories. */
+/**
+ * Drives the generator `measureCluster`: sends each query that it yields to Prometheus, and passes the resulting time
+ * series back.
+ */
 async function readPrometheus(
   client: Client,
   progress: Progress,

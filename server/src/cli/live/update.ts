@@ -1,6 +1,6 @@
 /**
- * This module implements `import --update` for a running cluster. It refreshes the plan and the dumps (the subfolder
- * `state`) of an earlier import. The topology is not changed.
+ * Implements `import --update` for a running cluster. It refreshes the plan and the dumps (the subfolder `state`) of an
+ * earlier import. The topology is not changed.
  */
 
 import { lstat, readFile, rename, rm } from 'node:fs/promises';
@@ -41,6 +41,7 @@ export async function updateFolder(
   );
   if (typeof oldText !== 'string') return refuse(oldText);
   const planUpdate = updatePlan(planPath, oldText, newTextOf(planName));
+  // A result with a `template` is an error message.
   if ('template' in planUpdate) return refuse(planUpdate);
   const membersPath = dumpPath('members');
   const oldMembersText = await readFile(absolutePathOf(membersPath)).then(decode, () => '');
@@ -65,8 +66,8 @@ export async function updateFolder(
     });
     if (replaceProblem !== undefined) return replaceProblem;
     try {
-      // The new import has no dump of Regions if PD lists none. Remove the old dump first, so that it never stays
-      // beside new stores.
+      // Remove the old dump of Regions first. If PD now lists no Regions, nothing would overwrite that dump, and it
+      // would be read together with the new stores.
       if (flags.has('pd')) await rm(absolutePathOf(dumpPath('regions')), { force: true });
       for (const { draft, target } of drafts) await rename(draft, target);
     } catch (error) {

@@ -37,7 +37,7 @@ export interface PrintOptions {
  */
 const maxListedItems = 4;
 
-/** The code of the finding that data is offline now. It is printed before all other findings. */
+/** The code of the finding “data is offline now”, which is printed before all other findings. */
 const outageCode = 'state/offline-now';
 
 /** Formats the findings for a terminal, file by file. `texts` maps each path to its text, for the source excerpts. */
@@ -99,8 +99,8 @@ function emptyFileNotes(
   texts: ReadonlyMap<string, string>,
   language: Language,
 ): readonly string[] {
-  // A file is empty if it has only blank lines, comments and YAML document markers. A file without a known text
-  // counts as not empty.
+  // A file is empty if it has only blank lines, comments and YAML document markers. If a file's text is unknown, the
+  // dummy 'x' makes it count as not empty.
   const empty = files.filter(
     ({ path }) => !/^[ \t\uFEFF]*(?!#|(?:---|\.\.\.)\s*$)[^\s\uFEFF]/m.test(texts.get(path) ?? 'x'),
   );
@@ -184,7 +184,7 @@ export function summaryLines(result: CheckResult, { style, language }: PrintOpti
     const count = findingCountOf(result.summary, severity);
     return count === 0 ? [] : [style.severity[severity](formatSeverityCount(count, severity, language))];
   });
-  // Foreign files are those of unknown format that were only found in a folder, and that the user did not name.
+  // A file of unknown format is `notUnderstood` if the user named it, and "foreign" if it was only found in a folder.
   const foreignFileCount =
     result.files.filter(({ kind, findings }) => kind === 'none' && findings.length === 0).length -
     notUnderstood.length;

@@ -12,8 +12,8 @@ const messages = {
 export function collectText({ cluster, folder, dumps }: CollectResult, language: Language): string {
   const clusterName = cluster ?? translate(messages.unnamedCluster, language);
   const comment = (text: string) => `# ${sanitizeLine(text)}`;
-  // The commands have a `${NAME}` for each value that no file gives. The script stops at its start if such a variable
-  // is not set.
+  // The commands have a `${NAME}` for each value that no file gives. The script first checks that all these variables
+  // are set.
   const variableNames = new Set(dumps.flatMap(({ command }) => command.match(/(?<=\$\{)\w+(?=\})/g) ?? []));
   const [exampleName = ''] = variableNames;
   return [

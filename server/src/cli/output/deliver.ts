@@ -42,7 +42,7 @@ interface Delivery {
   readonly texts: ReadonlyMap<string, string>;
   readonly print: PrintOptions;
   readonly terminal: Terminal;
-  /** Writes to standard output, or to standard error if standard output carries a fixed file or a diff. */
+  /** Writes to standard output. Uses standard error instead if `--fix` prints a file or a diff to standard output. */
   readonly write: (text: string) => void;
 }
 

@@ -7,8 +7,8 @@ import { coveredText, sanitizeLine } from '#core/base';
 const maxEditLength = 4000;
 
 /**
- * Returns the change to a file as a unified diff for `git apply` or `patch -p1`. The context is shortened if that
- * leaves out a secret. A secret that remains is masked, and the diff then no longer applies.
+ * Returns the change to a file as a unified diff for `git apply` or `patch -p1`. If the diff would show a secret, it
+ * uses fewer context lines. If the secret still shows, it is masked, and the diff can no longer be applied.
  */
 export function unifiedDiff(path: string, before: string, after: string): string {
   if (before === after) return '';

@@ -6,7 +6,7 @@ import type { Call } from '../command';
 import { summaryHead, summaryText } from './summary-text';
 import { printWarnings } from './warnings';
 
-/** The flags that select the cluster. The commands that a summary suggests repeat them. */
+/** The flags that select the cluster. When a summary suggests another command, it repeats these flags. */
 const inputFlags = ['state', 'cluster', 'cluster-name', 'cluster-version'];
 
 type Summarize<Result> = (result: Result, options: SummaryOptions) => Summary;
@@ -38,7 +38,10 @@ export class AnswerPrinter<Result extends Warned> {
     private readonly showsAll = call.flags.has('all'),
   ) {}
 
-  /** Prints the head of the summary. Does nothing for JSON, or after the first call, because the head does not change. */
+  /**
+   * Prints the head of the summary. Only the first call prints, because the head does not change. Does nothing for
+   * JSON.
+   */
   preview(result: Result): void {
     const { call, showsAll } = this;
     if (call.flags.text('format') === 'json' || this.printedHead !== '') return;

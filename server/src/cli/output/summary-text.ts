@@ -24,7 +24,7 @@ const messages = {
 /** Lines that belong together. A blank line separates two blocks. */
 type Block = readonly string[];
 
-/** The limits on the screen lines for notes. `minNoteLines` lines are reserved even if the steps need them. */
+/** The limits on the screen lines for notes. Notes keep `minNoteLines` lines even if fewer next steps fit as a result. */
 const [minNoteLines, maxNoteLines] = [3, 8];
 
 /** The number of lines that a table's rows and the figures below the table share. */
@@ -63,7 +63,7 @@ function allBlocks(summary: Summary, print: PrintOptions): Block[] {
 /** Fits a summary into one screen. A step's commands are shown all or none, because half of a procedure may do harm. */
 function oneScreenBlocks(summary: Summary, print: PrintOptions): Block[] {
   const head = headBlocks(summary, print, false);
-  // The lines that blocks take, with a blank line after each block that is not empty.
+  // Counts the lines of the blocks, including a blank line after each non-empty block.
   const heightOf = (blocks: readonly Block[]) =>
     blocks.reduce((sum, { length }) => sum + (length && length + 1), 0);
   // Reserve the last line for the footer, which says what is left out.
@@ -97,7 +97,7 @@ function headBlocks(
   showsAll: boolean,
 ): Block[] {
   const maxRows = showsAll ? Number.POSITIVE_INFINITY : 12;
-  // Below a table, the figures share the lines that its rows leave.
+  // The lines not used by the table's rows are divided equally among the figures.
   const linesPerFigure =
     table && Math.floor((tableAndFigureLines - Math.min(maxRows, table.rows.length)) / figures.length);
   const maxLinesPerFigure = showsAll ? Number.POSITIVE_INFINITY : Math.min(3, linesPerFigure ?? 2);
@@ -142,6 +142,7 @@ function stepLines(
 ): string[] {
   const label =
     translate(index === 0 ? messages.next : messages.later, language) + punctuation(language).colon;
+  // `unless` is a sentence that warns when not to take the step.
   const sentences = [title, ...(unless === undefined ? [] : [unless])].join(punctuation(language).sentence);
   const [first = '', ...rest] = wrapParagraph(label + sentences);
   return [

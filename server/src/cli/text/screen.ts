@@ -1,4 +1,4 @@
-/** This module defines the screen that an answer must fit, and wraps text to its width. */
+/** Defines the screen that an answer must fit, and wraps text to its width. */
 
 import { sanitizeLine } from '#core/base';
 import { shortened, wrapped } from '#core/model';

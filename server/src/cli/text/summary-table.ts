@@ -7,7 +7,7 @@ import type { PrintOptions } from '../output/check-text';
 import { screen } from './screen';
 import { formatTable } from './table';
 
-/** Formats a table with notes inside their cells. The widest columns are shortened until the table fits the screen. */
+/** Formats a table to fit the screen, by shortening its widest columns. A cell's note is printed inside the cell. */
 export function fittedTable(
   { columns, rows }: Table,
   { style, language }: PrintOptions,
