@@ -24,8 +24,8 @@ export function maxBytesOf(path: string): number {
 }
 
 /**
- * Returns the input file for a file that was read because it belongs to another one. A plan or a dump that cannot be
- * read is kept with the reason, because the answer would be wrong without it. Any other unreadable file is left out.
+ * Converts a related file, such as the plan beside a topology, into an input file. An unreadable plan or dump is kept,
+ * along with the error, because ignoring it would give a wrong answer. Any other unreadable file is left out.
  */
 export function toRelatedFile(path: string, read: FileRead | undefined): InputFile | undefined {
   if (read === undefined) return undefined;

@@ -1,7 +1,4 @@
-/**
- * This module reads files for the command line, the language server and the extension. It imports neither Node nor
- * the core.
- */
+/** Reads files for the command line, the language server and the extension. Imports neither Node.js nor the core. */
 
 import { type Decoded, decodeText } from './decode';
 
