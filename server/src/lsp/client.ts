@@ -6,9 +6,8 @@ import { CompletionItemTag, InsertTextMode } from './protocol-values';
 /** The client's capabilities that affect the server's answers. */
 export interface Client {
   /**
-   * True if the client pulls diagnostics and lets the server ask it to pull again. A client that cannot be asked,
-   * such as Neovim 0.11, would not update a topology after an edit of its plan, so the server pushes diagnostics to
-   * it.
+   * True if the client pulls diagnostics and supports refresh requests. Without those requests, as in Neovim 0.11, a
+   * topology's diagnostics would go stale when its plan is edited. So the server pushes diagnostics to such a client.
    */
   readonly pullsDiagnostics: boolean;
   readonly refreshesCodeLenses: boolean;

@@ -12,10 +12,7 @@ import type { Neighbour } from './documents/neighbours';
 import { recordLastGood } from './lenses/last-good';
 import type { Session } from './session';
 
-/**
- * An event, other than a request, that the server reacts to. This module handles all of them, and the server never
- * polls. A *related file* is one that is analysed together with an open document, such as its plan or a dump.
- */
+/** An event, other than a request, that the server reacts to. The server never polls. */
 export type ServerEvent =
   | { readonly kind: 'opened'; readonly params: DidOpenTextDocumentParams }
   | { readonly kind: 'edited'; readonly params: DidChangeTextDocumentParams }
@@ -23,7 +20,7 @@ export type ServerEvent =
   /** The client reports that settings have changed, but not which ones. */
   | { readonly kind: 'settings-changed' }
   | { readonly kind: 'trusted' }
-  /** A document's settings have arrived, and differ from those that its answers used. */
+  /** A document's settings have arrived, and differ from those used so far. */
   | { readonly kind: 'settings-arrived'; readonly uri: string }
   | { readonly kind: 'folders-changed'; readonly change: WorkspaceFoldersChangeEvent }
   /** Files were changed, created or deleted. Most of them do not belong to any open document. */
@@ -146,7 +143,7 @@ function decoded(uri: string): string {
   }
 }
 
-/** Watches the folders in which open documents have or may get related files. Returns the newly watched folders. */
+/** Watches the folders where related files of open documents exist or may appear. Returns the newly watched folders. */
 function updateWatchers({ documents, watchers }: Session): string[] {
   if (watchers === undefined) return [];
   const recognisedDocuments = documents.all().filter(({ kind }) => kind !== undefined && kind !== 'none');
@@ -233,7 +230,7 @@ function refreshLensesSoon(session: Session, document: OpenDocument): void {
   });
 }
 
-/** Schedules the analysis of a document for when the messages that have already arrived are handled. */
+/** Schedules a document's analysis to run after all queued messages. */
 function scheduleAnalysis(session: Session, { uri, revision }: OpenDocument): void {
   session.host.defer(() => wake(session, { kind: 'due', uri, revision, again: false }));
 }

@@ -5,7 +5,7 @@ import type { Session } from './session';
 
 export type Handler<P, R> = (session: Session, params: P, token: CancellationToken) => R | Promise<R>;
 
-/** The requests that may edit a closed file. They reread the file first, because not every change on disk is reported. */
+/** The requests that may edit a closed file. The file is reread first, because the server can miss changes on disk. */
 export const editingMethods: ReadonlySet<string> = new Set([
   'codeAction',
   'codeAction/resolve',

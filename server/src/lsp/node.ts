@@ -14,7 +14,7 @@ import { workerName } from './work/messages';
 
 /** Returns the connection and the host for a server that runs as a process, with `--stdio` or VS Code's `--node-ipc`. */
 export function open(): ServerRuntime {
-  // Without arguments, default to standard input and output. The LSP library reads the transport from the arguments.
+  // The LSP library reads the transport from the process's arguments. If there are none, default to `--stdio`.
   if (process.argv.length < 3) process.argv.push('--stdio');
   return { connection: createConnection({ messageStrategy: lifeCycle() }), host };
 }

@@ -15,10 +15,9 @@ export interface ProgressRequest {
 }
 
 /**
- * Calls `run` and reports its progress to the client. `run` passes the completed fraction to its callback, and the
- * result's headline once that is known. If the request has no progress token, the server starts a progress
- * notification of its own, which the user can cancel. The token passed to `run` is cancelled if the client cancels
- * the request or the user cancels the notification.
+ * Calls `run` and reports its progress to the client. `run` calls `onProgress` with the completed fraction and, once it
+ * is known, the result's headline. If `params` has no progress token, the server starts a progress notification of its
+ * own. `run` is cancelled if the client cancels the request or the user cancels that notification.
  */
 export async function withProgress<T>(
   { connection, host }: Session,

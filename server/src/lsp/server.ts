@@ -155,7 +155,7 @@ function newSession(connection: Connection, host: Host, params: InitializeParams
   return session;
 }
 
-/** Passes each notification of the client to `dispatchEvent`. */
+/** Passes each notification from the client on to the session, as a `ServerEvent`. */
 function registerNotificationHandlers(session: Session): void {
   const { connection } = session;
   const dispatch = (event: ServerEvent) => wake(session, event);

@@ -21,7 +21,7 @@ export interface Session {
   /** The closed files that are analysed together with open documents, such as plans and dumps. */
   readonly relatedFiles: RelatedFileCache;
   readonly folderListings: FolderListingCache;
-  /** The folder watchers. Undefined if whoever reads the files, the client or the host, cannot watch folders. */
+  /** The folder watchers. Undefined if the side that reads the files (client or host) cannot watch folders. */
   readonly watchers: Watchers | undefined;
   readonly settings: SettingsCache;
   /** Runs slow jobs, such as simulations, on a worker thread. */

@@ -5,8 +5,8 @@ import { type Settings, settingsSection } from '../protocol/requests';
 export const defaultSettings: Settings = { language: 'auto', codeLens: { enabled: true } };
 
 /**
- * A cache of each document's settings. Requests do not wait for the settings: the defaults apply until they arrive,
- * and the document is analysed again if they differ.
+ * A cache of each document's settings. Requests use the defaults until the client's settings arrive. If those differ
+ * from the defaults, the document is analysed again.
  */
 export class SettingsCache {
   private readonly byUri = new Map<string, Settings>();

@@ -13,7 +13,7 @@ const maxRounds = 10;
 /** The pause before each of these analyses, in which the server can answer the editor's first requests. */
 const pauseMs = 30;
 
-/** The delay after the start before the server warms up, if no recognised file has been opened. */
+/** The time from the server's start to the idle warm-up. */
 const idleMs = 300;
 
 const smallTopology = `server_configs:

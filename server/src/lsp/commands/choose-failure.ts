@@ -1,6 +1,6 @@
 /**
- * This module asks the questions of *Simulate Failure…* as messages with buttons, which every editor can show. A
- * *part* is something that can fail, such as a zone, a machine or a process.
+ * Asks the questions of the command *Simulate Failure…*. Each question is a message with buttons, because every editor
+ * can show those. A *part* is something that can fail, such as a zone, a machine or a process.
  */
 import { clustersIn, type FailureMenu, type FailurePart, kindsFor } from '../../protocol/failure-menu';
 import { runFromArguments } from '../../protocol/read-failure';

@@ -10,8 +10,8 @@ import { showPage } from './show-page';
 const documentedCodes = new Set(documented.map(({ code }) => code));
 
 /**
- * Runs `regionwise.explainRule [code]`, which opens a rule's page. Without a code, offers those of the open files'
- * findings.
+ * Runs `regionwise.explainRule [code]`, which opens a rule's page. Without a code, the user chooses among the rules
+ * that have findings in the open files.
  */
 export async function explainRule(session: Session, [codeArgument]: readonly unknown[]): Promise<void> {
   const language = sessionLanguage(session);

@@ -51,7 +51,9 @@ export async function design(
   if (chosen !== undefined) await writeFiles(session, document, chosen);
 }
 
-/** The files to write, the topology first. For a design, `next` tells the user what to do with the files. */
+/**
+ * The files to write, with the topology first. For a design, `next` is a text that tells the user what to do with them.
+ */
 interface ChosenFiles {
   readonly files: readonly NewFile[];
   readonly next?: string;
@@ -116,7 +118,9 @@ async function chooseDesign(
   return design && { files: design.files, next: answer.next };
 }
 
-/** Returns the files with paths that overwrite nothing, except for the open file named `emptyFileName`. */
+/**
+ * Renames the files so that they overwrite no existing file. Only the open document `emptyFileName` may be overwritten.
+ */
 function avoidOverwriting(
   { documents }: Session,
   { uri }: OpenDocument,

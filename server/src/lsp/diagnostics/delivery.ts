@@ -13,8 +13,8 @@ import { firstScreenDiagnostics } from './first-screen';
 import { sendStatus } from './status';
 
 /**
- * The time that a client with pull support has to request the diagnostics of a newly opened document. After this time
- * the server pushes them, so that a faulty file never stays unmarked.
+ * How long the server waits for the client to pull the diagnostics of a newly opened document. After this time the
+ * server pushes them, so that a faulty file never stays unmarked.
  */
 const graceMs = 25;
 
@@ -40,7 +40,8 @@ export function deliverDiagnostics(
   }
   const current = documentDiagnostics(session, document);
   if (hasClientPulled) {
-    // Older diagnostics stay visible for a while after a syntax error. They have expired now, so ask for a new pull.
+    // After a syntax error, the last good diagnostics stay visible for a while. The repeat call comes when they expire,
+    // so ask for a new pull.
     if (isRepeat && document.lastGood?.brokenAtMs !== undefined) refreshPulledDiagnostics(session);
   } else if (isFirstDelivery && client.pullsDiagnostics) {
     return Math.max(0, document.openedAtMs + graceMs - host.nowMs());

@@ -18,9 +18,9 @@ export interface ShownDiagnostics {
 const keepOldDiagnosticsMs = 2000;
 
 /**
- * Returns the current diagnostics of a document. Shortly after the syntax breaks, these are the new syntax errors
- * plus the diagnostics of the last text that had none. Otherwise the underlines would flicker with every quote that
- * the user types.
+ * Returns the current diagnostics of a document. For a short time after the syntax breaks, it keeps the diagnostics of
+ * the last valid text and adds the new syntax errors. Otherwise the underlines would flicker with every quote that the
+ * user types.
  */
 export function documentDiagnostics(session: Session, document: OpenDocument): ShownDiagnostics {
   const reading = session.documents.read(document);
@@ -60,7 +60,7 @@ export function toDiagnostics(
 /** Returns the cache of a document, and creates it on first use. */
 const diagnosticCacheOf = remembered((_: OpenDocument) => new DiagnosticCache());
 
-/** Returns the current syntax errors, and the other diagnostics of `lastGood` at their positions after the later edits. */
+/** Returns the current syntax errors plus the old diagnostics, which are moved to follow the edits made since. */
 function withLastGoodDiagnostics(fresh: readonly Diagnostic[], lastGood: LastGoodState): Diagnostic[] {
   const moved = lastGood.diagnostics.flatMap((diagnostic) => {
     const range = isSyntaxDiagnostic(diagnostic)
@@ -94,9 +94,8 @@ class DiagnosticCache {
       return cachedEntry.shown;
     }
     const shown = toDiagnostic(finding, context);
-    // Cache the diagnostic only if all its related places are in the finding's block. The diagnostic includes their
-    // ranges, and the check above detects only that the finding itself has moved. Places in the same block move only
-    // with the finding, but a range in another block could become stale.
+    // A diagnostic also has the ranges of the finding's related places. A place in another block can move while the
+    // finding stays, and the check above would miss that. So cache only if all places are in the finding's block.
     if (finding.related.every(({ at }) => at.block === finding.at.block))
       this.byFinding.set(finding, { language, shown });
     return shown;

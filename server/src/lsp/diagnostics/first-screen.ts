@@ -11,9 +11,8 @@ const screenLines = 200;
 const minLinesOfLongFile = 800;
 
 /**
- * Returns the diagnostics of the first lines of a long TiUP topology, so that they appear before the rest is
- * analysed. Only findings from reading the file are included, because those of rules depend on the whole cluster.
- * Returns undefined for other files.
+ * Returns the diagnostics for the first lines of a long TiUP topology, so that they appear before the rest is analysed.
+ * Returns undefined for other files. The rules' findings are left out, because they depend on the whole cluster.
  */
 export function firstScreenDiagnostics(session: Session, document: OpenDocument): Diagnostic[] | undefined {
   const beginning = beginningOf(document.getText());

@@ -2,8 +2,8 @@ import type { Position, Range, TextDocumentContentChangeEvent } from 'vscode-lan
 import { isBefore } from '../convert';
 
 /**
- * Moves a range of an older text through the LSP changes made since, so that the older text need not be kept. Returns
- * undefined if a change overlaps the range or replaces the whole text.
+ * Returns where a range is after the given LSP changes, so that the old text need not be kept. Returns undefined if a
+ * change overlaps the range or replaces the whole text.
  */
 export function moveRangeThroughEdits(
   range: Range,
@@ -20,7 +20,7 @@ export function moveRangeThroughEdits(
   return { start, end };
 }
 
-/** Returns a position after an edit. `position` must be at or after the end of the replaced range. */
+/** Returns where `position` is after an edit. It must be at or after the end of the replaced range. */
 function shift(position: Position, replaced: Range, text: string): Position {
   const insertedLines = text.split(/\r\n|\r|\n/);
   const lastInsertedLine = insertedLines[insertedLines.length - 1] ?? '';

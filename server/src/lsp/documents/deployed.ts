@@ -1,6 +1,6 @@
 /**
- * This module finds and reads the deployed version of a document's cluster. That is a git revision, a file such as
- * TiUP's `meta.yaml`, or a folder of PD's dumps. In a `Deployed`, the field `at` has the revision or the URI.
+ * Finds and reads the deployed version of a document's cluster. It comes from a git revision, a file such as TiUP's
+ * `meta.yaml`, or a folder of PD's dumps.
  */
 
 import { message, type Result, type Template, tr, translate } from '#core/base';

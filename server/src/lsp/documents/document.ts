@@ -50,15 +50,15 @@ export interface LastGoodState {
   readonly diagnostics: readonly Diagnostic[];
   readonly lenses: readonly CodeLens[];
   readonly changes: readonly TextDocumentContentChangeEvent[];
-  /** The host's time when the first syntax error was seen, or undefined before that. */
+  /** The time at which the first syntax error was seen, or undefined before that. */
   brokenAtMs: number | undefined;
 }
 
 /** The inputs of a reading other than the texts of its files. */
 export interface ReadingContext {
   /**
-   * The settings files that apply to the document and to the topologies that it names. The key is the path of the
-   * document or topology, and the nearest settings file comes first.
+   * The settings files that apply to each path, nearest first. It covers the document and any topology that the
+   * document refers to.
    */
   readonly governed: ReadonlyMap<string, readonly Governed[]>;
   /** The current date, such as `2027-06-30`. */
@@ -87,7 +87,7 @@ export class OpenDocument {
   lastGood: LastGoodState | undefined;
   /** The deployed version of the cluster. Lenses show how the document differs from it. */
   deployed: Deployed = { kind: 'revision', at: 'HEAD' };
-  /** The host's time of the last edit. Opening the document does not count as an edit. */
+  /** The time of the last edit. Opening the document does not count as an edit. */
   editedAtMs = Number.NEGATIVE_INFINITY;
   private text: TextDocument;
   private latestRevision = ++revisionCounter;
@@ -196,7 +196,7 @@ export class OpenDocument {
       relatedFiles.flatMap((file) => (file.getText() === undefined ? [file.path] : [])),
     );
     const previous = this.readingCache?.reading.analysis;
-    // A file that lacks the keywords of all our formats is never parsed, however long it is.
+    // A file without a keyword of any of our formats is never parsed.
     const filesToAnalyse = mayBeOurs(this.path, this.getText()) ? files : [];
     const analysis = analyse(filesToAnalyse, {
       language: 'en',
@@ -268,9 +268,9 @@ export function fileHasSyntaxError({ parsed }: AnalysedFile): boolean {
 }
 
 /**
- * Replaces a "file not found" finding with a hint to open the file, unless the file is known not to exist. This
- * applies to the base of a scale-out file and to the topology of a scenario. It is needed because a server without
- * file access sees only the open documents.
+ * Replaces a "file not found" finding with a hint to open the file. A server without file access sees only the open
+ * documents, so the file may well exist. This applies to the base of a scale-out file and to the topology of a
+ * scenario, unless that file is in `absentPaths`.
  */
 function withOpenFileHint(
   finding: Finding,

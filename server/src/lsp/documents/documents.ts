@@ -11,9 +11,8 @@ import type { RelatedFile, RelatedFileCache } from './related-files';
 import { Siblings } from './siblings';
 
 /**
- * The open documents and their *related files*, which are the files analysed together with them: plans, dumps,
- * settings, other manifests, and the base of a scale-out file, which is the topology that it extends. A `Neighbour` is
- * a candidate for a related file. The text in the editor takes precedence over the file on the disk.
+ * Holds the open documents and finds their related files: plans, dumps, settings, other manifests, and the topology
+ * that a scale-out file extends (its *base*). The text in the editor takes precedence over the file on the disk.
  */
 export class Documents {
   private readonly byUri = new Map<string, OpenDocument>();
@@ -73,26 +72,26 @@ export class Documents {
     return (this.atPath(path) ?? this.relatedFiles.atPath(path))?.uri;
   }
 
-  /** Returns the current reading of a document, and starts reading any related files that it lacks. */
+  /** Returns the current analysis of a document, and starts loading any related files that it lacks. */
   read(document: OpenDocument): Reading {
     const previousReading = document.latestReading;
     const reading = this.readWithAvailableFiles(document);
     if (reading === previousReading) return reading;
     if (isRecognised(document)) this.loadNeighbours(document);
-    // Read again, because the kind of the document and the base that it names are known only now.
+    // Analyse again. The first pass revealed the document's kind and its base, which may add related files.
     return this.readWithAvailableFiles(document);
   }
 
   /**
-   * Returns the reading once all related files have been read. The loop is needed because one file may name the next:
-   * a scenario names its topology, and the topology names its base.
+   * Returns the analysis once all related files are loaded. The loop is needed because one file may name the next: a
+   * scenario names its topology, and the topology names its base.
    */
   async readWhenLoaded(document: OpenDocument): Promise<Reading> {
     while (this.startLoading(document)) await Promise.all(this.pendingLoads(document));
     return this.read(document);
   }
 
-  /** Starts reading the files that a document lacks. Returns true if any of its files is still being read. */
+  /** Starts loading the files that a document lacks. Returns true if any of its files is still loading. */
   startLoading(document: OpenDocument): boolean {
     this.read(document);
     return this.pendingLoads(document).length > 0;
@@ -117,8 +116,9 @@ export class Documents {
     const inputPaths = new Set(document.inputFiles.map(({ path }) => path));
     for (const neighbour of this.neighbours(document)) {
       const { path, isRelevant } = neighbour;
+      // Only a file that was found by listing the folder has an `isRelevant` function.
       const isFromFolderListing = isRelevant !== undefined;
-      // A neighbour that is not an input yet can be edited only if it is the plan that is expected by its name.
+      // An edit may change any input file except a dump. It may also create the plan under its conventional name.
       const mayBeEdited = inputPaths.has(path) ? !isDumpName(path) : isPlanName(path) && !isFromFolderListing;
       if (mayBeEdited && this.atPath(path) === undefined) this.relatedFiles.read(neighbour);
     }
@@ -158,8 +158,8 @@ export class Documents {
     const settingsByPath = [document, ...this.topologies(document)].map(
       (one) => [one.path, this.settingsOf(one)] as const,
     );
-    // The settings files that apply to each path. `by` is the settings file, and `within` is the path relative to that
-    // file's folder.
+    // For each analysed path, list the settings files that govern it. `by` is the path of the settings file, and
+    // `within` is the analysed path relative to the folder of the settings.
     const governed = new Map(
       settingsByPath.map(([path, settingsFiles]) => [
         path,
@@ -247,9 +247,8 @@ export class Documents {
   }
 
   /**
-   * Returns the available related files of a document, except settings. A file that the document names or that has a
-   * conventional name is always included. Any other file in the folder is included only if it belongs to the same
-   * cluster.
+   * Returns the available related files of a document, except settings. A file is always included if the document
+   * refers to it, or if it has a conventional name. Any other file in the folder must belong to the same cluster.
    */
   private availableRelatedFiles(document: OpenDocument): RelatedFile[] {
     const alwaysIncluded: RelatedFile[] = [];
@@ -258,7 +257,7 @@ export class Documents {
       const file = isSettings(path) ? undefined : (this.atPath(path) ?? this.relatedFiles.get(uri));
       // A missing file has no text. It is kept only if the document refers to it (`named`), so that it is reported.
       if (file === undefined || (!named && file.getText() === undefined)) continue;
-      // Only a file that was found by listing the folder has a test of relevance.
+      // Only a file that was found by listing the folder has an `isRelevant` function.
       if (isRelevant === undefined) alwaysIncluded.push(file);
       else candidates.push(file);
     }

@@ -6,9 +6,9 @@ const notUtf8 = tr(
 );
 
 /**
- * Returns the reason why one of these files must not be edited, or undefined. The editor opens and saves a closed
- * file by itself. It recognises UTF-8 and byte order marks, but replaces the bytes of other encodings, such as GBK,
- * with U+FFFD.
+ * Returns the reason why one of these files must not be edited, or undefined. To edit a closed file, the editor opens
+ * and saves it. That damages a file in an encoding such as GBK: the editor recognises only UTF-8 and byte order marks,
+ * and replaces undecodable bytes with U+FFFD.
  */
 export function whyNotEditable({ files }: Analysis, paths: readonly string[]): Message | undefined {
   for (const { path, parsed, encoding, unreadable } of files) {

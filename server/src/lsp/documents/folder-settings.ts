@@ -23,7 +23,7 @@ export function settingsCandidatesOf(
 ): SettingsCandidate[] {
   if (uri.startsWith('untitled:')) return [];
   const workspaceFolder = folders.find((folder) => uri.startsWith(`${folder}/`));
-  // These are the segments of the document's path below the workspace folder, less one. Each allows one step upwards.
+  // This list has one item for each step up to the workspace folder: two for `WORKSPACE/a/b/topology.yaml`.
   const nestedSegments =
     workspaceFolder === undefined
       ? []

@@ -13,9 +13,8 @@ interface Listing {
 }
 
 /**
- * A cache of the listings of the folders that contain open documents. It is needed because other files in such a
- * folder may describe the same clusters. A folder is listed when it is first needed, and again when a new file
- * appears in it.
+ * Caches the file names in each folder that has an open document. The other files there matter because they may
+ * describe the same clusters. A folder is listed when it is first needed, and again when a new file appears in it.
  */
 export class FolderListingCache {
   /** The listings, by the URI of the folder. */
@@ -32,10 +31,7 @@ export class FolderListingCache {
   constructor(
     private readonly host: Host,
     private readonly listFolder: ListFolder | undefined,
-    /**
-     * Called after a folder has been listed, with its URI and the number of files skipped because the folder has too
-     * many.
-     */
+    /** Called after a folder has been listed. `skippedCount` is the number of files beyond `maxRelatedFiles`. */
     private readonly onListed: (folder: string, skippedCount: number) => void,
   ) {}
 

@@ -1,4 +1,4 @@
-/** This module finds the URIs of the files that belong to a document. */
+/** Finds the URIs of the files that belong to a document. */
 
 import { cached, type Directive } from '#core/base';
 import type { Scenario } from '#core/input';
@@ -14,13 +14,16 @@ export interface Neighbour {
   readonly path: string;
   /** True if the document refers to the file by name, so that a missing file is reported. */
   readonly named: boolean;
-  /** Set for a file found by listing the folder. If it returns false for the text, the file is treated as missing. */
+  /**
+   * Tests by its text whether a file really belongs to the document. If not, the file is treated as missing. Set only
+   * for files found by listing the folder.
+   */
   readonly isRelevant?: (text: string) => boolean;
 }
 
 /**
- * Returns the files that belong to a document by their names, or that its `# regionwise:` comments (`directives`)
- * name. An untitled document has none.
+ * Returns a document's neighbours: files with a matching name, such as its plan, and files mentioned in its `#
+ * regionwise:` comments (`directives`). An untitled document has none.
  */
 export function neighboursOf(uri: string, path: string, directives: readonly Directive[]): Neighbour[] {
   return resolveNeighbours(uri, path, neighbourNamesOf(path, directives));

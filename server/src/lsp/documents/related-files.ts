@@ -1,7 +1,6 @@
 /**
- * This module caches *related files*: the files that are analysed together with an open document, such as its plan
- * and its dumps. A `Neighbour` is the address of such a file, and is `named` if a document refers to the file by
- * name.
+ * Caches *related files*: the files that are analysed together with an open document, such as its plan and its dumps. A
+ * `Neighbour` holds the URI and path of such a file.
  */
 
 import type { InputFile } from '#core/workspace';
@@ -36,8 +35,8 @@ export class RelatedFileCache {
    */
   private readonly pending = new Map<string, { readonly id: number; wait: Promise<void> | undefined }>();
   /**
-   * The URIs of the files that a document refers to by name. These files are kept whatever their text is. A file that
-   * was only found by listing a folder counts as missing if its text is irrelevant.
+   * The URIs of the files that a document names explicitly. Their text is always cached. Other files, found by listing
+   * a folder, are cached as missing if `Neighbour.isRelevant` rejects their text.
    */
   private readonly namedUris = new Set<string>();
   /** The source of unique numbers, for the ids of reads and for revisions. */
@@ -114,7 +113,10 @@ export class RelatedFileCache {
     return this.pending.get(uri)?.wait;
   }
 
-  /** Caches the result of a read, and reports it if it is a change. `content` is undefined for a missing file. */
+  /**
+   * Caches the result of a read, and calls `onChanged` if the file has changed. `content` is undefined for a missing
+   * file.
+   */
   private cacheResult(neighbour: Neighbour, content: InputFile | undefined): void {
     const { uri, path, isRelevant = () => true } = neighbour;
     const isUsable = content !== undefined && (this.namedUris.has(uri) || isRelevant(content.text));

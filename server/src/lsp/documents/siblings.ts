@@ -9,9 +9,9 @@ export class Siblings {
   >();
 
   /**
-   * Returns those `files` that belong to the same cluster as one of `anchors`. The anchors are the document and, for
-   * a scenario, the topologies that it names. They may come from an older text, because a keystroke rarely changes
-   * the cluster.
+   * Returns the files that belong to the same cluster as any of `anchors`. The anchors are the analyses of the open
+   * document and, if it is a scenario, of its topologies. Slightly outdated analyses are fine, because a keystroke
+   * rarely changes which cluster a file describes.
    */
   belongingTo(anchors: readonly AnalysedFile[], files: readonly RelatedFile[]): RelatedFile[] {
     const analysed = files.flatMap((file) => this.analysed(file) ?? []);

@@ -65,9 +65,8 @@ export async function hover(
     hoverParts.map((part) => part(session, document, position, token, simulated)),
   );
   const fullMarkdown = sanitize(partTexts.flat().join('\n\n---\n\n'));
-  // Remove the sentences about the command line if the client runs the commands itself. Such a client is our
-  // extension, whose users may not have the command line. Other editors start the server as `regionwise lsp`, so their
-  // users do have it.
+  // Only our VS Code extension sets `runsCommands`. Its users may not have the CLI installed, so remove advice about
+  // the CLI. Other editors start the server as `regionwise lsp`, so their users do have it.
   const markdown = session.client.runsCommands ? withoutCommandLineAdvice(fullMarkdown) : fullMarkdown;
   return markdown === '' ? null : { contents: { kind: 'markdown', value: markdown } };
 }
@@ -81,7 +80,7 @@ function topologyHoverPart(session: Session, document: OpenDocument, position: P
   return paragraphs.length === 0 ? [] : [paragraphs.join('\n\n')];
 }
 
-/** Shows, on the name of a placement policy, where its replicas will be and which failures they survive. */
+/** Shows where a placement policy puts its replicas and which failures they survive, if the cursor is on its name. */
 function policyHover(session: Session, document: OpenDocument, position: Position): string[] {
   const { analysis } = session.documents.read(document);
   const file = analysis.files.find(({ path }) => path === document.path);
@@ -116,7 +115,7 @@ async function survivalHover(
     : [[survival.markdown, ...reportLink(session, document, 'failures')].join('\n\n')];
 }
 
-/** Shows, on the host or a label of a store, what keeps PD from placing copies on that store. */
+/** Shows what keeps PD from placing copies on a store, if the cursor is on the store's host or one of its labels. */
 function storeRestrictionHover(session: Session, document: OpenDocument, position: Position): string[] {
   const { analysis, clusters } = session.documents.read(document);
   const offset = document.offsetAt(position);

@@ -1,4 +1,4 @@
-/** This module builds the hover for Regionwise's own formats: plans and scenarios. */
+/** Builds the hover for Regionwise's own formats: plans and scenarios. */
 
 import type { CancellationToken, Position } from 'vscode-languageserver';
 import { sizeFigures } from '#core/answers';
@@ -94,7 +94,7 @@ async function clusterEffectParagraphs(
   ];
 }
 
-/** Returns the full sentence of the verdict that the objective's lens abbreviates. */
+/** Returns the full verdict on an objective. The objective's lens shows only a short form. */
 async function objectiveVerdictParagraphs(
   session: Session,
   document: OpenDocument,

@@ -11,8 +11,8 @@ import { clustersOfDocument } from '../work/document-clusters';
 import { asLiteralMarkdown } from './markdown';
 
 /**
- * Shows, on a machine's address, whether the machine can be taken down now. A node counts as already down if the
- * files say so, or if it is down in `simulated`, the simulations that the editor shows.
+ * Returns the hover for a machine's address, which says whether the machine can be taken down now. A node counts as
+ * already down if the files say so, or if it is down in a simulation that the editor shows (`simulated`).
  */
 export async function takeDownHover(
   session: Session,

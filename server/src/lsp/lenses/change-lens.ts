@@ -61,7 +61,7 @@ export function changeRows(session: Session, document: OpenDocument, reading: Re
     const unpricedTitles = [`Δ ${name}: ${texts}`, `Δ ${texts}`, `Δ ${name}: ${count}`, `Δ ${count}`, 'Δ'];
     const shortTexts = sectionPhrases.map(({ short }) => short).join(' · ');
     const effects = sectionPhrases.some((phrase) => phrase === phraseWithPriceTag) ? priceTag : [];
-    // These are ever shorter forms of the price tag, each with one effect fewer.
+    // Shorten the price tag step by step, dropping its last effect each time.
     const tags = effects.map((_, dropped) => effects.slice(0, effects.length - dropped).join(comma));
     // If other sections change too, the title says that the price tag is for the whole change.
     const pricedTitles = tags.flatMap((tag) =>
@@ -93,7 +93,7 @@ function linesOf(
   const sections = clusters.flatMap((cluster) =>
     cluster.sections.filter((candidate) => candidate.role === role),
   );
-  // A shared phrase is about `server_configs`, and not about the section of its role.
+  // `isShared` means that the difference is in `server_configs`, and not in the role's own section.
   const serverConfigs = isShared
     ? findPath(asMap(document.file?.parsed.documents[0]?.root), 'server_configs')?.pair
     : undefined;

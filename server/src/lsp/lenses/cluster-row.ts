@@ -14,12 +14,12 @@ import type { LensText } from './lens-line';
 import type { LensRow } from './lens-rows';
 import type { VerdictSlot } from './verdict-lens';
 
-/** The columns reserved for each verdict lens, for a cluster with one such lens and for a cluster with two. */
+/** The width reserved for each verdict lens, in columns. It depends on whether the cluster has one such lens or two. */
 const verdictColumns = { alone: 30, paired: 22 };
 
 /**
- * Returns the first row of each cluster. `codeLens/resolve` fills in the verdict's titles later. A cluster with a
- * workload has two verdict lenses, one for survival and one for capacity.
+ * Returns the top row of lenses for each cluster. A cluster with a workload has two verdict lenses, for survival and
+ * for capacity, with the worse verdict first. `codeLens/resolve` fills in their titles later.
  */
 export function clusterRows(session: Session, document: OpenDocument, reading: Reading): LensRow[] {
   const { uri, path } = document;
@@ -33,7 +33,7 @@ export function clusterRows(session: Session, document: OpenDocument, reading: R
     titles,
     command: { command, arguments: [uri, ...extraArguments] },
   });
-  // This makes a lens that only opens the report, and so may be cut off if the editor is narrow.
+  // A lens that only opens the report is *spare*: a narrow editor may cut it off.
   const reportLens = (title: string, reportTarget: ReportPlace) => ({
     ...commandLens([title], commands.showReport, reportTarget),
     isSpare: true as const,

@@ -1,6 +1,6 @@
 /**
- * This module answers the requests for lenses. A lens with a slow title, such as a verdict, is first sent
- * *unresolved*, with only its `LensData`. The client then asks for its title with `codeLens/resolve`.
+ * Answers the requests for lenses. If a title is slow to compute, as a verdict is, the lens is first sent *unresolved*:
+ * without a title. The client then asks for the title with `codeLens/resolve`.
  */
 
 import type { CancellationToken, CodeLens, CodeLensParams, Command } from 'vscode-languageserver';
@@ -43,9 +43,9 @@ interface LensData {
 }
 
 /**
- * Answers `textDocument/codeLens` with the cluster's verdict. A section such as `tikv_servers` gets its sizing
- * figures and its differences from the deployed version. While the text has a syntax error, the previous lenses are
- * kept, because a disappearing lens makes the text jump.
+ * Answers `textDocument/codeLens`. The lenses show the cluster's verdict and, above a section such as `tikv_servers`,
+ * the sizing figures and the differences from the deployed version. While the text has a syntax error, the previous
+ * lenses are kept, because a disappearing lens makes the text jump.
  */
 export function codeLenses(session: Session, { textDocument }: CodeLensParams): CodeLens[] {
   const document = session.documents.get(textDocument.uri);
@@ -110,7 +110,7 @@ function topLens(
   };
 }
 
-/** Returns the current lenses, or else the last good lenses at their positions after the later edits. */
+/** Returns the current lenses, or else those of the last text without a syntax error. */
 export function currentOrLastGoodLenses(document: OpenDocument, reading: Reading): readonly CodeLens[] {
   return reading.lenses ?? (document.lastGood === undefined ? [] : lastGoodLenses(document.lastGood));
 }

@@ -1,4 +1,4 @@
-/** This module builds the lenses of a plan without a topology: *Design…*, and the cost of each objective. */
+/** Builds the lenses for a plan that has no topology: a *Design…* lens, and one with the cost of each objective. */
 import { asMap, find, printShare, translate } from '#core/base';
 import { commands } from '../../protocol/requests';
 import { toRange } from '../convert';

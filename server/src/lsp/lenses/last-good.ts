@@ -2,12 +2,13 @@ import type { TextDocumentContentChangeEvent } from 'vscode-languageserver';
 import type { OpenDocument } from '../documents/document';
 import { currentOrLastGoodLenses } from './code-lens';
 
-/** The maximum number of edits to remember. After more edits with a syntax error, the last good state is dropped. */
+/** If the syntax stays broken for more edits than this, the diagnostics and lenses of the last valid text are dropped. */
 const maxRememberedChanges = 500;
 
 /**
- * Records the diagnostics and lenses of the last text without a syntax error, with the edits made since. They are
- * shown while the syntax is broken. Call this before applying an edit, which invalidates the reading's places.
+ * Records the diagnostics and lenses of the last valid text, so that they can be shown while the syntax is broken. Also
+ * records the edits made since. Call this before applying an edit, because an edit invalidates the offsets in the
+ * current reading.
  */
 export function recordLastGood(
   document: OpenDocument,

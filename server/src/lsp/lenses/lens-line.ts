@@ -29,8 +29,8 @@ export type LensText =
       readonly isSpare?: true;
     }
   /**
-   * An unresolved lens, which reserves `columns`. Its data receives the field `room`: `columns` plus a share of the
-   * unused columns.
+   * An unresolved lens, whose title is computed later. It reserves `columns`. Its final width, which adds a share of
+   * the unused columns, is stored in `data.room`.
    */
   | { readonly data: object; readonly columns: number };
 
@@ -61,7 +61,7 @@ function fitLine(drafts: readonly LensDraft[]): CodeLens[] {
       : draft.isSpare
         ? 0
         : columnsOf(chosenTitles.get(draft));
-  // Each lens is counted with one separator, but the last lens has none, so the line gets one separator's width more.
+  // Each lens is counted with a separator, but the last lens has none. Add that width back.
   let freeColumns = drafts.reduce(
     (remaining, draft) => remaining - minColumns(draft),
     maxLensLineColumns + separatorColumns,

@@ -19,8 +19,8 @@ export function placeRows(rows: readonly LensRow[]): LensDraft[] {
     takenLines.add(start.line);
     return lenses.map((lens) => ({
       ...lens,
-      // A lens may carry a note that the client draws on the row's preferred line. `linesAbove` is the distance from
-      // the lens up to that line.
+      // A lens may carry a note, which the client draws on line `first` even if the row has moved down. `linesAbove` is
+      // the distance from the lens up to that line.
       ...('note' in lens && { note: { ...lens.note, linesAbove: start.line - first } }),
       range: { start, end: start },
     }));

@@ -21,15 +21,15 @@ export function planLenses(document: OpenDocument, reading: Reading): LensDraft[
   const plan = cluster && reading.analysis.plans.get(cluster);
   const root = asMap(document.file?.parsed.documents[0]?.root);
   if (plan === undefined || root === undefined || cluster?.fragment === true) return [];
-  // `data` is what `codeLens/resolve` receives, and its `cluster` is an index into the document's clusters. `columns`
-  // is the width that the lens reserves for its title.
   const lensAbove = (key: Place | undefined, question: PlanQuestion): LensDraft[] =>
     key === undefined
       ? []
       : [
           {
             range: toRange(key, reading.lines),
+            // `codeLens/resolve` receives this. `cluster` is an index into the document's clusters.
             data: { uri: document.uri, cluster: 0, plan: question },
+            // Reserve no width. The title gets a share of the line's unused columns.
             columns: 0,
           },
         ];

@@ -1,7 +1,4 @@
-/**
- * This module builds the sizing lenses. Each section of a topology, such as `tikv_servers`, gets one row of them. A
- * *safe count* is the number of nodes that is enough in most futures.
- */
+/** Builds the sizing lenses. Each section of a topology, such as `tikv_servers`, gets one row of them. */
 
 import type { Language } from '#core/base';
 import type { Analysis } from '#core/check';
@@ -25,6 +22,7 @@ export function sizingLensRows(session: Session, document: OpenDocument, reading
   const { analysis, lines } = reading;
   const command = { command: commands.showReport, arguments: [uri, 'capacity'] };
   const clusters = clustersWithSectionsIn(analysis, path);
+  // Request the *safe counts* from the worker: the numbers of nodes that are enough in most futures.
   if (clusters.some((cluster) => analysis.plans.has(cluster)))
     refreshLensesWith(session, document, 'safeCounts', {});
   return clusters.flatMap((cluster) => {

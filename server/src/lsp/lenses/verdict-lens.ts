@@ -49,9 +49,9 @@ export async function lensVerdict(
 }
 
 /**
- * Returns the title of one lens and the report's tab that it opens. `titles` has a verdict's alternative titles, from
- * the longest to the shortest. Two lenses share their combined width: the worse verdict gets the longest title that
- * leaves room for the other verdict's shortest.
+ * Returns the title of one lens, and the tab of the report that the lens opens. Each verdict has several titles, from
+ * long to short. If there are two lenses, they share their width, and the worse verdict chooses first: it takes its
+ * longest title that still leaves room for a title of the other verdict.
  */
 export function fitVerdict(
   verdict: Verdict,

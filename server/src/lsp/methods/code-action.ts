@@ -27,15 +27,18 @@ import { ruleAction } from './rule-action';
 /** The code action kind that applies all safe fixes of a file. "Fix all on save" requests this kind. */
 export const fixAllKind = `${CodeActionKind.SourceFixAll}.regionwise`;
 
-/** The data of an action without an edit, from which `codeAction/resolve` finds its fixes again. */
+/** Sent with an action in place of its edit. `codeAction/resolve` uses it to find the fix again. */
 interface FixReference {
   readonly uri: string;
   readonly revision: number;
-  /** The indexes of one finding and of its fix. If both this and `offeredAt` are absent, all safe fixes are meant. */
+  /**
+   * The index of a finding, and the index of one of its fixes. If this and `offeredAt` are absent, the action is "fix
+   * all".
+   */
   readonly chosen?: { readonly finding: number; readonly fix: number };
   /**
-   * Set for a fix that was offered away from its finding: the range at which it was offered. The action's title
-   * identifies the fix.
+   * The range at which the fix was offered, if that is not where its finding is. The action's title then identifies the
+   * fix.
    */
   readonly offeredAt?: Range;
 }
@@ -69,7 +72,10 @@ export function resolveCodeAction(session: Session, action: CodeAction): CodeAct
   return edit === undefined ? action : { ...action, edit };
 }
 
-/** Finds the changes of an action again. A closed file may have changed since, so the fix must still have its title. */
+/**
+ * Recomputes the changes of an action. A closed file may have changed since the action was offered, so the fix is used
+ * only if its title still matches.
+ */
 function changesOf(
   session: Session,
   document: OpenDocument,
@@ -107,8 +113,8 @@ function editOf(session: Session, document: OpenDocument, changes: readonly File
 }
 
 /**
- * Returns the quick fix for a fix that passes its check. The edit is deferred to `codeAction/resolve` if it is long,
- * or if it changes a closed file, which has no version to detect conflicts.
+ * Returns the code action for a fix, or none if the fix cannot be applied. A long edit is deferred to
+ * `codeAction/resolve`. So is an edit of a closed file, which has no version by which to detect conflicts.
  */
 function quickFix(
   session: Session,
@@ -165,7 +171,7 @@ function fixesFromElsewhere(
   );
 }
 
-/** Returns the fixes that ask, through `alsoAt`, to be offered in this range as well as at their finding. */
+/** Returns the fixes whose `alsoAt` touches this range. `alsoAt` lists where to offer a fix besides at its finding. */
 function offeredFixes(session: Session, document: OpenDocument, range: Range): ChosenFix[] {
   const reading = session.documents.read(document);
   const isInRange = (at: Place) =>
@@ -176,8 +182,7 @@ function offeredFixes(session: Session, document: OpenDocument, range: Range): C
     reading.analysis.allFindings.flatMap((one) => fixesInRange(one).map(() => one.at.block.path)),
   );
   if (paths.size === 0) return [];
-  // `unsorted` also has the findings that a comment silences, and those must offer no fix. So take the findings from
-  // `byFile`.
+  // Take the findings from `byFile`. `allFindings` also has those that a comment silences, which must offer no fix.
   return [...withFindingsOf(paths, reading.analysis).byFile.values()].flat().flatMap(fixesInRange);
 }
 
@@ -224,8 +229,8 @@ function quickFixes(
 }
 
 /**
- * Returns the "fix all" action. Its title counts the current safe fixes, but it also applies any that those fixes
- * reveal.
+ * Returns the "fix all" action. Its title counts the current safe fixes. Applying them may reveal more, which the
+ * action applies too.
  */
 function fixAllAction(session: Session, document: OpenDocument): CodeAction[] {
   const reading = session.documents.read(document);

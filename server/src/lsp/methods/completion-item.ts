@@ -1,4 +1,4 @@
-/** This module converts a completion of the core to an LSP item, using only the features that the client supports. */
+/** Converts a `Completion` from the core package to an LSP item, using only the features that the client supports. */
 
 import type { CompletionItem } from 'vscode-languageserver';
 import { type Language, sanitizeLine } from '#core/base';

@@ -4,8 +4,8 @@ import type { CompletionClient } from '../client';
 import type { OpenDocument } from '../documents/document';
 
 /**
- * The text that an item replaces. With separate ranges, `insert` ends at the cursor and `replace` at the end of the
- * word.
+ * The text that a completion replaces. It is one range, or two for the editor to choose from: `insert` ends at the
+ * cursor, and `replace` ends at the end of the word.
  */
 export type EditRange = NonNullable<NonNullable<CompletionList['itemDefaults']>['editRange']>;
 

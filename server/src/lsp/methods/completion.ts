@@ -94,8 +94,8 @@ function completionsAt(
 }
 
 /**
- * Returns the `data` value that the items of a list share by default. It is taken from the first configuration key,
- * because all such keys in one list have the same component and the same parent key.
+ * Returns the default `data` of a list's items, which the client sends back to resolve an item. It comes from the first
+ * configuration key: all such keys in one list have the same component and the same parent key.
  */
 function sharedData(offered: readonly Completion[], language: Language): CompletionData | undefined {
   const first = offered.find(({ config }) => config !== undefined);

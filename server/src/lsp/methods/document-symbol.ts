@@ -26,8 +26,8 @@ function clusterSymbols(cluster: Cluster, path: string, lines: LineIndex): Docum
     .filter(({ key }) => isIn(key, path))
     .map((section) => ({
       section,
-      // Use the start of the whole section, not of its key. For TiDB Operator v2, a section is a manifest, and its key
-      // is the object's name further down.
+      // A section can start before its `key`. With TiDB Operator v2, the section is a whole manifest and `key` is the
+      // object's name inside it.
       from: absolute(section.place).from,
       // The section's instances, grouped by their range in the file.
       instances: new Map<string, Instance[]>(),

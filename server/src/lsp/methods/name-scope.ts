@@ -1,5 +1,5 @@
 /**
- * This module chooses the files in which references and renames look for a *name*: a host, a label's key or value, or
+ * This module chooses the files that Find References and Rename search for a *name*: a host, a label's key or value, or
  * a PD member.
  */
 
@@ -32,8 +32,8 @@ export function analysisScope(session: Session, document: OpenDocument): NameSco
 }
 
 /**
- * Returns the scope of a rename: `analysisScope` plus all placement rules, policies and topologies in the folder,
- * open or not. The open texts are read after the last `await`, so that edits made from the scope match them.
+ * Returns the scope of a rename: `analysisScope` plus all placement rules, policies and topologies in the folder, open
+ * or not. Open documents are read after the last `await`, so the user's typing cannot make the scope stale.
  */
 export async function folderScope(session: Session, document: OpenDocument): Promise<NameScope> {
   const { documents, folderListings: folders } = session;

@@ -3,7 +3,10 @@ import type { Session } from '../session';
 import { folderScope } from './name-scope';
 import { nameUses, toLocations } from './name-uses';
 
-/** Answers `textDocument/references` for a host, a label's key or value, or a PD member, also in rules and policies. */
+/**
+ * Answers `textDocument/references` for a host, a label's key or value, or a PD member. The search includes placement
+ * rules and policies.
+ */
 export async function references(session: Session, params: ReferenceParams): Promise<Location[]> {
   const document = session.documents.get(params.textDocument.uri);
   if (document === undefined) return [];

@@ -91,8 +91,7 @@ function withEdited(
   edited: readonly EditedFile[],
   side: 'before' | 'after',
 ): InputFile[] {
-  // A file that is not among `files` is marked as `companion`, which here means that it is read only because another
-  // file needs it.
+  // A file that is missing from `files` gets the `companion` flag: it is read only because another file needs it.
   const changed = edited.flatMap(({ path, [side]: text }) =>
     text === null
       ? []

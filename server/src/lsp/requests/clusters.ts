@@ -33,7 +33,7 @@ export async function clusters(
   token: CancellationToken,
 ): Promise<ClustersAnswer> {
   const { documents, settings } = session;
-  // Fetch the settings of a closed file, because they choose the language.
+  // If the file is not open, fetch its editor settings first. They determine the language.
   if (documents.get(params.uri) === undefined) await settings.fetch(params.uri);
   const answer = await documents.withDocument(params.uri, (document) =>
     clustersOf(session, document, params, token),
@@ -115,7 +115,7 @@ async function clustersOf(
   };
 }
 
-/** Returns those of the editor's displayed simulations that apply to this cluster. */
+/** Filters the simulations shown in the editor down to those of this cluster. */
 export function simulationsOfCluster(
   { documents }: Session,
   cluster: Cluster,

@@ -1,6 +1,5 @@
 /**
- * This module builds the menu of *Simulate Failure…*. A *part* is something that can fail, such as a zone, a machine
- * or a process.
+ * Builds the menu of *Simulate Failure…*. A *part* is something that can fail, such as a zone, a machine or a process.
  */
 
 import { type Language, sanitizeLine, type Template, tr, translate } from '#core/base';
@@ -46,8 +45,8 @@ export function failureChoices(session: Session, { uri, shown: displayedRun }: M
 }
 
 /**
- * Returns the parts that are down in the simulation that the editor displays. They come from the first cluster that
- * has any. Parts that are no longer in the files are dropped.
+ * Returns the parts that are down in the displayed simulation. If several clusters have such parts, only the first
+ * counts. Parts that are no longer in the files are dropped.
  */
 function partsDown(
   clusters: readonly Cluster[],

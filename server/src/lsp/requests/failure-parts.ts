@@ -1,7 +1,7 @@
 /**
- * This module lists the *parts* of a cluster that can fail, each once and with a readable name. A part is a failure
- * domain, such as a zone, a machine or a process, or it is TiFlash's bucket on S3. Its `path` is its name in the
- * syntax of `--fail`.
+ * Lists the *parts* of a cluster that can fail, each once and with a readable name. A part is either a failure domain
+ * (such as a zone, a machine or a process) or TiFlash's S3 bucket. A part's `path` is the value that `--fail` takes for
+ * it.
  */
 import {
   formatIn,
@@ -127,8 +127,8 @@ function bucketPart(language: Language): FailurePart {
 }
 
 /**
- * Merges the machine-level and process-level domains that have the same nodes. A zone is not merged with its only
- * machine, because nodes of unknown location may be in the zone but not on the machine.
+ * Names the domains. If a host, a machine or a process cover the same nodes, they become one entry. A zone stays
+ * separate from its only machine, because nodes of unknown location may be in the zone but not on the machine.
  */
 function nameEachOnce(domains: readonly DomainChoice[], language: Language): NamedDomain[] {
   const isMachineOrProcess = ({ level }: DomainChoice) =>

@@ -12,9 +12,9 @@ import { type Session, sessionLanguage } from '../session';
 const pastedTextName = tr('pasted text');
 
 /**
- * Answers `regionwise/import` with the files that `regionwise import` would create for a pasted text. If `into` is
- * the URI of an earlier import of the same cluster, answers with the changes to its files instead. With `quiet`,
- * unrecognised text gives null instead of a problem.
+ * Answers `regionwise/import` with the files that `regionwise import` would create for a pasted text. `into` may be the
+ * URI of an earlier import of the same cluster; the answer then updates those files. With `quiet`, unrecognised text
+ * gives null instead of a problem.
  */
 export async function importText(
   session: Session,
@@ -43,7 +43,7 @@ export async function importText(
   };
 }
 
-/** Returns the current texts of the topology or plan at a URI, and of the files that belong to it by name. */
+/** Reads the current files of an earlier import, given the URI of its topology or its plan. */
 async function earlierImport({ documents }: Session, uri: string): Promise<EarlierImport | undefined> {
   const name = documents.pathOf(uri).split('/').at(-1) ?? '';
   if (!/\.ya?ml$/i.test(name) || uri.startsWith('untitled:')) return undefined;

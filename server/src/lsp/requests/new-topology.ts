@@ -4,9 +4,9 @@ import type { NewTopologyParams } from '../../protocol/requests';
 import { type Session, sessionLanguage } from '../session';
 
 /**
- * Answers `regionwise/newTopology` with the next question about a new cluster, or with its files once all are
- * answered. With `design`, the questions are about the workload, and the result may be a `wish`: the parameters for a
- * search for designs.
+ * Answers `regionwise/newTopology` with the next question about a new cluster. After the last question, returns the
+ * cluster's files. If `params.design` is set, the questions are about the workload, and the result may be a `wish`: the
+ * parameters of a design search.
  */
 export function newTopology(session: Session, params: NewTopologyParams): WizardAnswer {
   const { answers, name, taken: takenFileNames, design, plan: planUri } = params;

@@ -13,9 +13,9 @@ import { planFileOf } from './new-plan';
 import { writablePlan } from './plan-questions';
 
 /**
- * Answers `regionwise/planForm` with the form for a cluster's plan, and the edit that writes the form's inputs. The
- * inputs are always written into `base`, the plan's text when the form was opened, so that a cleared input leaves no
- * trace.
+ * Answers `regionwise/planForm`. Returns the form for a cluster's plan, and an edit that writes the form's inputs into
+ * the plan. The inputs are always applied to `base`, the plan's text from when the form was opened, so clearing an
+ * input undoes its change.
  */
 export async function planForm(
   session: Session,
@@ -35,8 +35,7 @@ export async function planForm(
   if (document === undefined) return { message: format(messages.saveWhole) };
   const reading = session.documents.read(document);
   const { analysis } = reading;
-  // Also search the clusters of the other analysed files, because a scenario's report shows the cluster of its
-  // topology.
+  // Also search the other analysed files. The document may be a scenario, whose cluster is defined in a topology file.
   const allClusters = [...reading.clusters, ...analysis.clusters];
   const clusterReading = {
     ...reading,

@@ -1,6 +1,6 @@
 /**
- * This module fills a cluster's plan through questions. Each request carries all answers so far, and gets the next
- * question, the edit that writes the answers, or a message that there is nothing to write.
+ * This module fills a cluster's plan through questions. Each request carries all answers so far. The response is the
+ * next question, an edit that writes the answers, or a message that there is nothing to write.
  */
 
 import { changeBetween, formatIn, type Language, LineIndex, render, tr, translate } from '#core/base';
@@ -64,7 +64,7 @@ export function writablePlan(
   language: Language,
 ): PlanUnchanged | { readonly file: PlanFile; readonly before: string | undefined; readonly text: string } {
   const format = formatIn(language);
-  // Without a plan file, the reason may be an unread file that blocks all answers on the cluster (`refusingFile`).
+  // If `file` is missing, the cause may be another file that could not be read and blocks all answers on the cluster.
   const refusal =
     file === undefined
       ? cluster && refusingFile(cluster, analysis)?.reason

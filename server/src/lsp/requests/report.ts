@@ -56,8 +56,8 @@ export async function makeReport(
   const jobParams = {
     path,
     language: languageOf(session, uri),
-    // Give the page the URIs of the files if the client does not run the commands itself. Such a client has no view
-    // for the page, so the server opens it in a browser, where links need URIs.
+    // A client that does not run the commands itself cannot show the page either. The server then opens the page in a
+    // browser, where links to files need URIs.
     ...(session.client.runsCommands ? {} : { links: fileUrisByPath(session, document) }),
     ...options,
   };

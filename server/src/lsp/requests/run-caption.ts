@@ -35,7 +35,7 @@ export function captionOf(
   const count = failedNames.length;
   const partsText =
     count > maxNamedParts ? format(messages.many, { count }) : joinList(failedNames, language);
-  // `run.fail` says what fails, as `--fail` does. A run that has it is named after the failed parts.
+  // If the run has a `--fail` value, name it after the failed parts.
   const name = sanitizeLine(run.fail === undefined ? runName(run) : partsText);
   const verdict = shortHeadline.replace(firstCapital, (letter) => letter.toLowerCase());
   const verdictNamesAllParts =

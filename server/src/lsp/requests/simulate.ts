@@ -1,7 +1,7 @@
 /**
- * This module simulates for the editor. A `Run` holds the parameters of one simulation. The answer has the verdict,
- * the report, and *outcome lines*: short texts that the editor draws after the lines of instances and of a scenario's
- * expectations.
+ * Runs simulations for the editor. A `Run` holds the parameters of one simulation. The answer has the verdict, the
+ * report, and *outcome lines*. An outcome line is a short text that the editor shows beside an instance in a topology,
+ * or beside an expectation in a scenario.
  */
 
 import type { CancellationToken } from 'vscode-languageserver';
@@ -40,7 +40,7 @@ export async function answerSimulate(
 ): Promise<SimulateAnswer | null> {
   const { uri, fail, scenario } = params;
   if (scenario === undefined && session.documents.get(uri) === undefined) return null;
-  // Fetch the settings of a closed file, because they choose the language.
+  // The language depends on the file's settings, which must be fetched if the file is not open.
   if (session.documents.get(uri) === undefined) await session.settings.fetch(uri);
   const language = languageOf(session, uri);
   const progressMessage =
@@ -63,7 +63,10 @@ function notFound(session: Session, uri: string, run: Run): SimulateAnswer {
   };
 }
 
-/** Calls `use` with the document to simulate. A scenario is read as its own document, because it names its files. */
+/**
+ * Calls `use` with the document to simulate. If the run has a scenario, this is the scenario file, because that file
+ * names the cluster's files. Otherwise it is the document at `uri`.
+ */
 async function withRunDocument<T>(
   { documents }: Session,
   uri: string,
@@ -74,7 +77,7 @@ async function withRunDocument<T>(
   return open === undefined ? documents.withDocument(scenario ?? uri, use) : use(open);
 }
 
-/** Runs the simulation, then the one to compare it with, if any, and builds the report. Returns null if cancelled. */
+/** Runs the simulation and an optional second one for comparison, then builds the report. Returns null if cancelled. */
 async function simulateAndReport(
   session: Session,
   document: OpenDocument,

@@ -3,7 +3,7 @@ import { namedTopologies } from '../documents/neighbours';
 import type { Session } from '../session';
 import { clustersOfDocument } from '../work/document-clusters';
 
-/** Answers `regionwise/topology` with the file of the cluster that a document belongs to. */
+/** Answers `regionwise/topology`: returns the URI of the topology file to which a document belongs. */
 export function findTopology({ documents }: Session, { uri }: TopologyParams): TopologyAnswer {
   const document = documents.get(uri);
   if (document === undefined) return null;

@@ -15,9 +15,9 @@ const messages = {
 };
 
 /**
- * Answers `regionwise/whatIf` with the report's *Capacity* tab as it would be with other values. `form` is the id of
- * the page's element that has the controls. If `stage` is set, only a part of the answer is computed, which is
- * faster. Returns null if the request is cancelled, or if the document is closed.
+ * Answers `regionwise/whatIf`: returns the report's *Capacity* tab, computed with the values that the user is trying.
+ * `form` is the id of the HTML element that holds the controls. `stage` selects a part of the answer, which is faster
+ * to compute than the whole. Returns null if the request is cancelled or the document is closed.
  */
 export async function whatIf(
   session: Session,
@@ -53,8 +53,8 @@ export function validateWhatIf(
 ): { readonly cluster: Cluster; readonly wanted: Wanted } | { readonly problem: string } {
   const format = formatIn(language);
   const clusterPaths = cluster && [...filesAbout(cluster, analysis), planPath(cluster.path)];
-  // If the cluster no longer exists, its files are unknown. Only the document itself is checked then, and not its
-  // related files, which are marked as `companion`.
+  // Look for a syntax error in the cluster's files. If the cluster no longer exists, look only in the document itself.
+  // (`file.companion` is true for the document's related files.)
   const brokenFile = analysis.files.find(
     (file) => fileHasSyntaxError(file) && (clusterPaths?.includes(file.path) ?? !file.companion),
   );

@@ -14,8 +14,8 @@ declare const MessageChannel: new () => {
 };
 
 /**
- * Runs the program that handles slow jobs. In a browser the server is itself a web worker, and this is a second one
- * that it starts.
+ * Runs the program that handles slow jobs. In a browser, the language server is itself a web worker. It starts a second
+ * worker, which runs this function.
  */
 export function work(Program: typeof WorkerProgram): void {
   const host = { defer: deferByMessage(), nowMs: () => performance.now() };

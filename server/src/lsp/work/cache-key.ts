@@ -13,8 +13,8 @@ function jsonWithoutPlaces(value: object): string {
 }
 
 /**
- * Replaces a YAML node by its content, so that its place is not serialised. A cluster stores its settings as such
- * nodes. Only places and YAML nodes have a `block`, and a bare place becomes undefined.
+ * Removes the places from a value. A YAML node, such as a cluster's settings, becomes its content, and a bare place
+ * becomes undefined. Both are recognised by their `block` field.
  */
 function contentOf(value: unknown): unknown {
   if (value instanceof Map || value instanceof Set) return [...value];

@@ -13,8 +13,8 @@ import { withoutCommandLineAdvice } from '../../report/sentences';
 import type { JobParams } from './job-params';
 
 /**
- * The files of the deployed cluster. `files` has exactly these files. `folder` has all candidate files of the
- * document's folder at a git revision, from which the document and its related files are picked.
+ * The files of the deployed cluster, in one of two forms. `files` lists them exactly. `folder` is the document's folder
+ * at a git revision, and the document and its related files are picked from it.
  */
 export type DeployedFiles =
   | { readonly files: readonly InputFile[]; readonly isFromDumps?: true }
@@ -53,8 +53,8 @@ export const noChange: ChangeLensTexts = { phrases: [], priceTag: [] };
  */
 export function* difference(_: Analysis, params: ChangeJobParams): Generator<unknown, ChangeLensTexts> {
   const { today, wanted, language } = params;
-  // Against a version in git, the files are first compared without the dumps. If they are equal, any difference comes
-  // from the dumps. That is drift and not an edit, so it is left to the findings.
+  // If the deployed side comes from git, first compare the sides without the dumps. If they are then equal, the user
+  // has edited nothing, and only the running cluster has drifted. The findings report that instead.
   const wantedWithoutDumps = wanted.filter(({ state: isDump }) => isDump !== true);
   const comparesGitWithDumps = 'folder' in today && wantedWithoutDumps.length < wanted.length;
   const comparisonWithoutDumps = comparesGitWithDumps

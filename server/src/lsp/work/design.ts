@@ -13,7 +13,7 @@ import { PartialAnswer } from './partial-answer';
 
 export interface DesignJobParams extends JobParams {
   readonly platform: Platform | undefined;
-  /** The values that the user has changed in the page's form of the plan. Undefined if the page has no form. */
+  /** The page may have a form for editing the plan. These are the changed values, or undefined if there is no form. */
   readonly inputs: Readonly<Record<string, string>> | undefined;
   /** True to return the form without a search. */
   readonly onlyForm: boolean;
@@ -57,7 +57,7 @@ function designsOf({ result, files }: Designed, { language }: JobParams): Design
     const { name, cost, survives, holds } = designWords(shownDesign, result, language);
     return {
       label: name,
-      // `survives` names the largest failure that the design survives. `holds` says how likely its nodes are enough.
+      // `survives` names the largest failure that the design survives. `holds` is the chance that its nodes are enough.
       detail: [cost, survives, holds].join(' · '),
       files: (files[result.designs.indexOf(shownDesign)] ?? []).map(({ path, text }) => ({
         name: path,

@@ -24,7 +24,7 @@ import { fragmentOnlyProblem } from './part-only';
 /** The parameters of a simulation. If `scenario` is set, `path` is the scenario file. */
 export interface SimulationJobParams extends JobParams, Run {}
 
-/** A simulation's result or problem. `played` is the text that `regionwise simulate --format json` prints. */
+/** A simulation's result or problem. `played` is the result, as `regionwise simulate --format json` prints it. */
 export type FailureAnswer = { readonly played: string } | { readonly problem: string };
 
 /** A `FailureAnswer` whose result also has the id of the simulated cluster. */

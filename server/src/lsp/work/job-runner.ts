@@ -28,7 +28,6 @@ export interface JobRequest<W extends JobName> {
 }
 
 interface PendingJob {
-  /** The request that started the job. */
   readonly order: JobRequest<JobName>;
   /** Resolves the caller's promise. The answer is undefined if the job was cancelled or the worker ended unexpectedly. */
   readonly settle: (answer: unknown) => void;
@@ -182,8 +181,8 @@ export class JobRunner {
 }
 
 /**
- * Returns the key under which a newer request replaces an older one. Requests about different clusters, or different
- * lenses of a plan, have different keys.
+ * Returns a key for a request. A new request replaces an older one with the same key. Requests about different
+ * clusters, or about different lenses of a plan, have different keys.
  */
 function replacementKey({ job, params, document, purpose }: JobRequest<JobName>): string {
   const scope = ['cluster' in params && params.cluster, 'question' in params && params.question];

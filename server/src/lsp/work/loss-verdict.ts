@@ -26,7 +26,7 @@ export function* lossVerdict(
     if (unrenderedOutcome === undefined) continue;
     const outcome = rendered<AnswerOutcome>(unrenderedOutcome, language);
     const { status, headline } = withErrors({ outcome }, cluster, analysis, language).outcome;
-    // Only a simulation can check the objective for the recovery time (`rto`), so a tick would be premature.
+    // Only a simulation can check the objective for the recovery time (`rto`), so a ✓ would be premature.
     const needsSimulation = status === 'ok' && plan?.objectives.rto !== undefined;
     return needsSimulation
       ? { status: 'unknown', mark: '…', headline }

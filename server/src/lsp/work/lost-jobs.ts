@@ -6,8 +6,8 @@ import type { JobRequest } from './job-runner';
 import type { JobName } from './jobs';
 
 /**
- * Tells the user that the worker thread ended with unfinished jobs. The message names a job that the user started, if
- * there is one. In that case the client is also told to request its lenses again, because their jobs may be lost too.
+ * Tells the user that the worker thread ended with unfinished jobs. If the user started one of them, the message names
+ * that job, and the client is told to refresh its lenses, whose jobs may be lost too.
  */
 export function reportLostJobs(
   session: Session,

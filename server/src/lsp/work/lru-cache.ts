@@ -1,4 +1,4 @@
-/** A least-recently-used cache for answers that generators compute. A key must cover all inputs of its answer. */
+/** A least-recently-used cache whose answers are computed by generators. A key must cover all inputs of its answer. */
 export class LruCache<T> {
   private readonly answers = new Map<string, T>();
   private readonly computations = new Map<string, Promise<void>>();

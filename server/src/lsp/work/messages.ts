@@ -5,7 +5,7 @@ import type { JobName, JobParamsOf } from './jobs';
 
 /**
  * The marker that makes the server's bundle run as the worker. It is an argument in Node, and the URL's fragment in a
- * browser. A web worker's `name` cannot be used, because the bundle defines global variables of its own.
+ * browser. A web worker's global `name` cannot carry it, because the bundle's own globals may overwrite that.
  */
 export const workerName = 'regionwise-worker';
 

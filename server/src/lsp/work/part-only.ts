@@ -13,7 +13,10 @@ const messages = {
   ),
 };
 
-/** Returns the reason why no failure can be simulated if all clusters are fragments, and otherwise undefined. */
+/**
+ * Returns a message that explains why fragments cannot be simulated. Returns undefined unless all clusters are
+ * fragments.
+ */
 export function fragmentOnlyProblem(clusters: readonly Cluster[], language: Language): string | undefined {
   const [first] = clusters;
   if (first === undefined || clusters.some(({ fragment }) => !fragment)) return undefined;

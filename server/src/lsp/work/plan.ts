@@ -1,4 +1,4 @@
-/** This module has the background job that answers the lenses of a plan. */
+/** Defines the background job that computes the lenses of a plan. */
 
 import { judgingObjectives, type NamedObjectiveJudgement, survivalOutcome } from '#core/answers';
 import { render } from '#core/base';

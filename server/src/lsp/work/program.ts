@@ -23,7 +23,7 @@ export class WorkerProgram {
   private texts: ReadonlyMap<string, string> = new Map();
   /** The most recent analysis, whose unchanged blocks the next one reuses. */
   private previous: Analysis | undefined;
-  /** The last analysis that ran the rules (key `true`) and the last that did not. They are reused if no file has changed. */
+  /** The last analysis with the rules (key `true`) and without them (`false`). Each is reused while no file changes. */
   private readonly analysisCache = new Map<boolean, CachedAnalysis>();
 
   constructor(

@@ -43,10 +43,7 @@ export interface BuiltReport {
   readonly failure?: {
     readonly sentence: string;
     readonly ok: boolean;
-    /**
-     * The outcome of each instance, which the editor draws after the instance's line. Lines are counted from 0 within
-     * their file.
-     */
+    /** The outcome of each instance, which the editor shows beside the instance in its file. Line numbers start at 0. */
     readonly lines: readonly (OutcomeLine & { readonly path: string })[];
   };
 }

@@ -8,7 +8,7 @@ import { LruCache } from './lru-cache';
 import type { VerdictJobParams } from './verdict';
 
 export interface TakeDownsJobParams extends VerdictJobParams {
-  /** The failure domains that are down in the simulation that the editor displays, in the syntax of `--fail`. */
+  /** The failure domains that are down in the editor's current simulation, in the syntax of `--fail`. */
   readonly fail: readonly string[];
 }
 

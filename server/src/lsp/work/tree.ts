@@ -14,8 +14,8 @@ export interface TreeJobParams
     Pick<TreeOptions, 'down' | 'scenarios' | 'takeDowns'> {}
 
 /**
- * Returns the side bar's row for a cluster, with its overall verdict, which is the worse of survival and capacity.
- * The first child row has the other of these two verdicts. The rest are the cluster's failure domains and scenarios.
+ * Returns the side bar's row for a cluster. A cluster has a survival verdict and a capacity verdict. The row shows the
+ * worse one, and its first child shows the other. The remaining children are the failure domains and scenarios.
  */
 export function* tree(analysis: Analysis, params: TreeJobParams): Generator<unknown, TreeRow | undefined> {
   const { path } = params;

@@ -27,10 +27,7 @@ export interface Verdict extends Omit<LensAnswer, 'markdown'> {
    * have no tick.
    */
   readonly isPending?: boolean;
-  /**
-   * The verdict that the headline does not show: on capacity if the headline is about survival, and otherwise on
-   * survival. Absent if capacity is unknown.
-   */
+  /** The verdict on survival or on capacity, whichever the headline does not show. Absent if capacity is unknown. */
   readonly other?: OtherVerdict;
 }
 
@@ -84,7 +81,7 @@ export function* verdict(
   };
 }
 
-/** Returns the second verdict. A passing verdict has no mark, so that a tick never appears beside a worse verdict. */
+/** Builds `Verdict.other`. Its titles have no mark if it passes, so that a tick never appears beside a worse verdict. */
 function otherVerdict(
   { status, headline, short: shortHeadline = headline }: Headline,
   tab: 'capacity' | 'failures',

@@ -15,21 +15,21 @@ export interface WhatIfJobParams extends JobParams {
   /** The id of the page's element that has the controls. */
   readonly form: string;
   /**
-   * If set, only a quick part is computed: `bars` has only the budget bars, and `verdict` omits the slow safe node
-   * counts.
+   * Limits the job to a quick part. `bars` computes only the budget bars. `verdict` computes everything except the safe
+   * node counts, which take long to find.
    */
   readonly stage: WhatIfStage | undefined;
 }
 
 /**
- * A cache for the most recent cluster. Its files do not change while a slider is dragged, so its present state is
- * computed once.
+ * Caches the `WhatIf` of the most recent cluster. The files do not change while a slider is dragged, so the baseline of
+ * the comparison is computed only once.
  */
 let trialCache: { readonly inputs: readonly unknown[]; readonly trial: WhatIf } | undefined;
 
 /**
- * Returns the HTML of the parts of the report's *Capacity* tab as they would be with other values. Returns undefined
- * if the files lack the cluster.
+ * Returns the HTML with which the report's *Capacity* tab shows the effect of the `wanted` values. Returns undefined if
+ * the files lack the cluster.
  */
 export function* whatIf(
   analysis: Analysis,

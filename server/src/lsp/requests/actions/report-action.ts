@@ -72,15 +72,16 @@ function askAction(
 }
 
 /**
- * Returns the edit of a quick fix, if the current texts still have exactly that fix. `digest` is the hash of the fix
- * on the page.
+ * Returns the edit of a quick fix. `digest` is the hash of the fix that the report shows. The current files must still
+ * produce exactly that fix.
  */
 function fixAction(target: ActionTarget, { path, code, digest }: FixAction): ReportActionAnswer {
   const analysis = withFindingsOf(new Set([path]), target.reading.analysis);
   const findings = (analysis.byFile.get(path) ?? []).filter((finding) => finding.code === code);
   for (const finding of findings) {
     const result = toFindingResult(finding, analysis);
-    // The digest is that of a rendered fix. Find that fix first, and then the finding's own fix with the same title.
+    // The digest was computed from the fix's rendered form. Find that form first, then look up the original fix by its
+    // title.
     const matchingFix = result.fixes.find((renderedFix) => fixDigest(result, renderedFix) === digest);
     const fix = finding.fixes.find(({ title }) => render(title, analysis.language) === matchingFix?.title);
     const checked = fix && checkFixes([{ finding, fix }], analysis);
@@ -92,8 +93,8 @@ function fixAction(target: ActionTarget, { path, code, digest }: FixAction): Rep
 const exampleAddressesText = tr('The new nodes have example addresses. Replace them in {files}.');
 
 /**
- * Returns the edit of *Add to topology*, if the current texts still need the nodes that the page shows. `digest` is
- * the hash of the edits on the page.
+ * Returns the edit of *Add to topology*. `digest` is the hash of the edits that the report offers. The current files
+ * must still produce exactly those edits.
  */
 function orderAction(target: ActionTarget, { digest }: OrderAction): ReportActionAnswer {
   const { cluster, reading, language } = target;

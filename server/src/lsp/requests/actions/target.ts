@@ -1,7 +1,4 @@
-/**
- * This module has what all buttons of the report share: their target, and the answer that carries an edit to the
- * client.
- */
+/** Helpers for handling a click on any button of the report. */
 
 import { type FileChange, formatIn, joinList, type Language, render, type Template, tr } from '#core/base';
 import type { Cluster } from '#core/input';
@@ -17,7 +14,7 @@ import { knownTextAt } from '../new-plan';
 export interface ActionTarget {
   readonly session: Session;
   readonly document: OpenDocument;
-  /** The reading of the current texts. */
+  /** The analysis of the document's current text. */
   readonly reading: Reading;
   /** Undefined if the files no longer have the cluster of the button. */
   readonly cluster: Cluster | undefined;
@@ -40,9 +37,8 @@ const messages = {
 };
 
 /**
- * Returns the answer that carries changes to the client. A change to a plan that does not exist yet creates the plan.
- * In the last argument, `done` overrides the message of success, and `open` overrides the label of the button that
- * opens the file.
+ * Returns the response that asks the client to apply these changes. If a changed plan does not exist yet, it is
+ * created. The option `done` overrides the success message, and `open` overrides the label of the Open button.
  */
 export function editAnswer(
   { session, reading, language }: ActionTarget,

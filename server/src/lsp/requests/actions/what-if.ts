@@ -19,9 +19,9 @@ const messages = {
 };
 
 /**
- * Returns the edit for the *Apply* button of *What if*. If it changes the topology, the answer also has a `rollout`:
- * the texts before and after, from which the client requests the steps to deploy the change. Otherwise it has a note
- * that nothing needs deploying.
+ * Returns the edit for the *Apply* button of *What if*. If the edit changes the topology, the answer also has a
+ * `rollout` with the old and new file texts. The client uses them to request the deployment steps. Otherwise the answer
+ * has a note that nothing needs deploying.
  */
 export function whatIfAction(target: ActionTarget, action: WhatIfAction): ReportActionAnswer {
   const { reading, language } = target;
