@@ -13,7 +13,7 @@ export interface ClustersParams {
   readonly uri: string;
   /** True to also request the tree of each cluster, which takes longer. */
   readonly withTrees?: boolean;
-  /** The simulations that the client displays. The trees show their nodes as down. */
+  /** The simulations that the client displays. The trees mark the nodes that are down in these simulations. */
   readonly simulated?: readonly SimulatedDown[];
   /** The scenario verdicts of an earlier answer. Pass them only if no file has changed since. */
   readonly judged?: JudgedScenarios | undefined;

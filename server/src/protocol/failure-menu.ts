@@ -5,7 +5,7 @@
 import type { DomainsAnswer, DomainsParams, Run } from './requests';
 
 export interface MenuParams extends DomainsParams {
-  /** The parameters of the simulation that the client displays. The menu lists its failed parts in `down`. */
+  /** The parameters of the simulation that the client displays. The menu lists that simulation's failed parts as down. */
   readonly shown?: Run | undefined;
 }
 
@@ -78,7 +78,10 @@ export function kindsFor({ kinds }: FailureMenu, parts: readonly FailurePart[]):
   return kinds.filter(({ needsStores }) => !needsStores || parts.every(({ hasStores }) => hasStores));
 }
 
-/** Returns the clusters to choose from first, since a failure affects only one. Empty if the document has one cluster. */
+/**
+ * Returns the ids of the document's clusters, or an empty list if it has only one. A failure affects a single cluster,
+ * so the user must choose one first.
+ */
 export function clustersIn({ parts }: FailureMenu): string[] {
   return [...new Set(parts.flatMap(({ cluster }) => cluster ?? []))];
 }

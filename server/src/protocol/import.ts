@@ -9,8 +9,8 @@ export interface ImportParams {
   /** True to receive null instead of a problem for unrecognised text. This suits a client that asks after every paste. */
   readonly quiet?: boolean;
   /**
-   * The URI of a topology or a plan. If an earlier import of the same cluster created that file, the text is merged
-   * into that import's files.
+   * The URI of an existing topology or plan to add the text to. It takes effect only if the file came from an earlier
+   * import of the same cluster.
    */
   readonly into?: string;
 }
@@ -33,8 +33,8 @@ export type ImportAnswer =
   | { readonly problem: string }
   | {
       /**
-       * The files to write. The topology comes first, or the plan if the text has no nodes. With `isAddition`, only
-       * changed files are listed.
+       * The files to write. The first is the topology, or the plan if the text has no nodes. If the text was added to
+       * an existing cluster, only changed files are listed.
        */
       readonly files: readonly ChangedFile[];
       /** True if the text was added to the cluster of `into`. File names are then relative to that cluster's folder. */

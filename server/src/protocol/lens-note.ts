@@ -6,9 +6,6 @@ export interface LensNote {
   readonly status: 'warning' | 'failed';
   /** The text, with its mark. */
   readonly text: string;
-  /**
-   * How many lines the key is above the line that the lens is attached to. It is 0 unless other lenses took the key's
-   * line.
-   */
+  /** The number of lines from the lens up to the section's key. It is 0 unless other lenses pushed this lens down. */
   readonly linesAbove: number;
 }

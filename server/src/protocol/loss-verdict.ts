@@ -11,8 +11,8 @@ export interface LossVerdictParams extends Pick<Run, 'fail' | 'cluster'> {
 }
 
 /**
- * The headline of the verdict. The answer is null if the failing domains are not found, or if only a simulation can
- * judge them.
+ * The response. The server sends null instead if it cannot find the failure domains in `fail`, or if only a simulation
+ * can judge their loss.
  */
 export interface LossVerdict {
   /** The status. It is `unknown` instead of `ok` while an objective still needs a simulation. */

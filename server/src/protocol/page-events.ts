@@ -1,7 +1,6 @@
 /**
- * This module has event functions for the scripts that run in a report page: the report's own, and those that an
- * editor adds. An editor replaces ("swaps") parts of an open page, so scripts listen on the document and do not keep
- * references to elements.
+ * Event helpers for all scripts that run in a report page, including the scripts that an editor adds. An editor can
+ * replace ("swap") parts of an open page, so scripts listen on the document and keep no references to elements.
  */
 
 /** The event that the document receives after parts of the page have been replaced. */

@@ -3,9 +3,9 @@
 import type { ActionEdit } from './report-action';
 
 /**
- * Requests the form for the plan of a document's cluster, and the edit that writes the form's inputs. The client
- * applies the edit and asks again. Once no edit is left, the page also shows the cluster's verdict. The server writes
- * no files and keeps no state.
+ * Requests a form for editing the plan of a document's cluster. The answer also has an edit that writes the user's
+ * inputs into the plan. The client applies the edit and asks again. Once the plan matches the inputs, the form's page
+ * also shows the cluster's verdict. The server writes no files and keeps no state.
  */
 export const planFormRequest = 'regionwise/planForm';
 
@@ -16,8 +16,8 @@ export interface PlanFormParams {
   /** The fields that the user has changed, by name. */
   readonly inputs?: Readonly<Record<string, string>>;
   /**
-   * The plan's text when the form was opened, as the first answer gave it in `base`. All inputs are written into this
-   * text, so a cleared input leaves no trace.
+   * The plan's text when the form was opened, copied from `base` in the first answer. Each request applies all inputs
+   * to this original text, so a cleared input leaves no trace.
    */
   readonly base?: string | undefined;
   /** The plan keys whose fields are highlighted. The first receives the focus. */

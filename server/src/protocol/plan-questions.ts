@@ -1,14 +1,14 @@
 /**
- * This module defines the request behind *Size this cluster…* that asks one question at a time. It is for clients
- * that cannot show the form of `regionwise/planForm`.
+ * Defines the request with which the command *Size this cluster…* asks its questions one at a time. It is the fallback
+ * for clients that cannot show a whole form (`regionwise/planForm`).
  */
 import type { TopologyQuestion } from './requests';
 
 /**
- * Requests the next question about a fact that the files of a document's cluster lack. The client adds the user's
- * answer to `answers` under the question's `id`, which is a plan key, and sends the request again. For an invalid
- * answer, the server returns the same question with a `problem`, so a client can validate text during typing. The
- * server writes no files and keeps no state.
+ * Requests the next question about a fact that is missing from the cluster's files. The client stores the user's answer
+ * in `answers` under the question's `id` (a plan key), and repeats the request. If an answer is invalid, the server
+ * returns the same question with a `problem`, so a client can validate text as the user types. The server writes no
+ * files and keeps no state.
  */
 export const planQuestionsRequest = 'regionwise/planQuestions';
 

@@ -1,9 +1,9 @@
 import type { Run } from './requests';
 
 /**
- * Returns the parameters of a simulation for a command's arguments. `fail` says what fails and `how` the kind of
- * failure, as the flags of the same names do. Returns undefined if `fail` is neither a string nor a non-empty list of
- * strings.
+ * Converts the arguments of an editor command to the parameters of a simulation. `fail` and `how` mean the same as the
+ * flags `--fail` (what fails) and `--how` (the kind of failure). Returns undefined unless `fail` is a string or a
+ * non-empty list of strings.
  */
 export function runFromArguments(fail: unknown, cluster?: unknown, how?: string): Run | undefined {
   const items: readonly unknown[] = Array.isArray(fail) ? fail : [fail];

@@ -43,7 +43,10 @@ interface ZonesAction {
   readonly kind: 'zones';
 }
 
-/** The action that asks for plan keys. A client that can show pages opens `regionwise/planForm` instead of sending this. */
+/**
+ * The action that asks the user for the values of plan keys. If the client can show web pages, it requests
+ * `regionwise/planForm` instead of sending this action.
+ */
 export interface AskAction {
   readonly kind: 'ask';
   /** The keys to ask for. The default is all keys that sizing lacks. */
@@ -60,13 +63,13 @@ export interface ActionEdit {
   /** A `WorkspaceEdit`, to be applied as one step. */
   readonly edit: { readonly documentChanges: readonly (NewDocument | DocumentEdit)[] };
   /**
-   * The text that the edits of each closed file are based on, by URI. The client must not apply them to a different
-   * text.
+   * For each closed file, by URI: the text on which its edits are based. The client must not apply the edits to a
+   * different text.
    */
   readonly closedTexts: Readonly<Record<string, string>>;
   /**
-   * The texts that the client shows afterwards, in the document's language. `done` and `refused` say whether the edit
-   * was applied. `undo` and `open` label buttons, and `notUndone` says that undoing was not possible.
+   * The texts that the client shows afterwards, in the document's language. It shows `done` if the edit was applied,
+   * and `refused` if not. `undo` and `open` are button labels, and `notUndone` says that undoing was not possible.
    */
   readonly words: Readonly<Record<'done' | 'refused' | 'undo' | 'open' | 'notUndone', string>> & {
     /** A sentence about the edit's effect on the cluster, shown after `done`. */

@@ -124,7 +124,10 @@ export interface NewPlanAnswer {
   readonly focus?: { readonly text: string; readonly offset: number };
 }
 
-/** Requests the scenarios for a document's cluster: the scenario files in its folder that name it, and the built-in ones. */
+/**
+ * Requests the scenarios for a document's cluster: the built-in ones, and any scenario file in the same folder that
+ * refers to the document.
+ */
 export const scenariosRequest = 'regionwise/scenarios';
 
 export interface ScenariosParams {
@@ -151,7 +154,7 @@ export interface RunQuestion {
   readonly choices: readonly string[];
 }
 
-/** Requests scenario drafts for a topology or an empty scenario file, with `ScenariosParams`. The server writes no files. */
+/** Requests scenario drafts for a topology or an empty scenario file. Takes `ScenariosParams`. Writes no files. */
 export const newScenarioRequest = 'regionwise/newScenario';
 
 export interface NewScenarioAnswer {
@@ -165,7 +168,7 @@ export interface NewScenarioAnswer {
   }[];
 }
 
-/** Requests the expectations of a scenario file, with `ScenariosParams`. The file need not be open. */
+/** Requests the expectations of a scenario file, which need not be open. Takes `ScenariosParams`. */
 export const expectationsRequest = 'regionwise/expectations';
 
 export interface ExpectationsAnswer {
@@ -202,13 +205,11 @@ export interface Run {
   readonly how?: string;
   /** True if the plan's writes continue during the failure. It requires `fail`. */
   readonly writes?: boolean;
-  /**
-   * The operation. `restart` and `scaleIn` apply to the store with the address `store`, or to all TiKV stores without
-   * it. `growth` simulates a year of the plan's growth.
-   */
+  /** `growth` simulates a year of the plan's growth, and `write` simulates a bulk load. */
   readonly operation?: (typeof runOperations)[number];
+  /** For `restart` and `scaleIn`: the address of the store. The default is all TiKV stores. */
   readonly store?: string;
-  /** The parameters of the operation `write`, a bulk load. A scenario file calls these three `table`, `rate` and `for`. */
+  /** This and the next two fields are the parameters of `write`. In a scenario file, `duration` is called `for`. */
   readonly table?: string;
   readonly rate?: string;
   readonly duration?: string;
@@ -265,7 +266,7 @@ export interface Deployed {
   readonly at: string;
 }
 
-/** Requests the deployed versions that the server can find for a document, with `ChangeParams`. */
+/** Requests the deployed versions that the server can find for a document. Takes `ChangeParams`. */
 export const deployedRequest = 'regionwise/deployed';
 
 export interface DeployedAnswer {
@@ -276,7 +277,10 @@ export interface DeployedAnswer {
   }[];
 }
 
-/** Requests the steps from a deployed version to a document's text. While it is open, its lenses then use that version. */
+/**
+ * Requests the steps from a deployed version to a document's text. From then on, the document's lenses compare with
+ * that version, until the document is closed.
+ */
 export const changeRequest = 'regionwise/change';
 
 export interface ChangeParams extends WorkDone {
@@ -298,18 +302,19 @@ export interface ChangePlan extends ReportAnswer {
 export const trustNotification = 'regionwise/trust';
 
 /**
- * Requests the files of a new cluster. The server returns the next unanswered question. The client adds the answer to
- * `answers` under the question's `id`, and asks again. To go back, the client omits the last answer.
+ * Runs one step of the wizard for a new cluster. The server returns the next question, or the files once all questions
+ * are answered. The client adds the user's answer to `answers` under the question's `id`, and repeats the request. To
+ * go back, the client omits the last answer.
  */
 export const newTopologyRequest = 'regionwise/newTopology';
 
 export interface NewTopologyParams {
   readonly answers: Readonly<Record<string, string>>;
-  /** The file name of the topology. The default is a conventional name that is not in `taken`. */
+  /** The file name of the topology. The default is a conventional name that is still free in the folder. */
   readonly name?: string;
   /** The names of the files in the folder. */
   readonly taken?: readonly string[];
-  /** True to ask about the workload instead of the machines. The answer is then a `WizardAnswer`. */
+  /** True to ask about the workload instead of the machines. The server then responds with a `WizardAnswer`. */
   readonly design?: boolean;
   /** With `design`: the URI of a plan that already has the workload. */
   readonly plan?: string;

@@ -17,8 +17,8 @@ export interface WhatIfParams {
   readonly cluster?: string | undefined;
   readonly wanted?: WantedValues;
   /**
-   * The id of the page's element that has the controls, which is marked with `data-inputs`. The ids in the answer's
-   * HTML start with it.
+   * The id of the HTML element that holds the controls (it has the attribute `data-inputs`). The ids in the answer's
+   * HTML get this prefix.
    */
   readonly form?: string | undefined;
   /** If set, only a part of the answer is computed, which is faster. */
@@ -26,14 +26,14 @@ export interface WhatIfParams {
 }
 
 /**
- * A partial answer. `bars` has only the budget bars. `verdict` has everything except the slow counts of nodes that
- * are enough in most futures.
+ * Selects a partial answer. `bars` has only the budget bars. `verdict` has everything except one slow part: the node
+ * counts that are enough in most futures.
  */
 export type WhatIfStage = 'bars' | 'verdict';
 
 /**
- * The HTML elements that replace those with the same `data-part` attribute in the report, or the reason why there are
- * none.
+ * New HTML for the report, or the reason why there is none. Each element replaces the report's element with the same
+ * `data-part` attribute.
  */
 export type WhatIfAnswer = { readonly html: string } | { readonly problem: string };
 
@@ -45,7 +45,7 @@ export interface WhatIfAction {
 
 /** The text of a file before and after an edit. */
 export interface EditedFile {
-  /** The path, as in the report's `data-path`. */
+  /** The path, in the form that the report's links use in their `data-path` attribute. */
   readonly path: string;
   /** The previous text, or null if the edit creates the file. */
   readonly before: string | null;
@@ -62,8 +62,8 @@ export interface Rollout {
 
 export interface RolloutParams extends ChangeParams {
   /**
-   * If set, `regionwise/change` returns the steps for this edit. It then ignores the deployed version, and does not
-   * change which version the lenses compare with.
+   * If set, `regionwise/change` returns the steps that deploy this edit, instead of comparing the files with their
+   * deployed version. The lenses are not affected.
    */
   readonly rollout?: Rollout;
   /** True to add a button to the page that asks the client to undo the edit. */
