@@ -1,6 +1,6 @@
 /**
- * This module draws the result of the `change` command as a page with a checkbox for each part of a step. An editor
- * shows the page, reveals its `data-ask` buttons and handles their clicks.
+ * Renders the result of the `change` command as a page with a checkbox for each part of a step. The buttons are
+ * `hidden` until an editor, which handles their clicks, shows the page.
  */
 
 import { type Language, punctuation, type Template, tr, translate } from '#core/base';

@@ -32,7 +32,7 @@ export interface Limit {
   readonly y: number;
   readonly label: string;
   readonly cssClasses: string;
-  /** True to draw the label at the left end, if curves crowd the right end. */
+  /** True to draw the label at the left end. Use it when the right end is crowded with curves. */
   readonly hasLabelOnLeft?: boolean;
 }
 
@@ -102,8 +102,8 @@ export function lineChart(chart: Chart): Markup {
       : undefined;
     return html`${area}<path class="${one.cssClasses}" d="${pathData}"/>`;
   });
-  // A limit's label normally goes above its line. The label of the lowest limit goes below, if a curve or another limit
-  // is higher at the right end and there is room below the line.
+  // A limit's label normally goes above its line. It goes below if this is the lowest limit, a curve or another limit
+  // is higher at the right end, and there is room below the line.
   const valuesAtRightEnd = [
     ...series.map(({ points }) => points.at(-1)?.y ?? 0),
     ...limits.map((limit) => limit.y),
@@ -124,7 +124,7 @@ export function lineChart(chart: Chart): Markup {
   )}${xAxisLabels(ticks, heightPx)}</svg>${overlay}</div>`;
 }
 
-/** Returns the labels of the lines, at an x position at which all lines are visible. The lowest line's label is below it. */
+/** Returns the labels of the lines, placed where all lines are visible. The lowest line has its label underneath. */
 function lineLabels(series: readonly Series[], toPixelY: (value: number) => number): Markup[] {
   const lines = series.filter(({ label }) => label !== undefined);
   // Returns the pixel y of a line at `x`, by interpolation. It is 0 at the top of the plot.

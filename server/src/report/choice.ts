@@ -18,7 +18,9 @@ const messages = {
   simulate: tr('Simulate this failure'),
 };
 
-/** Returns the `data-node` number of each instance in a drawing, by id. S3 has the number after the last instance. */
+/**
+ * Numbers the instances of a drawing, by id, for their HTML attribute `data-node`. The S3 bucket gets the last number.
+ */
 export function nodeNumbersById(instances: readonly TopologyInstance[]): ReadonlyMap<string, number> {
   return new Map([...instances.map(({ id }) => id), bucketPath].map((id, index) => [id, index]));
 }

@@ -33,10 +33,7 @@ const messages = {
   location: tr('Location'),
 };
 
-/**
- * Returns the headline of each tab except the overview. For a file with placeholders, the report's `unfilled` is a
- * sentence on why there is no answer.
- */
+/** Returns the headline of each tab except the overview. */
 export function tabHeadlinesOf(
   cluster: ClusterReport,
   language: Language,
@@ -44,6 +41,7 @@ export function tabHeadlinesOf(
   const { survive, size, unfilled, file, otherFiles } = cluster;
   const unknownHeadline = (text: Template): Headline => ({
     status: 'unknown',
+    // `unfilled` is set if the file still has placeholders, and explains why there is no answer.
     headline: unfilled ?? translate(text, language),
   });
   return {

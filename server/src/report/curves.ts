@@ -1,4 +1,4 @@
-/** This module defines the curves that a simulation measures over time. */
+/** Defines the curves that a simulation measures over time. */
 
 import { type Template, tr } from '#core/base';
 import { hasKnownDisks, isInS3, type SimulateResult } from '#core/model';
@@ -26,8 +26,8 @@ export const missingCopies: Curve = {
 };
 
 /**
- * Returns the used fraction of each store's disk at a time, in the order of `stores`. The data of all stores on that
- * disk counts, except data in S3.
+ * Returns how full each store's disk is at `tMs`, in the order of `stores`. If stores share a disk, their data is added
+ * up. Data in S3 does not count.
  */
 export function diskShares({ curve, stores }: SimulateResult, tMs: number): number[] {
   const { usedShare = [] } = curve.findLast((point) => point.tMs <= tMs) ?? curve[0] ?? {};

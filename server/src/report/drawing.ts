@@ -1,6 +1,7 @@
 /**
  * This module draws a cluster from its tree of locations (`TopologyNode`), with a card for each zone, a row for each
- * rack and a square for each store. CSS does the layout.
+ * rack and a square for each store. The user can click such a part to see what happens if it fails. CSS does the
+ * layout.
  */
 
 import { formatIn, groupBy, punctuation, tr, trAs, translate, withTerms } from '#core/base';
@@ -48,7 +49,10 @@ export interface DrawingAppearance {
   readonly states?: readonly NodeState[];
   /** Returns the notes that an instance's tooltip shows after its name. */
   readonly notesOf?: (instance: TopologyInstance) => readonly string[];
-  /** True if the states are real rather than simulated. Down nodes then stay down when the user fails another part. */
+  /**
+   * True if the states are real rather than simulated. A node that is down then stays down when the user clicks another
+   * part.
+   */
   readonly showsRealState?: true;
   /** The heading, in place of the default one. */
   readonly title?: Markup;
@@ -58,15 +62,15 @@ export interface DrawingAppearance {
 }
 
 interface DrawingContext extends DrawingAppearance, View {
-  /** Creates the attributes of the parts that the user can click to fail them. */
+  /** Creates the HTML attributes that make a part clickable. */
   readonly failureButtons: FailureButtons;
-  /** The `data-node` number of each instance. */
+  /** The number that identifies each instance in the HTML, as its `data-node` attribute. */
   readonly nodeNumbers: ReadonlyMap<TopologyInstance, number>;
 }
 
 /**
- * The maximum number of machines with stores that a card shows with their names. If there are more, they share one
- * row without names. The second limit applies if the drawing has only one card.
+ * A card names the machines that have stores, up to this many. If there are more, they share one row without names. The
+ * higher limit applies if the drawing has only one card.
  */
 const [maxNamedMachines, maxNamedMachinesInOnlyCard] = [4, 24];
 
@@ -178,7 +182,7 @@ function storesFirst({ instances }: TopologyNode): TopologyInstance[] {
   return instances.toSorted((a, b) => Number(isStore(b)) - Number(isStore(a)));
 }
 
-/** Returns the card of a zone. It states the numbers of its instances only if they are too many to count by eye. */
+/** Returns the card of a zone. A crowded card also shows how many instances of each role it has. */
 function card(node: TopologyNode, maxNamed: number, context: DrawingContext): Markup {
   const format = formatIn(context.language);
   const instances = instancesIn(node);

@@ -1,6 +1,6 @@
 /**
- * This module draws the form of a live page, which is a page in an editor that follows the user's input. When a value
- * changes, the editor requests a new page and replaces the `data-part` elements.
+ * Draws the form of a live page: a page that the editor updates as the user types. When a value changes, the editor
+ * requests a new page and replaces the elements that have a `data-part` attribute.
  */
 
 import type { AnswerField } from '#core/generate';

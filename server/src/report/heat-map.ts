@@ -38,7 +38,7 @@ export interface HeatRow {
 
 /**
  * Returns a row for each TiKV store. With many stores, only the hottest have rows, and a last row has the maximum of
- * all other stores. `stops` are the times that the axis draws at equal distances.
+ * all other stores. The time axis is not linear: it places the times in `stops` at equal distances.
  */
 export function heatRows(
   { series = [], stores }: SimulateResult,

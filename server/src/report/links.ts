@@ -27,7 +27,7 @@ export interface DownPart {
 /** The context with which a section of a page is drawn. */
 export interface View extends Links {
   readonly language: Language;
-  /** The failure domains that are down, if the page shows a simulated failure that the user can extend. */
+  /** The failure domains that are down. Set if the page shows a simulated failure and lets the user fail more domains. */
   readonly down?: readonly DownPart[] | undefined;
   /** The id of the cluster that the section's buttons act on. */
   readonly cluster?: string;
@@ -63,8 +63,8 @@ export function placeLink(path: string, position: Position, { hrefOf }: Links, t
 }
 
 /**
- * Returns a link to another tab of the view's cluster. The view's id begins with that of the cluster's section, such
- * as `cluster-1`.
+ * Returns a link to another tab of the view's cluster. The view's id starts with a prefix for the cluster, such as
+ * `cluster-1`.
  */
 export function tabLink(tab: ReportTab, label: Markup | string, { id }: View, cssClass = 'act'): Markup {
   return html`<a class="${cssClass}" href="#${/^cluster-\d+/.exec(id)?.[0]}-${tab}">${label}</a>`;

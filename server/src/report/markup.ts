@@ -30,7 +30,7 @@ const amountPattern =
 
 /**
  * Formats a text. Text between backticks becomes code, and a number is kept on one line with its unit. Sentences that
- * name a `regionwise` command are wrapped in `<!--shell-->` comments, for `resolveShellSentences`.
+ * name a `regionwise` command are marked with `<!--shell-->` comments, so that they can be dropped later.
  */
 export function prose(text: string): Markup {
   if (!mentionsCommandLine(text)) return typeset(text);

@@ -11,11 +11,11 @@ import { timeLabel } from './time-axis';
 /** The state of the cluster at one position of the timeline's slider. */
 export interface Moment {
   readonly time: string;
-  /** The events at this time or, between events, the latest events with their time. */
+  /** The events at this time. If there are none, the most recent events, followed by their time. */
   readonly text: string;
   /** The value of each curve. */
   readonly values: readonly string[];
-  /** The state of each instance and of S3, by its `data-node` number in the drawing. Healthy ones are omitted. */
+  /** The state of each instance and of S3, keyed by its number in the cluster's drawing. Healthy ones are omitted. */
   readonly states: Readonly<Record<number, NodeState>>;
   /** How full the disk of each instance is, as one base-36 digit per instance, or `-` if that is unknown. */
   readonly fills: string;
@@ -25,8 +25,8 @@ export interface Moment {
 const maxNamedEvents = 2;
 
 /**
- * Returns the moment `tMs` after the first event. `instances` are in drawing order. `realNodes` has the states of the
- * real cluster before the run.
+ * Returns the state at the time `tMs`, counted from the first event. `instances` are in drawing order. `realNodes` has
+ * the states of the real cluster before the run.
  */
 export function momentAt(
   tMs: number,
@@ -45,7 +45,8 @@ export function momentAt(
     'impaired',
     tMs,
   );
-  // Show no fill level if the amount of data or the disk's size is only assumed, or if the data is in S3.
+  // Show no fill level if the amount of data is only assumed (`lowSpaceRatio` is then undefined), if the disk's size is
+  // only assumed, or if the data is in S3.
   const knownShares = stores.flatMap((store, index) => {
     const isFull = idsWithFullDisk.has(store.address);
     return lowSpaceRatio === undefined || store.isCapacityAssumed || (isInS3(store) && !isFull)

@@ -76,8 +76,8 @@ ${hasOneCluster ? sections : html`${listSection}${sections}`}
 }
 
 /**
- * Wraps a body in a complete HTML document. `isSaved` is true for a page that is written to a file. Only such a page
- * keeps the sentences that name `regionwise` commands.
+ * Wraps a body in a complete HTML document. `isSaved` is true for a page that is written to a file. Otherwise the page
+ * is for an editor, and sentences that mention `regionwise` shell commands are removed.
  */
 export function wholePage(
   title: string,

@@ -16,21 +16,20 @@ const axisLabelRules = axisWidthsPx
   .slice(1);
 
 /**
- * Selects a drawing that shows its failed nodes. A drawing of the real state (`data-present`) always does. A
- * simulated failure is hidden while the user previews another one (`.choosing`).
+ * The selector for drawings in which failed nodes are marked. A drawing of the real state (`data-present`) always
+ * matches. A simulation's drawing matches unless the user is previewing another failure (`.choosing`).
  */
 const drawingWithFailures = '.topology:is([data-present], :not(.choosing))';
 
 /**
- * The styles of the cluster drawing (`.topology`) and the charts. In the drawing, a `.card` is a zone, a `.row` is a
- * rack or a `.named` machine, a `.store` is the square of a store, and a `.chip` is any other instance. A `.bar`
- * joins the squares of one machine, and `.bucket` is S3. `.few` and `.many` say how many instances the cards have.
- * `.falls` marks the nodes of a previewed failure, `.down` lists the simulated failures, and `.key` is an entry of
- * the legend. `.live` is a drawing in an editor, and `.if-live` and `.if-saved` are the hints for an editor and for a
- * saved page. `data-stale=run` marks an outdated simulation, whose verdict may already be new (`.early`). Among the
- * charts, `.written` has those of a simulation of writes, `.sides` puts two runs side by side, `.heat` is the heat
- * map, and `.moment` describes the slider's position. `--role` is the colour of an instance, and `--tone` is the
- * colour of a status.
+ * The styles of the cluster drawing (`.topology`) and the charts.
+ * - Containers: `.card` is a zone, and `.row` a rack or machine. `.few` and `.many` are layouts by instance count.
+ * - Instances: `.store` is a store's square, and `.chip` any other instance. `.bar` joins those of one machine.
+ * - Failures: `.falls` marks the nodes of a previewed failure. `.down` lists the simulated failures.
+ * - Caption: `.key` is a legend entry. `.if-live` is shown in an editor, and `.if-saved` in a saved page.
+ * - `data-stale=run` dims an outdated simulation, except a verdict that is already up to date (`.early`).
+ * - Charts: `.written` is for simulated writes, `.sides` compares two runs, and `.moment` is the slider's caption.
+ * - Colours: `--role` is the colour of an instance, and `--tone` that of a status.
  */
 export const pictureStyle = `
 .topology { position: relative; }

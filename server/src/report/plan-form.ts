@@ -64,8 +64,8 @@ export interface FormPage {
   /** The plan keys whose rows are highlighted. The first receives the focus. */
   readonly highlightedKeys: readonly string[];
   /**
-   * The verdict, as on the first lens of the topology, with an optional second line in `other`. If this is undefined,
-   * the page keeps the previous verdict.
+   * The topology's overall verdict, with an optional second line in `other`. Without a verdict, the page keeps showing
+   * the previous one.
    */
   readonly verdict: (VerdictLine & { readonly other?: VerdictLine }) | undefined;
   readonly language: Language;
@@ -104,8 +104,8 @@ export function planFormPage({ title, fields, highlightedKeys, verdict, language
 }
 
 /**
- * Returns the field for a key of the plan, or else for a key above or below it. The cores of a machine have no field
- * of their own, and share that of the memory.
+ * Returns the field for a key of the plan, or else for a parent or child of that key. A machine's `cpu` shares the
+ * field of its `memory`.
  */
 function fieldFor(key: string, fields: readonly AnswerField[]): AnswerField | undefined {
   const fieldKey = key.replace(/^(hardware\.\w+)\.cpu$/, '$1.memory');

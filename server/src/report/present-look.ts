@@ -21,8 +21,8 @@ function stateOf({ state, isLowOnSpace }: SeenNode): NodeState | undefined {
 }
 
 /**
- * Returns the appearance of the drawing. If any disk usage was measured, the averages from the `size` command are not
- * used at all, because beside measured values the averages would look measured too.
+ * Returns the appearance of the drawing. It shows the measured disk use if any node has one, and otherwise the averages
+ * from `size`. The two are never mixed, because the averages would then look measured too.
  */
 export function realStateAppearance(cluster: ClusterReport, language: Language): DrawingAppearance {
   const { seen: observedNodes = [], size } = cluster;
@@ -30,7 +30,7 @@ export function realStateAppearance(cluster: ClusterReport, language: Language):
   const byId = new Map(observedNodes.map((node) => [node.id, node]));
   const isMeasured = observedNodes.some(({ fill }) => fill !== undefined);
   const knowsDiskCapacity = size?.figures.some(({ name }) => name === 'storage.capacity');
-  // The average disk use of each component. A use whose `scope` is the component covers all its nodes.
+  // The average disk use of each component. `scope === component` selects the figure for all of its nodes.
   const averageDiskUses = (knowsDiskCapacity ? (size?.uses ?? []) : []).filter(
     ({ resource, scope, component }) => resource === 'disk-space' && scope === component,
   );

@@ -33,7 +33,10 @@ const messages = {
 
 const maxAssumptions = 3;
 
-/** Returns what to buy, by when and for how much, and the assumptions that matter most, which are taken from `chips`. */
+/**
+ * Returns the purchase request: what to buy, by when and for how much. It ends with the most important assumptions from
+ * `chips`.
+ */
 export function purchaseRequest(size: SizeResult, chips: readonly Chip[], language: Language): string {
   const format = formatIn(language);
   const { cluster, outcome, answer, notes = [], costPerMonth, currency = 'USD' } = size;
@@ -90,9 +93,8 @@ function orderTable(size: SizeResult, language: Language): string {
 }
 
 /**
- * Returns the assumptions as a numbered list. The facts that the verdict lacks come first. Then come the facts in
- * `measureNext`, whose measurement would narrow the range of node counts most. A key of the plan that has no chip is
- * shown by its name.
+ * Returns the assumptions as a numbered list. First come the missing facts that leave the verdict unknown. Then come
+ * those in `measureNext`: measuring them would narrow the range of node counts most.
  */
 function assumptionLines(
   { outcome, measureNext }: SizeResult,
@@ -100,6 +102,7 @@ function assumptionLines(
   language: Language,
 ): string[] {
   const keys = [...new Set(measureNext.map(({ key }) => key))];
+  // A key of the plan that has no chip is shown by its name.
   const substituteChips = keys
     .filter((key) => !chips.some(({ settles }) => settles.includes(key)))
     .map((key) => ({ key, label: `\`${key}\``, question: '', settles: [key], topics: [] }));

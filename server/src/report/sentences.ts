@@ -1,6 +1,8 @@
 /** This module splits English and Chinese text into sentences, and finds the sentences that only help in a terminal. */
 
-/** Matches a `regionwise` command, or a flag that only Regionwise has, and not tools such as TiUP or `pd-ctl`. */
+/**
+ * Matches a `regionwise` command or one of its flags. Flags that TiUP, `pd-ctl` or other tools also have are left out.
+ */
 const regionwiseCommandPattern =
   /\bregionwise (?:change|check|collect|design|explain|import|new|simulate|size|survive|why)\b|--(?:catalogue|choose|cluster-name|cluster-version|environment|explain|innodb-size|machines|qps|zones)\b/;
 
@@ -13,8 +15,8 @@ export function sentencesOf(text: string): string[] {
 }
 
 /**
- * Returns true if a text names a command or a flag of the command line. Such a text is of no use in an editor,
- * because the extension does not install the command line.
+ * Returns true if a text names a command or a flag of Regionwise's CLI. Such a text is of no use in an editor, because
+ * the extension does not install the CLI.
  */
 export function mentionsCommandLine(text: string): boolean {
   return regionwiseCommandPattern.test(text);

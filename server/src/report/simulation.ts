@@ -1,7 +1,4 @@
-/**
- * This module draws one simulation in the *Failures* tab. `stops` are the times, in milliseconds, that its slider can
- * select. `view.down` is set if the user builds the failure by clicking parts of the drawing.
- */
+/** Draws one simulation in the *Failures* tab. */
 
 import { abbreviatedList } from '#core/answers';
 import {
@@ -63,12 +60,14 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
           ? events[0]?.name
           : format(messages.writes, { time: printDuration(result.horizonMs) })
         : format(messages.failure, { failure: joinList(result.failedNames, language) });
+  // `view.down` lists the failed parts. It is set only if the user builds the failure by clicking in the drawing.
   const buttons = [
     view.down && editorRequestButton('save', language),
     (['another', 'compare', 'clear'] as const).map((request) => editorRequestButton(request, language)),
   ];
   // Omit the summary's `subject`, because the title already says what was simulated.
   const summary = { ...simulateSummary(result, { language, input: cluster.input }), subject: [] };
+  // The times, in milliseconds, that the slider can select.
   const stops = sliderStopsOf([result]);
   const pictures = [timeline(result, stops, cluster, view), writeCharts(result, stops, language)];
   // Put the write charts before the timeline, unless the run is about a failure, growth or low disk space.
@@ -83,7 +82,9 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
 ${summaryBlock(withCaveatsFolded(summary, view), view, picture)}</div>`;
 }
 
-/** Returns a tick at the month in which a growth simulation needs more nodes, if that month is within the run. */
+/**
+ * Returns a label for the time axis at the month in which growth requires more nodes, if that month is within the run.
+ */
 function addNodesTick(
   { writes, horizonMs }: SimulateResult,
   stops: readonly number[],
@@ -102,8 +103,8 @@ function addNodesTick(
 }
 
 /**
- * Returns the chart and the drawing with their slider. Both first show the worst lasting state, even if the page runs
- * no JavaScript.
+ * Returns the chart and the drawing with their slider. Both are rendered at the time that `worstTime` picks, so they
+ * show the worst state even if the page runs no JavaScript.
  */
 function timeline(
   result: SimulateResult,
@@ -116,8 +117,9 @@ function timeline(
   // A scenario that adds nodes has its own topology, which includes them.
   const topology = cluster.scaledOut?.[result.scenario ?? ''] ?? cluster.topology;
   const instances = instancesIn(topology);
-  // A main curve is drawn even if it is constant. The fullest disk is a main curve if the run tracks the disk usage.
-  // The curve of the failed requests is a main curve too, unless the run tracks the disk usage and nothing fails.
+  // Two main curves are drawn even if they are constant:
+  // - the fullest disk, if the run tracks disk usage;
+  // - the failed requests, if the run has a failure or does not track disk usage.
   const tracksDiskUse = result.writes !== undefined && hasKnownDisks(result);
   const isMainCurve = ({ name }: Curve) =>
     name === fullestDisk.name
@@ -190,7 +192,7 @@ function timeline(
   return html`<div class="timeline" data-moments="${JSON.stringify(moments)}">${parts}</div>`;
 }
 
-/** Returns a button for each part that is down. An editor enables the buttons, which bring the parts back. */
+/** Returns a button for each part that is down, to bring that part back. The buttons are disabled outside an editor. */
 function downPartButtons(
   parts: readonly DownPart[],
   { topology, survive }: ClusterReport,

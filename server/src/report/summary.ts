@@ -24,10 +24,7 @@ const messages = {
   line: tr('line {line}'),
 };
 
-/**
- * Draws a summary in this order: the headline, the figures and tables, `beforeNotes`, the notes, `picture`, the
- * chips, the next steps and the collapsed sections.
- */
+/** Draws a summary. The caller's optional markup goes around the notes: `beforeNotes` above them, and `picture` below. */
 export function summaryBlock(summary: Summary, view: View, picture?: Markup, beforeNotes?: Markup): Markup {
   const { outcome, subject, figures, table, comparison, notes, next, sections } = summary;
   // `subject` lists what the answer is about. Drop its first and last entries, because the page already names the
@@ -124,7 +121,7 @@ function nestedList(items: readonly ListItem[], view: View, cssClass = 'items'):
 export function nextSteps([first, ...laterSteps]: readonly NextStep[], view: View): Markup | undefined {
   if (first === undefined) return undefined;
   const { id, language } = view;
-  // `unless` is a warning that says when to skip the step. `keys` are the plan keys that the step asks for.
+  // `unless` is a warning that says when to skip the step. `keys` are the plan keys that the user should fill in.
   const step = ({ title, setup = [], commands, unless: exception, keys = [] }: NextStep) => {
     // In an editor, where `hrefOf` is undefined, buttons replace the `regionwise` commands.
     const buttonCommands =

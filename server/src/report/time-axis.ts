@@ -76,8 +76,8 @@ export function sliderStopsOf(runs: readonly SimulateResult[]): number[] {
     const endMs = Math.max(linearSteps, ...runs.map(({ horizonMs }) => horizonMs));
     return Array.from({ length: linearSteps + 1 }, (_, step) => (endMs * step) / linearSteps);
   }
-  // The times that deserve a stop: events, the starts and the last change of errors, the starts and ends of absences,
-  // the worst time, and the end of the run.
+  // The times that get a stop: each event, each onset of client errors, the last point of the error curve, the start
+  // and end of each node's absence, the worst time, and the end of the run.
   const times = runs.flatMap((run) => {
     const { events, absences, client, horizonMs } = run;
     const errorOnsets = client.errors.filter(
@@ -116,13 +116,13 @@ export function sliderStopsOf(runs: readonly SimulateResult[]): number[] {
 }
 
 /**
- * Returns the time at which the worst lasting state begins. It is the first of these times that exists:
- * 1. Requests start to fail for good.
- * 2. The errors end after the peak of missing copies, because the elections are over.
- * 3. The peak of waiting requests.
- * 4. The peak of missing copies.
- * 5. The first node fails or is impaired.
- * 6. A disk is at its fullest.
+ * Returns the time at which the worst lasting state begins. The candidates, in order of preference, are when:
+ * 1. requests start to fail permanently
+ * 2. the errors end (the elections are over) after the peak of missing copies
+ * 3. the client errors peak
+ * 4. the missing copies peak
+ * 5. the first node fails or is impaired
+ * 6. a disk is at its fullest
  */
 export function worstTime({ client, curve, absences, horizonMs }: SimulateResult): number {
   // Returns the time of a curve's maximum. Here and below, -1 means that there is no such time.
@@ -137,7 +137,7 @@ export function worstTime({ client, curve, absences, horizonMs }: SimulateResult
   const failedIdsAt = (tMs: number) => [...idsIn(absences, 'failed', tMs)].join();
   const candidateTimes = [
     lastingErrors(client.errors)?.fromMs ?? -1,
-    // The end of the errors counts only if the same nodes are still down.
+    // The end of the errors counts only if the same nodes are down as at the peak of missing copies.
     errorsEndMs <= horizonMs &&
     failedIdsAt(errorsEndMs) !== '' &&
     failedIdsAt(errorsEndMs) === failedIdsAt(Math.max(0, missingCopiesPeakMs))

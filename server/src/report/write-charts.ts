@@ -27,8 +27,8 @@ export function peakWriteRate({ series = [] }: SimulateResult): number {
 }
 
 /**
- * Returns the charts, or undefined without writes. `stops` are the times that are evenly spaced on the axis. `yMax`,
- * in bytes per second, lets several runs share one scale.
+ * Returns the charts, or undefined without writes. The time axis is not linear: it puts the times in `stops` at equal
+ * distances. `yMax`, in bytes per second, lets several runs share one scale.
  */
 export function writeCharts(
   result: SimulateResult,
@@ -56,7 +56,7 @@ export function writeCharts(
     ({ key, cssClasses }) => html`<li><i class="${cssClasses}"></i>${format(messages[key])}</li>`,
   );
   const ticksWithoutEvents = ticks.map(({ x, label }) => ({ x, label }));
-  // Omit the heat map for growth without a hotspot, because it would have a single colour.
+  // If the run simulates data growth and no store is hot, the heat map would have a single colour, so omit it.
   const areWritesEven = result.writes?.growth !== undefined && result.writes.hot === null;
   return html`<h4>${format(messages.title)}</h4><ul class="legend">${legend}</ul>${chart}${areWritesEven ? undefined : heatMap(result, stops, ticksWithoutEvents, language)}`;
 }

@@ -33,8 +33,8 @@ export function chipRows(view: View): Record<'shown' | 'folded', Markup | undefi
 }
 
 /**
- * Returns a row of chips. A chip with `isGuess` offers the zones that were guessed from the subnets. A click confirms
- * them instead of asking for a value.
+ * Returns a row of chips. A click on a chip asks for a value, unless the chip shows zones that were guessed from the
+ * subnets (`isGuess`). Then the click confirms the guess.
  */
 function chipRow(chips: readonly Chip[], view: View): Markup | undefined {
   const buttons = chips.flatMap(
@@ -53,12 +53,12 @@ function chipRow(chips: readonly Chip[], view: View): Markup | undefined {
 }
 
 /**
- * Returns the button for a suggested next step that needs the values of `keys` in the plan. Returns undefined if no
- * chip asks for any of them.
+ * Returns a button that asks for the values of these plan keys, for use in a suggested next step. Returns undefined if
+ * no chip asks for any of the keys.
  */
 export function askStepButton(keys: readonly string[], view: View): Markup | undefined {
   const chips = Object.values<readonly Chip[]>({ ...view.chips }).flat();
-  // `settles` has the keys that the answer to a chip's question provides.
+  // `settles` lists the plan keys that are known once the user answers the chip.
   const matchingChips = chips.filter(({ settles }) => settles.some((key) => keys.includes(key)));
   if (matchingChips.some(({ isGuess }) => isGuess))
     return actionButton({ kind: 'zones' }, translate(messages.confirmZones, view.language), view);

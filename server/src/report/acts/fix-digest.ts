@@ -2,8 +2,8 @@ import { fnv1a } from '#core/base';
 import type { FindingResult, FixResult } from '#core/model';
 
 /**
- * Returns a hash of a fix's finding and its exact edits, by which a button in the report identifies the fix. The hash
- * is the same in every language.
+ * Hashes a finding together with the edits of one of its fixes. A button in the report identifies its fix by this hash,
+ * which is the same in every language.
  */
 export function fixDigest({ fingerprint, range }: FindingResult, { edits }: FixResult): string {
   return fnv1a(JSON.stringify([fingerprint, range, edits]));

@@ -1,7 +1,4 @@
-/**
- * This module completes the `View` of a tab, which is the context that the tab is drawn with. It adds the chips and
- * the action button of the tab's answer.
- */
+/** Adds a tab's chips and action button to its `View`, the context for drawing the tab. */
 
 import { formatIn, sum, tr } from '#core/base';
 import { rankChips } from '#core/generate';
@@ -31,8 +28,8 @@ export function failuresView({ chips = [], survive }: ClusterReport, view: View,
 export function capacityView({ chips = [], size, order: addNodesEdit }: ClusterReport, view: View): View {
   if (size === undefined) return view;
   const keysToMeasure = size.measureNext.map(({ key }) => key);
-  // The headline names only the nodes that are due first, but the button also adds those that are due later. If there
-  // are such nodes, the label says so.
+  // The headline names only the nodes that are needed first, but the button also adds those needed in later months. In
+  // that case the label gives the total.
   const hasSeveralDueMonths = new Set(size.additions.map(({ month }) => month)).size > 1;
   const label = formatIn(view.language)(hasSeveralDueMonths ? messages.addAll : messages.add, {
     count: sum(size.additions.map(({ more: addedCount }) => addedCount)),

@@ -4,8 +4,8 @@ import { unfilledFieldOf } from './names';
 const confirmationMs = 1500;
 
 /**
- * Makes each copy button copy its `data-text`, or else the command before it. The button then briefly shows the label
- * in `data-copied`. If the browser refuses to copy, the command stays selected.
+ * Connects the copy buttons. A click copies the button's `data-text` attribute, or else the command before the button.
+ * The button then briefly shows the label in `data-copied`. If the browser refuses to copy, the command stays selected.
  */
 export function connectCopy(): void {
   on('click', '[data-copied]', (button) => {

@@ -14,7 +14,7 @@ let originalCommands = new WeakMap<Element, string>();
  */
 const typedValues = new Map<string, string>();
 
-/** Makes each name field fill its shell variable into all commands of its cluster. */
+/** Connects the input fields, so that a typed value appears in all commands of the same cluster. */
 export function connectNames(): void {
   on('input', '[data-variable]', (field) => {
     if (field instanceof HTMLInputElement) typedValues.set(keyOf(field), field.value);
@@ -28,12 +28,10 @@ export function connectNames(): void {
   prepare('.names', (fields) => fillCommands(clusterElementOf(fields)));
 }
 
-/**
- * Returns the input field of a variable that the command still contains, or undefined if all variables are filled in.
- * The command contains a variable if substituting that variable changes the command's text.
- */
+/** Returns the input field of a variable that is still unfilled in the command, if any. */
 export function unfilledFieldOf(command: Element): HTMLElement | undefined {
   const panel = command.closest('.panel') ?? document.body;
+  // The command still contains a variable if a trial substitution changes its text.
   return [...panel.querySelectorAll<HTMLElement>('[data-variable]')].find(
     ({ dataset }) =>
       withValues(command.textContent ?? '', new Map([[dataset.variable, '']])) !== command.textContent,

@@ -6,7 +6,7 @@ import { connectArrowKeys } from './arrow-keys';
 /** The id of the open panel, or of the cluster list. */
 let openId = '';
 
-/** Makes the tabs, and the links to a tab or to the cluster list, switch the visible panel. */
+/** Installs the handlers that switch the visible panel when the user selects a tab or follows a link within the page. */
 export function connectTabs(): void {
   const initialId = document.querySelector('.cluster.open .panel.open, #clusters.open')?.id ?? '';
   openId = initialId;

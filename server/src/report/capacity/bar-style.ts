@@ -1,6 +1,7 @@
 /**
- * The styles of the bars that show what fills a disk or a memory. `.gauge` is the bar, and each `div` in it is a
- * segment. A label that does not fit its segment wraps to a hidden second line. These classes colour the segments:
+ * The styles of the bars that show what fills a disk or a machine's memory. `.gauge` is the bar, and each `div` in it
+ * is a segment. If a label is too wide for its segment, it wraps to a hidden second line. These classes colour the
+ * segments:
  * - `shade-main`: the data or the block cache.
  * - `shade-rest`: other use.
  * - `shade-repair`: the room for a repair.

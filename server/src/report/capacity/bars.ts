@@ -25,7 +25,9 @@ const messages = {
 
 /**
  * The segments of a bar from left to right. Each has a `shade-` class in the style sheet.
- * - `main`, `rest` and `repair` hold the parts of the budget, as `shadeOf` assigns them.
+ * - `main` is the block cache or the stored data.
+ * - `rest` is all other use.
+ * - `repair` is the room needed to rebuild lost copies.
  * - `may-take` is the free space below the budget's limit.
  * - `free` is the remaining free space.
  * - `kept` is set aside for the system or as a reserve.

@@ -1,6 +1,6 @@
 /**
- * This module draws the main bars of the *Capacity* tab, which show TiKV's disk and memory budgets. It also draws a
- * collapsed section with their calculation and the other bars.
+ * Draws the main bars of the *Capacity* tab, which show TiKV's disk and memory budgets. Also draws a collapsed section
+ * with their calculation and the other bars.
  */
 
 import { formatIn, type Language, punctuation, tr, translate } from '#core/base';
@@ -28,7 +28,7 @@ const messages = {
 /** The maximum number of bars in the collapsed section. A table elsewhere in the tab lists all budgets. */
 const maxCollapsedBars = 24;
 
-/** Returns the bars of the TiKV disk and of the TiKV machine that have the least room. */
+/** Returns two bars: the tightest disk budget and the tightest memory budget of TiKV. */
 export function mainBars(budgets: readonly Budget[], language: Language): Markup {
   return html`${mainBudgets(budgets).map((budget) => budgetBar(budget, language))}`;
 }

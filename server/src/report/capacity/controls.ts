@@ -1,4 +1,4 @@
-/** This module draws the controls of *What if* with the values from the files. The page's script adds the user's values. */
+/** Draws the controls of *What if* with the values from the files. The page's script adds the user's values. */
 
 import { formatIn, tr, trAs, translate } from '#core/base';
 import { type WhatIfControl, workloadKeys } from '#core/generate';
@@ -29,8 +29,8 @@ export function controlButtons({ id, language, cluster }: View): Markup {
 }
 
 /**
- * Returns sliders for the workload and steppers for the other controls. The collapsed section also has the `refusal`
- * of each disabled control, which is the reason why its value cannot be changed.
+ * Returns sliders for the workload and steppers for the other controls. A disabled control has a `refusal`, which says
+ * why it is disabled. These reasons are listed in the collapsed section.
  */
 export function controlPanel(controls: readonly WhatIfControl[], view: View): Markup {
   const { id, language } = view;
@@ -56,8 +56,8 @@ export function controlPanel(controls: readonly WhatIfControl[], view: View): Ma
 
 function slider(control: WhatIfControl, { id }: View): Markup {
   const { key, label, steps, start, presentText, refusal, limit } = control;
-  // Mark the most that the present nodes can carry. The page allows no style attribute, so an SVG positions the
-  // marker.
+  // Mark the highest value that the present nodes can handle. The page allows no style attribute, so an SVG positions
+  // the marker.
   const limitMarker =
     limit &&
     html`<svg class="limit" role="img" aria-label="${limit.text}"><title>${limit.text}</title><rect x="${(100 * limit.at).toFixed(1)}%" width="3" height="100%"/></svg>`;
@@ -82,11 +82,8 @@ function dataAttribute(control: WhatIfControl): Markup {
   return html`data-control="${JSON.stringify(data)}"`;
 }
 
-/**
- * Returns the text shown for a control's value, or `?` if the value is unknown. `present` is null in two cases: the
- * value is unknown, or it differs between the nodes. In the second case `presentText` is a range with digits, and is
- * shown.
- */
+/** Returns the text shown for a control's value, or `?` if the value is unknown. */
 function displayedValue({ present, presentText }: WhatIfControl): string {
+  // `present` is also null if the nodes have different values. `presentText` is then a range, so it has digits.
   return present === null && !/\d/.test(presentText) ? '?' : presentText;
 }

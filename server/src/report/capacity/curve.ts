@@ -1,6 +1,6 @@
 /**
- * This module draws the use of the limiting resource over time, against its limit. In *What if*, the chart compares
- * the values that the user tries with the values in the files.
+ * Draws the utilisation of the limiting resource over time, against its limit. In *What if*, the chart compares the
+ * values that the user tries with the values in the files.
  */
 
 import { monthName } from '#core/answers';
@@ -27,8 +27,9 @@ const seriesClasses = {
 };
 
 /**
- * Returns the chart with its title, or undefined without growth. `filesSize` is the sizing with the values in the
- * files, if `size` is for tried values. Its curve is added if it shows the same resource.
+ * Returns the chart with its title, or undefined if nothing grows. In *What if*, `size` is the result for the tried
+ * values, and `filesSize` is the result for the values in the files. Both curves are drawn if they show the same
+ * resource.
  */
 export function limitChartBlock(
   size: QuickSizeResult,
@@ -120,8 +121,8 @@ export function limitChart(
       .flat()
       .filter((month) => month <= months)
       .map(tick),
-    // End the axis a little above the limit or today's use, or at the final use up to 100 %, whichever is highest.
-    // Values far above the limit are clipped, because they would flatten the lines.
+    // The axis covers the limit and today's use with a margin, and the final use up to 100 %. Higher values are
+    // clipped, because they would flatten the lines.
     yMax: Math.max(
       limit * 1.1,
       Math.min(1, last.use.high),

@@ -1,7 +1,4 @@
-/**
- * This module draws the table in the *Capacity* tab that has a row for each component, with the nodes that it has and
- * needs.
- */
+/** Draws the table of components in the *Capacity* tab. Each row shows how many nodes a component has and needs. */
 
 import type { QuickSizeResult } from '#core/model';
 import { leftColumn, roleTable, toValue } from '#core/present';
@@ -21,8 +18,8 @@ const needsColumn = 2;
  */
 export function rolesTable(size: QuickSizeResult, view: View): Markup {
   const needs = size.needs.map((need) => ({ ...need, count: { mid: need.count.mid } }));
-  // Drop the budgets whose disk or memory size is unknown, for which the table would show the minimum that is needed.
-  // Keep them for TiKV, where that minimum decides what to buy.
+  // If the size of a disk or of memory is unknown, the table shows the minimum size that is needed. Keep such budgets
+  // only for TiKV, where that minimum decides what to buy.
   const budgetsToday = size.budgetsToday.filter(
     ({ totalBytes, components }) => totalBytes !== null || components.includes('tikv'),
   );

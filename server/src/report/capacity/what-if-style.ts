@@ -1,11 +1,12 @@
 /**
- * The styles of *What if*. The page's script sets `--from` and `--to`, the positions of a slider's old and new value.
- * `.reading` is the displayed value of a control, and a `.stepper` is a pair of − and + buttons. A control is
- * `.moved` if the user has changed it, and `.unset` if the files give no single value. The `.tried-` classes are the
- * parts of the result, and `.tried` is present while the values differ from the files. Only then is the note
- * `.of-files` shown, and the next steps for the files (`.files-steps`) are hidden. A `data-part` element is replaced
- * on each change, and is `inert` if it could not be updated. `data-kept=outdated` marks a form whose result is out of
- * date, and `data-stale=files` marks a page whose files have changed.
+ * The styles of *What if*.
+ * - `--from`, `--to`: the positions of a slider's old and new value, set by the page's script.
+ * - `.reading`: a control's displayed value. `.stepper`: a pair of − and + buttons.
+ * - `.moved`: a control that the user has changed. `.unset`: a control with no single value in the files.
+ * - `.tried-…`: the parts of the result.
+ * - `.tried`: present while a value differs from the files. Shows the note `.of-files` and hides the next steps.
+ * - `data-part`: an element that is replaced on each change. It is `inert` if it could not be updated.
+ * - `data-kept=outdated`: a form with an outdated result. `data-stale=files`: a page whose files have changed.
  */
 export const whatIfStyle = `
 .capacity { display: flow-root; container-type: inline-size; overflow-anchor: none; }

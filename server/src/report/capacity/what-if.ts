@@ -34,7 +34,7 @@ const resultNames = ['findings', 'roles', 'bars', 'curve', 'folds'] as const;
 type Results = Partial<Record<(typeof resultNames)[number], Markup | undefined>>;
 
 /**
- * Returns the parts with the values of the files. A page that is saved as a file has no controls, because they need
+ * Returns the parts for the values in the files. A report saved to disk has no controls, because controls work only in
  * an editor.
  */
 export function capacityFrame(verdict: CapacityHeadline, size: QuickSizeResult | null, view: View): Markup {
@@ -103,7 +103,10 @@ function controlsPart(controls: readonly WhatIfControl[], view: View): Markup {
   return html`<div id="${view.id}-controls" data-part="controls">${controlPanel(controls, view)}</div>`;
 }
 
-/** Returns the result parts. Without `results`, each part is empty and `inert`, so the page keeps its old content. */
+/**
+ * Returns the result parts. Without `results`, each part is empty and marked `inert`, which tells the page to keep that
+ * part's old content.
+ */
 function resultParts(results: Results | undefined, view: View): Markup[] {
   return resultNames.map((name) => resultPart(name, results?.[name], view, results === undefined));
 }

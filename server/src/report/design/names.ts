@@ -8,8 +8,8 @@ import { designComparisonFigures, designTitle } from '#core/present';
 const machineCountMessage = tr('{count} machines');
 
 /**
- * Returns the texts for a design. `survives` names the largest failure that it survives, and `holds` says how likely
- * it is that its nodes are enough until the horizon. Without prices, `cost` is the number of machines, which is
+ * Returns the texts for a design. `survives` names the largest failure that the design survives. `holds` gives the
+ * chance that its nodes are enough until the horizon. Without prices, `cost` is the number of machines, which is
  * clearer than a relative cost.
  */
 export function designWords(

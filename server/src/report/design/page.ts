@@ -38,8 +38,10 @@ const messages = {
 };
 
 /**
- * The styles of the page. `.leading` is the first design, `--design` is a design's colour, and `.doubt` is a sentence
- * on why the verdict is not a tick. The cards also shrink the cluster drawing, whose `.card` is a zone.
+ * The styles of the page.
+ * - `.design` is the card of a design, `.leading` marks the first one, and `--design` is its colour.
+ * - `.doubt` is a sentence on why the verdict is not a tick.
+ * - `.card`, `.store`, `.chip` and `.row` belong to the cluster drawing, which is shrunk to fit into a `.design`.
  */
 const style = `
 main { max-width: 1440px; }
@@ -93,8 +95,8 @@ export function designPage(designed: Designed, options: Options): string {
 }
 
 /**
- * Returns the live page, with the form of the plan. `designed` has no files while the search runs. It is undefined
- * before the search, and if there is a `problem`.
+ * Returns the live page, which has the form for editing the plan. `designed` is undefined before the search and if
+ * there is a `problem`. During the search, it has designs but not yet their files.
  */
 export function liveDesignPage(
   fields: readonly AnswerField[],
@@ -169,10 +171,7 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   return html`${heading}${summaryBlock(visibleSummary, view, html`${orderTable}${designPlot(result, language)}`, explanationsAndCards)}`;
 }
 
-/**
- * Returns the card of a design. `index` is its position on the page. Outside a live page, the button is hidden until
- * an editor shows it.
- */
+/** Returns the card of a design. `index` is its position on the page. */
 function designCard(
   design: Design,
   index: number,
@@ -203,7 +202,8 @@ function designCard(
   const risks = design.risks.map(
     (risk) => html`<li>${statusSign('warning')}<span>${prose(risk)}</span></li>`,
   );
-  // On a live page, the button is disabled until the design's files are ready.
+  // A static page hides the button, and an editor that displays the page can reveal it. A live page disables the button
+  // until the design's files are ready.
   const buttonAttribute = !isLive ? html` hidden` : designFiles === undefined ? html` disabled` : undefined;
   return html`<section class="design ${index === 0 ? 'leading' : design.name}" aria-label="${name}">
 <header><h3>${name}</h3><p class="cost">${cost}</p>${difference}</header>

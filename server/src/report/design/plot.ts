@@ -1,4 +1,7 @@
-/** This module plots cost against safety. Safety is only a ranking, so each design has its own row, safest first. */
+/**
+ * Plots the cost of designs against their safety. Safety is only a ranking, so each design has its own row, safest
+ * first.
+ */
 
 import { type Language, printNumber, tr, translate } from '#core/base';
 import type { Design, DesignResult } from '#core/model';
@@ -13,7 +16,7 @@ const messages = {
   relative: tr('relative cost →'),
 };
 
-/** The largest failure that a design can survive, from the weakest to the strongest. */
+/** The failure levels that a design may survive, from the smallest to the largest. */
 const survivalLevels = ['none', 'store', 'host', 'zone', 'region'];
 
 /**

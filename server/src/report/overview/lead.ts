@@ -52,7 +52,7 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
   const [firstAddition] = size?.additions ?? [];
   const order = size?.needs.find(({ component }) => component === firstAddition?.component);
   if (firstAddition && order && isVerdictToAddNodes(cluster)) {
-    // Work out the date of month 0: the addition is due on its `date`, which is `month` months later.
+    // Work out the date of month 0 by counting back from the date on which the addition is due.
     const startDate = dateAfter(firstAddition.date ?? undefined, -firstAddition.month) ?? undefined;
     const [reason = ''] = orderReasons(order, startDate);
     return {

@@ -125,7 +125,10 @@ export function answerRows(cluster: ClusterReport, outcomes: TabHeadlines, view:
   return html`<div class="answer-rows">${rows}</div>`;
 }
 
-/** Returns the name and the answer of a row. A `Template` says why there is no answer, and is shown without a mark. */
+/**
+ * Returns the two cells of a row. If `answer` is a `Template`, it explains why the row has no verdict, and gets no
+ * mark.
+ */
 function cells(name: string, answer: Headline | Template, language: Language): Markup {
   const text =
     'status' in answer
@@ -142,8 +145,8 @@ function worstOf<Answer extends Headline>(first: Answer, others: readonly Answer
 }
 
 /**
- * Returns the answer of the capacity row: the largest data size and QPS that the nodes can carry, with the status of
- * the sizing. Returns the sizing's own headline if it reports a problem that the top of the page does not show.
+ * Returns the answer of the capacity row: the largest data size and QPS that the nodes can carry. If the sizing has a
+ * problem that the page's main headline does not mention, returns the sizing's headline instead.
  */
 function headroomHeadline(
   cluster: ClusterReport,
@@ -161,7 +164,7 @@ function headroomHeadline(
     amountsText(rounded(data?.most.mid), rounded(qps?.most.mid)),
     amountsText(data?.today, qps?.today),
   ];
-  // The two maxima explain an order only if it is for the components that set those maxima.
+  // Each maximum is set by one limiting component. The maxima cannot explain why any other component needs more nodes.
   const ordersOnlyLimitingComponents = additions.every(
     ({ component }) => component === data?.component || component === qps?.component,
   );

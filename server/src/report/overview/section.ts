@@ -1,4 +1,7 @@
-/** This module draws the *Overview* tab: one headline, five rows, the drawing, the assumptions and the purchase request. */
+/**
+ * Draws the *Overview* tab: one headline, five rows of answers, the cluster's drawing, the assumptions and the purchase
+ * request.
+ */
 
 import { isEnough } from '#core/answers';
 import { tr, translate } from '#core/base';
@@ -26,7 +29,7 @@ export function overviewSection(
   // Ignore the sizing if the load is unknown, in which case `isEnough` returns undefined.
   const size = cluster.size && isEnough(cluster.size.needs) !== undefined ? cluster.size : undefined;
   const { outcome, reason, button } = leadOf(cluster, outcomes, view);
-  // Chips rank higher if they settle a condition of a verdict, or a plan key that sizing advises to measure next.
+  // A chip ranks higher if a verdict rests on its assumption, or if sizing advises measuring its value next.
   const rankedChips = rankChips(
     chips,
     [survive, size].flatMap((answer) => answer?.outcome.conditions ?? []),
