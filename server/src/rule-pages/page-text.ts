@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { Language } from '#core/base';
 
-/** Returns the Markdown page of a code in a language, or undefined if there is none. */
+/** Returns the Markdown page that documents a finding code, or undefined if there is none in this language. */
 export function pageText(code: string, language: Language): string | undefined {
   const path = `docs/rules/${code}${language === 'en' ? '' : `.${language}`}.md`;
   return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
