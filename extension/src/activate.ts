@@ -72,8 +72,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     () => reports.activeCluster ?? imports.activeCluster ?? form.activeCluster,
   );
 
-  // Registers a command. Errors are reported here, because VS Code stays silent about a failed command that a webview
-  // started.
+  // Registers a command and reports its errors. VS Code itself shows no error if a webview started the command.
   const register = (command: string, run: (...args: unknown[]) => unknown) =>
     editorCommands.registerCommand(command, async (...args: unknown[]) => {
       try {

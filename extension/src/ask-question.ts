@@ -42,7 +42,7 @@ function askQuestion(
   quickPick.buttons = step > 1 ? [QuickInputButtons.Back] : [];
   quickPick.items = items;
   quickPick.activeItems = preselectedItems;
-  // A refused typed answer shows its problem in the list. Any other problem needs a notification.
+  // If the refused answer was typed, `showTyped` shows the problem in the list. Otherwise it needs a notification.
   if (problem !== undefined && (preselectedItems.length > 0 || hint === undefined))
     void window.showWarningMessage(problem);
 

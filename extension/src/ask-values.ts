@@ -1,6 +1,6 @@
 import type { CompletionItem, CompletionList } from 'vscode';
 
-/** Makes each completion that inserts a key trigger suggestions again, so that the key's values are offered at once. */
+/** Reopens the suggestion list after a completion inserts a key, so that the key's values are offered at once. */
 export function suggestValuesAfterKeys(
   completions: CompletionItem[] | CompletionList | null | undefined,
 ): CompletionItem[] | CompletionList | null | undefined {

@@ -57,12 +57,13 @@ export class Session implements Disposable {
   /** The progress token of the newest request of each method. It shows whether a request was replaced by a newer one. */
   private readonly newestTokenByMethod = new Map<string, string>();
 
-  /** `chooseLenses` returns the lenses to display. `simulated` returns what the displayed simulations take down. */
   constructor(
     private readonly context: ExtensionContext,
     private readonly createClient: CreateClient,
     private readonly onStatus: (status: StatusParams) => void,
+    /** Returns the lenses to display. */
     private readonly chooseLenses: (document: TextDocument, lenses: CodeLens[]) => CodeLens[],
+    /** Returns what is down in the displayed simulations. */
     private readonly simulated: () => readonly SimulatedDown[],
   ) {}
 
@@ -92,8 +93,8 @@ export class Session implements Disposable {
   }
 
   /**
-   * Sends a slow request with a cancellable progress notification. Returns null if the user cancels, if a newer
-   * request of the same method replaces it, or if the server has no answer. Only the last case shows an error.
+   * Sends a slow request with a cancellable progress notification. Returns null in three cases: the user cancels, a
+   * newer request of the same method replaces this one, or the server has no answer. Only the last case shows an error.
    */
   async requestWithProgress<Answer>(title: string, method: string, params: WorkDone): Promise<Answer | null> {
     const client = await this.start();
@@ -231,8 +232,7 @@ export class Session implements Disposable {
         },
         resolveCodeLens: async (lens, token, next) =>
           this.lensCommands.bindArguments((await next(lens, token)) ?? lens),
-        // Add the displayed simulations to hover requests, so that a machine's hover accounts for what they take
-        // down.
+        // Send the simulated failures with each hover request, so that a machine's hover takes them into account.
         sendRequest: (type, params, token, next) => {
           const isHover = typeof type !== 'string' && type.method === 'textDocument/hover';
           return next(type, isHover && params ? { ...params, simulated: this.simulated() } : params, token);

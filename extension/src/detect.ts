@@ -39,7 +39,7 @@ const planOrScenarioName = /\.(plan|scenario)\.ya?ml$/i;
 
 /** Matches a text with only blank lines and comments. The server offers whole topologies as completions for such a file. */
 const emptyText = /^\uFEFF?(?:[ \t]*(?:#[^\n]*)?(?:\r?\n|$))*$/;
-/** Matches a path with a name that begins with a dot. An empty file there belongs to another tool. */
+/** Matches a hidden file, or a file in a hidden folder such as `.github`. An empty file there belongs to another tool. */
 const hiddenPath = /(?:^|\/)\.[^/]/;
 
 /**

@@ -9,8 +9,8 @@ export class LensCommands implements Disposable {
   private readonly registered = new Map<string, { readonly id: string; readonly handle: Disposable }>();
 
   /**
-   * Replaces the command of a lens by a registered one that has the arguments built in. Changes the lens in place,
-   * because the language client stores its own data in it.
+   * Replaces a lens's command with one that has the arguments built in. The lens is changed in place, because it also
+   * carries data of the language client.
    */
   bindArguments(lens: CodeLens): CodeLens {
     if (!lens.command?.arguments?.length) return lens;

@@ -39,7 +39,10 @@ export function registerOutcomeLens(outcomes: Outcomes, clear: (uri: Uri) => voi
   );
 }
 
-/** Returns the server's lenses, without those on the first line while a simulation's lenses are shown there. */
+/**
+ * Returns the server's lenses. While a simulation's lenses occupy the first line, the server's lenses on that line are
+ * dropped.
+ */
 export function lensesBesideOutcome(outcomes: Outcomes, uri: Uri, lenses: CodeLens[]): CodeLens[] {
   return outcomes.captionOf(uri) === undefined ? lenses : lenses.filter(({ range }) => range.start.line > 0);
 }

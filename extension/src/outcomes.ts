@@ -17,7 +17,7 @@ import { failedParts, runName, takesDown } from '../../server/src/protocol/run-n
 import { afterLineDecoration, afterLineStyle } from './after-line';
 import { moveMarks } from './marks';
 
-/** The theme colour for each state in which a simulation can leave a line, such as an instance that has failed. */
+/** The theme colour of a line's annotation, by the state of the line's instance after a simulation. */
 const colours: Readonly<Record<OutcomeLine['state'], string>> = {
   failed: 'charts.red',
   full: 'charts.red',
@@ -28,8 +28,8 @@ const colours: Readonly<Record<OutcomeLine['state'], string>> = {
 };
 
 /**
- * The marks of one file. In this module a mark is not a status, but a text that is drawn after an instance's line and
- * says what the simulation did to the instance.
+ * The annotations of one file. Each is drawn after an instance's line, and says what the simulation did to the
+ * instance.
  */
 interface FileMarks {
   readonly lines: readonly OutcomeLine[];
@@ -47,7 +47,7 @@ interface DrawnSimulation {
   /** The simulation's name and verdict in words. Undefined until the server's answer has arrived. */
   readonly caption: RunCaption | undefined;
   readonly files: ReadonlyMap<string, FileMarks>;
-  /** True if the text has changed and the failure is not simulated again, so that the marks would be wrong. */
+  /** True if the text has changed and the failure is not simulated again, so that the annotations would be wrong. */
   outdated: boolean;
 }
 
@@ -59,9 +59,9 @@ export interface Rerunner {
 }
 
 /**
- * Draws the outcome of a simulation after the line of each instance. During edits, the marks follow their lines until
- * the failure is simulated again. If no rerun is coming, the marks are hidden and the user is told. The marks return
- * if the edit is undone.
+ * Draws the outcome of a simulation after the line of each instance. During edits, the annotations follow their lines
+ * until the failure is simulated again. If no rerun is coming, they are hidden and the user is told. They return if the
+ * edit is undone.
  */
 export class Outcomes implements Disposable {
   /** The drawn simulations, by the URI of the topology. */
@@ -120,7 +120,7 @@ export class Outcomes implements Disposable {
   draw(uri: Uri, failure: Shown, lines: readonly OutcomeLine[], caption?: RunCaption): void {
     const files = new Map<string, FileMarks>();
     const fileOf = (line: OutcomeLine) => (line.uri === undefined ? uri : Uri.parse(line.uri)).toString();
-    // Track the scenario file too, because an edit of it also outdates the marks.
+    // Track the scenario file too, because editing it also makes the annotations outdated.
     const scenario = failure.scenario === undefined ? [] : [Uri.parse(failure.scenario).toString()];
     for (const file of new Set([...lines.map(fileOf), ...scenario])) {
       const fileLines = lines.filter((line) => fileOf(line) === file);
@@ -146,7 +146,7 @@ export class Outcomes implements Disposable {
     for (const each of [...this.subscriptions, ...this.decorationTypes.values()]) each.dispose();
   }
 
-  /** Records an edit, and hides or restores the marks that it affects. */
+  /** Records an edit, and hides or restores the affected annotations. */
   private onEdit(document: TextDocument): void {
     const text = document.getText();
     let hasOutdatedChanged = false;
@@ -163,7 +163,7 @@ export class Outcomes implements Disposable {
       }
       if (drawn.outdated && !wasOutdated) void this.warnOutdated(drawn);
     }
-    // Redraw only if marks were hidden or restored. VS Code itself moves decorations along with their lines.
+    // Redraw only if annotations were hidden or restored. VS Code itself moves them along with their lines.
     if (hasOutdatedChanged) this.redraw();
   }
 

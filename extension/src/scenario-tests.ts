@@ -28,7 +28,10 @@ import { isSupportedDocument } from './documents';
 const scenarioFiles = '**/*.scenario.{yaml,yml}';
 const scenarioSuffix = /\.scenario\.ya?ml$/i;
 
-/** Shows scenario files and their expectations in the Test Explorer. Opening, expanding or running one starts the server. */
+/**
+ * Shows scenario files and their expectations in the Test Explorer. The language server starts when the user opens,
+ * expands or runs a scenario.
+ */
 export class ScenarioTests implements Disposable {
   private readonly controller = tests.createTestController('regionwise', 'Regionwise');
   private readonly subscriptions: Disposable[];
@@ -104,8 +107,8 @@ export class ScenarioTests implements Disposable {
   }
 
   /**
-   * Replaces the test items below a file by one for each expectation. Items are identified by index, so they keep
-   * their results while the text is edited.
+   * Replaces a file's child items, with one item per expectation. Items are identified by index, so they keep their
+   * results while the text is edited.
    */
   private setExpectationItems(file: TestItem, expectations: readonly ExpectationLine[]): TestItem[] {
     const items = expectations.map(({ text, line }, index) => {

@@ -18,8 +18,8 @@ export interface SimulationServices {
 }
 
 /**
- * Simulates a failure, an operation or a scenario, with a progress notification. Then draws the outcome on the lines
- * of its topology, and opens the report.
+ * Simulates a failure, an operation or a scenario, with a progress notification. Then opens the report of the simulated
+ * topology with the result.
  */
 export async function simulate(services: SimulationServices, uri: Uri, run: Shown): Promise<void> {
   const document = await workspace.openTextDocument(uri);

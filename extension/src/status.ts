@@ -64,7 +64,8 @@ export class TopologyStatus implements Disposable {
     const status = editor && this.statusByUri.get(editor.document.uri.toString());
     const isTopology = status !== undefined && !kindsWithoutCluster.includes(status.kind);
     void editorCommands.executeCommand('setContext', topologyActiveContextKey, isTopology);
-    // `unread` says why a file that looks like a topology was not read as one. That is shown too.
+    // Hide the items for an unrelated file. If the file resembles a topology, they stay to show `unread`: the reason
+    // why it was not read.
     if (status === undefined || (status.kind === 'none' && status.unread === undefined)) this.clear();
     else this.fillItems(status, isTopology);
   }

@@ -31,8 +31,8 @@ const scenarioDelayMs = 1500;
 export interface ClusterFile {
   readonly uri: Uri;
   /**
-   * The server's latest list of the file's clusters. It has their verdicts only if the request set `withTrees`, which
-   * asks for the rows that the view shows below each cluster.
+   * The server's latest list of the file's clusters. The first request fetches only their names. A later one, with
+   * `withTrees`, adds each cluster's verdict and its child rows in the view.
    */
   answer?: ClustersAnswer;
   /** The URIs of the files that the answer depends on. */
@@ -40,8 +40,8 @@ export interface ClusterFile {
   /** True if the answer has the verdicts for the current texts. */
   isCurrent: boolean;
   /**
-   * The cached verdicts on the file's scenarios. They stay valid when a displayed simulation changes, but not when a
-   * file does.
+   * The cached verdicts on the file's scenarios. They are dropped when a file changes, but kept when the user only runs
+   * a simulation.
    */
   judged?: JudgedScenarios | undefined;
 }
@@ -54,7 +54,7 @@ export class ClusterFiles {
   /** True once the workspace has been searched and the clusters of each file have been requested. */
   isListed = false;
   private readonly files = new Map<string, ClusterFile>();
-  /** The changed files that must be checked again for whether they are topologies. */
+  /** The files that have changed. Each may have become a topology, or stopped being one. */
   private readonly changedUris = new Map<string, Uri>();
   private needsSearch = true;
   private listeners: Disposable | undefined;
@@ -78,8 +78,8 @@ export class ClusterFiles {
     const watcher = workspace.createFileSystemWatcher('**/*.{yaml,yml,json,sql}');
     // A deleted folder is reported without its files, so a second watcher reports only deletions, of any path.
     const deletions = workspace.createFileSystemWatcher('**', true, true);
-    // A change on disk also outdates the topologies near the file, because a new file is not yet a dependency of any
-    // answer.
+    // A newly created file, such as a plan, is not yet a dependency of any answer. So a change on disk also invalidates
+    // the answers of nearby topologies.
     const onDiskChange = (uri: Uri) => this.onFileChanged(uri, (file) => isNear(file.uri, uri));
     const onEdit = (document: TextDocument) => {
       if (isSupportedDocument(document)) this.onFileChanged(document.uri);
@@ -124,7 +124,10 @@ export class ClusterFiles {
     this.outdate(() => true, waitMs);
   }
 
-  /** Handles a changed file. It outdates the answers that depend on it, and those that `isAlsoAffected` accepts. */
+  /**
+   * Invalidates the answers that depend on the changed file, and the answers of the topologies that match
+   * `isAlsoAffected`.
+   */
   private onFileChanged(uri: Uri, isAlsoAffected = (_: ClusterFile) => false): void {
     const key = uri.toString();
     this.changedUris.set(key, uri);

@@ -77,7 +77,7 @@ export class ClusterView implements Disposable {
 }
 
 /**
- * Adds what the row stands for, such as a zone or a machine, to the simulated failure. For the row of a cluster, the
+ * Adds the row's failure domain, such as a zone or a machine, to the simulated failure. For the row of a cluster, the
  * command asks what should fail.
  */
 async function simulateFailureOf(row: Row): Promise<void> {
@@ -86,7 +86,7 @@ async function simulateFailureOf(row: Row): Promise<void> {
   await editorCommands.executeCommand(commands.simulateFailure, uri, row.content.fail, cluster);
 }
 
-/** Returns the URI of the file that defines what the row stands for, or else that of the cluster's topology. */
+/** Returns the URI of the file that defines the row's item. Falls back to the cluster's topology. */
 function uriOf({ file, cluster, content: { at } }: Row): string {
   return (at && file.answer?.files[at.path]) ?? cluster.uri;
 }

@@ -17,10 +17,7 @@ export interface Row {
   readonly id: string;
   readonly file: ClusterFile;
   readonly cluster: WorkspaceCluster;
-  /**
-   * What the row shows, with its children. Its `at` is the position in a file, `fail` names what to fail in a
-   * simulation, and `tab` is the tab of the report that it opens.
-   */
+  /** What the row shows, with its children. */
   readonly content: TreeRow;
 }
 
@@ -67,7 +64,7 @@ export function clusterRows(files: readonly ClusterFile[]): Row[] {
   });
 }
 
-/** Returns the children of a row. Their ids count equal labels, to stay unique. */
+/** Returns the children of a row. Children with the same label are numbered, so that their ids are unique. */
 export function rowsBelow(parent: Row): Row[] {
   const countByLabel = new Map<string, number>();
   return parent.content.children.map((content) => {
@@ -79,6 +76,7 @@ export function rowsBelow(parent: Row): Row[] {
 
 /** Returns the tree item of a row. `isOnlyCluster` is true if the workspace has one cluster, which is then expanded. */
 export function treeItem(row: Row, isOnlyCluster: boolean): TreeItem {
+  // `fail` names what to fail in a simulation, and `tab` is the report's tab that the row opens.
   const { kind, label, detail, verdict, fail, at: position, tab, children } = row.content;
   const isCluster = kind === 'cluster';
   const item = new TreeItem(label);

@@ -53,7 +53,8 @@ export async function looksLikeTopology(uri: Uri): Promise<boolean> {
   const openDocument = workspace.textDocuments.find((one) => one.uri.toString() === key && !one.isClosed);
   if (openDocument === undefined ? !/\.ya?ml$/i.test(uri.path) : openDocument.languageId !== 'yaml')
     return false;
-  // Read a saved document from the disk, because VS Code keeps the document of a deleted file for a while.
+  // Use the editor's text only if it is unsaved. Otherwise read the disk, because VS Code keeps a document for a while
+  // after its file is deleted.
   const content =
     openDocument?.isDirty || openDocument?.isUntitled
       ? { text: openDocument.getText() }

@@ -38,8 +38,8 @@ export async function explainRule(argument: unknown): Promise<void> {
 }
 
 /**
- * Asks the user to pick a rule code from the findings of the active document, nearest to the cursor first. If it has
- * none, offers those of all files.
+ * Asks the user to pick a rule code from the findings of the active document, nearest to the cursor first. If that
+ * document has no findings, offers the findings of all files.
  */
 async function pickCode(): Promise<string | undefined> {
   const editor = window.activeTextEditor;

@@ -14,8 +14,8 @@ import { createFile, exists, folderOf } from '../new-files';
 
 /**
  * Runs *Import from Clipboard*. If the copied output belongs to the cluster in the open file, it is added to that
- * cluster's files. Otherwise it goes into new files, which never overwrite any. A page then lists what is still
- * missing.
+ * cluster's files. Otherwise it goes into new files, and no existing file is overwritten. A page then lists what is
+ * still missing.
  */
 export async function importClipboard(
   session: Session,
@@ -44,8 +44,8 @@ export async function importClipboard(
 }
 
 /**
- * Writes the files of a new cluster, into a folder with the cluster's name if that is free. Returns the URI of the
- * first file, which is the main one.
+ * Writes the files of a new cluster. They go into a new folder named after the cluster, unless that name is taken.
+ * Returns the URI of the main file, which is the first of `newFiles`.
  */
 async function createCluster(newFiles: readonly NewFile[], name = ''): Promise<Uri | undefined> {
   const folder = folderOf(window.activeTextEditor?.document);
@@ -61,7 +61,7 @@ async function createCluster(newFiles: readonly NewFile[], name = ''): Promise<U
     ? newFiles.map((file) => ({ ...file, name: `${name}/${file.name}` }))
     : await withFreePaths(newFiles, isTaken);
   let firstFileUri: Uri | undefined;
-  // Create the first file last, so that its neighbours already exist and it ends up as the active editor.
+  // Create the main file last, so that its neighbours already exist and it ends up as the active editor.
   for (const file of [...files].reverse()) {
     const document = await createFile(file, folder);
     if (document.isUntitled || file.name.endsWith('.yaml'))
@@ -72,8 +72,8 @@ async function createCluster(newFiles: readonly NewFile[], name = ''): Promise<U
 }
 
 /**
- * Applies the changes to the files beside `openUri` in one undoable edit, and saves those that had no unsaved edits.
- * Fails if a file no longer has the text `before`, from which the server started.
+ * Changes the files beside `openUri` in one undoable edit, and saves each file unless the user had unsaved edits in it.
+ * Fails if a file has changed since the server read it.
  */
 async function addToCluster(openUri: Uri, files: readonly ChangedFile[]): Promise<Uri | undefined> {
   const edit = new WorkspaceEdit();

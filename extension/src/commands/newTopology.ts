@@ -80,7 +80,10 @@ async function pickPlan(): Promise<TextDocument | undefined> {
   return picked && workspace.openTextDocument(picked.uri);
 }
 
-/** Asks the server's questions. Their result is either finished files, or a wish for which the user chooses a design. */
+/**
+ * Asks the user the questions that the server sends. The server then returns either finished files, or a wish for which
+ * the user chooses a design.
+ */
 async function runWizard(
   session: Session,
   params: Partial<NewTopologyParams>,
@@ -100,7 +103,7 @@ async function runWizard(
   void window.showInformationMessage(chosenDesign.next);
 }
 
-/** Creates and opens the files, of which the first is the topology. Returns its document. */
+/** Creates and opens the files. The first file must be the topology. Returns the topology's document. */
 async function writeFiles(
   files: readonly NewFile[],
   destination: Destination,

@@ -1,7 +1,7 @@
 /**
  * Asks the questions of *Simulate Failure…*. A part is something that can fail, such as a zone, a machine or an
- * instance. The server's `menu` lists the parts, and has all texts in `words`, in the language of the setting
- * `regionwise.language`.
+ * instance. The server sends a `FailureMenu` that lists the parts. Its field `words` has all texts to show, in the
+ * language of the setting `regionwise.language`.
  */
 import { type QuickPick, type QuickPickItem, QuickPickItemKind, window } from 'vscode';
 import {
@@ -27,11 +27,11 @@ interface Row extends QuickPickItem {
 }
 
 /**
- * Asks what should fail. Picking a part adds it to the failure in `displayedRun`, or brings the part back if it is
- * down. A separate row lets the user choose several parts and how they fail. `title` names the topology, whose file
- * may not be visible. The result is one of:
+ * Asks what should fail. `displayedRun` is the simulation that is shown now. Picking a part adds it to that
+ * simulation's failure, or brings the part back if it is down. A separate row lets the user choose several parts and
+ * how they fail. `title` names the topology, whose file may not be visible. The result is one of:
  * - the run to simulate;
- * - `'nothing'`, if the last down part is brought back;
+ * - `'nothing'`, if no part is down any more;
  * - `'scenarios'`, if the user asks for the list of scenarios;
  * - undefined, if the user cancels.
  */

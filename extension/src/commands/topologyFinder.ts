@@ -8,7 +8,7 @@ import { isSupportedDocument, reopen, uriArgument } from '../documents';
 import { offerFirstCluster } from './errorMessages';
 import { escapeIcons } from './pick';
 
-/** The time for which the status bar names a topology that was chosen automatically. */
+/** How long the status bar shows the name of an automatically chosen topology. */
 const noticeMs = 8000;
 
 /** The kinds of file that belong to a particular cluster. */
@@ -32,9 +32,10 @@ export class TopologyFinder implements Disposable {
   }
 
   /**
-   * Returns the first topology found from: the argument, the active page, the active editor, the last file, the
-   * workspace. If the named or active file is of the kind `otherFileKind`, returns that file itself. Returns
-   * undefined if the user cancels or no topology exists.
+   * Returns the topology for a command, or undefined if the user cancels or none exists. Looks in this order: the
+   * argument, the active page, the active editor, the last file, the workspace. A command that also works on another
+   * kind of file passes that kind as `otherFileKind`. A named or active file of that kind is returned instead of its
+   * topology.
    */
   async find(argument: unknown, otherFileKind?: Detected): Promise<Uri | undefined> {
     const namedUri = uriArgument(argument) ?? this.topologyOfActivePage();
@@ -87,8 +88,8 @@ export class TopologyFinder implements Disposable {
   }
 
   /**
-   * Asks the user for a cluster. `orphan` is the current file, if it belongs to no topology. Without an orphan, a
-   * single cluster is chosen without asking.
+   * Asks the user for a cluster. `orphan` is the current file, if it belongs to no topology. If there is no such file
+   * and only one topology exists, returns that topology without asking.
    */
   private async ask(orphan?: TextDocument): Promise<Uri | undefined> {
     const progress = { location: ProgressLocation.Window, title: l10n.t('Looking for clusters…') };
