@@ -22,8 +22,8 @@ const { uri = '' } = document.currentScript?.dataset ?? {};
 /** Identifies this page. The extension creates a new nonce each time it sets the HTML of the webview. */
 const pageNonce = document.currentScript?.nonce ?? '';
 
-// Show the buttons that work only in an editor. They are hidden until this script runs. `prepare` does the same for
-// content that is swapped in later.
+// Show the buttons that work only in an editor. They are hidden until this script runs. `prepare` runs its callback
+// now, and again on content that is swapped in later.
 prepare('[data-simulate], [data-ask], [data-design]', (button) => button.removeAttribute('hidden'));
 connectUpdates(uri, (message) => api.postMessage(message));
 
@@ -71,7 +71,7 @@ connectFocus();
 
 new LiveInputs((message) => api.postMessage(message));
 
-// Report the state of all checkboxes outside forms whenever one changes. They tick off the steps of a change.
+// The checkboxes outside forms tick off the steps of a change. Whenever one changes, report the state of all.
 const checkboxes = [
   ...document.querySelectorAll<HTMLInputElement>('input[type=checkbox]:not([data-inputs] *)'),
 ];

@@ -48,8 +48,7 @@ export class ChangePanels implements WebviewPanelSerializer {
   }
 
   async deserializeWebviewPanel(panel: WebviewPanel, state: unknown): Promise<void> {
-    // `attach` passes the storage key to `showPage` in place of a document's URI, so the page's state has it as
-    // `uri`.
+    // For these pages, the saved `uri` holds the storage key instead of a document's URI.
     const key = readState(state)?.uri ?? '';
     const plan = this.storage.get<ChangePlan>(key);
     if (plan === undefined) panel.dispose();

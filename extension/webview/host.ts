@@ -40,13 +40,13 @@ export interface ReportEditor {
   load(html: string, uri: string): void;
   /** Sends an update to the displayed page. */
   post(update: ReportUpdate | PageUpdate): void;
-  /** Returns the sentence for a document without a report, either because it has no cluster or because of `error`. */
+  /** Returns a sentence that says why there is no report: the document has no cluster, or `error` occurred. */
   explainMissingReport(error?: unknown): string;
   /** Shows a sentence instead of a page. */
   showNothing(sentence: string): void;
   /**
-   * Draws the outcome of the run after the lines of the topology. It is called when the run changes, and when its
-   * `answer` arrives.
+   * Annotates the lines of the topology file with the outcome of the run. It is called when the run changes, and again
+   * when `answer` arrives.
    */
   draw(shown: Shown | undefined, answer?: Answer): void;
   /** Handles the page's messages that `ReportHost` does not handle itself. */
@@ -56,8 +56,8 @@ export interface ReportEditor {
 }
 
 /**
- * The server's answer: a page, with the outcome of its run for each line, or the reason why the run could not be
- * simulated.
+ * The server's answer. Besides the page, it may have the run's outcome for each line of the topology, or the reason why
+ * the run could not be simulated.
  */
 export type Answer = ReportPage & Partial<Pick<SimulateAnswer, 'lines' | 'caption' | 'problem'>>;
 
@@ -78,15 +78,15 @@ export class ReportHost {
   shown: Shown | undefined;
   /** The displayed answer. */
   page: Answer | undefined;
-  /** Whether the page is stale because the run or the files have changed, and the notice above it. */
+  /** Why the page is stale, if it is, and the notice to show above the page. */
   private status: Pick<ReportUpdate, 'stale' | 'notice'> = {};
   /** The tab to open with the next answer. */
   private tab: ReportPlace | undefined;
   /** The HTML that the frame was loaded with. */
   private loadedHtml = '';
   /**
-   * The frame's current HTML, and the number of clicks in its drawing so far. Undefined until the frame's script has
-   * started.
+   * The frame's current HTML, and how often the user has clicked in its drawing of the cluster. Undefined until the
+   * frame's script has started.
    */
   private frame: { html: string; clicks: number } | undefined;
   private runningRequest: AbortController | undefined;
@@ -132,7 +132,10 @@ export class ReportHost {
     this.refreshSoon();
   }
 
-  /** Schedules a refresh. The answer can change without an edit, as after a new setting or a newly read file. */
+  /**
+   * Schedules a refresh. The answer can also change without an edit, for example when a setting changes or another file
+   * is read.
+   */
   refreshSoon(): void {
     clearTimeout(this.timer);
     this.timer = setTimeout(() => {
@@ -169,8 +172,9 @@ export class ReportHost {
     // Until the new page reports `ready`, any message comes from the page of another document.
     if (this.frame === undefined || message.type === 'ready') return;
     if (message.type === 'down') {
-      // A click in the drawing has failed or restored something. The page has already drawn that click, so its HTML
-      // must be replaced even if the next answer equals the last. The empty `html` makes `publish` send it.
+      // The user clicked in the drawing to take nodes down or bring them back. The page has already changed itself to
+      // show the click, so its HTML must be replaced even if the next answer equals the last. An empty `html` forces
+      // that.
       this.frame = { html: '', clicks: this.frame.clicks + 1 };
       [this.shown, this.tab] = [runAfter(this.shown, message), undefined];
       this.outdate('run');
@@ -190,7 +194,7 @@ export class ReportHost {
     else this.editor.handleMessage(message);
   }
 
-  /** Returns the URI for a `data-path` of the page, or undefined for a path that the server did not list. */
+  /** Returns the URI of a file that the page links to, or undefined if the server did not list that path. */
   uriOf(path: string | undefined): string | undefined {
     return path === undefined ? this.uri : this.page?.files?.[path];
   }
@@ -242,8 +246,8 @@ export class ReportHost {
       shown && (await editor.request<SimulateAnswer>(simulateRequest, { uri, ...shown }, signal));
     if (simulation?.html) return simulation;
     signal.throwIfAborted();
-    // If the run cannot be simulated, fall back to the plain report. Keep the run, because the nodes that fail in it
-    // may be missing from the text only while the user types.
+    // If the run cannot be simulated, fall back to the plain report. Keep the run: a node that it names may reappear in
+    // the file once the user has finished typing.
     const params = { uri, tab: readTab(tab) };
     const page = await editor.request<ReportPage>(reportRequest, params, signal);
     return page && { ...page, ...(simulation?.problem !== undefined && { problem: simulation.problem }) };

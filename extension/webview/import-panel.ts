@@ -10,13 +10,12 @@ import { showPage } from './show-page';
  */
 export class ImportPanel {
   private panel: WebviewPanel | undefined;
-  /** A file of the imported cluster. */
   private cluster: Uri | undefined;
 
-  /** `importClipboard` adds the content of the clipboard to the cluster of a file. */
+  /** `importClipboard` imports the clipboard's text into the cluster that `clusterFile` belongs to. */
   constructor(private readonly importClipboard: (clusterFile: Uri) => void) {}
 
-  /** The cluster of the page, or undefined if the page does not have the focus. */
+  /** A file of the imported cluster, or undefined if the page does not have the focus. */
   get activeCluster(): Uri | undefined {
     return this.panel?.active === true ? this.cluster : undefined;
   }

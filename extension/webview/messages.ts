@@ -1,7 +1,6 @@
 /**
  * Defines the messages between a webview's page and the extension. A page is not trusted, so its messages are
- * validated. A run is a failure, an operation or a scenario to simulate. A live page has a form that requests new
- * content as the user types.
+ * validated. A *run* is what a page simulates: a failure, an operation or a scenario.
  */
 import type { LossVerdict } from '../../server/src/protocol/loss-verdict';
 import type { BrokenFile } from '../../server/src/protocol/report-page';
@@ -11,14 +10,14 @@ import { type ActMessage, readAct } from './acts/message';
 /** A click on an element that links to a place in the source. */
 export interface RevealMessage {
   readonly type: 'reveal';
-  /** The element's `data-path`. If it is absent, the link is to the report's own document. */
+  /** The file that the link points to. If it is absent, the link is to the report's own document. */
   readonly path?: string;
   /** The line, counted from 0. */
   readonly line: number;
   readonly character: number;
 }
 
-/** A click on the button that simulates the failure chosen in the drawing. */
+/** A click on the button that simulates the failure chosen in the report's drawing of the cluster. */
 export interface SimulateMessage extends Run {
   readonly type: 'simulate';
 }
@@ -42,9 +41,11 @@ export interface PlainButtonMessage {
 }
 
 /**
- * The buttons without parameters. A simulation has `another`, `scenarios`, `compare`, `save` and `clear`. The page
- * with the steps of a change has `markdown` and `undo`. An import has `paste`, `size` and `designs`. The sizing form
- * has `save`.
+ * The buttons without parameters, by page:
+ * - Simulation: `another`, `scenarios`, `compare`, `save`, `clear`.
+ * - Steps of a change: `markdown`, `undo`.
+ * - Import: `paste`, `size`, `designs`.
+ * - Sizing form: `save`.
  */
 export const plainButtonTypes = [
   'another',
@@ -72,7 +73,7 @@ export interface DesignMessage {
   readonly index: number;
 }
 
-/** A live page's request for new content. `inputs` has the values that the user has changed, by control name. */
+/** A request for new content, sent as the user edits a form. `inputs` has the changed values, by control name. */
 export interface InputsMessage {
   readonly type: 'inputs';
   /** The serial number of the request within the page. */
@@ -83,10 +84,7 @@ export interface InputsMessage {
   readonly cluster?: string | undefined;
 }
 
-/**
- * The answer to a live page's request `serial`: the HTML from which the page copies its results, or the reason why
- * there is none.
- */
+/** The answer to the `InputsMessage` with the same `serial`: HTML with the new results, or an error. */
 export type PageUpdate = { readonly serial: number } & (
   | { readonly html: string }
   | { readonly problem: string }
@@ -99,8 +97,8 @@ export interface ReadyMessage {
 }
 
 /**
- * The extension's update of the report of `uri`. `clicks` is the number of clicks in the drawing that this update
- * accounts for.
+ * The extension's update of the report of `uri`. `clicks` is how many of the user's clicks in the drawing are already
+ * reflected in this update.
  */
 export interface ReportUpdate {
   readonly type: 'report';

@@ -38,10 +38,10 @@ const [maxRetries, retryMs] = [10, 500];
 const webviewOptions = { enableScripts: true, localResourceRoots: [] };
 
 /**
- * Shows the report beside the editor. As with the Markdown preview, there is only one panel, and it follows the
- * active file. `ReportHost` decides what to request and show, and calls back through `ReportEditor`. A run is a
- * failure, an operation or a scenario that the report simulates. `shown` is the current run, and `shown.compared` is
- * a second run that is displayed beside it.
+ * Shows the report beside the editor. As with the Markdown preview, there is only one panel, and it follows the active
+ * file. `ReportHost` decides what to request and show, and calls back through `ReportEditor`.
+ * The report can show a simulation of a failure, an operation or a scenario. `Outcomes` draws the result of that
+ * simulation on the topology's lines in the editor.
  */
 export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
   private readonly host: ReportHost;
@@ -64,8 +64,8 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
   }
 
   /**
-   * Shows the report of a topology. If no run is given, a displayed failure is kept, but a displayed scenario is
-   * cleared.
+   * Shows the report of a topology. `showing.shown` is the simulation to display. Without it, a displayed failure is
+   * kept, but a displayed scenario is cleared.
    */
   async open(uri: Uri, showing: ShowOptions): Promise<void> {
     const clearsScenario =
@@ -79,7 +79,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     await this.switchTo(uri, { ...showing, tab: showing.tab ?? (clearsScenario ? 'overview' : undefined) });
   }
 
-  /** Clears the simulation of a topology, from its lines and from its report. */
+  /** Removes a topology's simulation from the editor and from the report. */
   async clear(uri: Uri): Promise<void> {
     if (this.host.uri === uri.toString()) await this.host.simulate(undefined);
     else this.outcomes.clear(uri);
@@ -150,6 +150,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
 
   handleMessage(message: PageMessage): void {
     const { uri, host } = this;
+    // `compared` is a second simulation, displayed beside the current one. It is not saved.
     const { compared: _, ...run } = host.shown ?? {};
     if (message.type === 'reveal') void revealSource(host.uriOf(message.path), message);
     if (message.type === 'another') void editorCommands.executeCommand(commands.simulateFailure, uri);
@@ -205,8 +206,8 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
   private async followDocument(document: TextDocument | undefined): Promise<void> {
     if (document === undefined) return;
     const switchNumber = ++this.switchCount;
-    // Do not switch for a file that the current report was computed from, unless it is a TiUP topology. The report of
-    // a scale-out file also reads the topology that it extends, and that topology has a report of its own.
+    // Do not switch for an input file of the current report. A TiUP topology is the exception: it can be an input of a
+    // scale-out file's report, but it also has a report of its own.
     if (this.isSource(document) && detectIn(document) !== 'tiup') return;
     let topology = await topologyOf(this.session, document);
     const expectsTopology = ['plan', 'scenario'].includes(detectIn(document));
@@ -219,7 +220,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
       await this.switchTo(topology, {});
   }
 
-  /** Shows the report of a topology with the failure that is drawn on its lines, so that the two agree. */
+  /** Shows the report of a topology. By default it displays the same simulation as the editor. */
   private switchTo(uri: Uri, { shown, tab, answer }: ShowOptions): Promise<void> {
     this.switchCount += 1;
     return this.host.show(uri.toString(), {

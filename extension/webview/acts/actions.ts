@@ -1,7 +1,4 @@
-/**
- * Handles the buttons of a report that change files, for both VS Code and the playground, which is the web version.
- * An action here is what such a button does.
- */
+/** Handles a report's *actions*: the buttons that change files. VS Code and the web playground share this code. */
 
 import type {
   ActionEdit,

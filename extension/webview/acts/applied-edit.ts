@@ -5,7 +5,10 @@ export interface EditedFile {
   readonly uri: Uri;
   readonly before: string | undefined;
   readonly after: string;
-  /** True if the extension saved the file, which it does if no editor shows the file and it had no unsaved changes. */
+  /**
+   * True if the extension saved the file. It saves only files that were not open in an editor and had no unsaved
+   * changes.
+   */
   readonly isSaved: boolean;
 }
 

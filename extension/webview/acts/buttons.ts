@@ -23,8 +23,8 @@ export function connectActs(post: (message: ActMessage) => void): void {
   window.addEventListener('focus', () => {
     if (document.activeElement === document.body) clickedChip?.focus({ preventScroll: true });
   });
-  // A newer report has been swapped in. If that removed the clicked chip, focus the first remaining chip. This is not
-  // done for the buttons of fixes, because a second Enter would then apply another fix.
+  // If an update of the report removes the clicked chip, focus the first remaining chip. Fix buttons do not pass the
+  // focus on like this, because a second Enter would then apply another fix.
   document.addEventListener(swapEvent, () => {
     if (clickedChip?.isConnected !== false) return;
     clickedChip = undefined;

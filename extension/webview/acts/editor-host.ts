@@ -1,4 +1,4 @@
-/** Applies the edit of a report's button in VS Code. `words` are the server's texts for the notification about the edit. */
+/** Applies an edit in VS Code when the user clicks a button in the report. */
 
 import {
   commands as editorCommands,
@@ -37,6 +37,7 @@ export function editorHost(session: Session, changePanels: ChangePanels): Action
       const editedFiles = await applyChanges(files, true);
       // A string is the reason why nothing was changed.
       if (typeof editedFiles === 'string') return editedFiles;
+      // `words` has the texts for the notifications, in the document's language.
       latestEdit = new AppliedEdit(editedFiles, words.notUndone);
       void offerUndo(editedFiles, latestEdit, words);
       return 'done';
@@ -47,8 +48,9 @@ export function editorHost(session: Session, changePanels: ChangePanels): Action
 }
 
 /**
- * Applies all changes as one step, or none of them. With `savesHiddenFiles`, also saves the files that no editor
- * shows, unless they had unsaved edits. Returns `outdated` if a text has changed since the edits were made.
+ * Applies all changes as one step, or none of them. With `savesHiddenFiles`, also saves each file that is not visible
+ * in an editor, unless it already had unsaved edits. Returns `outdated` if a file has changed since the edits were
+ * computed.
  */
 export async function applyChanges(
   changes: readonly FileChange[],

@@ -1,4 +1,4 @@
-/** The message that a page posts for a button that changes files. */
+/** The message that a page posts when the user clicks a button that changes files. */
 import type { ReportAction } from '../../../server/src/protocol/report-action';
 
 export interface ActMessage {

@@ -1,6 +1,6 @@
 /**
- * Runs inside the report's page, and handles clicks in the drawing of a cluster. A click fails or restores a part,
- * such as a zone, a machine or an instance. The extension then answers with a new report.
+ * Handles clicks in the drawing of a cluster, inside the report's page. Clicking a *part* (a zone, a machine or an
+ * instance) takes it down or brings it back. The extension then answers with a new report.
  */
 import { on, prepare } from '../../../server/src/protocol/page-events';
 import type { DownMessage } from '../messages';
@@ -10,11 +10,9 @@ import { afterClick, isDown, type Part } from './down';
 /** The parts that are down in each cluster, according to the last answer and the clicks since then. */
 const downPartsByCluster = new WeakMap<Element, readonly Part[]>();
 
-/**
- * Makes the drawings clickable. `prepare` calls its function for each element that matches the selector, now and in
- * later reports. `on` handles an event for all matching elements.
- */
+/** Makes the drawings clickable. */
 export function connectClicks(send: (message: DownMessage, clicked: HTMLElement) => void): void {
+  // `prepare` runs for each matching element, in this report and in later ones.
   prepare('.cluster', (cluster) => {
     // `.down` lists the failed parts, each as a button that restores it.
     const restoreButtons = queryAll<HTMLButtonElement>(cluster, '.down [data-part-down]');
@@ -22,20 +20,22 @@ export function connectClicks(send: (message: DownMessage, clicked: HTMLElement)
     downPartsByCluster.set(cluster, down);
     for (const restoreButton of restoreButtons) restoreButton.disabled = false;
     for (const drawing of queryAll(cluster, '.topology[data-cluster]')) {
-      // Skip the simulation of a scenario or an operation, which has no `.down` list. Its drawing does not become
-      // clickable, and keeps its popups for single failures.
+      // A simulation without a `.down` list shows a scenario or an operation. Its drawing does not become clickable,
+      // and keeps its popups for single failures.
       if (drawing.closest('.simulation')?.querySelector('.down') === null) continue;
       drawing.classList.add('live');
       setPressedButtons(drawing, showsSimulation(drawing) ? down : []);
     }
   });
+  // Each part's button has the part's path: in `data-fail` within a drawing, and in `data-part-down` in the list.
   on('click', '.topology.live [data-fail], [data-part-down]', (button) => {
     const [cluster, drawing] = [button.closest('.cluster'), button.closest('.topology')];
     const drawings = queryAll(cluster, '.topology.live');
     const clusterId = drawings[0]?.dataset.cluster;
     if (cluster === null || clusterId === undefined) return;
     const [part, down = []] = [partOf(button), downPartsByCluster.get(cluster)];
-    // If the part is already down, open the *Failures* tab, because the overview's drawing does not show that.
+    // The overview's drawing does not show simulated failures. If the clicked part is already down, open the *Failures*
+    // tab, which does.
     if (drawing !== null && !showsSimulation(drawing) && isDown(part, down)) return openReportTab('failures');
     // Focus the button explicitly, because Safari does not do so on a click.
     button.focus({ preventScroll: true });
@@ -51,7 +51,7 @@ export function connectClicks(send: (message: DownMessage, clicked: HTMLElement)
   });
 }
 
-/** Returns true if a drawing shows the simulated failure. The overview's drawing shows the real state instead. */
+/** Returns true if a drawing shows a simulated failure or a preview of one (`.choosing`), rather than the real state. */
 function showsSimulation(drawing: Element): boolean {
   return drawing.matches('.simulation *, .choosing');
 }

@@ -1,7 +1,7 @@
 /**
- * Computes which parts are down after a click in the drawing, in the list of failures or in the side bar. A run says
- * what to simulate, and its `fail` lists the paths of the failed parts. The menu is the server's list of all parts
- * and of those that are down.
+ * Computes which parts of a cluster, such as zones or machines, are down after a click in the drawing, in the list of
+ * failures or in the side bar. A `Run` says what to simulate. A `FailureMenu` comes from the server, and lists all
+ * parts and those that are down.
  */
 import type { FailureMenu } from '../../../server/src/protocol/failure-menu';
 import type { Run, Shown } from '../../../server/src/protocol/requests';
@@ -22,9 +22,9 @@ export function isDown(part: Part, down: readonly Part[]): boolean {
 }
 
 /**
- * Returns the parts that are down after a click, which toggles the clicked part. A newly failed part replaces the
- * parts inside it. If a part is restored inside a larger failed part, the remainder stays down, expressed as the
- * largest of `allParts` that fit.
+ * Returns the parts that are down after a click, which toggles the clicked part. A newly failed part replaces the parts
+ * inside it. Restoring a machine in a failed zone, for example, leaves the rest of the zone down. That rest is listed
+ * as the largest possible parts from `allParts`.
  */
 export function afterClick(clicked: Part, down: readonly Part[], allParts: readonly Part[]): Part[] {
   if (!isDown(clicked, down)) return [...down.filter((part) => !isDown(part, [clicked])), clicked];
@@ -66,8 +66,7 @@ export function runWith(
 
 /**
  * Returns the run after a click, or undefined if no part is left down. `isFirst` is true if nothing was down in the
- * cluster. The page sends the added and removed paths rather than a full list, because it may not yet reflect every
- * click.
+ * cluster. The page sends only the added and removed paths, because its own full list may lag behind earlier clicks.
  */
 export function runAfter(
   displayedRun: Shown | undefined,

@@ -4,11 +4,12 @@
  */
 
 /**
- * Records the screen position of a clicked part. Call the returned function once the report is replaced: it scrolls
- * the same part to that position, so that it stays under the pointer, and focuses it. If the click was on a button in
- * the list of failed parts, which has no `data-fail`, it focuses the first remaining button.
+ * Records the screen position of a clicked part. Call the returned function after the report is replaced. It scrolls
+ * the same part back under the pointer, and focuses it.
  */
 export function holdScrollPosition(clicked: HTMLElement): () => void {
+  // Each drawn part has its name in the attribute `data-fail`. Without it, the click was on a button that restores a
+  // failed part. That button disappears, so the first remaining one gets the focus.
   const { fail } = clicked.dataset;
   const { top } = clicked.getBoundingClientRect();
   const drawing = clicked.closest('.topology');

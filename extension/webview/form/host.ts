@@ -1,6 +1,6 @@
 /**
- * Writes what the user types in the sizing form into the plan's document, for both VS Code and the playground, which
- * is the web version. The language server computes each edit, and renders the form's page.
+ * Writes the user's inputs from the sizing form into the plan. Both VS Code and the web playground use this module. The
+ * language server computes each edit, and renders the form's page.
  */
 
 import type { PlanForm, PlanFormAnswer, PlanFormParams } from '../../../server/src/protocol/plan-form';
@@ -41,8 +41,8 @@ const maxAttempts = 4;
 
 export class FormHost {
   /**
-   * Each edit writes all inputs anew into `base`, the plan's text before the form first changed it. `afterLastEdit`
-   * is the text after the form's last edit. Undefined before the first edit.
+   * The plan's text before the form's first edit (`base`) and after its last edit. Each edit starts again from `base`
+   * and applies all inputs. Undefined before the first edit.
    */
   private planTexts: { readonly base: string; readonly afterLastEdit: string } | undefined;
   /** The inputs that have been written to the plan. */
@@ -53,7 +53,7 @@ export class FormHost {
   /** The queue that makes the calls of `write` run one after another. */
   private queue: Promise<unknown> = Promise.resolve();
 
-  /** `inputs` starts as the inputs that `storeUnwritten` stored when the form was last open. */
+  /** Takes the `inputs` that were left unwritten when the form was last open. */
   constructor(
     private readonly editor: FormEditor,
     private inputs: Inputs,

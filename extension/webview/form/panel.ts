@@ -23,8 +23,8 @@ const webviewOptions = { enableScripts: true, localResourceRoots: [] };
 
 interface OpenForm {
   /**
-   * Identifies the form: a JSON list of the topology's URI and the cluster's id. The page saves it as the `uri` of
-   * its state, for a reload.
+   * A JSON list of the topology's URI and the cluster's id. The webview saves it as `state.uri`, so that the form can
+   * be restored after a reload.
    */
   readonly formId: string;
   readonly topology: Uri;
@@ -75,8 +75,8 @@ export class FormPanel implements WebviewPanelSerializer {
   private createForm(formId: string): OpenForm {
     const [uri = '', cluster]: string[] = JSON.parse(formId);
     const topology = Uri.parse(uri);
-    // The key under which the inputs that are not yet in the plan are stored. It omits the cluster, because the same
-    // form may be opened with a cluster's id (from a chip) or without one (from a lens).
+    // Inputs that are not yet written to the plan are stored under this key. The key omits the cluster, because the
+    // same form may be opened with a cluster's id (from a chip) or without one (from a lens).
     const storageKey = `${viewType}:${uri}`;
     const host: FormHost = new FormHost(
       {

@@ -1,7 +1,6 @@
 /**
- * Runs inside the report's page, and handles the controls of *What if*: sliders, − and + buttons, *Reset* and
- * *Apply*. A control moves along a list of steps, and `at` is the index of its current step. A control's `present` is
- * its value in the files, or null if the files give no value or several. A form holds the controls of one cluster.
+ * Runs inside the report's page, and handles the controls of *What if*: sliders, − and + buttons, *Reset* and *Apply*.
+ * Each cluster has one form of controls, and each control moves along a list of steps.
  */
 import { on } from '../../../server/src/protocol/page-events';
 import type { Control, WhatIfAction } from '../../../server/src/protocol/what-if';
@@ -29,7 +28,8 @@ export class Controls {
       const control = controlOf(button);
       updateChoices(button, (chosen) => {
         const { at, isSet } = controlPosition(control, chosen);
-        // If the control has no value yet (`isSet` is false), the first click chooses its starting step.
+        // `at` is the index of the current step. If the control has no value yet, the first click chooses that step
+        // without moving.
         return choose(control, chosen, isSet ? at + Number(button.dataset.step) : at);
       });
     });
@@ -54,7 +54,7 @@ export class Controls {
     const chosen = Object.fromEntries(pendingChoices);
     this.choicesByCluster.set(clusterOf(form), chosen);
     for (const element of elements) showControl(element, chosen);
-    // A result that is outdated is inert, and cannot be applied.
+    // The page marks an outdated result with the attribute `inert`. Such a result cannot be applied.
     const canApply = pendingChoices.length > 0 && form.querySelector('[data-part][inert]') === null;
     const action: WhatIfAction = { kind: 'what-if', wanted: this.valuesOf(form) };
     form.querySelector('[data-reset]')?.setAttribute('aria-disabled', String(pendingChoices.length === 0));
@@ -74,6 +74,7 @@ function showControl(element: HTMLElement, chosen: ChosenSteps): void {
   const { steps, at, isSet, before: oldValueText } = controlPosition(control, chosen);
   const chosenText = chosen[control.name]?.text;
   element.classList.toggle('moved', chosenText !== undefined);
+  // `present` is the value in the files. It is null if they give no value, or several.
   element.classList.toggle('unset', control.present === null);
   const valueLabel = element.querySelector('.reading');
   // A moved control reads “old → new”. Write only if the text differs, because a screen reader announces each change

@@ -1,11 +1,9 @@
 /**
- * Runs inside a page that has a form. A form is a `data-inputs` element. It contains fields, controls, and `data-part`
- * elements that show results. For each change, this module requests a new page from the extension. It copies only the
- * `data-part` elements from the answer, so typed text is not lost.
- *
- * There are two kinds of form:
- * - A slow form has a status text in `data-inputs`. From the first keystroke until the latest request is answered, it
- *   shows that text and its result is inert.
+ * Keeps the results of a page's form up to date. A form is an element with the attribute `data-inputs`, and its results
+ * are in `data-part` elements. After each change, this module requests a new page from the extension. It copies only
+ * the results and untouched fields from that page, so typed text is not lost. There are two kinds of form:
+ * - A slow form has a status text as the value of `data-inputs`. From the first keystroke until the latest request is
+ *   answered, it shows that text and disables its result.
  * - A quick form has an empty `data-inputs`. It shows every answer as it arrives, and each part is flagged as busy
  *   until it has the latest answer.
  */
@@ -28,7 +26,7 @@ export class LiveInputs {
   private form: HTMLElement | undefined;
   /** The serial number of the last request. */
   private serial = 0;
-  /** The lowest serial number whose answer is still accepted. Earlier requests were for other texts or another form. */
+  /** Answers to requests with a lower serial number are outdated, and are ignored. */
   private minAcceptedSerial = 0;
   private timer: number | undefined;
 
@@ -59,9 +57,10 @@ export class LiveInputs {
   }
 
   /**
-   * Handles an update of the whole report. Such an update does not replace a form that already shows an answer, which
-   * has the attribute `data-kept`. So this method flags the form as outdated when the files change (`stale` is
-   * `files`), and requests it again once the report is current (`stale` is undefined).
+   * Handles an update of the whole report. The update skips forms that already show an answer (marked `data-kept`), so
+   * they are refreshed here:
+   * - When the files change (`stale` is `files`), the forms are flagged as outdated.
+   * - When the report is current again (`stale` is undefined), a new answer is requested.
    */
   private onReportUpdate({ stale }: ReportUpdate): void {
     if (stale === undefined) this.requestAnew(0);

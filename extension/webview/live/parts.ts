@@ -1,6 +1,6 @@
 /**
- * Runs inside a page whose form requests new results as the user types. A part is a `data-part` element: the result,
- * the status line or the controls. This module updates the parts from an answer, matching them by id.
+ * Updates a live page, in which a form requests new results as the user types. A part is a `data-part` element: the
+ * result, the status line or the controls. Each answer brings new versions of the parts, which are matched by id.
  */
 import { morphChildren } from '../swap/morph';
 
@@ -15,8 +15,8 @@ export function replacePart(fresh: Element, isLatest: boolean): void {
   const part = document.getElementById(fresh.id);
   if (part === null) return;
   if (isLatest) part.ariaBusy = null;
-  // An answer to an older request leaves the part busy, but restarts the delay after which a busy part fades. The
-  // part then does not flicker while a slider is dragged.
+  // A busy part fades after a delay. An answer to an older request leaves the part busy but restarts that delay, so
+  // that the part does not flicker while a slider is dragged.
   else for (const animation of part.getAnimations()) animation.currentTime = 0;
   part.inert = fresh.hasAttribute('inert');
   const { innerHTML } = fresh;

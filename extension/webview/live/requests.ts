@@ -11,8 +11,8 @@ export type RequestPage<Answer> = (
 ) => Promise<Answer | PageProblem>;
 
 /**
- * Answers the requests of a page whose form asks for new content as the user types. It is used in VS Code and in the
- * playground, which is Regionwise's web version.
+ * Serves a page with a form. As the user types, the page requests new content, and this class answers. It is used in VS
+ * Code and in the playground, which is Regionwise's web version.
  */
 export class PageRequests<Answer extends Page> {
   /** The final answer to the last request, or undefined until it arrives. */

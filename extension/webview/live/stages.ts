@@ -1,7 +1,8 @@
 /**
- * Computes the results of *What if* in three stages, from quick to slow: the bars that show how full each resource
- * is, then the verdict, and last the whole page with the safe node counts. The last stage is requested as
- * `undefined`.
+ * Computes the results of *What if* in three stages, from quick to slow:
+ * - `bars`: how full each resource is;
+ * - `verdict`: the verdict;
+ * - `undefined` (no stage name): the whole page, including the safe node counts.
  */
 
 import type { WhatIfAnswer, WhatIfStage } from '../../../server/src/protocol/what-if';
@@ -33,8 +34,8 @@ export class StagedRequests {
   ) {}
 
   /**
-   * Handles new values. A running `bars` stage finishes first, so that bars appear while a slider is dragged. A later
-   * stage is cancelled. If the values arrive during the `verdict` stage, the user is taken to be dragging.
+   * Handles new values. If `bars` is running, it may finish, so that bars appear while a slider is dragged. Any other
+   * running stage is cancelled. Values that arrive during the `verdict` stage count as dragging.
    */
   handleInputs(message: InputsMessage): void {
     if (this.stage === 'bars') this.waitingMessage = message;

@@ -1,15 +1,14 @@
-/**
- * Computes the position of a *What if* control among its steps, which are the values that it offers. A control's
- * `present` is the value in the files, or null if they have none or several. `shown` is that value as it is
- * displayed, and `presentText` is its text for a screen reader.
- */
+/** Computes the position of a *What if* control among its steps, which are the values that it offers. */
 import type { Control, ControlStep } from '../../../server/src/protocol/what-if';
 
 /** The values that the user has changed, by control name. */
 export type ChosenSteps = Readonly<Record<string, ControlStep>>;
 
 export interface ControlPosition {
-  /** The control's steps, plus the chosen value if an edit of the files has removed it from them. */
+  /**
+   * The control's steps. They always include the chosen value, even if the control no longer offers it after an edit of
+   * the files.
+   */
   readonly steps: readonly ControlStep[];
   /** The index of the current step. */
   readonly at: number;
@@ -27,6 +26,7 @@ export function controlPosition(
   chosen: ChosenSteps,
 ): ControlPosition {
   const step = chosen[name];
+  // `present` is the value in the files, or null if they have none or several. `shown` is its display text.
   if (step === undefined) return { steps, at: start, isSet: present !== null, before: shown };
   const lowerSteps = steps.filter(({ value }) => value < step.value);
   const unit = /\d( \D+)$/.exec(step.text)?.[1];

@@ -4,8 +4,8 @@
  */
 
 /**
- * Makes `old` match `fresh`. Reused elements keep their open state and user input. An element with `data-kept` is
- * skipped.
+ * Makes `old` match `fresh`. Reused elements keep their `open` attribute and user input. An element can opt out of
+ * updates with the attribute `data-kept`.
  */
 export function morph(old: Element, fresh: Element): void {
   if (old.hasAttribute('data-kept') || old.isEqualNode(fresh)) return;
@@ -16,7 +16,10 @@ export function morph(old: Element, fresh: Element): void {
   morphChildren(old, fresh);
 }
 
-/** Makes the children of `old` match those of `fresh`. An old child with the same key as a new one is reused as its twin. */
+/**
+ * Makes the children of `old` match those of `fresh`. An old and a fresh child are "twins" if `childrenByKey` gives
+ * them the same key. The old twin is then updated in place.
+ */
 export function morphChildren(old: Element, fresh: Element): void {
   const freshByKey = childrenByKey(fresh);
   const oldTwinOf = new Map<Node, Element>();
@@ -44,8 +47,8 @@ export function morphChildren(old: Element, fresh: Element): void {
 }
 
 /**
- * The attributes that identify an element. They include a button's action, so the focus never moves to a different
- * action.
+ * The attributes that identify an element. They include those that say what a button does, so a focused button is never
+ * reused for a different action.
  */
 const identifyingAttributes = [
   'id',
@@ -59,8 +62,8 @@ const identifyingAttributes = [
 ];
 
 /**
- * Returns the children by a key, which consists of the tag, the first class, the identifying attributes and a counter
- * for equal ones. Only the first class counts, because scripts append classes.
+ * Returns the children by a unique key: the tag, the first class, the identifying attributes, and a counter that tells
+ * duplicates apart. Only the first class is used, because scripts append classes.
  */
 function childrenByKey(parent: Element): Map<string, Element> {
   const counts = new Map<string, number>();
@@ -76,7 +79,7 @@ function childrenByKey(parent: Element): Map<string, Element> {
 }
 
 /**
- * Parses only the `main` element of a page, because its style and script would be reported as security policy
+ * Parses only the `main` element of a page. Parsing the page's styles and scripts would cause Content Security Policy
  * violations.
  */
 export function mainOf(html: string): Element | null {

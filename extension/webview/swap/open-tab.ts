@@ -1,8 +1,8 @@
 import type { ReportPlace } from '../../../server/src/protocol/requests';
 
 /**
- * Opens a tab of the report, or the bill, which is a section of the overview. *Failures* opens in the cluster that
- * has the simulation. Other tabs open in the current cluster.
+ * Opens a tab of the report. For `bill`, opens the overview and expands its section with the bill. The tab *Failures*
+ * opens in the cluster that has the simulation. Other tabs open in the current cluster.
  */
 export function openReportTab(target: ReportPlace): void {
   const tab = target === 'bill' ? 'overview' : target;

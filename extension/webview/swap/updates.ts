@@ -10,7 +10,10 @@ import type { PageMessage, ReportUpdate } from '../messages';
 import { mainOf, morph } from './morph';
 import { openReportTab } from './open-tab';
 
-/** Sends the clicks in the cluster's drawing to the extension, and shows each update that accounts for all clicks so far. */
+/**
+ * Sends the clicks in the cluster's drawing to the extension, and applies the extension's updates. An update is ignored
+ * if the user has clicked again in the meantime.
+ */
 export function connectUpdates(uri: string, send: (message: PageMessage) => void): void {
   let clickCount = 0;
   /** The element of the last click, until the new report arrives. */
@@ -42,6 +45,7 @@ function showHeadline({ status, mark, headline }: LossVerdict, clicked: HTMLElem
   const verdict = clicked.closest('.panel')?.querySelector('.verdict');
   const [markElement, headlineElement] = verdict?.children ?? [];
   if (!verdict || markElement === undefined || headlineElement === undefined) return;
+  // `data-fail` marks an element that the user clicks to simulate a failure.
   const restorePosition = clicked.matches('[data-fail]') ? holdScrollPosition(clicked) : undefined;
   Object.assign(markElement, { className: `sign ${status}`, textContent: mark });
   headlineElement.textContent = headline;
