@@ -6,7 +6,10 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** Tests a topology outside the workspace, whose closed plan and dumps are written by another program. */
+/**
+ * Tests a topology outside the workspace. Its plan and dumps are not open in the editor, and another program writes
+ * them.
+ */
 export async function closedFiles(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const folder = join(editor.workspace, '../outside');

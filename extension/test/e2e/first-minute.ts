@@ -4,7 +4,10 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import { assertSome, type Workbench } from './workbench';
 
-/** Tests the path from a window without a folder to a sample that is fixed, sized and simulated. */
+/**
+ * Tests a new user's first steps: open a sample in an empty window, apply its quick fix, see its sizing and simulate a
+ * failure.
+ */
 export async function firstMinute(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
 

@@ -36,6 +36,7 @@ export async function following(workbench: Workbench, editor: Editor, tally: Tal
   await tally.step('a broken plan fades the report and names its line, and the tab stays', async () => {
     const capacity = report.getByRole('tab', { name: 'Capacity' });
     await workbench.clickUntil(capacity, capacity.and(report.locator('[aria-selected=true]')));
+    // Mark the body, to check below that the page is updated in place and not reloaded.
     await report.locator('body').evaluate((body) => body.classList.add('first'));
     await workbench.goTo(1, 1);
     await workbench.type('@');

@@ -7,7 +7,7 @@ import { firstHour } from './first-hour';
 import { assertSome, type Workbench } from './workbench';
 import { writing } from './writing';
 
-/** The sample with one typo: it has the host `h2s` instead of `h2`. */
+/** An example topology with one typo: it has the host `h2s` instead of `h2`. */
 const sample = 'slip-of-the-hand/topology.yaml';
 const slip = 'h2s';
 
@@ -74,7 +74,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
   });
 
   await tally.step('the page of a rule opens beside the text', async () => {
-    // The list offers the rules that have findings, so those must have arrived.
+    // "Explain Rule…" lists the rules that have findings, so wait until the findings have arrived.
     await workbench.page.locator('.squiggly-warning, .squiggly-error').first().waitFor({ state: 'attached' });
     await workbench.runCommand('Regionwise: Explain Rule…');
     await workbench.pick('labels/value-slip');

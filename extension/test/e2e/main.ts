@@ -1,4 +1,7 @@
-/** This script tests the packaged extension in a real VS Code: `npm run package && npm run test:editor [-- WALK…]`. */
+/**
+ * Tests the packaged extension in a real VS Code. Each test is a "walk" through one feature. To run all or some: `npm
+ * run package && npm run test:editor [-- WALK…]`.
+ */
 
 import { mkdirSync } from 'node:fs';
 import { launchChromium } from '../../../tools/ci/chromium';

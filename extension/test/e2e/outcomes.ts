@@ -6,7 +6,10 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** Tests the marks and the report of a simulated failure while the text is edited, closed and reopened. */
+/**
+ * Tests a simulated failure while the file is edited, closed and reopened. Checks the report and the "outcomes", which
+ * are the texts that the editor shows at the ends of lines, such as "✕ down".
+ */
 export async function outcomes(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const toast = (words: string | RegExp) => page.locator('.notification-toast', { hasText: words }).first();

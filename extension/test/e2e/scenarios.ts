@@ -15,8 +15,8 @@ expect:
 `;
 
 /**
- * Tests scenarios in the lenses, the report and the Test Explorer. It trusts the folder, which VS Code requires for
- * tests.
+ * Tests scenarios in the lenses, the report and the Test Explorer. Marks the folder as trusted on the way, because VS
+ * Code runs tests only in a trusted folder.
  */
 export async function scenarios(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;

@@ -6,10 +6,11 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-/** Tests the path from a slider in the report to a change plan, in a folder without git. */
+/** Tests *What if* in a folder without git: move a slider, apply the values, get a change plan, and undo. */
 export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const button = (name: string) => workbench.webview().getByRole('button', { name, exact: true });
+  // Locates the form once its result is up to date and contains `hasText`.
   const answered = (hasText: RegExp) =>
     workbench.webview().locator('main:not([data-stale]) [data-kept=""]:not(:has([aria-busy]))', { hasText });
 

@@ -38,7 +38,8 @@ export class Workbench {
 
   private async isLoaded(): Promise<void> {
     await this.page.locator('.monaco-workbench').waitFor();
-    // Extensions are activated once the explorer shows the folder. Without a side bar, the restored tabs show that.
+    // Extensions are active once the explorer shows the folder. If the side bar is hidden, wait for a restored tab
+    // instead.
     const ready = '.explorer-folders-view .monaco-list-row, .monaco-workbench.nosidebar .tabs-container .tab';
     await this.page.locator(ready).first().waitFor();
   }
@@ -66,7 +67,7 @@ export class Workbench {
     await this.untilDone(`the palette does not offer: ${title}`, async () => {
       await this.typeInto('F1', `>${title}`);
       await row.waitFor({ timeout: retryMs });
-      // Use a long timeout, because an abandoned click may still land in the list that the command opens.
+      // Use a long timeout: a click that timed out may still happen later, and hit the list that the command opens.
       await row.click({ timeout: answerMs });
     });
     // Move the pointer away from the tabs, whose tooltips would otherwise appear.
@@ -90,7 +91,7 @@ export class Workbench {
     return offered.filter((title) => title.includes(filter));
   }
 
-  /** Picks an entry of the list that a command shows. `look` is called before the click. */
+  /** Picks an entry of the list that a command shows. */
   async pick(words: string, look?: () => Promise<void>): Promise<void> {
     const row = this.page.locator('.quick-input-list .monaco-list-row', { hasText: words }).first();
     await row.waitFor();
@@ -153,7 +154,7 @@ export class Workbench {
     let attempts = 0;
     await this.untilDone(`${result} does not show`, async () => {
       attempts += 1;
-      // A late result may already have replaced the gesture's target.
+      // The previous attempt may have succeeded late, and the element to act on may be gone now.
       if (attempts > 1 && (await result.isVisible())) return;
       await gesture();
       await result.waitFor({ timeout: answerMs });
@@ -218,7 +219,6 @@ export class Workbench {
     await this.page.keyboard.type(text, { delay: 60 });
   }
 
-  /** Waits for a suggestion with the label. */
   async suggested(label: string): Promise<void> {
     await this.suggestion(label).waitFor();
   }

@@ -27,7 +27,7 @@ const slips = growing
   .replace('10.3.0.1\n', '10.3.0.1\n    client_prot: 2379\n')
   .replace('zone: z2', 'zoen: z2');
 
-/** Tests writing a topology: completion offers valid entries, and typos are fixed at once. */
+/** Tests writing a topology: completion offers valid entries, and *Fix All* corrects all typos in one step. */
 export async function writing(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const path = join(editor.workspace, 'growing.yaml');
   const slipped = join(editor.workspace, 'slips.yaml');

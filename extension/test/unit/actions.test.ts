@@ -8,7 +8,7 @@ type Outcome = Awaited<ReturnType<ActionHost['apply']>>;
 const words = { done: '', refused: 'refused', undo: '', open: '', notUndone: '' };
 const click = { type: 'act', action: { kind: 'order', digest: '' } } as const;
 
-/** Returns a fake host whose edits have these outcomes, in order. */
+/** Returns `Actions` on a fake host, and a log of the host's calls. Successive edits end with the given `outcomes`. */
 function hosted(outcomes: readonly Outcome[], rollout?: Rollout) {
   const log: string[] = [];
   const left = [...outcomes];

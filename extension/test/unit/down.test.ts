@@ -3,7 +3,7 @@ import type { Shown } from '../../../server/src/protocol/requests';
 import { afterClick, type Part, runAfter, runWith } from '../../webview/drawing/down';
 
 describe('a click in the drawing', () => {
-  // h1 has the stores a and b.
+  // The stores of each part, one letter per store. For example, the host h1 has the stores a and b.
   const nodes = { z1: 'abc', h1: 'ab', a: 'a', b: 'b', h2: 'c', c: 'c', z2: 'de', h3: 'd', h4: 'e' };
   const all = Object.entries(nodes).map(([path, letters]): Part => ({ path, nodes: [...letters] }));
   const named = (paths: string) =>
@@ -27,6 +27,7 @@ describe('a click in the drawing', () => {
   }
 });
 
+// A run says what to simulate. Its `fail` lists the failed parts.
 describe('the run after a click', () => {
   const click = { type: 'down', cluster: 'shop', isFirst: false, add: ['h7'], remove: [] } as const;
   const alone = { cluster: 'shop', fail: ['h7'] };

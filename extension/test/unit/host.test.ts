@@ -20,12 +20,14 @@ const replies: Readonly<Record<string, (html: string) => Answer | null | Promise
 };
 
 /**
- * Runs the steps on a displayed report of the file `a`. Returns the final state of the page and the number of
- * requests. A page's name consists of its file, the number of edits before its request, and the parts that are down.
+ * Opens the report of the file `a` and runs comma-separated steps, such as `fail z1, last page`. Returns what the page
+ * shows in the end, and the number of page requests that the steps caused. A page's HTML is only a name: `a2+z1` is the
+ * report of `a` after two edits, with `z1` down.
  */
 async function run(steps: string): Promise<{ page: string; requests: number }> {
   const open: { readonly html: string; readonly reply: (answer: unknown) => void }[] = [];
   const verdicts: (() => void)[] = [];
+  // `requests` starts at -1, so that the request for the initial page is not counted.
   let [edits, requests, clicks, isVisible] = [0, -1, 0, true];
   let [html, marks] = ['', ['']];
   const host = new ReportHost(
@@ -65,6 +67,7 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
     clicks += 1;
     host.handleMessage({ type: 'down', cluster: 'c', isFirst: false, add, remove });
   };
+  // The first word of a step selects one of these functions, and the second word is its argument.
   const gestures: Readonly<Record<string, (word: string) => unknown>> = {
     open: (uri) => void host.show(uri),
     lens: () => void host.show(host.uri, { shown: host.shown, tab: 'findings' }),
@@ -75,12 +78,14 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
     fix: () => host.handleMessage({ type: 'act', action: { kind: 'ask' } }),
     type: () => ++edits && host.edited(),
     status: () => host.refreshSoon(),
+    // The user pauses, so the debounce timer fires.
     pause: () => waiting?.(),
     sight: (word) => {
       isVisible = word === 'on';
       host.refreshIfDue();
     },
     verdict: () => verdicts.shift()?.(),
+    // The server answers the last or the first pending request with one of `replies`.
     last: (kind) => answer(open.pop(), kind),
     first: (kind) => answer(open.shift(), kind),
   };
@@ -117,7 +122,7 @@ describe('the host of a report', () => {
     ['fail z1, fail h7, last page, last page', 'a0+z1+h7', 2],
     ['fail z1, back z1, last page, last page', 'a0', 2],
     ['menu z2, last page', 'a0+z2, failures', 1],
-    // The headline comes first, but never that of an earlier click, and never after the whole answer.
+    // The verdict is shown while the page is pending. It is dropped if it is outdated or arrives after the page.
     ['fail z1, verdict', 'a0, stale, a0+z1', 1],
     ['fail z1, fail h7, verdict', 'a0, stale', 2],
     ['fail z1, fail h7, verdict, verdict', 'a0, stale, a0+z1+h7', 2],

@@ -2,7 +2,10 @@ import { strict as assert } from 'node:assert';
 import type { WhatIfAnswer } from '../../../server/src/protocol/what-if';
 import { StagedRequests } from '../../webview/live/stages';
 
-/** Returns a fake server that answers on demand. `posted` names the requests whose answers reached the page. */
+/**
+ * Connects `StagedRequests` to a fake server. `move` simulates moves of a slider, and `answer` makes the server answer
+ * the next requests. `posted` lists the answers that reached the page, as "SERIAL STAGE".
+ */
 function staged() {
   const waiting: { name: string; end: (answer: WhatIfAnswer) => void }[] = [];
   const posted: string[] = [];

@@ -10,6 +10,8 @@ function disk(present: number | null, shown: string): Control {
 }
 
 describe('a control of What if', () => {
+  // `steps` marks the control's position: `[2]` if it has a value, and `(2)` if not. `before` is the label of the
+  // files' value.
   const rows: readonly [
     what: string,
     control: Control,
