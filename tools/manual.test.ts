@@ -1,7 +1,7 @@
 /** Checks the size and the form of the manual. The pages of the rules are not part of it. */
 import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
-import { describedBy } from '#core/rules/documented';
+import { findDocumentedRule } from '#core/rules/documented';
 import { generatedPages } from './schemas/pages';
 
 const pages = ['docs', 'docs/guide', 'docs/reference', 'docs/internals']
@@ -41,7 +41,7 @@ describe('the manual', () => {
       .flatMap(([, code = '', family = '']) => (families.has(family) ? [code] : []));
     assert.notEqual(codes.length, 0);
     assert.deepEqual(
-      codes.filter((code) => describedBy(code) === undefined),
+      codes.filter((code) => findDocumentedRule(code) === undefined),
       [],
     );
   });

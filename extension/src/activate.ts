@@ -6,24 +6,24 @@ import { ImportPanel } from '../webview/import-panel';
 import { ReportPanel } from '../webview/panel';
 import { type CreateClient, Session } from './client';
 import { ClusterView } from './cluster-view/cluster-view';
-import { compareDeployed } from './commands/compareDeployed';
-import { createPlan } from './commands/createPlan';
+import { compareDeployed } from './commands/compare-deployed';
+import { createPlan } from './commands/create-plan';
 import {
   importCommand,
   restartCommand,
   sampleCommand,
   showErrorWithLogButton,
   whatIfCommand,
-} from './commands/errorMessages';
-import { explainRule, registerRulePages } from './commands/explainRule';
-import { importClipboard } from './commands/importClipboard';
-import { newScenario } from './commands/newScenario';
-import { design, newTopology } from './commands/newTopology';
-import { openSample } from './commands/openSample';
-import { restartServer } from './commands/restartServer';
-import { runScenario } from './commands/runScenario';
-import { simulateFailure } from './commands/simulateFailure';
-import { TopologyFinder } from './commands/topologyFinder';
+} from './commands/error-messages';
+import { explainRule, registerRulePages } from './commands/explain-rule';
+import { importClipboard } from './commands/import-clipboard';
+import { newScenario } from './commands/new-scenario';
+import { design, newTopology } from './commands/new-topology';
+import { openSample } from './commands/open-sample';
+import { restartServer } from './commands/restart-server';
+import { runScenario } from './commands/run-scenario';
+import { simulateFailure } from './commands/simulate-failure';
+import { TopologyFinder } from './commands/topology-finder';
 import type { Detected } from './detect';
 import { lensesBesideOutcome, registerOutcomeLens } from './outcome-lens';
 import { Outcomes } from './outcomes';

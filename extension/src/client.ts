@@ -25,7 +25,7 @@ import {
   type WorkDone,
 } from '../../server/src/protocol/requests';
 import { suggestValuesAfterKeys } from './ask-values';
-import { showErrorWithLogButton } from './commands/errorMessages';
+import { showErrorWithLogButton } from './commands/error-messages';
 import { documentSelector } from './documents';
 import { LensCommands } from './lens-commands';
 import { listFolder, readFile } from './read-file';

@@ -31,7 +31,7 @@ const colours: Readonly<Record<OutcomeLine['state'], string>> = {
  * The annotations of one file. Each is drawn after an instance's line, and says what the simulation did to the
  * instance.
  */
-interface FileMarks {
+interface FileAnnotations {
   readonly lines: readonly OutcomeLine[];
   /** The file's text when it was simulated, which the line numbers refer to. Absent until the file is opened. */
   simulatedText?: string;
@@ -46,7 +46,7 @@ interface DrawnSimulation {
   readonly failure: Shown;
   /** The simulation's name and verdict in words. Undefined until the server's answer has arrived. */
   readonly caption: RunCaption | undefined;
-  readonly files: ReadonlyMap<string, FileMarks>;
+  readonly files: ReadonlyMap<string, FileAnnotations>;
   /** True if the text has changed and the failure is not simulated again, so that the annotations would be wrong. */
   outdated: boolean;
 }
@@ -118,7 +118,7 @@ export class Outcomes implements Disposable {
   }
 
   draw(uri: Uri, failure: Shown, lines: readonly OutcomeLine[], caption?: RunCaption): void {
-    const files = new Map<string, FileMarks>();
+    const files = new Map<string, FileAnnotations>();
     const fileOf = (line: OutcomeLine) => (line.uri === undefined ? uri : Uri.parse(line.uri)).toString();
     // Track the scenario file too, because editing it also makes the annotations outdated.
     const scenario = failure.scenario === undefined ? [] : [Uri.parse(failure.scenario).toString()];
@@ -151,9 +151,9 @@ export class Outcomes implements Disposable {
     const text = document.getText();
     let hasOutdatedChanged = false;
     for (const drawn of this.drawn.values()) {
-      const marks = drawn.files.get(document.uri.toString());
-      if (marks === undefined) continue;
-      marks.textNow = text;
+      const annotations = drawn.files.get(document.uri.toString());
+      if (annotations === undefined) continue;
+      annotations.textNow = text;
       const isTextUnchanged = [...drawn.files.values()].every((file) => file.textNow === file.simulatedText);
       const wasOutdated = drawn.outdated;
       drawn.outdated = !isTextUnchanged && !this.rerunner.rerunsAutomatically(drawn.uri);
@@ -182,7 +182,7 @@ export class Outcomes implements Disposable {
     for (const editor of window.visibleTextEditors) {
       const { uri } = editor.document;
       const text = editor.document.getText();
-      const marks = [...this.drawn.values()].flatMap((drawn) => {
+      const annotations = [...this.drawn.values()].flatMap((drawn) => {
         const file = drawn.files.get(uri.toString());
         if (file === undefined || drawn.outdated) return [];
         file.simulatedText ??= text;
@@ -195,11 +195,13 @@ export class Outcomes implements Disposable {
         }));
       });
       for (const state of Object.keys(colours) as OutcomeLine['state'][]) {
-        const marksInState = marks.filter(({ line }) => line.state === state);
-        if (marksInState.length === 0 && !this.decorationTypes.has(state)) continue;
+        const annotationsInState = annotations.filter(({ line }) => line.state === state);
+        if (annotationsInState.length === 0 && !this.decorationTypes.has(state)) continue;
         editor.setDecorations(
           this.decorationTypeOf(state),
-          marksInState.map(({ line, simulationName }) => decorationOf(editor.document, line, simulationName)),
+          annotationsInState.map(({ line, simulationName }) =>
+            decorationOf(editor.document, line, simulationName),
+          ),
         );
       }
     }

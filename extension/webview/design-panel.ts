@@ -8,7 +8,7 @@ import {
   designRequest,
 } from '../../server/src/protocol/design';
 import type { Session } from '../src/client';
-import { showErrorWithLogButton } from '../src/commands/errorMessages';
+import { showErrorWithLogButton } from '../src/commands/error-messages';
 import { reopen } from '../src/documents';
 import { PageRequests } from './live/requests';
 import { readMessage } from './messages';

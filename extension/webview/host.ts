@@ -111,7 +111,7 @@ export class ReportHost {
   /** Shows the report of a document. */
   async show(uri: string, { shown, tab, answer }: ShowOptions = {}): Promise<void> {
     if (uri !== this.uri) this.discardPage();
-    else if (JSON.stringify(shown) !== JSON.stringify(this.shown)) this.outdate('run');
+    else if (JSON.stringify(shown) !== JSON.stringify(this.shown)) this.markStale('run');
     [this.uri, this.shown, this.tab] = [uri, shown, tab];
     this.cancel();
     if (answer === undefined) await this.refresh();
@@ -128,7 +128,7 @@ export class ReportHost {
   edited(): void {
     this.whatIfRequests.cancel();
     this.cancel();
-    this.outdate('files');
+    this.markStale('files');
     this.refreshSoon();
   }
 
@@ -153,7 +153,7 @@ export class ReportHost {
   discardPage(): void {
     this.whatIfRequests.cancel();
     this.cancel();
-    this.outdate('files');
+    this.markStale('files');
     [this.page, this.frame] = [undefined, undefined];
   }
 
@@ -177,7 +177,7 @@ export class ReportHost {
       // that.
       this.frame = { html: '', clicks: this.frame.clicks + 1 };
       [this.shown, this.tab] = [runAfter(this.shown, message), undefined];
-      this.outdate('run');
+      this.markStale('run');
       void this.refresh('headline first');
       this.editor.draw(this.shown);
     } else if (message.type === 'simulate') {
@@ -186,7 +186,7 @@ export class ReportHost {
     } else if (message.type === 'act') {
       void this.actions.run(this.uri, message).then((hasChangedFiles) => {
         if (!hasChangedFiles) return;
-        this.outdate('files');
+        this.markStale('files');
         return this.refresh();
       });
     } else if (message.type === 'inputs') this.whatIfRequests.handleInputs(message);
@@ -283,7 +283,7 @@ export class ReportHost {
   }
 
   /** Flags the page as stale. The reason `files` takes precedence over `run`. */
-  private outdate(reason: 'run' | 'files'): void {
+  private markStale(reason: 'run' | 'files'): void {
     const { stale, notice } = this.status;
     if (stale === 'files' && notice === undefined) return;
     this.status = { stale: stale === 'files' ? stale : reason };

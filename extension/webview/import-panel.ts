@@ -10,18 +10,18 @@ import { showPage } from './show-page';
  */
 export class ImportPanel {
   private panel: WebviewPanel | undefined;
-  private cluster: Uri | undefined;
+  private clusterFile: Uri | undefined;
 
   /** `importClipboard` imports the clipboard's text into the cluster that `clusterFile` belongs to. */
   constructor(private readonly importClipboard: (clusterFile: Uri) => void) {}
 
   /** A file of the imported cluster, or undefined if the page does not have the focus. */
   get activeCluster(): Uri | undefined {
-    return this.panel?.active === true ? this.cluster : undefined;
+    return this.panel?.active === true ? this.clusterFile : undefined;
   }
 
   show({ title, html }: ImportPage, cluster: Uri): void {
-    this.cluster = cluster;
+    this.clusterFile = cluster;
     this.panel ??= this.create(title);
     this.panel.reveal(undefined, true);
     showPage(this.panel.webview, html, 'regionwise.import');
@@ -43,7 +43,7 @@ export class ImportPanel {
     });
     panel.webview.onDidReceiveMessage((rawMessage: unknown) => {
       const type = readMessage(rawMessage)?.type;
-      const { cluster } = this;
+      const { clusterFile: cluster } = this;
       if (cluster === undefined) return;
       if (type === 'paste') this.importClipboard(cluster);
       if (type === 'size') void editorCommands.executeCommand(commands.sizeCluster, cluster);

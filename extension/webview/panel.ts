@@ -13,7 +13,7 @@ import {
 } from 'vscode';
 import { commands, type Shown, settingsSection } from '../../server/src/protocol/requests';
 import type { Session } from '../src/client';
-import { topologyOf } from '../src/commands/topologyFinder';
+import { topologyOf } from '../src/commands/topology-finder';
 import { detectIn } from '../src/detect-in';
 import { isSupportedDocument, reopen } from '../src/documents';
 import type { Outcomes } from '../src/outcomes';

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { documented } from '../../core/src/rules/documented';
+import { documentedRules } from '../../core/src/rules/documented';
 import { corpus } from './corpus';
 import { apiServer } from './corpus/api-server';
 import { breaksLater, milder, stricterFiles } from './corpus/stricter';
@@ -93,7 +93,7 @@ describe('the corpus suite', () => {
 
   it('names only codes that there are in its table', () => {
     const codes = [...breaksLater.keys(), ...milder.keys(), ...stricterFiles.flatMap((entry) => entry.codes)];
-    const known = new Set(documented.map(({ code }) => code));
+    const known = new Set(documentedRules.map(({ code }) => code));
     assert.deepEqual(
       codes.filter((code) => !known.has(code)),
       [],

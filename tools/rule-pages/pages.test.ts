@@ -5,7 +5,7 @@ import { languages } from '#core/base/messages/catalogues';
 import { translate } from '#core/base/messages/message';
 import { severityName } from '#core/check/print-page';
 import { readPage } from '#core/check/read-page';
-import { documented } from '#core/rules/documented';
+import { documentedRules } from '#core/rules/documented';
 import { rulePageOf } from '#server/rule-pages/page-of';
 import { pageText } from '#server/rule-pages/page-text';
 import { pageFile, rulePages } from './pages';
@@ -16,7 +16,7 @@ describe('the pages of rules', () => {
     .filter((path) => path.includes('/'));
 
   it('exist for each code in English and Chinese', () => {
-    const wanted = documented.flatMap(({ code }) => [pageFile(code, 'en'), pageFile(code, 'zh-cn')]);
+    const wanted = documentedRules.flatMap(({ code }) => [pageFile(code, 'en'), pageFile(code, 'zh-cn')]);
     assert.deepEqual(
       wanted.filter((path) => !files.includes(path)),
       [],
@@ -24,7 +24,7 @@ describe('the pages of rules', () => {
   });
 
   it('each belong to a code and a language', () => {
-    const known = new Set(documented.flatMap(({ code }) => languages.map((tag) => pageFile(code, tag))));
+    const known = new Set(documentedRules.flatMap(({ code }) => languages.map((tag) => pageFile(code, tag))));
     assert.deepEqual(
       files.filter((path) => !known.has(path)),
       [],
@@ -33,7 +33,7 @@ describe('the pages of rules', () => {
 
   it('begin with the title, the code and the severity, and then give a reason', () => {
     for (const language of languages) {
-      for (const rule of documented) {
+      for (const rule of documentedRules) {
         const { code, title, severity } = rule;
         const text = pageText(code, language);
         if (text === undefined) continue;
@@ -45,7 +45,7 @@ describe('the pages of rules', () => {
   });
 
   it('have two examples and a source, and no section that `explain` would leave out', () => {
-    for (const rule of documented) {
+    for (const rule of documentedRules) {
       const { code, example, sources, liveCheck } = rulePageOf(rule, 'en');
       const sections = ['Wrong', 'Right', ...(liveCheck ? ['On a running cluster'] : []), 'Sources'];
       assert.deepEqual(pageText(code, 'en')?.match(/(?<=^## ).+/gm), sections, code);
@@ -54,7 +54,7 @@ describe('the pages of rules', () => {
   });
 
   it('take only the reason from a translation, and the English one without it', () => {
-    for (const rule of documented) {
+    for (const rule of documentedRules) {
       const english = rulePageOf(rule, 'en');
       const chinese = rulePageOf(rule, 'zh-cn');
       assert.match(chinese.why, /\p{Script=Han}/u, rule.code);

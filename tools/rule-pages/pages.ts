@@ -1,7 +1,7 @@
 /** The index of the pages in `docs/rules`. Findings link to it in editors that cannot show a rule's page themselves. */
 import { type Language, translate } from '#core/base/messages/message';
 import { severityName } from '#core/check/print-page';
-import { documented } from '#core/rules/documented';
+import { documentedRules } from '#core/rules/documented';
 import { rulePageOf } from '#server/rule-pages/page-of';
 
 const introduction = {
@@ -21,7 +21,7 @@ export function pageFile(code: string, language: Language): string {
 }
 
 function page(language: Language): string {
-  const sections = [...documented]
+  const sections = [...documentedRules]
     .sort((a, b) => (a.code < b.code ? -1 : 1))
     .map((rule) => rulePageOf(rule, language))
     .flatMap(({ code, severity, title, why }) => [

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { formatIn, tr } from '#core/base/messages/message';
-import { documented } from '#core/rules/documented';
+import { documentedRules } from '#core/rules/documented';
 import { rulePageOf } from '#server/rule-pages/page-of';
 import { entriesOf, faultsOf } from './faults';
 import { catalogueFiles, type SourceText, sourceFiles, sourceTexts } from './sources';
@@ -69,7 +69,7 @@ describe('translations', () => {
   });
 
   it('use the words of TiDB’s documentation in English', () => {
-    const reasons = documented.map((rule) => ({
+    const reasons = documentedRules.map((rule) => ({
       path: `docs/rules/${rule.code}.md`,
       en: rulePageOf(rule, 'en').why,
     }));

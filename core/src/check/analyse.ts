@@ -156,7 +156,10 @@ function withoutFixesUnfitForDumps(finding: Finding, { path, replication, runnin
  * Returns a predicate that says which findings to drop in a Kubernetes patch. If the full manifest is among the files,
  * it may supply what the patch lacks, so findings about missing fields are dropped. In all other cases, none are.
  */
-function suppliedByBaseTest({ path }: AnalysedFile, { clusters }: Workspace): (finding: Finding) => boolean {
+function suppliedByBasePredicate(
+  { path }: AnalysedFile,
+  { clusters }: Workspace,
+): (finding: Finding) => boolean {
   const clustersOfFile = clusters.filter(
     (cluster) => cluster.path === path && cluster.kind === 'tidbcluster',
   );
@@ -193,7 +196,7 @@ function reportedByFile(
     if (file.companion) continue;
     const lineIndex = lines.get(file.path);
     const dependsOnUnknownValue = dependsOnTemplate(file);
-    const isSuppliedByBase = suppliedByBaseTest(file, workspace);
+    const isSuppliedByBase = suppliedByBasePredicate(file, workspace);
     const applicable = distinctAndSorted(byPath.get(file.path) ?? []).filter(
       (finding) => !dependsOnUnknownValue(finding) && !isSuppliedByBase(finding),
     );

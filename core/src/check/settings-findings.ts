@@ -7,7 +7,7 @@ import { tr } from '../base/messages/message';
 import { messages, schemaError } from '../input/formats/schema/messages';
 import { settingsCodes } from '../input/formats/settings/read';
 import type { Ignore } from '../input/formats/settings/settings';
-import { documented } from '../rules/documented';
+import { documentedRules } from '../rules/documented';
 import { hasExpired, type SettingsByPath } from '../workspace/settings';
 
 const expired = tr(
@@ -30,7 +30,7 @@ function expiryFindings(entry: Ignore, today: string | undefined): Finding[] {
 
 /** Reports a code that is neither documented nor a pattern such as `tiup/*`, and suggests a similar one. */
 function unknownCodeFindings({ code, codeAt }: Ignore): Finding[] {
-  const codes = documented.map((known) => known.code);
+  const codes = documentedRules.map((known) => known.code);
   const familyPatterns = [...new Set(codes.map((known) => `${known.split('/')[0]}/*`))];
   if (codes.includes(code) || familyPatterns.includes(code)) return [];
   // The message expects a list of the valid values. There are too many codes, so it gets the command that lists them.

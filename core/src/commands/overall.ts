@@ -64,7 +64,7 @@ export function overallVerdict(
     ...(filesCondition?.status === 'warning' ? [{ ...errorsHeadline, topic: 'findings' as const }] : []),
   ];
   const { status, headline, short, topic } = otherVerdicts.reduce(
-    (worst, one) => (isWorse(one.status, worst.status) ? one : worst),
+    (worst, verdict) => (isWorse(verdict.status, worst.status) ? verdict : worst),
     // If `errorsFirst` replaced the headline, the verdict is about the errors.
     { ...survival, topic: survival.headline === parts.survival.headline ? 'failures' : 'findings' },
   );
@@ -88,7 +88,7 @@ export function* judgingParts(
   return {
     survival,
     capacity,
-    objectives: judgements.map((one) => objectiveVerdict(cluster, one, survival, language)),
+    objectives: judgements.map((judgement) => objectiveVerdict(cluster, judgement, survival, language)),
   };
 }
 

@@ -7,7 +7,7 @@
 export { answerPlan } from './design/answer-fields';
 export { costMessage } from './design/attempt';
 export { relativeCostsNote } from './design/catalogue';
-export { countedStart } from './design/counted-start';
+export { startFromDesign } from './design/counted-start';
 export { costingObjectives, type Designed, designing } from './design/design';
 export { sizeFlags } from './design/wish';
 export { askWorkload } from './design/wizard';

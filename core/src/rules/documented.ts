@@ -20,7 +20,7 @@ export const acrossFiles: readonly Described[] = [
 ];
 
 /** All codes that have a page: those of the rules, and those reported while files are read or compared. */
-export const documented: readonly Described[] = [
+export const documentedRules: readonly Described[] = [
   ...catalogue,
   ...updateCodes,
   ...acrossFiles,
@@ -30,6 +30,6 @@ export const documented: readonly Described[] = [
 ];
 
 /** Returns the severity and title of a code, or undefined if the code is unknown. */
-export function describedBy(code: string): Described | undefined {
-  return documented.find((candidate) => candidate.code === code);
+export function findDocumentedRule(code: string): Described | undefined {
+  return documentedRules.find((candidate) => candidate.code === code);
 }

@@ -1,4 +1,4 @@
 /** Exports the rules behind the findings. Each rule has its own file, and a page with examples in `docs/rules`. */
 
 export { catalogue } from './catalogue';
-export { describedBy, documented } from './documented';
+export { documentedRules, findDocumentedRule } from './documented';

@@ -24,5 +24,5 @@ export { nearestSetting, type SettingsByPath, settingsAmong } from './settings';
 export { unanswerable } from './unanswerable';
 export { templateRefusal } from './unfilled';
 export { unreadParts } from './unread';
-export { refusingFile, unreadFiles, unreadHeadline } from './unread-files';
+export { blockingUnreadFile, unreadFiles, unreadHeadline } from './unread-files';
 export { type AnalysedFile, analyseFile } from './workspace';

@@ -11,7 +11,7 @@ import type { ReadResult } from '../input/formats/read';
 import { joinScaleOut } from '../input/formats/tiup/scale-out';
 import { baseDirective, baseNotFound } from './files';
 import { joinKubernetes } from './join-kubernetes';
-import { withPatches } from './overlays';
+import { markPatchesAsFragments } from './overlays';
 import { resolvePath, sameFolder } from './paths';
 
 /** A file with its syntax tree (`parsed`), and with the clusters, plan or rules that were read from it (`read`). */
@@ -45,8 +45,8 @@ export function joinClusters(files: readonly ReadFile[]): Joined {
       clusters.push(base === undefined ? cluster : joinScaleOut(cluster, base));
     }
   }
-  // `withPatches` turns each manifest that only patches another into a fragment.
-  return { clusters: withPatches(joinKubernetes(clusters, basesOf(files))), findings };
+  // `markPatchesAsFragments` turns each manifest that only patches another into a fragment.
+  return { clusters: markPatchesAsFragments(joinKubernetes(clusters, basesOf(files))), findings };
 }
 
 /** Returns the paths that other files name as their base. A base describes an earlier state of its cluster. */

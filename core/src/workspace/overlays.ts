@@ -6,7 +6,7 @@ import type { Cluster } from '../input/cluster/cluster';
  * Marks patches as fragments, because a patch does not describe a whole cluster. A manifest counts as a patch if it has
  * no version but another manifest of the same TidbCluster has one.
  */
-export function withPatches(clusters: readonly Cluster[]): readonly Cluster[] {
+export function markPatchesAsFragments(clusters: readonly Cluster[]): readonly Cluster[] {
   const isWholeTidbCluster = ({ kind, fragment }: Cluster) => kind === 'tidbcluster' && !fragment;
   const statesVersion = (cluster: Cluster) =>
     isWholeTidbCluster(cluster) && cluster.version.origin === 'file';

@@ -2,7 +2,7 @@ import { type Message, message, tr } from '../base/messages/message';
 import { type Cluster, isTiKV } from '../input/cluster/cluster';
 import { exceededLimits } from '../input/formats/count-limits';
 import { templateRefusal } from './unfilled';
-import { refusingFile } from './unread-files';
+import { blockingUnreadFile } from './unread-files';
 import type { Workspace } from './workspace';
 
 const noStores = tr(
@@ -14,7 +14,7 @@ const noStores = tr(
  * read, it was imported from output without stores, it is still a template, or one of its counts is above a limit.
  */
 export function unanswerable(cluster: Cluster, workspace: Workspace): Message | undefined {
-  const unreadFile = refusingFile(cluster, workspace);
+  const unreadFile = blockingUnreadFile(cluster, workspace);
   if (unreadFile !== undefined) return unreadFile.reason;
   // The cluster was imported from output that showed neither the stores' labels nor any TiKV.
   if (cluster.shown?.unseen.has('store-labels') && !cluster.instances.some(isTiKV))

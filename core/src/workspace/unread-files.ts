@@ -21,7 +21,7 @@ export interface UnreadFile {
   /** A sentence with the path of the file and the cause. */
   readonly reason: Message;
   /** True if the commands refuse to answer. Otherwise they answer without the unread part, but never with ✓. */
-  readonly refuses: boolean;
+  readonly blocksAnswers: boolean;
   readonly code: Finding['code'];
   readonly severity: Finding['severity'];
 }
@@ -49,8 +49,8 @@ export function unreadFiles(cluster: Cluster, { files, clusters }: Workspace): r
 }
 
 /** Returns an unread file that makes the commands refuse, because its content could reverse their answer. */
-export function refusingFile(cluster: Cluster, workspace: Workspace): UnreadFile | undefined {
-  return unreadFiles(cluster, workspace).find(({ refuses }) => refuses);
+export function blockingUnreadFile(cluster: Cluster, workspace: Workspace): UnreadFile | undefined {
+  return unreadFiles(cluster, workspace).find(({ blocksAnswers }) => blocksAnswers);
 }
 
 /** Names the file in a few words, for a headline or a lens. */
@@ -92,19 +92,22 @@ function plannedFiles(cluster: Cluster): string[] {
 const unreadAmong = remembered((files: readonly AnalysedFile[]): readonly UnreadFile[] =>
   files
     .flatMap((file) => (isPlanName(file.path) ? unreadPlan(file) : unreadDump(file, files)))
-    .sort((one, other) => Number(other.refuses) - Number(one.refuses)),
+    .sort((one, other) => Number(other.blocksAnswers) - Number(one.blocksAnswers)),
 );
 
 /** Returns the plan as unread if it cannot be used. A plan that is empty, or has only comments, is valid. */
 function unreadPlan(file: AnalysedFile): UnreadFile[] {
   const { path, parsed, read, unreadable } = file;
   const common = { file, code: 'plan/not-a-plan' };
-  if (unreadable !== undefined) return [{ ...common, reason: unreadable, refuses: true, severity: 'error' }];
+  if (unreadable !== undefined)
+    return [{ ...common, reason: unreadable, blocksAnswers: true, severity: 'error' }];
   const hasContent = /^[ \t]*[^#\s]/m.test(parsed.text);
   if (read.plan === undefined && hasContent)
-    return [{ ...common, reason: message(messages.noPlan, { path }), refuses: false, severity: 'warning' }];
+    return [
+      { ...common, reason: message(messages.noPlan, { path }), blocksAnswers: false, severity: 'warning' },
+    ];
   const reason = syntaxRefusal([file]);
-  return reason === undefined ? [] : [{ ...common, reason, refuses: false, severity: 'error' }];
+  return reason === undefined ? [] : [{ ...common, reason, blocksAnswers: false, severity: 'error' }];
 }
 
 function unreadDump(file: AnalysedFile, files: readonly AnalysedFile[]): UnreadFile[] {
@@ -113,7 +116,7 @@ function unreadDump(file: AnalysedFile, files: readonly AnalysedFile[]): UnreadF
   // then has no `dump` field, so recognise it by its name and check it for syntax errors.
   const loadProblem = unreadable ?? (isDumpName(path) ? syntaxRefusal([file]) : undefined);
   if (loadProblem !== undefined)
-    return [{ file, reason: loadProblem, refuses: true, code: dumpCode.broken, severity: 'error' }];
+    return [{ file, reason: loadProblem, blocksAnswers: true, code: dumpCode.broken, severity: 'error' }];
   if (dump === undefined) return [];
   const fault = dump.findings.find(({ severity }) => severity === 'error') ?? dump.findings[0];
   if (dump.contents !== undefined || fault === undefined) return [];
@@ -123,5 +126,5 @@ function unreadDump(file: AnalysedFile, files: readonly AnalysedFile[]): UnreadF
   if (companion && dump.isForeign && !hasDumps) return [];
   const { code, severity } = fault;
   const reason = message(messages.unusable, { path, reason: fault.message });
-  return [{ file, reason, refuses: severity === 'error', code, severity }];
+  return [{ file, reason, blocksAnswers: severity === 'error', code, severity }];
 }

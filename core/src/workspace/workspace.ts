@@ -196,12 +196,12 @@ function withVersion(cluster: Cluster, options: VersionOptions): Cluster {
  */
 function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster {
   // Only a file of pasted output has `nodes`.
-  const outputs = files.filter(({ nodes }) => nodes !== undefined);
-  if (outputs.length === 0) return cluster;
+  const pastedOutputs = files.filter(({ nodes }) => nodes !== undefined);
+  if (pastedOutputs.length === 0) return cluster;
   const states = new Map(cluster.shown?.states);
   const seenIds = new Set<string>();
   let pdLeader = cluster.shown?.pdLeader;
-  for (const { path, text, nodes = [] } of outputs) {
+  for (const { path, text, nodes = [] } of pastedOutputs) {
     const findInstance = instanceFinder(
       cluster,
       nodes.filter(({ state }) => state !== undefined),

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { exampleFiles } from '#core/check/example-files';
-import { documented } from '#core/rules/documented';
+import { documentedRules } from '#core/rules/documented';
 import type { InputFile } from '#core/workspace/files';
 import { pagesOf } from '../examples/pages';
 import { eachFix } from './harm';
@@ -27,7 +27,7 @@ const samples = readdirSync('samples', { withFileTypes: true })
 for (const file of sampleFiles('samples/changes').filter(({ path }) => /^[^.]+\.yaml$/.test(path)))
   samples.push({ name: `samples/changes/${file.path}`, files: [file] });
 
-const examples = pagesOf(documented).map(({ code, example }) => ({
+const examples = pagesOf(documentedRules).map(({ code, example }) => ({
   name: `the example of ${code}`,
   files: exampleFiles(example, example.bad),
 }));

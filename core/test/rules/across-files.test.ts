@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { analyse } from '#core/check/analyse';
 import { exampleFiles } from '#core/check/example-files';
-import { acrossFiles, describedBy } from '#core/rules/documented';
+import { acrossFiles, findDocumentedRule } from '#core/rules/documented';
 import { pagesOf } from '../examples/pages';
 
 describe('the findings across related files', () => {
@@ -14,7 +14,7 @@ describe('the findings across related files', () => {
     it(`${code}: only the wrong example has the finding, once, and the code has a page`, () => {
       assert.equal(told(example.bad), 1);
       assert.equal(told(example.good), 0);
-      assert.equal(describedBy(code)?.code, code);
+      assert.equal(findDocumentedRule(code)?.code, code);
     });
   }
 });

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { absolute } from '#core/base/text/tree/place';
 import { analyse } from '#core/check/analyse';
 import { exampleFiles } from '#core/check/example-files';
-import { describedBy } from '#core/rules/documented';
+import { findDocumentedRule } from '#core/rules/documented';
 import { updateCodes } from '#core/rules/k8s/update-codes';
 import { pagesOf } from '../examples/pages';
 
@@ -26,7 +26,7 @@ describe('the findings about an update', () => {
         const { from, to } = absolute(at);
         assert.match(example.bad.slice(from, to), /^\S{1,40}$/);
       }
-      assert.equal(describedBy(code)?.code, code);
+      assert.equal(findDocumentedRule(code)?.code, code);
     });
   }
 });

@@ -106,7 +106,9 @@ export class ClusterFiles {
       workspace.onDidChangeConfiguration((change) => {
         if (change.affectsConfiguration(settingsSection)) this.refreshAll();
       }),
-      this.outcomes.onDidChange((uri) => this.outdate((file) => file.dependencyUris.has(uri.toString()), 0)),
+      this.outcomes.onDidChange((uri) =>
+        this.invalidate((file) => file.dependencyUris.has(uri.toString()), 0),
+      ),
     );
     this.refreshAll(0);
   }
@@ -121,7 +123,7 @@ export class ClusterFiles {
   private refreshAll(waitMs = debounceMs): void {
     this.needsSearch = true;
     for (const file of this.files.values()) file.judged = undefined;
-    this.outdate(() => true, waitMs);
+    this.invalidate(() => true, waitMs);
   }
 
   /**
@@ -132,12 +134,12 @@ export class ClusterFiles {
     const key = uri.toString();
     this.changedUris.set(key, uri);
     const isOutdated = (file: ClusterFile) => file.dependencyUris.has(key) || isAlsoAffected(file);
-    this.outdate(isOutdated, debounceMs);
+    this.invalidate(isOutdated, debounceMs);
     for (const file of this.files.values()) if (isOutdated(file)) file.judged = undefined;
   }
 
   /** Flags the answers of the affected files as outdated, and schedules an update. */
-  private outdate(isAffected: (file: ClusterFile) => boolean, waitMs: number): void {
+  private invalidate(isAffected: (file: ClusterFile) => boolean, waitMs: number): void {
     const affectedFiles = [...this.files.values()].filter((file) => file.isCurrent && isAffected(file));
     for (const file of affectedFiles) file.isCurrent = false;
     if (affectedFiles.length > 0) this.onChange();

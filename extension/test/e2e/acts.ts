@@ -23,7 +23,7 @@ export async function acts(workbench: Workbench, editor: Editor, tally: Tally): 
   const folder = join(editor.workspace, 'pasted');
   const plan = join(folder, 'pasted.plan.yaml');
   const button = (name: string) => workbench.webview().getByRole('button', { name }).first();
-  const shown = (text: string) => workbench.webview().locator('.panel.open', { hasText: text });
+  const panelWithText = (text: string) => workbench.webview().locator('.panel.open', { hasText: text });
 
   await tally.step('a fix in the report edits the topology', async () => {
     mkdirSync(folder);
@@ -31,13 +31,15 @@ export async function acts(workbench: Workbench, editor: Editor, tally: Tally): 
     await workbench.closeAll();
     await workbench.openFile('pasted/pasted.yaml');
     await workbench.runCommand('Regionwise: Show Report');
-    await workbench.clickUntil(button('ssh_port'), shown('Probably survives'));
+    await workbench.clickUntil(button('ssh_port'), panelWithText('Probably survives'));
     await page.locator('.view-line', { hasText: /ssh_port:\s22/ }).waitFor();
   });
 
   await tally.step('one click confirms the zones by subnet in a new plan, and Undo removes it', async () => {
-    const firm = workbench.webview().locator('.panel.open', { hasText: /Survives the loss of any one zone/ });
-    await workbench.repeatUntil(() => button('zones by subnet').press('Enter'), firm);
+    const certainVerdict = workbench
+      .webview()
+      .locator('.panel.open', { hasText: /Survives the loss of any one zone/ });
+    await workbench.repeatUntil(() => button('zones by subnet').press('Enter'), certainVerdict);
     assert.match(readFileSync(plan, 'utf8'), /10\.9\.3\.8:\s+labels:\s+zone: z3/);
     await workbench.screenshot('chips');
     const notice = page.locator('.notification-list-item', { hasText: 'pasted.plan.yaml' });

@@ -17,13 +17,13 @@ export async function closedFiles(workbench: Workbench, editor: Editor, tally: T
   const text = `# ${chinese}\n${readFileSync('samples/three-zones/topology.plan.yaml', 'utf8')}`;
   const encoded = (name: string) => encodings.find(([one]) => one === name)?.[1](text) ?? Buffer.of();
   const notice = (hasText: string) => page.locator('.notification-list-item', { hasText }).first();
-  const applyMoreData = async (result: string) => {
+  const applyMoreData = async (expectedNotice: string) => {
     const data = workbench.webview().getByRole('slider', { name: 'Data' });
-    const compared = workbench.webview().locator('main:not([data-stale])', { hasText: /2\.4 → / });
-    await workbench.repeatUntil(() => data.press('PageUp'), compared);
+    const comparisonView = workbench.webview().locator('main:not([data-stale])', { hasText: /2\.4 → / });
+    await workbench.repeatUntil(() => data.press('PageUp'), comparisonView);
     await workbench.clickUntil(
       workbench.webview().getByRole('button', { name: 'Apply', exact: true }),
-      notice(result),
+      notice(expectedNotice),
     );
   };
 

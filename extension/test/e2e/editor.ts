@@ -98,12 +98,12 @@ export async function startEditor(vsix: string, samples: string): Promise<Editor
     });
   }
   const stop = async (): Promise<void> => {
-    await end(child);
+    await killProcessGroup(child);
     rmSync(home, { recursive: true, force: true });
   };
   const origin = `http://127.0.0.1:${port}`;
   try {
-    await answers(`${origin}/healthz`, child);
+    await waitUntilServing(`${origin}/healthz`, child);
   } catch (error) {
     await stop();
     throw new Error(`${String(error)}\n${output}`);
@@ -133,7 +133,7 @@ async function freePort(): Promise<number> {
   return address.port;
 }
 
-async function answers(url: string, child: ChildProcess): Promise<void> {
+async function waitUntilServing(url: string, child: ChildProcess): Promise<void> {
   for (let attempt = 0; attempt < 120; attempt += 1) {
     if (child.exitCode !== null) throw new Error(`code-server ended with ${child.exitCode}`);
     const answer = await fetch(url).catch(() => undefined);
@@ -143,10 +143,10 @@ async function answers(url: string, child: ChildProcess): Promise<void> {
   throw new Error('code-server did not answer within a minute');
 }
 
-async function end(child: ChildProcess): Promise<void> {
+async function killProcessGroup(child: ChildProcess): Promise<void> {
   if (child.pid === undefined || child.exitCode !== null) return;
   const ended = new Promise((resolve) => child.once('exit', resolve));
   process.kill(-child.pid, 'SIGTERM');
-  const late = sleep(5000, 'late', { ref: false });
-  if ((await Promise.race([ended, late])) === 'late') process.kill(-child.pid, 'SIGKILL');
+  const timeout = sleep(5000, 'late', { ref: false });
+  if ((await Promise.race([ended, timeout])) === 'late') process.kill(-child.pid, 'SIGKILL');
 }

@@ -6,8 +6,8 @@ import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
 /** Tests the steps of a user who has just installed the extension and has no topology yet. */
-export async function firstHour(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
-  const made = join(editor.workspace, 'topology.yaml');
+export async function testFirstHour(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const createdTopologyPath = join(editor.workspace, 'topology.yaml');
 
   await tally.step('an empty topology.yaml invites to begin one', async () => {
     // Create both files first, because Quick Open caches the file list.
@@ -38,8 +38,8 @@ export async function firstHour(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.tab('topology.yaml').waitFor();
     await workbench.lenses('Survives any one zone');
     await workbench.screenshot('begin-made');
-    assert.ok(existsSync(made.replace('.yaml', '.plan.yaml')));
-    assert.match(readFileSync(made, 'utf8'), /location-labels: \[zone, host\]/);
+    assert.ok(existsSync(createdTopologyPath.replace('.yaml', '.plan.yaml')));
+    assert.match(readFileSync(createdTopologyPath, 'utf8'), /location-labels: \[zone, host\]/);
   });
 
   await tally.step('the language status says what is read, and leads to the log', async () => {

@@ -8,7 +8,7 @@ import type { Workbench } from './workbench';
 /** Tests that the report follows the active file and its text. */
 export async function following(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const report = workbench.webview();
-  const current = (words: string | RegExp) =>
+  const waitForReportText = (words: string | RegExp) =>
     report.locator('main:not([data-stale]) .panel.open', { hasText: words }).waitFor();
 
   await tally.step('the report follows a plan that changes on disk', async () => {
@@ -17,9 +17,9 @@ export async function following(workbench: Workbench, editor: Editor, tally: Tal
     await workbench.closeAll();
     await workbench.openFile('scenarios/topology.yaml');
     await workbench.runCommand('Regionwise: Show Report');
-    await current(/Recovers within/);
+    await waitForReportText(/Recovers within/);
     writeFileSync(path, plan.replace('  rto: 2 min\n', ''));
-    await current('sets no goal').finally(() => writeFileSync(path, plan));
+    await waitForReportText('sets no goal').finally(() => writeFileSync(path, plan));
   });
 
   await tally.step('the report turns to the cluster of the active file, with all its findings', async () => {

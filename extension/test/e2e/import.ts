@@ -11,8 +11,10 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
   const { page } = workbench;
   const folder = join(editor.workspace, '../inherited');
   const read = (path: string) => readFileSync(join(folder, path), 'utf8');
-  const copy = (text: string) => page.evaluate((own) => navigator.clipboard.writeText(own), text);
-  const entry = (command: string) => workbench.webview().getByRole('listitem').filter({ hasText: command });
+  const copy = (text: string) =>
+    page.evaluate((textInPage) => navigator.clipboard.writeText(textInPage), text);
+  const listItemWith = (command: string) =>
+    workbench.webview().getByRole('listitem').filter({ hasText: command });
 
   await tally.step('the clipboard is imported and opened, and overwrites nothing', async () => {
     mkdirSync(folder);
@@ -23,7 +25,7 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
     await copy(display.replace(/(10\.8\.2\.1:.*)Up {2}/, '$1Down'));
     await workbench.runCommand('Regionwise: Import from Clipboard');
     await workbench.tab('topology.yaml').waitFor();
-    await entry('2379 store').waitFor();
+    await listItemWith('2379 store').waitFor();
     await workbench.screenshot('import-written');
     assert.match(read('shop/topology.yaml'), /^tikv_servers:.*10\.8\.2\.3/ms);
     assert.equal(read('topology.yaml'), '# mine\n');
@@ -33,8 +35,8 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
     'what is missing is copied as a command, and its output is added to the cluster',
     async () => {
       await workbench.clickUntil(
-        entry('2379 store').getByRole('button', { name: 'Copy command' }),
-        entry('2379 store').getByRole('button', { name: 'Copied' }),
+        listItemWith('2379 store').getByRole('button', { name: 'Copy command' }),
+        listItemWith('2379 store').getByRole('button', { name: 'Copied' }),
       );
       assert.equal(
         await page.evaluate(() => navigator.clipboard.readText()),
@@ -45,11 +47,11 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
       await workbench.save();
       await copy(stores);
       await workbench.clickUntil(
-        entry('2379 store').getByRole('button', { name: 'Paste' }),
+        listItemWith('2379 store').getByRole('button', { name: 'Paste' }),
         workbench.webview().getByText('Added to:'),
       );
       await workbench.screenshot('import-added');
-      assert.equal(await entry('2379 store').count(), 0);
+      assert.equal(await listItemWith('2379 store').count(), 0);
       assert.match(read('shop/topology.yaml'), /^# Rack 4 is new\..*^pd_servers:/ms);
       assert.doesNotMatch(read('shop/topology.yaml'), /store-labels/);
       assert.match(read('shop/state/store.json'), /10\.8\.2\.3/);

@@ -3,20 +3,20 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
-import { firstHour } from './first-hour';
+import { testFirstHour } from './first-hour';
 import { assertSome, type Workbench } from './workbench';
-import { writing } from './writing';
+import { testWriting } from './writing';
 
 /** An example topology with one typo: it has the host `h2s` instead of `h2`. */
 const sample = 'slip-of-the-hand/topology.yaml';
-const slip = 'h2s';
+const typo = 'h2s';
 
 /** Tests a typical session. Each step starts from the screen that the previous step left. */
 export async function journey(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const path = join(editor.workspace, sample);
   const before = readFileSync(path, 'utf8');
-  const line = before.split('\n').findIndex((text) => text.includes(slip)) + 1;
-  const column = (before.split('\n')[line - 1] ?? '').indexOf(slip) + 1;
+  const line = before.split('\n').findIndex((text) => text.includes(typo)) + 1;
+  const column = (before.split('\n')[line - 1] ?? '').indexOf(typo) + 1;
 
   await tally.step('VS Code loads a folder that it does not trust', async () => {
     await workbench.load(editor.url);
@@ -98,7 +98,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.goTo(line, column + 1);
     await workbench.quickFix(/h2/);
     await workbench.save();
-    assert.equal(readFileSync(path, 'utf8'), before.replace(slip, 'h2'));
+    assert.equal(readFileSync(path, 'utf8'), before.replace(typo, 'h2'));
     await workbench.webview().getByText('labels/value-slip').first().waitFor({ state: 'detached' });
     await workbench.screenshot('fixed');
   });
@@ -112,8 +112,8 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.closeAll();
   });
 
-  await writing(workbench, editor, tally);
-  await firstHour(workbench, editor, tally);
+  await testWriting(workbench, editor, tally);
+  await testFirstHour(workbench, editor, tally);
 
   await tally.step('the server restarts', async () => {
     await workbench.openFile('six-stores/topology.yaml');

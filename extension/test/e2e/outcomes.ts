@@ -21,9 +21,9 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile('three-zones/topology.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await workbench.pick('Zone z3');
-    await marked(workbench, '10.1.3.1', /✕ down · 2 of 3 PD left/);
-    await marked(workbench, '10.1.3.2', /✕ down · 2 of 3 TiDB left/);
-    await marked(workbench, '10.1.1.2', /connections 33\.3 % → 50 %/);
+    await waitForLineMark(workbench, '10.1.3.1', /✕ down · 2 of 3 PD left/);
+    await waitForLineMark(workbench, '10.1.3.2', /✕ down · 2 of 3 TiDB left/);
+    await waitForLineMark(workbench, '10.1.1.2', /connections 33\.3 % → 50 %/);
     await workbench.webview().getByRole('heading', { name: 'Failure of z3' }).waitFor();
     await workbench.screenshot('outcomes');
   });
@@ -67,7 +67,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step('an edit leaves the outcomes at their lines', async () => {
     await workbench.goTo(1, 1);
     await workbench.type('# one line more\n');
-    await marked(workbench, '10.1.3.1', /✕ down/);
+    await waitForLineMark(workbench, '10.1.3.1', /✕ down/);
     await workbench.screenshot('outcomes-edited');
   });
 
@@ -76,8 +76,8 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await page.keyboard.press('Control+Z');
     await workbench.openFile('six-stores/topology.yaml');
     await workbench.openFile('three-zones/topology.yaml');
-    await marked(workbench, '10.1.3.1', /✕ down/);
-    assert.equal(await markOf(workbench, '10.1.2.1'), '');
+    await waitForLineMark(workbench, '10.1.3.1', /✕ down/);
+    assert.equal(await outcomeOnLine(workbench, '10.1.2.1'), '');
   });
 
   await tally.step('without the report they go with a word', async () => {
@@ -85,7 +85,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.goTo(1, 1);
     await workbench.type('#');
     await toast('The topology changed').waitFor();
-    assert.equal(await markOf(workbench, '10.1.3.1'), '');
+    assert.equal(await outcomeOnLine(workbench, '10.1.3.1'), '');
     await workbench.screenshot('outcomes-outdated');
   });
 
@@ -97,12 +97,13 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
       member.and(report.locator('[aria-pressed=false]')),
       report.locator('[data-part-down^=pd]'),
     );
-    for (const host of ['10.1.1.1', '10.1.3.1']) await marked(workbench, host, /✕ down · 1 of 3 PD left/);
+    for (const host of ['10.1.1.1', '10.1.3.1'])
+      await waitForLineMark(workbench, host, /✕ down · 1 of 3 PD left/);
     await workbench.lenses(/down\s·\sall\sdata\sis\soffline/);
     await workbench.screenshot('outcomes-clicked');
     await member.and(report.locator(':focus')).waitFor();
     await page.keyboard.press('Enter');
-    await marked(workbench, '10.1.3.1', /✕ down · 2 of 3 PD left/);
+    await waitForLineMark(workbench, '10.1.3.1', /✕ down · 2 of 3 PD left/);
   });
 
   await tally.step('what is down is saved beside the topology', async () => {
@@ -120,7 +121,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile('kubernetes/tidb-cluster.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await workbench.pick('orders-tikv-0');
-    await marked(workbench, 'replicas: 6', /✕ 1 of 6 Pods down/);
+    await waitForLineMark(workbench, 'replicas: 6', /✕ 1 of 6 Pods down/);
     await workbench.screenshot('outcomes-manifest');
   });
 
@@ -128,16 +129,16 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     const lens = (words: string | RegExp) => page.locator('.codelens-decoration a', { hasText: words });
     await workbench.goTo(1, 1);
     await workbench.clickUntil(lens('Clear'), lens('Simulate…'));
-    assert.equal(await markOf(workbench, 'replicas: 6'), '');
+    assert.equal(await outcomeOnLine(workbench, 'replicas: 6'), '');
     await workbench.closeAll();
   });
 }
 
 /** Waits until the outcome after the first visible line that contains `text` matches `words`. */
-export async function marked(workbench: Workbench, text: string, words: RegExp): Promise<void> {
+export async function waitForLineMark(workbench: Workbench, text: string, words: RegExp): Promise<void> {
   let found = '';
   for (let attempt = 0; attempt < 60; attempt += 1) {
-    found = await markOf(workbench, text);
+    found = await outcomeOnLine(workbench, text);
     if (words.test(found)) return;
     await workbench.page.waitForTimeout(500);
   }
@@ -145,7 +146,7 @@ export async function marked(workbench: Workbench, text: string, words: RegExp):
 }
 
 /** Returns the decoration after the first visible line that contains `text`. VS Code draws it as CSS `::after` content. */
-function markOf({ page }: Workbench, text: string): Promise<string> {
+function outcomeOnLine({ page }: Workbench, text: string): Promise<string> {
   return page.evaluate((wanted) => {
     const lines = [...document.querySelectorAll('.editor-group-container .view-line')];
     const line = lines.find((each) => each.textContent?.replaceAll('\u00a0', ' ').includes(wanted));

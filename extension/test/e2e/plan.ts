@@ -11,12 +11,12 @@ const topology = 'pd-majority/topology.yaml';
 
 /** Tests planning a cluster: filling in the plan's form, and reading the answers in the lenses and the report. */
 export async function planning(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
-  const path = join(editor.workspace, topology.replace('.yaml', '.plan.yaml'));
+  const planPath = join(editor.workspace, topology.replace('.yaml', '.plan.yaml'));
 
   const { page } = workbench;
   const lens = page.locator('.codelens-decoration a', { hasText: /^Size/ });
   const field = (name: string) => workbench.webview().getByRole('textbox', { name, exact: true });
-  const foot = (words: RegExp) => workbench.webview().locator('.foot', { hasText: words }).waitFor();
+  const waitForFooter = (words: RegExp) => workbench.webview().locator('.foot', { hasText: words }).waitFor();
 
   await tally.step('a lens opens the form, and the lenses follow what is typed', async () => {
     await workbench.closeAll();
@@ -28,7 +28,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await field('TiKV: with a disk of').fill('2T');
     await workbench.webview().getByRole('radio', { name: 'AWS list' }).check();
     await workbench.lenses(/Needs\s\d+/);
-    await foot(/Add \d+\sTiKV/);
+    await waitForFooter(/Add \d+\sTiKV/);
     await workbench.screenshot('size-form');
     const frame = await (await field('Data').elementHandle())?.ownerFrame();
     assert.ok(frame);
@@ -40,11 +40,11 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await field('Growth').fill('0');
     await unsaved.waitFor();
     await field('Peak QPS').fill('lots');
-    await foot(/“Peak QPS” cannot be read/);
+    await waitForFooter(/“Peak QPS” cannot be read/);
     await workbench.webview().getByRole('button', { name: 'Save the plan' }).click();
     await unsaved.waitFor({ state: 'detached' });
     await workbench.reload();
-    await foot(/“Peak QPS” cannot be read/);
+    await waitForFooter(/“Peak QPS” cannot be read/);
     assert.deepEqual(
       [await field('Data').inputValue(), await field('Peak QPS').inputValue()],
       ['90 TB', 'lots'],
@@ -53,7 +53,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await field('Peak QPS').fill('10k');
     await workbench.webview().getByRole('button', { name: 'Save the plan' }).click();
     await workbench.tab(/^Size /).waitFor({ state: 'detached' });
-    assert.match(readFileSync(path, 'utf8'), /data: 90 TB\n.*qps: 10k\n.*prices:/s);
+    assert.match(readFileSync(planPath, 'utf8'), /data: 90 TB\n.*qps: 10k\n.*prices:/s);
     await workbench.closeAll();
     await workbench.openFile(topology.replace('.yaml', '.plan.yaml'));
     await workbench.lenses(/Add\s\d+\sTiKV/);
@@ -61,7 +61,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
 
   await tally.step('a hover says what a value comes to', async () => {
     const line =
-      readFileSync(path, 'utf8')
+      readFileSync(planPath, 'utf8')
         .split('\n')
         .findIndex((text) => text.includes('data:')) + 1;
     await workbench.goTo(line, 4);
@@ -71,10 +71,10 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
   });
 
   await tally.step('machines of the topology are offered', async () => {
-    const lines = readFileSync(path, 'utf8').split('\n');
+    const lines = readFileSync(planPath, 'utf8').split('\n');
     await workbench.goTo(lines.length, 1);
     await workbench.type('hosts:\n  10');
-    await workbench.suggested('10.4.');
+    await workbench.waitForSuggestion('10.4.');
     await workbench.screenshot('plan-complete');
     await workbench.page.keyboard.press('Escape');
     await workbench.save();

@@ -3,10 +3,10 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
-import { marked } from './outcomes';
+import { waitForLineMark } from './outcomes';
 import type { Workbench } from './workbench';
 
-const unmet = `topology: scenarios/topology.yaml
+const failingScenario = `topology: scenarios/topology.yaml
 events:
   - { at: 0 s, fail: host=h1 }
 expect:
@@ -20,7 +20,8 @@ expect:
  */
 export async function scenarios(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
-  const heading = (name: string) => workbench.webview().getByRole('heading', { name }).first().waitFor();
+  const waitForHeading = (name: string) =>
+    workbench.webview().getByRole('heading', { name }).first().waitFor();
   const row = (label: string) =>
     page.locator(`.test-explorer .monaco-list-row[aria-label*="${label}"]`).first();
 
@@ -32,15 +33,15 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
       page.locator('.quick-input-widget'),
     );
     await workbench.pick('full-disk.scenario.yaml', () => workbench.screenshot('scenario-choice'));
-    await heading('Scenario full-disk');
-    await marked(workbench, '10.30.1.12', /full disk for 30 min/);
+    await waitForHeading('Scenario full-disk');
+    await waitForLineMark(workbench, '10.30.1.12', /full disk for 30 min/);
     await workbench.clickUntil(
       workbench.webview().getByRole('button', { name: 'Compare with…' }),
       page.locator('.quick-input-widget'),
     );
     await workbench.pick('Power cut…');
     await workbench.pick('Zone z1');
-    await heading('Two runs side by side');
+    await waitForHeading('Two runs side by side');
     await workbench.screenshot('scenario-compared');
   });
 
@@ -74,7 +75,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
       page.locator('.codelens-decoration a', { hasText: 'Simulate this scenario' }),
       workbench.tab(/report/),
     );
-    await marked(workbench, 'unavailable', /✓ met/);
+    await waitForLineMark(workbench, 'unavailable', /✓ met/);
     await workbench.screenshot('scenario-marks');
     await workbench.closeAll();
     await workbench.openFile('scenarios/second-failure.scenario.yaml');
@@ -82,7 +83,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
       page.locator('.codelens-decoration a', { hasText: 'Simulate this scenario' }),
       workbench.tab(/report/),
     );
-    await marked(workbench, 'lost', /✓ met/);
+    await waitForLineMark(workbench, 'lost', /✓ met/);
   });
 
   await tally.step('all sample scenarios are green in the Test Explorer', async () => {
@@ -106,7 +107,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
 
   await tally.step('an expectation that is not met is marked at its line', async () => {
     await workbench.closeAll();
-    writeFileSync(join(editor.workspace, 'unmet.scenario.yaml'), unmet);
+    writeFileSync(join(editor.workspace, 'unmet.scenario.yaml'), failingScenario);
     await workbench.openFile('unmet.scenario.yaml');
     await workbench.lenses('Simulate this scenario');
     await row('unmet').waitFor();

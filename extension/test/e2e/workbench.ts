@@ -17,7 +17,7 @@ export class Workbench {
 
   constructor(
     readonly page: Page,
-    private readonly screenshots: string,
+    private readonly screenshotFolder: string,
   ) {
     page.setDefaultTimeout(patienceMs);
     page.on('console', (message) => {
@@ -27,16 +27,16 @@ export class Workbench {
 
   async load(url: string): Promise<void> {
     await this.page.goto(url);
-    await this.isLoaded();
+    await this.waitUntilLoaded();
   }
 
   /** Reloads with VS Code's own command, so that the open editors are restored. */
   async reload(): Promise<void> {
     await Promise.all([this.page.waitForEvent('load'), this.runCommand('Developer: Reload Window')]);
-    await this.isLoaded();
+    await this.waitUntilLoaded();
   }
 
-  private async isLoaded(): Promise<void> {
+  private async waitUntilLoaded(): Promise<void> {
     await this.page.locator('.monaco-workbench').waitFor();
     // Extensions are active once the explorer shows the folder. If the side bar is hidden, wait for a restored tab
     // instead.
@@ -92,10 +92,10 @@ export class Workbench {
   }
 
   /** Picks an entry of the list that a command shows. */
-  async pick(words: string, look?: () => Promise<void>): Promise<void> {
+  async pick(words: string, beforeClick?: () => Promise<void>): Promise<void> {
     const row = this.page.locator('.quick-input-list .monaco-list-row', { hasText: words }).first();
     await row.waitFor();
-    await look?.();
+    await beforeClick?.();
     await row.click();
   }
 
@@ -125,13 +125,13 @@ export class Workbench {
   }
 
   /** Repeats `attempt` until it succeeds or `patienceMs` has passed. Each attempt must have a short timeout. */
-  private async untilDone(complaint: string, attempt: () => Promise<void>): Promise<void> {
+  private async untilDone(failureMessage: string, attempt: () => Promise<void>): Promise<void> {
     const untilMs = performance.now() + patienceMs;
     for (;;) {
       try {
         return await attempt();
       } catch (cause) {
-        if (performance.now() > untilMs) throw new Error(complaint, { cause });
+        if (performance.now() > untilMs) throw new Error(failureMessage, { cause });
       }
     }
   }
@@ -219,7 +219,7 @@ export class Workbench {
     await this.page.keyboard.type(text, { delay: 60 });
   }
 
-  async suggested(label: string): Promise<void> {
+  async waitForSuggestion(label: string): Promise<void> {
     await this.suggestion(label).waitFor();
   }
 
@@ -258,7 +258,7 @@ export class Workbench {
   }
 
   /** Waits until the active file has unsaved changes. A command makes its edit some time after it was chosen. */
-  async edited(): Promise<void> {
+  async waitUntilEdited(): Promise<void> {
     await this.page.locator('.editor-group-container.active .tab.active.dirty').waitFor();
   }
 
@@ -302,7 +302,7 @@ export class Workbench {
   }
 
   async screenshot(name: string): Promise<void> {
-    await this.page.screenshot({ path: `${this.screenshots}/${name}.png` });
+    await this.page.screenshot({ path: `${this.screenshotFolder}/${name}.png` });
   }
 }
 

@@ -6,7 +6,7 @@ import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
 /** A topology with two stores, to which the test adds a third. */
-const growing = `# regionwise: version=v8.5.0
+const twoStoreTopology = `# regionwise: version=v8.5.0
 server_configs:
   pd:
     replication.location-labels: [zone, host]
@@ -22,32 +22,32 @@ tikv_servers:
 `;
 
 /** The same topology with three typos, each of which has one correct fix. */
-const slips = growing
+const topologyWithTypos = twoStoreTopology
   .replace('pd_servers:', 'pd_server:')
   .replace('10.3.0.1\n', '10.3.0.1\n    client_prot: 2379\n')
   .replace('zone: z2', 'zoen: z2');
 
 /** Tests writing a topology: completion offers valid entries, and *Fix All* corrects all typos in one step. */
-export async function writing(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+export async function testWriting(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const path = join(editor.workspace, 'growing.yaml');
-  const slipped = join(editor.workspace, 'slips.yaml');
-  const lastLine = growing.split('\n').length;
+  const typosPath = join(editor.workspace, 'slips.yaml');
+  const lastLine = twoStoreTopology.split('\n').length;
 
   await tally.step('a dash offers whole stores, with ports that are free', async () => {
     // Create both files first, because Quick Open caches the file list.
-    writeFileSync(path, growing);
-    writeFileSync(slipped, slips);
+    writeFileSync(path, twoStoreTopology);
+    writeFileSync(typosPath, topologyWithTypos);
     await workbench.closeAll();
     await workbench.openFile('growing.yaml');
     await workbench.goTo(lastLine, 1);
     await workbench.type('  -');
-    await workbench.suggested('host: 10.3.0.1');
+    await workbench.waitForSuggestion('host: 10.3.0.1');
     await workbench.screenshot('complete-instance');
     await workbench.accept('host: 10.3.0.1');
     await workbench.leaveSnippet();
     await workbench.save();
     assert.equal(
-      readFileSync(path, 'utf8').slice(growing.length),
+      readFileSync(path, 'utf8').slice(twoStoreTopology.length),
       [
         '  - host: 10.3.0.1',
         '    port: 20161',
@@ -66,7 +66,7 @@ export async function writing(workbench: Workbench, editor: Editor, tally: Tally
       await workbench.suggest('replication.isolation-level');
       await workbench.screenshot('complete-configuration');
       await workbench.accept('replication.isolation-level');
-      await workbench.suggested('zone');
+      await workbench.waitForSuggestion('zone');
       await workbench.screenshot('complete-value');
       await workbench.accept('zone');
       await workbench.save();
@@ -86,8 +86,8 @@ export async function writing(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.save();
     await workbench.screenshot('fix-all-after');
     assert.equal(
-      readFileSync(slipped, 'utf8'),
-      growing.replace('10.3.0.1\n', '10.3.0.1\n    client_port: 2379\n'),
+      readFileSync(typosPath, 'utf8'),
+      twoStoreTopology.replace('10.3.0.1\n', '10.3.0.1\n    client_port: 2379\n'),
     );
     await workbench.closePanel();
     await workbench.closeAll();

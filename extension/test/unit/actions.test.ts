@@ -9,9 +9,9 @@ const words = { done: '', refused: 'refused', undo: '', open: '', notUndone: '' 
 const click = { type: 'act', action: { kind: 'order', digest: '' } } as const;
 
 /** Returns `Actions` on a fake host, and a log of the host's calls. Successive edits end with the given `outcomes`. */
-function hosted(outcomes: readonly Outcome[], rollout?: Rollout) {
+function actionsOnFakeHost(outcomes: readonly Outcome[], rollout?: Rollout) {
   const log: string[] = [];
-  const left = [...outcomes];
+  const remainingOutcomes = [...outcomes];
   const actions = new Actions({
     request: async (): Promise<ReportActionAnswer> => ({
       edit: { documentChanges: [] },
@@ -22,7 +22,7 @@ function hosted(outcomes: readonly Outcome[], rollout?: Rollout) {
     openForm: (uri, cluster, keys) => log.push(`form ${uri} ${cluster} ${keys}`),
     apply: async () => {
       log.push('apply');
-      return left.shift() ?? 'refused';
+      return remainingOutcomes.shift() ?? 'refused';
     },
     show: (message) => log.push(message),
     showChangePlan: async () => void log.push('change plan'),
@@ -43,13 +43,13 @@ describe('the host of a report’s buttons', () => {
   ];
   for (const [what, outcomes, expected] of rows)
     it(`${what}, once for two clicks`, async () => {
-      const { actions, log } = hosted(outcomes);
+      const { actions, log } = actionsOnFakeHost(outcomes);
       const done = await Promise.all([actions.run('a', click), actions.run('a', click)]);
       assert.deepEqual([log.join(' '), done], [expected, [outcomes.includes('done'), false]]);
     });
 
   it('opens the form for a chip', async () => {
-    const { actions, log } = hosted([]);
+    const { actions, log } = actionsOnFakeHost([]);
     await actions.run('a', { type: 'act', action: { kind: 'ask', keys: ['prices'] }, cluster: 'shop' });
     assert.deepEqual(log, ['form a shop prices']);
   });
@@ -59,7 +59,7 @@ describe('the host of a report’s buttons', () => {
     ['refused', 'apply refused'],
   ] as const)
     it(`opens a change plan only for an edit that is made: ${outcome}`, async () => {
-      const { actions, log } = hosted([outcome], { cluster: 'a', edited: [] });
+      const { actions, log } = actionsOnFakeHost([outcome], { cluster: 'a', edited: [] });
       await actions.run('a', click);
       assert.equal(log.join(' '), expected);
     });

@@ -4,10 +4,12 @@ import { afterClick, type Part, runAfter, runWith } from '../../webview/drawing/
 
 describe('a click in the drawing', () => {
   // The stores of each part, one letter per store. For example, the host h1 has the stores a and b.
-  const nodes = { z1: 'abc', h1: 'ab', a: 'a', b: 'b', h2: 'c', c: 'c', z2: 'de', h3: 'd', h4: 'e' };
-  const all = Object.entries(nodes).map(([path, letters]): Part => ({ path, nodes: [...letters] }));
-  const named = (paths: string) =>
-    paths.split(' ').flatMap((name) => all.filter(({ path }) => path === name));
+  const storesByPart = { z1: 'abc', h1: 'ab', a: 'a', b: 'b', h2: 'c', c: 'c', z2: 'de', h3: 'd', h4: 'e' };
+  const allParts = Object.entries(storesByPart).map(
+    ([path, letters]): Part => ({ path, nodes: [...letters] }),
+  );
+  const partsNamed = (paths: string) =>
+    paths.split(' ').flatMap((name) => allParts.filter(({ path }) => path === name));
   for (const [down, clicked, wanted] of [
     ['', 'z1', 'z1'],
     ['z1', 'h3', 'z1 h3'],
@@ -20,9 +22,9 @@ describe('a click in the drawing', () => {
     ['h2', 'c', ''],
   ] as const) {
     it(`on ${clicked} turns [${down}] into [${wanted}]`, () => {
-      const [part] = named(clicked);
+      const [part] = partsNamed(clicked);
       assert.ok(part !== undefined);
-      assert.deepEqual(afterClick(part, named(down), all), named(wanted));
+      assert.deepEqual(afterClick(part, partsNamed(down), allParts), partsNamed(wanted));
     });
   }
 });
@@ -30,23 +32,23 @@ describe('a click in the drawing', () => {
 // A run says what to simulate. Its `fail` lists the failed parts.
 describe('the run after a click', () => {
   const click = { type: 'down', cluster: 'shop', isFirst: false, add: ['h7'], remove: [] } as const;
-  const alone = { cluster: 'shop', fail: ['h7'] };
+  const runWithOnlyH7 = { cluster: 'shop', fail: ['h7'] };
   const rows: readonly [string, Shown | undefined, object, Shown | undefined][] = [
-    ['begins with the part', undefined, {}, alone],
+    ['begins with the part', undefined, {}, runWithOnlyH7],
     ['keeps the kind of failure', { fail: 'z2', how: 'power' }, {}, { fail: ['z2', 'h7'], how: 'power' }],
     ['keeps a click that the page missed', { fail: ['z2', 'h8'] }, {}, { fail: ['z2', 'h8', 'h7'] }],
     ['has each part once', { fail: 'z2, h7' }, {}, { fail: ['z2', 'h7'] }],
-    ['forgets a run that the page does not show', { fail: 'z9' }, { isFirst: true }, alone],
+    ['forgets a run that the page does not show', { fail: 'z9' }, { isFirst: true }, runWithOnlyH7],
     ['is nothing without a part', { fail: 'z2' }, { add: [], remove: ['z2'] }, undefined],
   ];
-  for (const [name, shown, change, wanted] of rows)
-    it(name, () => assert.deepEqual(runAfter(shown, { ...click, ...change }), wanted));
+  for (const [name, shown, clickOverrides, wanted] of rows)
+    it(name, () => assert.deepEqual(runAfter(shown, { ...click, ...clickOverrides }), wanted));
 });
 
 describe('a part from the list or the side bar', () => {
-  const about = { label: '', detail: '', group: '', hasStores: true, cluster: 'a' };
+  const commonFields = { label: '', detail: '', group: '', hasStores: true, cluster: 'a' };
   const parts = Object.entries({ z1: ['1', '2'], h1: ['1'], h3: ['3'] }).map(([path, nodes]) => ({
-    ...about,
+    ...commonFields,
     path,
     nodes,
   }));

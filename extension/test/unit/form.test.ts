@@ -5,26 +5,26 @@ import { FormHost, type Inputs } from '../../webview/form/host';
 const words = { done: '', refused: 'refused', undo: '', open: '', notUndone: '' };
 
 /** Returns a form whose fake server appends each numeric input to the plan, as ` name=value`. */
-function hosted(kept: Inputs = {}) {
-  const state = { plan: 'plan', saved: 'plan', kept, pages: 0, isClosed: false };
-  let next = '';
+function createForm(kept: Inputs = {}) {
+  const state = { plan: 'plan', saved: 'plan', kept, pageLoads: 0, isClosed: false };
+  let pendingPlan = '';
   const host = new FormHost(
     {
       request: async ({ inputs = {}, base = state.plan }): Promise<PlanForm> => {
         const refused = Object.keys(inputs).filter((name) => !Number(inputs[name]));
         const taken = Object.entries(inputs).filter(([name]) => !refused.includes(name));
-        next = [base, ...taken.map((pair) => pair.join('='))].join(' ');
-        const edit = next !== state.plan && {
+        pendingPlan = [base, ...taken.map((pair) => pair.join('='))].join(' ');
+        const edit = pendingPlan !== state.plan && {
           edit: { edit: { documentChanges: [] }, closedTexts: {}, words },
         };
         const plan = { uri: 'plan', text: state.plan };
-        return { title: '', html: '', plan, base, written: next, refused, ...edit };
+        return { title: '', html: '', plan, base, written: pendingPlan, refused, ...edit };
       },
       apply: async () => {
-        state.plan = next;
+        state.plan = pendingPlan;
         return 'done';
       },
-      load: () => void state.pages++,
+      load: () => void state.pageLoads++,
       post: () => undefined,
       storeUnwritten: (inputs) => Object.assign(state, { kept: inputs }),
       save: async () => Boolean(Object.assign(state, { saved: state.plan })),
@@ -32,7 +32,7 @@ function hosted(kept: Inputs = {}) {
     },
     kept,
   );
-  const type = (inputs: Inputs) => {
+  const typeInputs = (inputs: Inputs) => {
     host.handleMessage({ type: 'inputs', serial: 1, inputs });
     return host.flush();
   };
@@ -40,12 +40,12 @@ function hosted(kept: Inputs = {}) {
     host.handleMessage({ type: 'save' });
     await new Promise((resolve) => setImmediate(resolve));
   };
-  return { host, state, type, save };
+  return { host, state, type: typeInputs, save };
 }
 
 describe('the host of the form', () => {
   it('edits the plan without saving it, and takes back a value that becomes unreadable', async () => {
-    const { state, type } = hosted();
+    const { state, type } = createForm();
     await type({ a: '1', b: '2' });
     assert.deepEqual([state.plan, state.saved, state.kept], ['plan a=1 b=2', 'plan', {}]);
     await type({ a: '1x' });
@@ -53,19 +53,19 @@ describe('the host of the form', () => {
   });
 
   it('keeps each keystroke at once, and writes it when the form opens again', async () => {
-    const first = hosted();
+    const first = createForm();
     const typed = first.type({ a: '1' });
-    const again = hosted(first.state.kept);
+    const again = createForm(first.state.kept);
     await Promise.all([typed, again.host.show()]);
     assert.equal(again.state.plan, 'plan a=1');
   });
 
   it('never overwrites a manual edit, and reloads the page after one', async () => {
-    const { state, type } = hosted();
+    const { state, type } = createForm();
     await type({ a: '1' });
     state.plan = 'plan a=5 # mine';
     await type({ b: '2' });
-    assert.deepEqual([state.plan, state.pages], ['plan a=5 # mine b=2', 1]);
+    assert.deepEqual([state.plan, state.pageLoads], ['plan a=5 # mine b=2', 1]);
   });
 
   for (const [b, saved, isClosed] of [
@@ -73,7 +73,7 @@ describe('the host of the form', () => {
     ['x', 'plan a=1', false],
   ] as const)
     it(`saves what was typed a moment ago, and ${isClosed ? 'closes' : 'stays for what it cannot read'}`, async () => {
-      const { host, state, save } = hosted();
+      const { host, state, save } = createForm();
       host.handleMessage({ type: 'inputs', serial: 1, inputs: { a: '1', b } });
       await save();
       assert.deepEqual([state.saved, state.isClosed], [saved, isClosed]);

@@ -5,15 +5,15 @@ import type { Shown } from '../../../server/src/protocol/requests';
 import { failedParts } from '../../../server/src/protocol/run-name';
 import { type Answer, ReportHost } from '../../webview/host';
 
-const broken = { sentence: 'line 3', path: 'a', line: 2 };
+const syntaxError = { sentence: 'line 3', path: 'a', line: 2 };
 
 /** The callback of the host's pending debounce timer. */
-let waiting: (() => void) | undefined;
+let pendingTimer: (() => void) | undefined;
 
 /** The possible replies of the fake server to the request for a page named `html`. */
 const replies: Readonly<Record<string, (html: string) => Answer | null | Promise<never>>> = {
   page: (html) => ({ title: '', html }),
-  broken: () => ({ title: '', html: 'half', broken }),
+  broken: () => ({ title: '', html: 'half', broken: syntaxError }),
   gone: () => ({ title: '', html: '', problem: 'no z1' }),
   nothing: () => null,
   fault: () => Promise.reject('fault'),
@@ -25,8 +25,8 @@ const replies: Readonly<Record<string, (html: string) => Answer | null | Promise
  * report of `a` after two edits, with `z1` down.
  */
 async function run(steps: string): Promise<{ page: string; requests: number }> {
-  const open: { readonly html: string; readonly reply: (answer: unknown) => void }[] = [];
-  const verdicts: (() => void)[] = [];
+  const pendingRequests: { readonly html: string; readonly reply: (answer: unknown) => void }[] = [];
+  const pendingVerdicts: (() => void)[] = [];
   // `requests` starts at -1, so that the request for the initial page is not counted.
   let [edits, requests, clicks, isVisible] = [0, -1, 0, true];
   let [html, marks] = ['', ['']];
@@ -36,9 +36,9 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
         new Promise<Reply>((resolve) => {
           const name = [params.uri + edits, ...failedParts(params)].join('+');
           if (method === lossVerdictRequest)
-            return void verdicts.push(() => resolve({ headline: name } as Reply));
+            return void pendingVerdicts.push(() => resolve({ headline: name } as Reply));
           requests += 1;
-          open.push({ html: name, reply: (answer) => resolve(answer as Reply) });
+          pendingRequests.push({ html: name, reply: (answer) => resolve(answer as Reply) });
         }),
       load: (page) => {
         [html, marks, clicks] = [page, [], 0];
@@ -79,17 +79,17 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
     type: () => ++edits && host.edited(),
     status: () => host.refreshSoon(),
     // The user pauses, so the debounce timer fires.
-    pause: () => waiting?.(),
+    pause: () => pendingTimer?.(),
     sight: (word) => {
       isVisible = word === 'on';
       host.refreshIfDue();
     },
-    verdict: () => verdicts.shift()?.(),
+    verdict: () => pendingVerdicts.shift()?.(),
     // The server answers the last or the first pending request with one of `replies`.
-    last: (kind) => answer(open.pop(), kind),
-    first: (kind) => answer(open.shift(), kind),
+    last: (kind) => answer(pendingRequests.pop(), kind),
+    first: (kind) => answer(pendingRequests.shift(), kind),
   };
-  const answer = (asked: (typeof open)[number] | undefined, kind: string) => {
+  const answer = (asked: (typeof pendingRequests)[number] | undefined, kind: string) => {
     assert.ok(asked, 'no request is open');
     asked.reply(replies[kind]?.(asked.html));
   };
@@ -106,10 +106,10 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
 describe('the host of a report', () => {
   before(() => {
     mock.method(globalThis, 'setTimeout', (end: () => void) => {
-      waiting = end;
+      pendingTimer = end;
     });
     mock.method(globalThis, 'clearTimeout', () => {
-      waiting = undefined;
+      pendingTimer = undefined;
     });
   });
   after(() => mock.restoreAll());

@@ -36,8 +36,10 @@ describe('the manifest of the extension', () => {
   it('contributes the commands that the code registers, and hides those from the palette that a row, a lens or a button offers', () => {
     const { contributes } = JSON.parse(manifest);
     const contributed = contributes.commands.map(({ command }: { command: string }) => command).sort();
-    const gated = contributes.menus.commandPalette.map(({ command }: { command: string }) => command).sort();
-    const ofExtension = [
+    const hiddenFromPalette = contributes.menus.commandPalette
+      .map(({ command }: { command: string }) => command)
+      .sort();
+    const extensionCommands = [
       'regionwise.clearSimulation',
       'regionwise.clusters.fail',
       'regionwise.clusters.goTo',
@@ -48,18 +50,18 @@ describe('the manifest of the extension', () => {
       'regionwise.restartServer',
       'regionwise.showLog',
     ];
-    const registered = [...Object.values(commands), ...ofExtension].sort();
+    const registered = [...Object.values(commands), ...extensionCommands].sort();
     assert.deepEqual(contributed, registered);
-    const ofRows = ofExtension.filter((command) => command.startsWith('regionwise.clusters.'));
-    const overlapping = [
+    const rowCommands = extensionCommands.filter((command) => command.startsWith('regionwise.clusters.'));
+    const offeredElsewhere = [
       commands.design,
       commands.createPlan,
       commands.playScenario,
       'regionwise.openWhatIf',
     ];
-    assert.deepEqual(gated, [...ofRows, ...overlapping].sort());
+    assert.deepEqual(hiddenFromPalette, [...rowCommands, ...offeredElsewhere].sort());
     for (const { command, category } of contributes.commands)
-      if (!gated.includes(command)) assert.match(category, /TiDB/, command);
+      if (!hiddenFromPalette.includes(command)) assert.match(category, /TiDB/, command);
   });
 
   it('declares the settings that the server asks for', () => {

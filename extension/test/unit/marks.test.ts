@@ -25,10 +25,10 @@ const edits: readonly (readonly [what: string, now: string, lines: readonly numb
 ];
 
 describe('marks on lines that are edited', () => {
-  for (const [what, now, lines] of edits) {
+  for (const [what, editedText, lines] of edits) {
     it(what, () =>
       assert.deepEqual(
-        moveMarks(marks, text, now).map(({ line }) => line),
+        moveMarks(marks, text, editedText).map(({ line }) => line),
         lines,
       ),
     );

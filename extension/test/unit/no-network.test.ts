@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
  * Matches the ways to reach another machine. `net` is omitted on purpose, because Node opens local pipes with it. A
  * method may be named `fetch`, but the global function must not be called.
  */
-const ways =
+const networkAccess =
   /(?<![.\w$]|async )fetch\s*\(|\b(?:globalThis|self|window)\.fetch\b|\bXMLHttpRequest\b|\bWebSocket\s*\(|\bEventSource\s*\(|\bsendBeacon\b|\bimportScripts\s*\(|(?:require\(|from\s+)["'](?:node:)?(?:https?|http2|tls|dgram|dns)["']/;
 
 describe('no network', () => {
@@ -20,14 +20,16 @@ describe('no network', () => {
     );
     const found = sources
       .split('\n')
-      .filter((path) => path.endsWith('.ts') && existsSync(path) && ways.test(readFileSync(path, 'utf8')));
+      .filter(
+        (path) => path.endsWith('.ts') && existsSync(path) && networkAccess.test(readFileSync(path, 'utf8')),
+      );
     assert.deepEqual(found, ['server/src/cli/live/client.ts']);
   });
 
   for (const bundle of ['dist/extension.js', 'dist/server.js', 'dist/index.js']) {
     it(`has no request in ${bundle}, its libraries included`, () => {
       assert.ok(existsSync(bundle), `${bundle} is missing: run \`npm run build\``);
-      assert.equal(ways.exec(readFileSync(bundle, 'utf8'))?.[0], undefined);
+      assert.equal(networkAccess.exec(readFileSync(bundle, 'utf8'))?.[0], undefined);
     });
   }
 });

@@ -6,14 +6,15 @@ type Page = { readonly html: string };
 
 describe('the requests of a live page', () => {
   it('use only the last answer, and have no current answer while that request runs', async () => {
-    const drawing: { part: (page: Page) => void; end: (page: Page) => void; signal: AbortSignal }[] = [];
+    const startedRequests: { part: (page: Page) => void; end: (page: Page) => void; signal: AbortSignal }[] =
+      [];
     const posted: PageUpdate[] = [];
     const requests = new PageRequests<Page>(
-      (_, part, signal) => new Promise((end) => drawing.push({ part, end, signal })),
+      (_, part, signal) => new Promise((end) => startedRequests.push({ part, end, signal })),
       (update) => posted.push(update),
     );
     const [early, late] = [1, 2].map((serial) => requests.answer({ type: 'inputs', serial, inputs: {} }));
-    const [first, second] = drawing;
+    const [first, second] = startedRequests;
     assert.deepEqual([first?.signal.aborted, second?.signal.aborted], [true, false]);
     second?.part({ html: 'part' });
     first?.part({ html: 'old part' });

@@ -6,7 +6,7 @@ import { StagedRequests } from '../../webview/live/stages';
  * Connects `StagedRequests` to a fake server. `move` simulates moves of a slider, and `answer` makes the server answer
  * the next requests. `posted` lists the answers that reached the page, as "SERIAL STAGE".
  */
-function staged() {
+function setUpFakeServer() {
   const waiting: { name: string; end: (answer: WhatIfAnswer) => void }[] = [];
   const posted: string[] = [];
   const requests = new StagedRequests(
@@ -30,14 +30,14 @@ function staged() {
 
 describe('the stages of a what-if', () => {
   it('deliver the bars, the verdict and the safe counts of one step', async () => {
-    const { move, answer, posted } = staged();
+    const { move, answer, posted } = setUpFakeServer();
     move(1);
     await answer(3);
     assert.deepEqual(posted, ['1 bars', '1 verdict', '1 all']);
   });
 
   it('deliver only the bars during a drag, and the rest for its last value', async () => {
-    const { move, answer, posted } = staged();
+    const { move, answer, posted } = setUpFakeServer();
     move(1, 2, 3);
     await answer(1);
     move(4, 5);
@@ -46,7 +46,7 @@ describe('the stages of a what-if', () => {
   });
 
   it('drop the verdict of a value that has changed since', async () => {
-    const { requests, move, answer, posted } = staged();
+    const { requests, move, answer, posted } = setUpFakeServer();
     move(1);
     await answer(1);
     move(2);
@@ -56,7 +56,7 @@ describe('the stages of a what-if', () => {
   });
 
   it('stop after an edit, and after a problem', async () => {
-    const { requests, move, answer, posted, waiting } = staged();
+    const { requests, move, answer, posted, waiting } = setUpFakeServer();
     move(1, 2);
     requests.cancel();
     await answer(1);

@@ -10,7 +10,7 @@ function disk(present: number | null, shown: string): Control {
 }
 
 describe('a control of What if', () => {
-  // `steps` marks the control's position: `[2]` if it has a value, and `(2)` if not. `before` is the label of the
+  // `steps` marks the control's position: `[2]` if it has a value, and `(2)` if not. `oldValueText` is the label of the
   // files' value.
   const rows: readonly [
     what: string,
@@ -29,10 +29,14 @@ describe('a control of What if', () => {
   for (const [what, control, value, steps, before] of rows) {
     it(what, () => {
       const found = controlPosition(control, value === undefined ? {} : { disk: step(value) });
-      const marked = found.steps.map((one, at) =>
-        at !== found.at ? one.value : found.isSet ? `[${one.value}]` : `(${one.value})`,
+      const marked = found.steps.map((controlStep, index) =>
+        index !== found.currentIndex
+          ? controlStep.value
+          : found.isSet
+            ? `[${controlStep.value}]`
+            : `(${controlStep.value})`,
       );
-      assert.deepEqual([marked.join(' '), found.before], [steps, before]);
+      assert.deepEqual([marked.join(' '), found.oldValueText], [steps, before]);
     });
   }
 

@@ -17,7 +17,7 @@ import {
 } from '../../../server/src/protocol/report-action';
 import { commands } from '../../../server/src/protocol/requests';
 import type { Session } from '../../src/client';
-import { showChangePlan } from '../../src/commands/compareDeployed';
+import { showChangePlan } from '../../src/commands/compare-deployed';
 import { reopen } from '../../src/documents';
 import type { ChangePanels } from '../change-panels';
 import { type ActionHost, type FileChange, isMadeFor } from './actions';

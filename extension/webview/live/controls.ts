@@ -21,16 +21,16 @@ export class Controls {
     };
     on('input', '[data-control] input', (slider) => {
       const control = controlOf(slider);
-      const at = Number((slider as HTMLInputElement).value);
-      updateChoices(slider, (chosen) => choose(control, chosen, at));
+      const stepIndex = Number((slider as HTMLInputElement).value);
+      updateChoices(slider, (chosen) => choose(control, chosen, stepIndex));
     });
     on('click', '[data-control] [data-step]', (button) => {
       const control = controlOf(button);
       updateChoices(button, (chosen) => {
-        const { at, isSet } = controlPosition(control, chosen);
-        // `at` is the index of the current step. If the control has no value yet, the first click chooses that step
+        const { currentIndex, isSet } = controlPosition(control, chosen);
+        // `currentIndex` is the index of the current step. If the control has no value yet, the first click chooses that step
         // without moving.
-        return choose(control, chosen, isSet ? at + Number(button.dataset.step) : at);
+        return choose(control, chosen, isSet ? currentIndex + Number(button.dataset.step) : currentIndex);
       });
     });
     on('click', '[data-reset]', (button) => updateChoices(button, () => ({})));
@@ -71,7 +71,7 @@ export class Controls {
 
 function showControl(element: HTMLElement, chosen: ChosenSteps): void {
   const control = controlOf(element);
-  const { steps, at, isSet, before: oldValueText } = controlPosition(control, chosen);
+  const { steps, currentIndex, isSet, oldValueText } = controlPosition(control, chosen);
   const chosenText = chosen[control.name]?.text;
   element.classList.toggle('moved', chosenText !== undefined);
   // `present` is the value in the files. It is null if they give no value, or several.
@@ -90,13 +90,15 @@ function showControl(element: HTMLElement, chosen: ChosenSteps): void {
   }
   // Disable a − or + button that would move beyond the first or last step.
   for (const button of element.querySelectorAll<HTMLElement>('[data-step]'))
-    button.ariaDisabled = String(steps[isSet ? at + Number(button.dataset.step) : at] === undefined);
+    button.ariaDisabled = String(
+      steps[isSet ? currentIndex + Number(button.dataset.step) : currentIndex] === undefined,
+    );
   const slider = element.querySelector('input');
   if (slider === null) return;
   const lastIndex = Math.max(1, steps.length - 1);
   // The translated template with which a screen reader announces a moved slider.
   const announcement = element.closest<HTMLElement>('[data-was]')?.dataset.was ?? '';
-  Object.assign(slider, { max: String(lastIndex), value: String(at) });
+  Object.assign(slider, { max: String(lastIndex), value: String(currentIndex) });
   slider.ariaValueText =
     chosenText === undefined
       ? control.presentText
@@ -106,7 +108,7 @@ function showControl(element: HTMLElement, chosen: ChosenSteps): void {
     '--from',
     String(steps.findIndex(({ value }) => value === control.present) / lastIndex),
   );
-  slider.style.setProperty('--to', String(at / lastIndex));
+  slider.style.setProperty('--to', String(currentIndex / lastIndex));
 }
 
 function controlOf(element: HTMLElement): Control {

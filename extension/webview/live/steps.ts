@@ -11,14 +11,14 @@ export interface ControlPosition {
    */
   readonly steps: readonly ControlStep[];
   /** The index of the current step. */
-  readonly at: number;
+  readonly currentIndex: number;
   /** False if neither the files nor the user give a value. The current step is then the control's starting step. */
   readonly isSet: boolean;
   /**
    * The old value in the label “old → new”. It is the value in the files, without its unit if the chosen value has
    * the same unit.
    */
-  readonly before: string;
+  readonly oldValueText: string;
 }
 
 export function controlPosition(
@@ -27,14 +27,14 @@ export function controlPosition(
 ): ControlPosition {
   const step = chosen[name];
   // `present` is the value in the files, or null if they have none or several. `shown` is its display text.
-  if (step === undefined) return { steps, at: start, isSet: present !== null, before: shown };
+  if (step === undefined) return { steps, currentIndex: start, isSet: present !== null, oldValueText: shown };
   const lowerSteps = steps.filter(({ value }) => value < step.value);
   const unit = /\d( \D+)$/.exec(step.text)?.[1];
   return {
     steps: [...lowerSteps, step, ...steps.filter(({ value }) => value > step.value)],
-    at: lowerSteps.length,
+    currentIndex: lowerSteps.length,
     isSet: true,
-    before:
+    oldValueText:
       unit !== undefined && shown.endsWith(unit) && /^[\d.,]+$/.test(shown.slice(0, -unit.length))
         ? shown.slice(0, -unit.length)
         : shown,

@@ -36,7 +36,7 @@ export type ServerEvent =
   | { readonly kind: 'due'; readonly uri: string; readonly revision: number; readonly again: boolean };
 
 /** Handles an event, and logs any error instead of throwing it. */
-export function wake(session: Session, event: ServerEvent): void {
+export function dispatchEvent(session: Session, event: ServerEvent): void {
   try {
     handle(session, event);
   } catch (error) {
@@ -205,7 +205,7 @@ function deliverIfCurrent(session: Session, event: ServerEvent & { kind: 'due' }
   const waitMs = deliverDiagnostics(session, document, event.again);
   if (waitMs === undefined) return;
   // `defer` lets the server first handle the messages that arrived during the wait.
-  const repeatDelivery = () => session.host.defer(() => wake(session, { ...event, again: true }));
+  const repeatDelivery = () => session.host.defer(() => dispatchEvent(session, { ...event, again: true }));
   session.host.after(waitMs, repeatDelivery);
 }
 
@@ -232,13 +232,13 @@ function refreshLensesSoon(session: Session, document: OpenDocument): void {
 
 /** Schedules a document's analysis to run after all queued messages. */
 function scheduleAnalysis(session: Session, { uri, revision }: OpenDocument): void {
-  session.host.defer(() => wake(session, { kind: 'due', uri, revision, again: false }));
+  session.host.defer(() => dispatchEvent(session, { kind: 'due', uri, revision, again: false }));
 }
 
 function fetchSettings(session: Session, uri: string): void {
   session.settings.fetch(uri).then(
     (changed) => {
-      if (changed) wake(session, { kind: 'settings-arrived', uri });
+      if (changed) dispatchEvent(session, { kind: 'settings-arrived', uri });
     },
     (error: unknown) => session.log.report('workspace/configuration', error),
   );

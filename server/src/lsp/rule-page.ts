@@ -1,7 +1,7 @@
-import { documented } from '#core/rules';
+import { documentedRules } from '#core/rules';
 import type { Client } from './client';
 
-const documentedCodes = new Set(documented.map(({ code }) => code));
+const documentedCodes = new Set(documentedRules.map(({ code }) => code));
 
 /**
  * Returns the URL of the documentation for a finding's code. Returns undefined if the client ships no such pages, or

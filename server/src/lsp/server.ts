@@ -55,7 +55,7 @@ import { FolderListingCache } from './documents/folders';
 import { readOpenFolders } from './documents/open-folders';
 import { RelatedFileCache } from './documents/related-files';
 import { Watchers } from './documents/watchers';
-import { type ServerEvent, wake } from './events';
+import { dispatchEvent, type ServerEvent } from './events';
 import { type Handler, waitingForFiles } from './gate';
 import { catchingErrors, ErrorLog } from './guard';
 import type { Host } from './host';
@@ -125,12 +125,13 @@ export function serve(connection: Connection, host: Host): void {
 function newSession(connection: Connection, host: Host, params: InitializeParams): Session {
   const client = readClient(params);
   const relatedFiles = new RelatedFileCache(host, fileReader({ client, connection, host }), (neighbour) =>
-    wake(session, { kind: 'companion-changed', neighbour }),
+    dispatchEvent(session, { kind: 'companion-changed', neighbour }),
   );
   const folderListings = new FolderListingCache(
     host,
     folderLister({ client, connection, host }),
-    (folder, skippedCount) => wake(session, { kind: 'folder-listed', folder, leftOut: skippedCount }),
+    (folder, skippedCount) =>
+      dispatchEvent(session, { kind: 'folder-listed', folder, leftOut: skippedCount }),
   );
   const watchFolder = folderWatcher({ client, connection, host });
   const session: Session = {
@@ -143,7 +144,7 @@ function newSession(connection: Connection, host: Host, params: InitializeParams
     documents: new Documents(relatedFiles, folderListings, readOpenFolders(params), host.today),
     watchers:
       watchFolder &&
-      new Watchers(host, watchFolder, (uris) => wake(session, { kind: 'files-changed', uris })),
+      new Watchers(host, watchFolder, (uris) => dispatchEvent(session, { kind: 'files-changed', uris })),
     settings: new SettingsCache(client.hasConfiguration ? connection.workspace : undefined),
     jobRunner: new JobRunner(host, (why, lostJobs) => reportLostJobs(session, why, lostJobs)),
     isTrusted: !client.isUntrusted,
@@ -158,7 +159,7 @@ function newSession(connection: Connection, host: Host, params: InitializeParams
 /** Passes each notification from the client on to the session, as a `ServerEvent`. */
 function registerNotificationHandlers(session: Session): void {
   const { connection } = session;
-  const dispatch = (event: ServerEvent) => wake(session, event);
+  const dispatch = (event: ServerEvent) => dispatchEvent(session, event);
   connection.onDidOpenTextDocument((params) => dispatch({ kind: 'opened', params }));
   connection.onDidChangeTextDocument((params) => dispatch({ kind: 'edited', params }));
   connection.onDidCloseTextDocument((params) => dispatch({ kind: 'closed', params }));

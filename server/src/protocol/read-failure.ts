@@ -5,7 +5,7 @@ import type { Run } from './requests';
  * flags `--fail` (what fails) and `--how` (the kind of failure). Returns undefined unless `fail` is a string or a
  * non-empty list of strings.
  */
-export function runFromArguments(fail: unknown, cluster?: unknown, how?: string): Run | undefined {
+export function parseSimulationArguments(fail: unknown, cluster?: unknown, how?: string): Run | undefined {
   const items: readonly unknown[] = Array.isArray(fail) ? fail : [fail];
   const parts = items.filter((part) => typeof part === 'string');
   const [first, second] = parts;

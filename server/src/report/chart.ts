@@ -68,7 +68,7 @@ const letterPx = 6.6;
 /** Returns round values from 0 up to the first that is at least `max`, in at most `maxSteps` steps. */
 export function roundTicks(max: number, maxSteps = 4): number[] {
   const power = 10 ** Math.floor(Math.log10(max / maxSteps));
-  const step = power * ([1, 2, 5].find((one) => one * power * maxSteps >= max) ?? 10);
+  const step = power * ([1, 2, 5].find((factor) => factor * power * maxSteps >= max) ?? 10);
   const length = Math.ceil(max / step - 1e-9) + 1;
   return Array.from({ length }, (_, index) => Number((index * step).toPrecision(12)));
 }
@@ -95,12 +95,12 @@ export function lineChart(chart: Chart): Markup {
     (value) =>
       html`${horizontalLine(value, 'grid')}<text class="end" x="-12" y="${toPixelY(value) + 4}">${value === 0 ? 0 : yLabel(value)}</text>`,
   );
-  const lines = series.map((one) => {
-    const pathData = pathDataOf(one, toPixelY);
-    const area = one.cssClasses.includes('area')
-      ? html`<path class="${one.cssClasses} band" d="${pathData}V${heightPx}H0Z"/>`
+  const lines = series.map((curve) => {
+    const pathData = pathDataOf(curve, toPixelY);
+    const area = curve.cssClasses.includes('area')
+      ? html`<path class="${curve.cssClasses} band" d="${pathData}V${heightPx}H0Z"/>`
       : undefined;
-    return html`${area}<path class="${one.cssClasses}" d="${pathData}"/>`;
+    return html`${area}<path class="${curve.cssClasses}" d="${pathData}"/>`;
   });
   // A limit's label normally goes above its line. It goes below if this is the lowest limit, a curve or another limit
   // is higher at the right end, and there is room below the line.

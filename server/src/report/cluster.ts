@@ -132,8 +132,8 @@ function instanceRows(node: TopologyNode, view: View, parentLocation = ''): Mark
   const location = node.kind === 'label' ? (node.domains[0] ?? parentLocation) : parentLocation;
   return [
     ...node.instances.map(
-      (one) =>
-        html`<tr><th scope="row">${placeLink(one.path, one.at, view, one.id)}</th><td>${instanceRoleName(one)}</td><td>${location}</td></tr>`,
+      (instance) =>
+        html`<tr><th scope="row">${placeLink(instance.path, instance.at, view, instance.id)}</th><td>${instanceRoleName(instance)}</td><td>${location}</td></tr>`,
     ),
     ...node.children.flatMap((child) => instanceRows(child, view, location)),
   ];

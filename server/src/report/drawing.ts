@@ -96,18 +96,18 @@ export function instancesIn({ instances, children }: TopologyNode): TopologyInst
 }
 
 /**
- * Returns the drawing of a cluster. `loneResults` say what happens if a single part fails. Each part that has such a
+ * Returns the drawing of a cluster. `singleFailureResults` say what happens if a single part fails. Each part that has such a
  * result is a button.
  */
 export function drawCluster(
   topology: TopologyNode,
-  loneResults: readonly LoneResult[],
+  singleFailureResults: readonly LoneResult[],
   appearance: DrawingAppearance,
   view: View & { readonly cluster: string },
 ): Markup {
   const format = formatIn(view.language);
   const instances = instancesIn(topology);
-  const failureButtons = new FailureButtons(loneResults, instances, view);
+  const failureButtons = new FailureButtons(singleFailureResults, instances, view);
   const context: DrawingContext = {
     ...appearance,
     ...view,
@@ -143,10 +143,10 @@ export function drawCluster(
       ? ' few'
       : '';
   const hint =
-    loneResults.length === 0
+    singleFailureResults.length === 0
       ? undefined
       : html` <span class="scripted if-saved">${format(messages.clickToPreview)}</span><span class="if-live">${format(messages.clickToFail)}</span>`;
-  return html`<h4>${appearance.title ?? format(messages.title)}</h4><figure class="topology"${loneResults.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${appearance.showsRealState && html` data-present=""`}><div class="cards${densityClass}">${drawnCards}</div>${bucketElement(context)}${failureButtons.popup(view.cluster)}<figcaption>${format(messages[appearance.caption])}${hint}${legend}</figcaption></figure>`;
+  return html`<h4>${appearance.title ?? format(messages.title)}</h4><figure class="topology"${singleFailureResults.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${appearance.showsRealState && html` data-present=""`}><div class="cards${densityClass}">${drawnCards}</div>${bucketElement(context)}${failureButtons.popup(view.cluster)}<figcaption>${format(messages[appearance.caption])}${hint}${legend}</figcaption></figure>`;
 }
 
 /** Returns the S3 bucket below the cards, or undefined if the cluster has none. */

@@ -34,7 +34,7 @@ const amountPattern =
  */
 export function prose(text: string): Markup {
   if (!mentionsCommandLine(text)) return typeset(text);
-  return html`${sentencesOf(text).map((one) => (mentionsCommandLine(one) ? html`<!--shell-->${typeset(one)}<!--/shell-->` : typeset(one)))}`;
+  return html`${sentencesOf(text).map((sentence) => (mentionsCommandLine(sentence) ? html`<!--shell-->${typeset(sentence)}<!--/shell-->` : typeset(sentence)))}`;
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import { type Secret, secretsIn } from '../../base/secrets/in-tree';
 import type { Span } from '../../base/secrets/patterns/span';
-import { quotedInFlow } from '../../base/text/edit/copy-yaml';
+import { copyInFlowQuoted } from '../../base/text/edit/copy-yaml';
 import type { Json } from '../../base/text/json/value';
 import { parseFile } from '../../base/text/parse';
 import type { YamlNode } from '../../base/text/tree/node';
@@ -56,7 +56,7 @@ export class SecretVariables {
         .toReversed()
         .map((secret) => [secret.scalar, secret]),
     );
-    return quotedInFlow(node, (scalar) => {
+    return copyInFlowQuoted(node, (scalar) => {
       const secret = secrets.get(scalar);
       return secret && this.quoted(owner, secret);
     });

@@ -80,14 +80,14 @@ const shellFunctions: Readonly<
 };
 
 /** Removes a `<<'EOF'` here-document from a command, because the shell expands nothing inside it. */
-function expandedPart(command: string): string {
+function withoutQuotedHeredoc(command: string): string {
   return command.replace(/<<'EOF'.*/s, '');
 }
 
 /** Returns true if one of the commands calls the shell function `name`. */
 function callsFunction(commands: readonly string[], name: string): boolean {
   const call = new RegExp(String.raw`(?:^ *|\$\(|[|;&] |\b(?:if|until|while|do|then) )${name} `, 'm');
-  return commands.some((command) => call.test(expandedPart(command)));
+  return commands.some((command) => call.test(withoutQuotedHeredoc(command)));
 }
 
 /** Returns the definitions that a block needs, by name: variables first, then functions. */
@@ -105,7 +105,7 @@ function definitionsOf({ commands, access }: CommandBlock): Map<string, Wording>
   }
   // Find each `${NAME}` and `${NAME:?}` that the shell expands.
   const variables = texts.flatMap((text) =>
-    [...expandedPart(text).matchAll(/(?<!\\)\$\{([A-Z][A-Z0-9_]*)(?::\?)?\}/g)].map(
+    [...withoutQuotedHeredoc(text).matchAll(/(?<!\\)\$\{([A-Z][A-Z0-9_]*)(?::\?)?\}/g)].map(
       ([, name = '']): [string, Wording] => [name, variableLine(name, access)],
     ),
   );

@@ -1,7 +1,7 @@
 /** Models the topology that TiUP stores for a deployed cluster, as editable maps. Each value is one line of YAML. */
 
 import { groupBy } from '../../base/collections/maps';
-import { quotedInFlow } from '../../base/text/edit/copy-yaml';
+import { copyInFlowQuoted } from '../../base/text/edit/copy-yaml';
 import { stringText } from '../../base/text/edit/render';
 import type { Pair, YamlNode } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
@@ -67,7 +67,9 @@ function pairsIn(node: YamlNode | undefined): readonly Pair[] {
 function fieldsOf(node: YamlNode | undefined): YamlValues {
   return new Map(
     pairsIn(node).flatMap(({ key, value }) =>
-      configMaps.includes(key.text) || decodeUntyped(value) === null ? [] : [[key.text, quotedInFlow(value)]],
+      configMaps.includes(key.text) || decodeUntyped(value) === null
+        ? []
+        : [[key.text, copyInFlowQuoted(value)]],
     ),
   );
 }
@@ -79,8 +81,8 @@ function settingsOf(node: YamlNode | undefined): YamlValues {
   const labels = new Map<string, string>();
   for (const { key, value } of map === undefined ? [] : configEntries(map)) {
     if (value === undefined || value.kind === 'map') continue;
-    if (key.startsWith(`${labelsKey}.`)) labels.set(key.slice(labelsKey.length + 1), quotedInFlow(value));
-    else settings.set(key, quotedInFlow(value));
+    if (key.startsWith(`${labelsKey}.`)) labels.set(key.slice(labelsKey.length + 1), copyInFlowQuoted(value));
+    else settings.set(key, copyInFlowQuoted(value));
   }
   return labels.size === 0 ? settings : settings.set(labelsKey, mapText(labels));
 }

@@ -136,15 +136,15 @@ export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): A
     undo: (before) => {
       const { topology, cluster } = before;
       const applied = apply(before);
-      const reached = 'state' in applied ? applied.state : before;
+      const after = 'state' in applied ? applied.state : before;
       // If the edit changed a master key, data may now be encrypted with the new key, so the rollback must keep that
       // key.
-      const rollbackState = rollbackStateWithKeys(before, reached);
+      const rollbackState = rollbackStateWithKeys(before, after);
       if (rollbackState === undefined) return { destroys: message(noWayBack) };
       const rollbackEdits =
         rollbackState === before
           ? edits.map(({ owner, key }) => ({ owner, key, value: topology.maps.get(owner)?.get(key) }))
-          : editsBetween(reached.topology, rollbackState.topology);
+          : editsBetween(after.topology, rollbackState.topology);
       const stores = cluster.stores.filter(({ node }) => reload?.labels.has(node.id));
       const labels = new Map(stores.map(({ node, store }) => [node.id, store.labels]));
       // PD never deletes a label by itself, so the rollback deletes the labels that the reload added.

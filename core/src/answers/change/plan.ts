@@ -110,7 +110,11 @@ function resultOf(
   // Returns the lines of the wanted files that contain these places, each line once.
   const linesOf = (places: readonly (Place | undefined)[] = []) => {
     const lines = places.flatMap((place) => (place && lineOf(place)) ?? []);
-    return [...new Map(lines.map((one) => [`${one.line} ${one.path}`, one])).values()];
+    return [
+      ...new Map(
+        lines.map((changedLine) => [`${changedLine.line} ${changedLine.path}`, changedLine]),
+      ).values(),
+    ];
   };
   const steps = (ok ? runbook.steps : []).map((draft, index) =>
     withRollback({ n: index + 1, ...stepResult(draft, ending), lines: linesOf(draft.at) }, runbook),
@@ -155,11 +159,11 @@ function resultOf(
     steps: steps.map((step, index) => ({ ...step, commands: commands[index] ?? [] })),
     rollback: rollback.map(({ n }, index) => ({ n, commands: commands[steps.length + index] ?? [] })),
     noRollback,
-    refused: runbook.refusals.map(({ subject, reason, instead, at: index }) => ({
+    refused: runbook.refusals.map(({ subject, reason, instead, at: place }) => ({
       reason,
       subject,
       instead,
-      lines: linesOf([index]),
+      lines: linesOf([place]),
     })),
     risks: ok ? withoutRepeats(runbook.risks) : [],
     assumptions:

@@ -83,10 +83,10 @@ function pdLeftovers(runbook: Runbook): string[] {
     ...unwrittenLabels(runbook, id).filter(({ key }) => labelValueIn(storeLabels, key) === ''),
   ];
   const mislabelled = [...relabelled, ...added].filter(
-    (one) =>
-      one.host !== undefined &&
-      holdsRegions(one) &&
-      labelsText(labels.get(one.id)) !== labelsText(expectedLabels(one)),
+    (instance) =>
+      instance.host !== undefined &&
+      holdsRegions(instance) &&
+      labelsText(labels.get(instance.id)) !== labelsText(expectedLabels(instance)),
   );
   return [
     ...wrongKeys(fileSettings(before), fileSettings(after), stateSettings(start), stateSettings(state)),

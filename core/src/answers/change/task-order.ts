@@ -51,14 +51,16 @@ function tasksOf(runbook: Runbook): Task[] {
   // Dead PD members leave first. On Kubernetes, TiDB Operator chooses which Pods to remove, so if one old member is
   // dead, all old members leave with it.
   const isDead = ({ id }: Instance) => state.dead.has(id);
-  const deadPd = oldPd.filter((one) => (state.cluster.isKubernetes ? oldPd.some(isDead) : isDead(one)));
-  const livePd = oldPd.filter((one) => !deadPd.includes(one));
+  const pdLeavingFirst = oldPd.filter((one) =>
+    state.cluster.isKubernetes ? oldPd.some(isDead) : isDead(one),
+  );
+  const pdLeavingLater = oldPd.filter((one) => !pdLeavingFirst.includes(one));
   const replacesPd = joining.some(({ role }) => role === 'pd');
   // The old servers on dead machines are forced out early, because every later TiUP command would fail on those
   // machines.
   const onDeadMachines = oldServers.filter((one) => needsForce(state, one));
   const retiring = [
-    ...(replacesPd ? [] : livePd),
+    ...(replacesPd ? [] : pdLeavingLater),
     ...oldServers.filter((one) => !onDeadMachines.includes(one)),
   ];
   const configureTasks = (time: ReturnType<typeof configureTimeOf>) =>
@@ -81,7 +83,7 @@ function tasksOf(runbook: Runbook): Task[] {
       : [placementPhase, replicationMode];
   const hasNewPdKey = settings.some((one) => one.role === 'pd' && isNewKey(runbook, one));
   return [
-    { name: 'remove dead pd', run: () => addScaleInSteps(runbook, deadPd) },
+    { name: 'remove dead pd', run: () => addScaleInSteps(runbook, pdLeavingFirst) },
     { name: 'volumes', run: volumesPhase },
     { name: 'shared fields', run: addSharedFieldSteps },
     ...configureTasks('first'),
@@ -99,7 +101,7 @@ function tasksOf(runbook: Runbook): Task[] {
         run: () => {
           addScaleOutSteps(runbook, ofRole);
           // The old members leave in the same task, because until then one location may hold half of all members.
-          if (role === 'pd') addScaleInSteps(runbook, livePd);
+          if (role === 'pd') addScaleInSteps(runbook, pdLeavingLater);
         },
       }),
     ),

@@ -38,7 +38,7 @@ export function tiupDeployer(
         const map = section === 'tiflash-learner' ? 'learner_config' : 'config';
         return [
           `server_configs > ${section}`,
-          ...kept.flatMap((one) => (one.role === role ? `${one.id} > ${map}` : [])),
+          ...kept.flatMap((instance) => (instance.role === role ? `${instance.id} > ${map}` : [])),
         ].map((owner) => ({ owner, key }));
       }),
       ...fields.map(({ owner, name }) => ({ owner, key: name })),
@@ -77,13 +77,18 @@ export function tiupDeployer(
   return {
     show: tiupCommand(access, 'display'),
     // `waves` are the groups in which a rollback removes the new nodes.
-    scaleOut: (instances, n, waves) => {
+    scaleOut: (instances, stepNumber, waves) => {
       const isForNewInstances = ({ key }: TopologyEdit) =>
         instances.some((instance) => versionKeyOf(instance) === key);
       return [
         // First write `inherited`: the changed shared settings that affect only new instances.
         ...edit({ settings: inherited.filter(({ role }) => role === instances[0]?.role) }, []),
-        scaleOut(instances, `scale-out-step-${n}.yaml`, versionEdits().filter(isForNewInstances), waves),
+        scaleOut(
+          instances,
+          `scale-out-step-${stepNumber}.yaml`,
+          versionEdits().filter(isForNewInstances),
+          waves,
+        ),
       ];
     },
     scaleIn: (instances) => [

@@ -130,7 +130,7 @@ export function explainBalance(
     });
     return { isIdle: isHeldByLocations, sentence };
   }
-  const refusalArgs = commonRefusal(explainer, regionsOrCanMove, source, { balance, regionFilters });
+  const refusalArgs = stuckMessageArgs(explainer, regionsOrCanMove, source, { balance, regionFilters });
   return { isIdle: true, sentence: message(messages.stuck, { ...args, ...refusalArgs }) };
 }
 
@@ -151,7 +151,7 @@ function withCounts(sentence: Message, stores: readonly Store[], { resource }: B
  * Returns the arguments for `messages.stuck`: how many Regions or leaders a store has, and the most common reason why
  * they cannot be moved.
  */
-function commonRefusal(
+function stuckMessageArgs(
   explainer: Explainer,
   index: RegionIndex,
   { id }: Store,

@@ -12,7 +12,7 @@ import { type BlockedNeed, type Circumstances, type RegionNeed, regionNeedOf } f
 /** A Region together with what it needs from PD. */
 export interface RegionWithNeed {
   readonly region: Region;
-  readonly want: RegionNeed;
+  readonly need: RegionNeed;
 }
 
 /** A group of Regions that are blocked for the same reason. `regions` is their number. */
@@ -48,7 +48,7 @@ export function* regionsWithNeeds(
     const need = needCache.get(signature) ?? regionNeedOf(view, region, circumstances);
     if (needCache.size >= maxCachedSignatures) needCache.clear();
     needCache.set(signature, need);
-    yield { region, want: need };
+    yield { region, need };
   }
 }
 
@@ -56,17 +56,17 @@ export function* regionsWithNeeds(
 export function censusOf(regions: Iterable<RegionWithNeed>, weight = 1): Census {
   const groups = new Map<string, { readonly want: BlockedNeed; readonly example: Region; regions: number }>();
   const counts = { count: 0, well: 0, helped: 0, stuck: 0, lost: 0 };
-  for (const { region, want } of regions) {
+  for (const { region, need } of regions) {
     counts.count++;
-    if (want.what !== 'blocked') {
-      counts[want.what]++;
+    if (need.what !== 'blocked') {
+      counts[need.what]++;
       continue;
     }
     counts.stuck++;
     if (isLost(region)) counts.lost++;
-    const key = `${want.reason}\n${want.rule === undefined ? '' : ruleName(want.rule)}`;
+    const key = `${need.reason}\n${need.rule === undefined ? '' : ruleName(need.rule)}`;
     const group = groups.get(key);
-    if (group === undefined) groups.set(key, { want, example: region, regions: 1 });
+    if (group === undefined) groups.set(key, { want: need, example: region, regions: 1 });
     else group.regions++;
   }
   const scaled = (sampledCount: number) => Math.round(sampledCount * weight);

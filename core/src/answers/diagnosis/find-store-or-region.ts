@@ -46,20 +46,20 @@ export function findStore({ stores }: Description, name: string): Result<Describ
  */
 export function findRegion(cluster: Description, text: string): Result<Region> {
   const trimmed = text.trim();
-  if (!/^\d+$/.test(trimmed)) return describedRegion(cluster, trimmed);
+  if (!/^\d+$/.test(trimmed)) return parseRegion(cluster, trimmed);
   const region = cluster.regions?.find(Number(trimmed));
   if (region !== undefined) return { ok: true, result: region };
   return refused(messages.noRegions, { id: trimmed, example: exampleOf(cluster) });
 }
 
-function describedRegion(cluster: Description, text: string): Result<Region> {
+function parseRegion(cluster: Description, text: string): Result<Region> {
   // Split the text into the list of stores and the rule group after `@`. A leading word `peers` is ignored.
   const [, list = '', group] = /^(?:peers\s+)?(.*?)(?:@([^@]+))?$/.exec(text) ?? [];
   const range = rangeOf(cluster, group);
   if (!range.ok) return range;
-  const described: DescribedPeer[] = [];
+  const described: ParsedPeer[] = [];
   for (const item of list.split(',')) {
-    const parsed = describedPeer(cluster, item.trim(), described.length + 1);
+    const parsed = parsePeer(cluster, item.trim(), described.length + 1);
     if (parsed === undefined) return refused(messages.notARegion, { text, example: exampleOf(cluster) });
     if (!parsed.ok) return parsed;
     const { storeId } = parsed.result.peer;
@@ -84,7 +84,7 @@ function describedRegion(cluster: Description, text: string): Result<Region> {
   };
 }
 
-interface DescribedPeer {
+interface ParsedPeer {
   readonly peer: Peer;
   /** The suffixes of the peer's text: `*` for the leader, and each word that follows a plus sign. */
   readonly suffixes: readonly string[];
@@ -94,7 +94,7 @@ interface DescribedPeer {
  * Parses one peer: an optional `store=`, then `ADDR:PORT` or an id, an optional star, and words such as `+down`.
  * Returns undefined if the text does not have this form.
  */
-function describedPeer(cluster: Description, item: string, id: number): Result<DescribedPeer> | undefined {
+function parsePeer(cluster: Description, item: string, id: number): Result<ParsedPeer> | undefined {
   const [, name, star = '', words = ''] =
     /^(?:store=)?([^\s*+]+)(\*?)((?:\+(?:down|pending|learner|witness))*)$/.exec(item) ?? [];
   if (name === undefined) return undefined;
@@ -107,7 +107,7 @@ function describedPeer(cluster: Description, item: string, id: number): Result<D
 }
 
 /** Returns the default leader: the first voter that is up, or null if no majority of the voters is up. */
-function defaultLeader(described: readonly DescribedPeer[]): Peer | null {
+function defaultLeader(described: readonly ParsedPeer[]): Peer | null {
   const voters = described.filter(({ peer }) => peer.role === 'voter');
   const up = voters.filter(({ suffixes }) => !suffixes.includes('down'));
   return up.length >= majority(voters.length) ? (up[0]?.peer ?? null) : null;

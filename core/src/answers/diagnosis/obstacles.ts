@@ -63,7 +63,7 @@ const messages = {
 /** Returns all obstacles. Stores whose failure is only hypothetical are left out. */
 export function schedulingObstacles(
   explainer: Explainer,
-  { isHalted, hypotheticallyFailedIds: supposed, lacksQuorums = false }: Circumstances,
+  { isHalted, hypotheticallyFailedIds: hypotheticalIds, lacksQuorums = false }: Circumstances,
 ): readonly Unrendered<Obstacle>[] {
   const { view, rules } = explainer.cluster;
   const appliedRules = new Map(
@@ -77,7 +77,7 @@ export function schedulingObstacles(
     ...schedulerObstacles(explainer),
     ...[...appliedRules.values()].flatMap((rule) => ruleObstacles(explainer, rule)),
     ...view.stores
-      .filter(({ id }) => !supposed.has(id))
+      .filter(({ id }) => !hypotheticalIds.has(id))
       .flatMap((store) => storeObstacles(explainer, store, lacksQuorums)),
   ];
 }

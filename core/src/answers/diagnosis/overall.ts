@@ -61,7 +61,7 @@ export interface OverallQuestion {
 export function whyOverall(question: OverallQuestion): OverallAnswer {
   const { explainer, censusExplainer, census, origin, circumstances, index } = question;
   const { counts, stuck } = census;
-  const blockedBy = stuck.map((group) => blockedOf(censusExplainer, group));
+  const blockedBy = stuck.map((group) => describeStuckGroup(censusExplainer, group));
   const foundObstacles = schedulingObstacles(explainer, circumstances);
   const { hypotheticallyFailedIds } = circumstances;
   // Skip the schedulers after a hypothetical failure, because their decisions depend on what has moved in the
@@ -80,7 +80,10 @@ export function whyOverall(question: OverallQuestion): OverallAnswer {
  * Describes what blocks a group of stuck Regions. `want.stores` are the stores that could take a new peer if
  * `want.reason` did not prevent it. The result names the first of these stores.
  */
-function blockedOf(explainer: Explainer, { want, example, regions }: StuckGroup): Unrendered<BlockedBy> {
+function describeStuckGroup(
+  explainer: Explainer,
+  { want, example, regions }: StuckGroup,
+): Unrendered<BlockedBy> {
   const [firstStore] = want.stores;
   const namesStore = firstStore !== undefined && want.reason !== 'label-constraint';
   return {

@@ -145,7 +145,7 @@ function closestRefusal({ rule, stores }: RuleTargets, prefersTemporary: boolean
   const candidates = prefersTemporary && refusedForNow.length > 0 ? refusedForNow : refused;
   const minRefusals = Math.min(...candidates.map(({ refusals }) => refusals.length));
   // A higher `distinctScore` means that the store is further from the other copies.
-  const nearest = candidates
+  const leastRefused = candidates
     .filter(({ refusals }) => refusals.length === minRefusals)
     .sort((a, b) => b.distinctScore - a.distinctScore || a.storeId - b.storeId);
   // A store may be refused for several reasons. Report `isolation` first, and next that the store is gone. In both
@@ -154,9 +154,9 @@ function closestRefusal({ rule, stores }: RuleTargets, prefersTemporary: boolean
     isRefusedFor('isolation')(target)
       ? 'isolation'
       : (target.refusals.find(({ code }) => isGone(code)) ?? target.refusals[0])?.code;
-  const reason = nearest[0] && causeOf(nearest[0]);
+  const reason = leastRefused[0] && causeOf(leastRefused[0]);
   if (reason === undefined) return blockedFor('unexplained');
-  const storesWithReason = nearest.filter((target) => causeOf(target) === reason);
+  const storesWithReason = leastRefused.filter((target) => causeOf(target) === reason);
   return { ...blockedFor(reason), isTemporary: isTemporary(reason), stores: storesWithReason };
 }
 

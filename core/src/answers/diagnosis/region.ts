@@ -39,7 +39,7 @@ export interface RegionAnswer {
   readonly ok: boolean;
   readonly sentence: Wording;
   /** What the Region needs from PD. */
-  readonly want: RegionNeed;
+  readonly need: RegionNeed;
 }
 
 /** Explains a Region. With `storeId`, it explains why PD does or does not choose that store for the next copy. */
@@ -71,7 +71,7 @@ export function whyRegion(
       waiting: waiting === 'temporary' || waiting === 'no-store' ? waiting : null,
       tried: triedSteps(trace, explainer),
     },
-    want: need,
+    need,
     ...(choice === undefined
       ? { ok: need.what !== 'blocked', sentence: verdictSentence(explainer, region, need, descriptions) }
       : { ok: choice.isChosen, sentence: choice.sentence }),

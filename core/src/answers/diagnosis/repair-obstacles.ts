@@ -19,7 +19,7 @@ export interface MissingCopyObstacle {
   readonly regions: number;
   readonly sentence: Wording;
   /** The details of the reason, from the first Region that has it. */
-  readonly want: BlockedNeed;
+  readonly blockedNeed: BlockedNeed;
   /** True if the missing copies belong to TiFlash. */
   readonly isOfTiflash: boolean;
 }
@@ -51,7 +51,7 @@ export function missingCopyObstacles(
   };
   const obstacleByKey = new Map<
     string,
-    Pick<MissingCopyObstacle, 'reason' | 'want' | 'isOfTiflash'> & { count: number }
+    Pick<MissingCopyObstacle, 'reason' | 'blockedNeed' | 'isOfTiflash'> & { count: number }
   >();
   for (let index = 0; index < examinedCount; index++) {
     const region = lacking[Math.floor(((index + 0.5) * lacking.length) / examinedCount)];
@@ -62,22 +62,22 @@ export function missingCopyObstacles(
     const isOfTiflash = want.rule === undefined ? lacksOnlyTiflash(view, region) : isForTiflash(want.rule);
     const key = `${reason} ${isOfTiflash}`;
     const known = obstacleByKey.get(key);
-    if (known === undefined) obstacleByKey.set(key, { reason, want, isOfTiflash, count: 1 });
+    if (known === undefined) obstacleByKey.set(key, { reason, blockedNeed: want, isOfTiflash, count: 1 });
     else known.count++;
   }
   const explainer = new Explainer({ ...cluster, view });
   const blockedCount = [...obstacleByKey.values()].reduce((sum, { count }) => sum + count, 0);
   return [...obstacleByKey.values()]
     .sort((a, b) => Number(a.isOfTiflash) - Number(b.isOfTiflash) || b.count - a.count)
-    .map(({ reason, want, isOfTiflash, count }) => ({
+    .map(({ reason, blockedNeed, isOfTiflash, count }) => ({
       reason,
       isOfTiflash,
       // A Region has its own weight within the sample, and `world.weight` scales the sample to the cluster.
       regions: Math.round(
         (count / blockedCount) * sum(lacking.map(({ id }) => world.weightOf(id))) * world.weight,
       ),
-      sentence: reasonMessage(want, explainer),
-      want,
+      sentence: reasonMessage(blockedNeed, explainer),
+      blockedNeed,
     }));
 }
 

@@ -111,10 +111,10 @@ export function whyStore(
   // Keep the obstacles that affect this store and are not about a single rule. Of those that name a store, only two
   // count: a weight of 0 on this store, and a scheduler that gathers all leaders on another.
   const generalObstacles = allObstacles.filter(
-    (one) =>
-      one.rule === undefined &&
-      affectsStore(one, isTikv) &&
-      (one.store === undefined || isOwnZeroWeight(one, store) || gathersElsewhere(one, store)),
+    (obstacle) =>
+      obstacle.rule === undefined &&
+      affectsStore(obstacle, isTikv) &&
+      (obstacle.store === undefined || isOwnZeroWeight(obstacle, store) || gathersElsewhere(obstacle, store)),
   );
   const [firstObstacle] = generalObstacles;
   const hasNoRefusal = peerRefusals.length === 0 && (!isTikv || leaderRefusals.length === 0);
@@ -126,7 +126,10 @@ export function whyStore(
   return {
     why,
     obstacles: [
-      ...new Set([...allObstacles.filter((one) => one.store?.id === store.id), ...generalObstacles]),
+      ...new Set([
+        ...allObstacles.filter((obstacle) => obstacle.store?.id === store.id),
+        ...generalObstacles,
+      ]),
     ],
     ok: hasNoRefusal && firstObstacle === undefined,
     sentence: mentionsObstacle

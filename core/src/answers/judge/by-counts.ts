@@ -19,7 +19,7 @@ export function losesQuorum(lost: number, members: number): boolean {
 }
 
 /** Returns the maximum number of a Region's copies that PD puts in one domain. A store holds at most one copy. */
-export function copiesInOne(domains: readonly Domain[], replicas: number): number {
+export function maxCopiesInOneDomain(domains: readonly Domain[], replicas: number): number {
   // Each domain has one slot for each store, and `maxCopiesPerChild` spreads the copies evenly over the domains.
   return maxCopiesPerChild(
     domains.map(({ stores }) => ({ count: 1, slots: stores.length })),
@@ -30,7 +30,7 @@ export function copiesInOne(domains: readonly Domain[], replicas: number): numbe
 /** Returns whether every Region keeps its quorum after the loss of any one of these domains. */
 export function survivesAnyOneDomain(domains: readonly Domain[], replicas: number): boolean {
   const copies = Math.min(replicas, sum(domains.map(({ stores }) => stores.length)));
-  return domains.length > 0 && !losesQuorum(copiesInOne(domains, replicas), copies);
+  return domains.length > 0 && !losesQuorum(maxCopiesInOneDomain(domains, replicas), copies);
 }
 
 /** Returns true if no Region can have a quorum after `lost` of all `stores` fail, wherever PD has put the copies. */

@@ -208,7 +208,7 @@ function sampledDamage(
   );
   const counts = equivalentFailures
     .slice(0, failuresToCount)
-    .map((each) => sample.copysets.count(worstCaseStores([...each, model.alreadyFailed])));
+    .map((failure) => sample.copysets.count(worstCaseStores([...failure, model.alreadyFailed])));
   const meanShare = (outcome: keyof Shares) =>
     roundShare(counts.reduce((sum, counted) => sum + counted[outcome], 0) / Math.max(1, counts.length));
   const { certain, worst } = failedStoresOf(model, failed);
@@ -304,7 +304,7 @@ export function failureFigures(
     failed,
     equivalentFailures,
   );
-  const healing = healingOf(model, { hit, shares, most, pd: service.pd });
+  const healing = healingOf(model, { hit, shares, maxLostCopies: most, pd: service.pd });
   const tiflash = tiflashHealingOf(model, failed, service.pd);
   const recovery = recoveryOf({ healing, service });
   const isTiflashBack = tiflash === undefined || (tiflash.outcome === 'full' && service.pd === 'quorum');

@@ -60,8 +60,8 @@ export class Equivalence {
 
   /** Returns a key that is equal for equivalent pairs. The two domains must have no member in common. */
   pairKey(a: DomainPosition, b: DomainPosition): number {
-    const depth = meetingDepth(a, b);
-    const union = a.unlocatedKey === b.unlocatedKey ? 0 : 1 + this.unionOf(a, b);
+    const depth = divergenceDepth(a, b);
+    const union = a.unlocatedKey === b.unlocatedKey ? 0 : 1 + this.unionIdOf(a, b);
     if (
       depth === undefined ||
       depth >= maxDepths ||
@@ -76,7 +76,7 @@ export class Equivalence {
   }
 
   /** Returns an id for the union of two domains' unlocated members. It is cached, since many pairs share it. */
-  private unionOf(a: DomainPosition, b: DomainPosition): number {
+  private unionIdOf(a: DomainPosition, b: DomainPosition): number {
     const key = Math.min(a.unlocatedKey, b.unlocatedKey) * 2 ** 26 + Math.max(a.unlocatedKey, b.unlocatedKey);
     return cached(this.unionCache, key, () =>
       this.unlocatedKeys.of(describeUnlocated(this.signatures, [a.domain, b.domain])),
@@ -133,7 +133,7 @@ function treePositionOf(
  * Returns the depth in the tree at which two domains diverge. Returns undefined if they overlap below that depth, or
  * if they may have stores of unknown location.
  */
-function meetingDepth(a: DomainPosition, b: DomainPosition): number | undefined {
+function divergenceDepth(a: DomainPosition, b: DomainPosition): number | undefined {
   if (a.domain.possibleMembers.stores.length > 0 || b.domain.possibleMembers.stores.length > 0)
     return undefined;
   const shorter = Math.min(a.chain.length, b.chain.length);

@@ -24,14 +24,14 @@ import type { Spreads } from './copies/spread';
 import type { SurvivalModel } from './model';
 import { type RepairProblem, repairProblem } from './repair-problem';
 import { ruleWords } from './rule-text';
-import { isTorn } from './store-signatures';
+import { isOnTornMachine } from './store-signatures';
 
 /** The effects of a failure on which the repair depends. `hit` has the failed stores. */
 export interface JudgedFailure {
   readonly hit: Hit;
   readonly shares: Shares;
   /** The largest number of copies that one Region has on failed stores. */
-  readonly most: number;
+  readonly maxLostCopies: number;
   readonly pd: Service['pd'];
 }
 
@@ -79,10 +79,10 @@ type Repair = Omit<Unrendered<Healing>, 'reason'> & Omit<RepairProblem, 'outcome
 export function healingOf(model: SurvivalModel, failure: JudgedFailure): Unrendered<Healing> {
   // `placed` is the number of voters of a Region that PD can place before the failure.
   const { placed } = model;
-  const { hit, shares, most, pd } = failure;
-  if (most === 0)
+  const { hit, shares, maxLostCopies, pd } = failure;
+  if (maxLostCopies === 0)
     return { outcome: 'not-needed', copies: placed, reason: paragraph([message(messages.none)]) };
-  const fewestCopiesLeft = Math.max(0, placed - most);
+  const fewestCopiesLeft = Math.max(0, placed - maxLostCopies);
   const quorum = majority(placed);
   if (pd === 'lost') {
     // A degraded Region lacks a copy but still has a quorum, so report at least a quorum of copies.
@@ -224,7 +224,7 @@ function repairOfRule(
   if (unknownIsolation !== undefined) return { outcome: 'unknown', copies, why: unknownIsolation };
   // A machine is *torn* if its stores have different labels. PD may put two copies on it without noticing.
   const sharesTornMachine = model.tornMachines.some(
-    (_, index) => maxCopiesOnMachine(spreads, survivors, copies, (tag) => isTorn(tag, index)) > 1,
+    (_, index) => maxCopiesOnMachine(spreads, survivors, copies, (tag) => isOnTornMachine(tag, index)) > 1,
   );
   if (sharesTornMachine || sharesMachine(spreads, survivors, copies)) {
     const noSpare = knowsMachines(model, locations) || machinesLeft(locations, excludedStores) < replicas;
@@ -277,18 +277,18 @@ function maxCopiesOnMachine(
   }
   const { fixed, free, take } = spreads.of(shape, copies);
   const gains: number[] = [];
-  let most = 0;
+  let copiesWithoutExtras = 0;
   shape.groups.forEach((group, index) => {
     const count = fixed[index] ?? 0;
     const withoutExtra = maxCopiesOnMachine(spreads, group.shape, count, isOnMachine);
-    most += group.count * withoutExtra;
+    copiesWithoutExtras += group.count * withoutExtra;
     if (!free.some((other) => other.group === index)) return;
     const gain = maxCopiesOnMachine(spreads, group.shape, count + 1, isOnMachine) - withoutExtra;
     gains.push(...new Array<number>(Math.min(group.count, take)).fill(gain));
   });
   // `take` children get an extra copy. In the worst case, they are those that add the most copies to the machine.
   gains.sort((one, other) => other - one);
-  return most + gains.slice(0, take).reduce((sum, gain) => sum + gain, 0);
+  return copiesWithoutExtras + gains.slice(0, take).reduce((sum, gain) => sum + gain, 0);
 }
 
 /** Returns true if a location label distinguishes the machines. */

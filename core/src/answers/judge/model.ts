@@ -139,13 +139,13 @@ function sharedModelOf(cluster: Description, failed: readonly FailedDomain[]): S
   const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
   const { silent, leaving } = absentNodes(cluster);
   const members = membersAmong(byRole, [...silent, ...failed.flatMap(({ nodes }) => nodes)]);
-  const perhaps = membersAmong(
+  const possiblyFailed = membersAmong(
     byRole,
     failed.flatMap((domain) => domain.possibleNodes),
   );
   const down = new Set(members.stores);
   return {
-    alreadyFailed: { path: '', ...members, stores: [], possibleMembers: perhaps },
+    alreadyFailed: { path: '', ...members, stores: [], possibleMembers: possiblyFailed },
     cluster,
     byRole,
     levels: failureLevels(cluster.levels, byRole),
@@ -171,7 +171,7 @@ function modelOf(shared: SharedModel, dataClass: SurvivalClass): SurvivalModel {
     machines,
     isolationIndex,
   });
-  const { rules, nowhere: unmatchedRules } = splitByMatch(dataClass.rules, sampleInput.stores);
+  const { rules, unmatched: unmatchedRules } = splitByMatch(dataClass.rules, sampleInput.stores);
   const labelLists = new Set(rules.map(({ locationLabels }) => JSON.stringify(locationLabels)));
   const [firstRule] = rules;
   const firstRuleLocations = untaggedLocationsFor(
@@ -249,11 +249,11 @@ function modelOf(shared: SharedModel, dataClass: SurvivalClass): SurvivalModel {
 function splitByMatch(
   allRules: readonly Rule[],
   stores: readonly Store[],
-): { readonly rules: readonly Rule[]; readonly nowhere: readonly Rule[] } {
+): { readonly rules: readonly Rule[]; readonly unmatched: readonly Rule[] } {
   const hasStore = (rule: Rule) => stores.some((store) => matchesConstraints(store, rule.labelConstraints));
   const rules = allRules.filter(hasStore);
-  if (!rules.some(({ role }) => role !== 'learner')) return { rules: allRules, nowhere: [] };
-  return { rules, nowhere: allRules.filter((rule) => !hasStore(rule)) };
+  if (!rules.some(({ role }) => role !== 'learner')) return { rules: allRules, unmatched: [] };
+  return { rules, unmatched: allRules.filter((rule) => !hasStore(rule)) };
 }
 
 /** Returns true if the formulas are exact: each rule uses equal domains of equal stores, and no two rules share a store. */

@@ -80,7 +80,12 @@ function simulateRepair(
 /** Returns the problem that a simulated repair shows, or undefined if it rebuilt every copy on its own machine. */
 function problemOf(
   cluster: Description,
-  { world, lacking: regionsLackingCopy, regions: regionCount, together: copiesOnOneMachine }: RefillResult,
+  {
+    world,
+    lacking: regionsLackingCopy,
+    regions: regionCount,
+    addedSameMachineShare: copiesOnOneMachine,
+  }: RefillResult,
 ): RepairProblem | undefined {
   if (regionsLackingCopy.length === 0) {
     const [why] = sameMachineMessage(copiesOnOneMachine);

@@ -128,7 +128,7 @@ export interface StoresByState {
 }
 
 /** Returns true if a tag belongs to a store on the torn machine with this index. A tag's parts are separated by `?`. */
-export function isTorn(tag: string, machine: number): boolean {
+export function isOnTornMachine(tag: string, machine: number): boolean {
   return tag.split('?')[0] === `t${machine}`;
 }
 

@@ -60,7 +60,9 @@ export function backlogOf(cluster: Description): Backlog {
     }),
   );
   const cores = minOf(
-    coresOf(instancesOf(cluster.demand.subject.cluster, 'tiflash-write')).flatMap((one) => one ?? []),
+    coresOf(instancesOf(cluster.demand.subject.cluster, 'tiflash-write')).flatMap(
+      (coreCount) => coreCount ?? [],
+    ),
   );
   const inputs: [string, GivenValue][] = [
     ['write_node_cores', givenValue(cores ?? assumedCores, cores ? sources.plan : sources.assumption)],

@@ -39,7 +39,7 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
   const { stage, operations } = run;
   const { script, periods, faults, world, ledger, pd } = stage;
   const last = periods.at(-1);
-  if (last === undefined) throw new Error('every play ends with a scene');
+  if (last === undefined) throw new Error('the simulation has no period');
   const stores = pd.cluster.stores.map((store, storeIndex) => ({
     ...store,
     state: finalStoreState(run, store, storeIndex),

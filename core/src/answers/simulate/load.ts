@@ -59,12 +59,12 @@ function withoutDuplicates(entries: readonly LoadResult[]): LoadResult[] {
  * gets another entry if it is busy, and busier than the component as a whole.
  */
 function workPeaks(
-  { script: { start, cluster }, lastPeriod: last }: Ending,
+  { script: { start, cluster }, lastPeriod }: Ending,
   periods: readonly Period[],
 ): LoadResult[] {
   const startUsages = usagesWithAllNodes(start).filter(isHardLimit);
   if (startUsages.length === 0) return [];
-  const returning = new Set(last.serving);
+  const servingAtEnd = new Set(lastPeriod.serving);
   const awaySince = new Map<Node, number>();
   // Compute the use of the resources in each period.
   const points = periods.map(({ tMs, members, serving }, index) => {
@@ -76,7 +76,7 @@ function workPeaks(
     const brieflyAway = members.filter(
       (node) =>
         !up.has(node) &&
-        returning.has(node) &&
+        servingAtEnd.has(node) &&
         untilMs - cached(awaySince, node, () => tMs) < start.view.config.schedule.maxStoreDownMs,
     );
     return { tMs, usages: servingLoad(cluster, serving, brieflyAway) };
@@ -85,7 +85,7 @@ function workPeaks(
     const { component, resource } = before;
     const timeline = points.flatMap(({ tMs, usages }) =>
       usages
-        .filter((one) => one.component === component && one.resource === resource)
+        .filter((usage) => usage.component === component && usage.resource === resource)
         .map((usage) => ({ tMs, usage })),
     );
     // The first entry of `overloadsByScope` is the whole component, and its `at` is the used fraction.
@@ -162,7 +162,7 @@ function diskSpacePeaks({ cluster, script, stage, curve, failures }: Ending): Lo
         const name = { scope: stores[0].node.id, resource: 'disk-space' } as const;
         return points.length === 0 ? [] : peakOf(name, diskFill(atStart), points);
       })
-      .reduce((fullestSoFar, one) => (one.peak > fullestSoFar.peak ? one : fullestSoFar), overall);
+      .reduce((fullestSoFar, disk) => (disk.peak > fullestSoFar.peak ? disk : fullestSoFar), overall);
     return fullest.peak > overall.peak + fillMargin ? [overall, fullest] : [overall];
   });
 }

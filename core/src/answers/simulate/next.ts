@@ -51,7 +51,7 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
     // The fraction of Regions that PD cannot repair.
     missingCopyShare: obstacles.reduce((sum, { regions }) => sum + regions, 0) / regionsAtEnd(ending),
     obstacles: [
-      ...allObstacles.flatMap(({ want }) => obstaclesOfBlockedRegion(cluster, want)),
+      ...allObstacles.flatMap(({ blockedNeed }) => obstaclesOfBlockedRegion(cluster, blockedNeed)),
       ...lastingFaultObstacles(ending),
       ...(isGrowth || lowStoreIds.length === 0 ? [] : lowSpaceObstacles(cluster, lowStoreIds)),
     ],

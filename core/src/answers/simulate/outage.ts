@@ -119,16 +119,16 @@ export function outageHeadline(
 }
 
 /** Returns, by store id, the fraction of the store's Regions that have no quorum at the end. */
-export function offlineByStore({ stage: { world }, lastPeriod: last }: Ending): Map<number, number> {
+export function offlineByStore({ stage: { world }, lastPeriod }: Ending): Map<number, number> {
   const weightByStore = (regions: readonly Region[]) => {
     const sums = new Map<number, number>();
     for (const { id, peers } of regions)
       for (const { storeId } of peers) sums.set(storeId, (sums.get(storeId) ?? 0) + world.weightOf(id));
     return sums;
   };
-  const totals = weightByStore(last.offline.length === 0 ? [] : world.regions);
+  const totals = weightByStore(lastPeriod.offline.length === 0 ? [] : world.regions);
   return new Map(
-    [...weightByStore(last.offline)].map(([id, weight]) => [id, weight / (totals.get(id) || 1)]),
+    [...weightByStore(lastPeriod.offline)].map(([id, weight]) => [id, weight / (totals.get(id) || 1)]),
   );
 }
 
@@ -139,12 +139,12 @@ function shareName(share: number): Message {
   return message(name ?? messages.share, { share: printed });
 }
 
-function stretchesOf({ stage: { periods }, lastPeriod: last }: Ending, lastShare: number): Stretch[] {
+function stretchesOf({ stage: { periods }, lastPeriod }: Ending, lastShare: number): Stretch[] {
   const stretches: Stretch[] = [];
   for (const [index, period] of periods.entries()) {
     const { service, noQuorum, tMs } = period;
     const what = stoppedPart(service) ?? 'quorums';
-    const share = what !== 'quorums' ? 1 : period === last ? lastShare || noQuorum : noQuorum;
+    const share = what !== 'quorums' ? 1 : period === lastPeriod ? lastShare || noQuorum : noQuorum;
     const previous = stretches.at(-1);
     const continuesPrevious =
       previous?.what === what && printShare(previous.share).text === printShare(share).text;
@@ -237,12 +237,14 @@ function quorumCause(
     },
   );
   if (noCopySentences.length > 0) return [cause, ...noCopySentences];
-  const isAnyPartEnough = parts.every(({ stores }) =>
+  const canEachPartRestoreQuorums = parts.every(({ stores }) =>
     offline.every((region) => hasMajority(region, (id) => stores.has(id) || !downStoreIds.has(id))),
   );
   return [
     cause,
-    message(isSinglePart ? messages.itStarts : isAnyPartEnough ? messages.oneStarts : messages.allStart),
+    message(
+      isSinglePart ? messages.itStarts : canEachPartRestoreQuorums ? messages.oneStarts : messages.allStart,
+    ),
   ];
 }
 

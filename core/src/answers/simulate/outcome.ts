@@ -129,10 +129,10 @@ export function lossOutcome(
   const after = afterNamedLoss(cluster, domains);
   if (after === undefined) return undefined;
   const survives = [survivesLoss(cluster, domains), message(messages.survivesThis)];
-  const unplacedRoles = (['pd', 'tidb', 'tiproxy', 'tikv'] as const).filter(
+  const rolesOfUnknownLocation = (['pd', 'tidb', 'tiproxy', 'tikv'] as const).filter(
     (role) => perhapsFailed(domains, role).length > 0,
   );
-  const breaks = (breach: Breach) => lossHeadlines(breach, after, survives, unplacedRoles);
+  const breaks = (breach: Breach) => lossHeadlines(breach, after, survives, rolesOfUnknownLocation);
   const outcome = verdictOf(
     lossChecks(cluster, [{ after, survives, breaks }]).map(preferring(stoppedPart(after.service))),
     survives,
@@ -141,18 +141,20 @@ export function lossOutcome(
 }
 
 /** Returns a function that raises the weight of the condition with this name, so that it wins a tie for the headline. */
-function preferring(what: string | undefined): (check: Check) => Check {
+function preferring(conditionName: string | undefined): (check: Check) => Check {
   return (check) =>
-    check.trouble && check.what === what ? { ...check, trouble: { ...check.trouble, weight: 1 } } : check;
+    check.trouble && check.what === conditionName
+      ? { ...check, trouble: { ...check.trouble, weight: 1 } }
+      : check;
 }
 
 /** Returns the condition `writes`. If writes fail without an outage, it gets the highest weight, to win the headline. */
 function writeCheck(
-  { script, lastPeriod: last }: Ending,
+  { script, lastPeriod }: Ending,
   { unavailable }: SimulationFigures,
   { status, headlines }: WritesHeadline,
 ): Check {
-  const hasOutage = (unavailable.at(-1)?.share ?? 0) > 0 || stopsService(last.service);
+  const hasOutage = (unavailable.at(-1)?.share ?? 0) > 0 || stopsService(lastPeriod.service);
   const weight = status === 'failed' && !hasOutage ? 2 : 0;
   const writeTrouble = status === 'ok' ? undefined : { status, headlines, weight };
   return { what: 'writes', trouble: writeTrouble, rests: roomAssumptions(script.start) };
@@ -205,7 +207,7 @@ function lossHeadlines(
   { what, status, cause, amount }: Breach,
   { quorums }: AfterLoss,
   okHeadlines: readonly Message[],
-  unplaced: readonly Role[],
+  rolesOfUnknownLocation: readonly Role[],
 ): readonly Message[] {
   if (cause === 'unknown-cores') return [message(messages.cores)];
   // `onlyIf` is what must be true of the unknown labels for the Regions to keep their quorum.
@@ -216,7 +218,7 @@ function lossHeadlines(
     );
   }
   if (status === 'unknown') {
-    const roles = listOf(unplaced.map(roleName));
+    const roles = listOf(rolesOfUnknownLocation.map(roleName));
     return [
       ...okHeadlines.map((headline) => message(messages.ifElsewhere, { headline, roles })),
       message(messages.unknownLocations, { roles }),
@@ -235,7 +237,7 @@ function requestCheck(
   { client, healsMs, unavailable }: SimulationFigures,
   lossConditions: readonly Check[],
 ): Check {
-  const { lastPeriod: last } = ending;
+  const { lastPeriod } = ending;
   const { recoveredMs, errors } = client;
   const areQuorumsUnknown = lossConditions.some(
     ({ what, trouble }) => what === 'quorums' && trouble?.status === 'unknown',
@@ -243,7 +245,9 @@ function requestCheck(
   // With unknown labels, the simulation had to guess where the copies are. A simulated outage may be an artefact of
   // that guess, so it does not fail this condition.
   const mayBeArtefact =
-    areQuorumsUnknown && (unavailable.at(-1)?.share || last.noQuorum) > 0 && !stopsService(last.service);
+    areQuorumsUnknown &&
+    (unavailable.at(-1)?.share || lastPeriod.noQuorum) > 0 &&
+    !stopsService(lastPeriod.service);
   if (recoveredMs === null && !mayBeArtefact) {
     const share = printShare(errors.at(-1)?.share ?? 1);
     return { what: 'requests', trouble: trouble('failed', message(messages.failing, { share })) };

@@ -17,7 +17,7 @@ const messages = {
   sinceBefore: tr('writes confirmed since DR auto-sync left sync may be lost'),
   noVoters: tr('confirmed writes may be lost, because the DR site lacks voters of some Regions'),
   switches: tr('switches to {state}: if the primary site is lost now, {loss}'),
-  switchesAlone: tr('switches to {state}'),
+  switchesAfterPrimaryLoss: tr('switches to {state}'),
   waits: tr('With DR auto-sync, writes wait {time} until PD has switched to async.'),
   waitsForCopies: tr(
     'With DR auto-sync, writes wait until their Region has a voter at both sites again. They are {share} of all requests.',
@@ -71,7 +71,7 @@ export function replicationEvents(ending: Ending): { readonly tMs: number; reado
   const lostMs = primaryLossOf(ending)?.tMs ?? Number.POSITIVE_INFINITY;
   return (ending.stage.replication?.states.slice(1) ?? []).map((exposure) => ({
     tMs: exposure.tMs,
-    what: message(exposure.tMs > lostMs ? messages.switchesAlone : messages.switches, {
+    what: message(exposure.tMs > lostMs ? messages.switchesAfterPrimaryLoss : messages.switches, {
       state: exposure.state,
       loss: lostWritesClause(exposure),
     }),

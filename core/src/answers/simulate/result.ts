@@ -47,7 +47,7 @@ export function simulationResultOf(
   ending: Ending,
   triedSteps: readonly Unrendered<NextStep>[] = [],
 ): Unrendered<SimulateResult> {
-  const { script, cluster, stage, failures, healsMs, lastPeriod: last } = ending;
+  const { script, cluster, stage, failures, healsMs, lastPeriod } = ending;
   const stores = storesOf(ending);
   const client = clientOf(stage);
   const unavailable = unavailableOf(ending);
@@ -70,11 +70,12 @@ export function simulationResultOf(
   // The cluster counts as serving if the clients recover, every Region ends with a quorum, and no load peaks above
   // its limit. Nodes of unknown location, which may or may not have failed, are ignored here. The verdict's sentence
   // mentions that doubt instead.
-  const isServed = client.recoveredMs !== null && last.noQuorum === 0 && load.every(({ peak }) => peak <= 1);
+  const isServed =
+    client.recoveredMs !== null && lastPeriod.noQuorum === 0 && load.every(({ peak }) => peak <= 1);
   const ok =
     isServed &&
     !(writesResult && losesWrites(writesResult.writes)) &&
-    [...objectives, ...expect].every((one) => one.ok) &&
+    [...objectives, ...expect].every((check) => check.ok) &&
     operations.every(({ endsMs }) => endsMs !== null);
   const s3 = tiflashOnS3Result(ending, client);
   const restartCauseMessage = restartCause(stage);
@@ -114,7 +115,7 @@ export function simulationResultOf(
     ...(healsMs === undefined ? {} : { healsMs }),
     horizonMs: ending.horizonMs,
     failed: idsOf(nodesIn(silentDomains)),
-    perhapsFailed: idsOf(silentDomains.flatMap(({ possibleNodes: perhaps }) => perhaps)),
+    perhapsFailed: idsOf(silentDomains.flatMap(({ possibleNodes }) => possibleNodes)),
     unplaced: undecidedRoles(ending).map(roleName),
     lost: ending.worstPeriod.lost,
     ...(outage && { outage }),
@@ -161,7 +162,7 @@ const noData = { leaders: 0, peers: 0, usedBytes: 0 };
 
 /** Returns the stores in the simulator's order. Compute Nodes, which hold no Regions, come last. */
 function storesOf(ending: Ending): SimulatedStore[] {
-  const { script, cluster, stage, lastPeriod: last } = ending;
+  const { script, cluster, stage, lastPeriod } = ending;
   const { world, ledger } = stage;
   const offline = offlineByStore(ending);
   const disks = groupBy(cluster.stores.keys(), (storeIndex) => cluster.stores[storeIndex]?.disk);
@@ -204,7 +205,11 @@ function storesOf(ending: Ending): SimulatedStore[] {
         capacityBytes: assumedDiskBytes,
         before: { state: 'Up', ...noData },
         after: {
-          state: last.serving.includes(node) ? 'Up' : last.members.includes(node) ? 'Down' : 'Tombstone',
+          state: lastPeriod.serving.includes(node)
+            ? 'Up'
+            : lastPeriod.members.includes(node)
+              ? 'Down'
+              : 'Tombstone',
           ...noData,
         },
         fullAtMs: null,

@@ -11,7 +11,7 @@ import { listOf } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { ifIsolationAllows } from '../../model/description/unknown-labels';
 import { sameMachineMessage } from '../../simulator/pd/same-machine';
-import { type PdHit, pdLosses, withoutTimestamps } from '../../simulator/simulation/pd-leader';
+import { type PdHit, pdLosses, timestampWaitMs } from '../../simulator/simulation/pd-leader';
 import { nodesIn, silences } from '../../simulator/simulation/script/script';
 import { repairWords } from '../diagnosis/messages/repair';
 import { perhapsFailed, unknownLocation } from '../survive/unknown-location';
@@ -104,7 +104,7 @@ function pdLeaderMessages({ stage, script: { start } }: Ending): Message[] {
   );
   return [...new Map(losses)].map(([hit, waits]) =>
     message(pdLeaderTemplates[hit], {
-      time: printDuration((hit === 'follower' ? withoutTimestamps(start, 'leader') : waits).mid),
+      time: printDuration((hit === 'follower' ? timestampWaitMs(start, 'leader') : waits).mid),
       leader: start.nodes.find(({ id }) => id === start.requests.pdLeader)?.name ?? '',
     }),
   );
@@ -123,7 +123,7 @@ function locationMessages({ worstPeriod: { service, domains }, cluster }: Ending
 function tiflashMessages({ worstPeriod: { service, domains }, stage }: Ending): Message[] {
   const { tiflash = 1 } = service;
   const areLocationsKnown = perhapsFailed(domains, 'tiflash').length === 0;
-  const unreadableShare = stage.periods.reduce((most, period) => Math.max(most, period.noColumns), 0);
+  const unreadableShare = stage.periods.reduce((most, period) => Math.max(most, period.tiflashOutage), 0);
   return [
     ...(tiflash < 1 && areLocationsKnown ? [message(messages.tiflash, { share: printShare(tiflash) })] : []),
     ...(unreadableShare > 0 ? [message(messages.noTiflashCopy, { share: printShare(unreadableShare) })] : []),
@@ -132,14 +132,14 @@ function tiflashMessages({ worstPeriod: { service, domains }, stage }: Ending): 
 
 /** Returns the sentences on how the cluster heals: the repair, the return of stores, and the copies that stay missing. */
 function healingMessages(ending: Ending): Message[] {
-  const { cluster, stage, obstacles, healsMs, lastPeriod: last, sameMachineShare } = ending;
+  const { cluster, stage, obstacles, healsMs, lastPeriod, sameMachineShare } = ending;
   const time = printDuration(healsMs ?? 0);
   const wasAway =
     healsMs !== undefined &&
     ending.failures.some(silences) &&
     stage.periods.some(({ degraded }) => degraded > 0);
   const wasMarkedDown = stage.ledger.repairs.length > 0 || stage.events.some(({ what }) => what === 'down');
-  const downStoreCount = stage.storesOf(nodesIn(last.domains)).length;
+  const downStoreCount = stage.storesOf(nodesIn(lastPeriod.domains)).length;
   // TiDB Operator can add up to `failoverPods` Pods to replace stores that stay down.
   const hasFailover = obstacles.length > 0 && downStoreCount > 0 && cluster.failoverPods >= downStoreCount;
   return [

@@ -82,11 +82,11 @@ export function* simulatingAsKnown(
   }
   const ending = yield* runningScript(script, untilMs, maxRegions);
   if (!ending.ok) return ending;
-  const likely =
+  const guessedEnding =
     guessedScript && (yield* mapProgress(runningScript(guessedScript, untilMs, maxRegions), () => undefined));
   const finalResult = (known: Unrendered<SimulateResult>) =>
     rendered<SimulateResult>(
-      likely?.ok ? withKnownMarks(simulationResultOf(likely.result), known, script) : known,
+      guessedEnding?.ok ? withKnownMarks(simulationResultOf(guessedEnding.result), known, script) : known,
       language,
     );
   // If a table is hot, a cure is simulated too: a change that spreads the table's writes. The result without the cure

@@ -155,10 +155,12 @@ function addReplicas(cluster: Cluster, machines: readonly NewMachine[]): EditLis
       );
     return cluster.kubernetes?.podSets.find(({ instances }) => instances.includes(template?.id ?? ''));
   });
-  return [...sets].map(([set, newPods]) => (set === undefined ? [] : morePods(cluster, set, newPods.length)));
+  return [...sets].map(([set, newPods]) =>
+    set === undefined ? [] : scalePodSet(cluster, set, newPods.length),
+  );
 }
 
 /** Returns the edits that change `replicas` of a set of Pods by `delta`, which may be negative. */
-export function morePods({ kind }: Cluster, set: PodSet, delta: number): readonly Edit[] {
+export function scalePodSet({ kind }: Cluster, set: PodSet, delta: number): readonly Edit[] {
   return setPath(kind === 'operator-v2' ? set.spec : set.pods, ['replicas'], set.instances.length + delta);
 }

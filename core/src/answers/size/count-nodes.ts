@@ -81,21 +81,21 @@ export function countedInputs(
     });
   const [forDisk, forLoad] = [countersLimitedBy(true), countersLimitedBy(false)];
   return counters.flatMap(({ component, range }, index) => {
-    const total = range(horizon);
+    const needed = range(horizon);
     const input = (name: string, value: Interval, ...sourceFormulas: string[]): [string, GivenValue] => [
       name,
       { value, source: sources.fewestNodes, from: sourceFormulas },
     ];
-    if (component === 'tidb') return [input('tidb_for_load', total, 'tidb_servers_for_load')];
+    if (component === 'tidb') return [input('tidb_for_load', needed, 'tidb_servers_for_load')];
     if (component !== 'tikv' && component !== 'tiflash') return [];
     const [diskCount = 0, loadCount = 0] = [forDisk, forLoad].map((limitedCounters) =>
       limitedCounters[index]?.count({ month: horizon, end: 'mid' }),
     );
     // Meeting both limits can take more nodes than either count, because some stores may lack disk space while others
-    // lack cores. So the larger count is replaced by `total`.
-    const smallerCount = Math.min(diskCount, loadCount, total.mid);
-    const smallerRange = { ...exactly(smallerCount), low: Math.min(smallerCount, total.low) };
-    const [diskRange, loadRange] = diskCount >= loadCount ? [total, smallerRange] : [smallerRange, total];
+    // lack cores. So the larger count is replaced by `needed`.
+    const smallerCount = Math.min(diskCount, loadCount, needed.mid);
+    const smallerRange = { ...exactly(smallerCount), low: Math.min(smallerCount, needed.low) };
+    const [diskRange, loadRange] = diskCount >= loadCount ? [needed, smallerRange] : [smallerRange, needed];
     return component === 'tikv'
       ? [
           input('tikv_for_disk', diskRange, 'storage_per_store', 'store_disk'),

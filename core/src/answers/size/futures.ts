@@ -70,7 +70,7 @@ export function holdingShareOf(cluster: Description, horizon: number): number {
 }
 
 /** Returns in how many futures the nodes of one component are not enough for `horizon` months. */
-export function missedFuturesOf(cluster: Description, horizon: number, component: Component): number {
+export function countMissedFutures(cluster: Description, horizon: number, component: Component): number {
   return shortfallsByFuture(cluster, horizon).filter((shortfalls) =>
     shortfalls.some((shortfall) => shortfall.component === component),
   ).length;
@@ -91,7 +91,7 @@ export function shortagesOf(cluster: Description, horizon: number): Design['shor
 }
 
 /** Returns the first month in which a resource runs short by the middle estimates, and that resource. */
-export function runsOutOf(cluster: Description, horizon: number): Design['runsOut'] {
+export function firstShortageOf(cluster: Description, horizon: number): Design['runsOut'] {
   const shortfallsIn = (month: number) => shortfallsOf(placedFleetOf(cluster), cluster.demand, month);
   const month = fewest(
     (candidateMonth) => shortfallsIn(candidateMonth).length > 0,

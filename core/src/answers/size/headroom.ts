@@ -53,7 +53,7 @@ interface UseLine {
   readonly key: string;
   readonly usage: Shortfall;
   /** Returns the quantity at which the use, multiplied by `factor`, reaches its limit. */
-  readonly crossing: (factor: number) => number;
+  readonly quantityAtLimit: (factor: number) => number;
 }
 
 /** The search ends when two values differ by less than this fraction. */
@@ -80,9 +80,9 @@ function limitOf(
   let [previous, last] = [first, trialAt(2 * start)];
   for (let step = 0; ; step++) {
     const lines = linesThrough(previous, last);
-    const [limitingLine] = lines.toSorted((a, b) => a.crossing(1) - b.crossing(1));
+    const [limitingLine] = lines.toSorted((a, b) => a.quantityAtLimit(1) - b.quantityAtLimit(1));
     if (limitingLine === undefined) return null;
-    const maxQuantity = limitingLine.crossing(1);
+    const maxQuantity = limitingLine.quantityAtLimit(1);
     if (step < maxSteps && maxQuantity > 0 && Math.abs(maxQuantity / last.value - 1) > precision) {
       [previous, last] = [last, trialAt(maxQuantity)];
       continue;
@@ -93,7 +93,7 @@ function limitOf(
       const usagesAtEnd = usagesOf(cluster, first.demand, end === 'low' ? 'high' : 'low');
       // The factor by which a use at that end differs from its middle estimate.
       const factorOf = (key: string) => useOf(usagesAtEnd.get(key)) / useOf(first.usages.get(key)) || 1;
-      return Math.min(...lines.map(({ key, crossing }) => crossing(factorOf(key))));
+      return Math.min(...lines.map(({ key, quantityAtLimit }) => quantityAtLimit(factorOf(key))));
     };
     const { component, resource } = limitingLine.usage;
     return {
@@ -119,8 +119,9 @@ function linesThrough(one: Trial, other: Trial): UseLine[] {
     // The comparison is false for NaN, so an unknown use is dropped too.
     const grows = slope * other.value > precision * use;
     if (!grows) return [];
-    const crossing = (factor: number) => Math.max(0, other.value + (usage.limit / factor - use) / slope);
-    return { key, usage, crossing };
+    const quantityAtLimit = (factor: number) =>
+      Math.max(0, other.value + (usage.limit / factor - use) / slope);
+    return { key, usage, quantityAtLimit };
   });
 }
 

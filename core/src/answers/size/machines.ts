@@ -162,12 +162,15 @@ function keptMachines(cluster: Cluster, orders: readonly Order[]): Machines[] {
         id: node.id,
         machine,
         isChosen: neededNames.has(machine),
-        sharers: nodesByMachine.get(machine)?.length ?? 0,
+        nodesOnMachine: nodesByMachine.get(machine)?.length ?? 0,
       };
     });
     // Prefer the machines that are already chosen, and then those that run the most nodes.
     nodes.sort(
-      (a, b) => Number(b.isChosen) - Number(a.isChosen) || b.sharers - a.sharers || (a.id < b.id ? -1 : 1),
+      (a, b) =>
+        Number(b.isChosen) - Number(a.isChosen) ||
+        b.nodesOnMachine - a.nodesOnMachine ||
+        (a.id < b.id ? -1 : 1),
     );
     for (const { machine } of nodes.slice(0, count.mid)) neededNames.add(machine);
   }
@@ -177,7 +180,9 @@ function keptMachines(cluster: Cluster, orders: readonly Order[]): Machines[] {
 }
 
 /** Returns the nodes that a machine is bought for. Companions count only if the machine runs no database node. */
-function ownersOf<One extends Pick<Instance, 'role' | 'tiflashMode'>>(nodes: readonly One[]): One[] {
+function ownersOf<AnyNode extends Pick<Instance, 'role' | 'tiflashMode'>>(
+  nodes: readonly AnyNode[],
+): AnyNode[] {
   const sizedNodes = nodes.filter((node) => componentOf(node) !== undefined);
   const databaseNodes = sizedNodes.filter(({ role }) => !isCompanion(role));
   return databaseNodes.length > 0 ? databaseNodes : sizedNodes;
@@ -220,13 +225,13 @@ function machineRunning(nodes: readonly Instance[], orders: readonly Order[]): M
 function machinesToAdd(orders: readonly Order[]): Machines[] {
   return orders.flatMap(({ component, add, each }) =>
     add.map(({ count, machines }) => {
-      const nodes = count / machines;
+      const nodesPerMachine = count / machines;
       return {
         count: machines,
         runs: [component],
-        cores: nodes * each.cores,
-        memoryBytes: nodes * each.memoryBytes,
-        diskBytes: nodes * each.diskBytes,
+        cores: nodesPerMachine * each.cores,
+        memoryBytes: nodesPerMachine * each.memoryBytes,
+        diskBytes: nodesPerMachine * each.diskBytes,
       };
     }),
   );
@@ -266,9 +271,9 @@ function totalPrice(
  * Returns the plan's prices for a cluster with this many Compute Nodes. A Compute Node is paid for only while the
  * plan's schedule runs it.
  */
-function hourlyPrices(plan: Plan | undefined, computeNodes: number): HourlyPrice {
+function hourlyPrices(plan: Plan | undefined, computeNodeCount: number): HourlyPrice {
   const runningFraction =
-    plan?.computeNodes.length && computeNodes > 0 ? scheduledNodes(plan) / computeNodes : 1;
+    plan?.computeNodes.length && computeNodeCount > 0 ? scheduledNodes(plan) / computeNodeCount : 1;
   return (payer) => {
     const price =
       (payer === 'other' ? undefined : plan?.prices.nodes.get(roleOf(payer))) ??

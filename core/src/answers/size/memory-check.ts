@@ -114,12 +114,12 @@ function budgetTrouble(
 
 /** Returns the headlines for a lack of memory. A part is named as the cause if it takes more than half of what is needed. */
 function failedHeadlines(
-  { bytes, availableBytes: ofBytes, capped, budget }: BudgetExcess,
+  { bytes, availableBytes: totalBytes, capped, budget }: BudgetExcess,
   scope: string,
   print: (bytes: number) => string,
 ): Message[] {
   const { parts } = capped?.needs ?? budget;
-  const args = { scope, needed: print(bytes), total: print(ofBytes) };
+  const args = { scope, needed: print(bytes), total: print(totalBytes) };
   const headlinesWithCause = Object.entries(causes).flatMap(([name, cause]) => {
     const partBytes = sum(parts.map((part) => (part.name === name ? part.bytes.mid : 0)));
     return partBytes > bytes / 2

@@ -24,7 +24,7 @@ import { type Demand, knowsLoad } from '../../model/sizing/demand';
 import { diskBytesReader } from '../../model/sizing/disk-parts';
 import { median, memoryOf } from '../../model/sizing/hardware';
 import { type Counter, countedInputs, countersOf, defaultHorizon } from './count-nodes';
-import { newNodesOf, withMore } from './new-nodes';
+import { countsWithExtraNodes, newNodesOf } from './new-nodes';
 import { needSentence, type Order } from './order';
 import { type Counts, sitesOf } from './sites';
 import { type DiskOrder, diskOrdersOf } from './verdict/disks';
@@ -96,14 +96,14 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
   // disk sizes are unknown, every store may be needed for its space. The reason is then `disk-space`.
   const because =
     !isShort && reason === 'failures' && fillsUnknownDisks(demand, component) ? 'disk-space' : reason;
-  const month = isShort
+  const firstShortMonth = isShort
     ? (fewest((candidateMonth) => lacksIn(search.today, candidateMonth).length > 0, 0, horizon) ?? horizon)
     : undefined;
   const add = newNodesOf(cluster, counts, component);
   // The failures under which the deciding resource is lacking, the worst first. An undefined entry means that it is
   // lacking even with all nodes up.
-  const failures = (month === undefined ? [] : lacksIn(search.today, month)).flatMap((lack) =>
-    'resource' in lack && lack.resource === because ? [lack.failure] : [],
+  const failures = (firstShortMonth === undefined ? [] : lacksIn(search.today, firstShortMonth)).flatMap(
+    (lack) => ('resource' in lack && lack.resource === because ? [lack.failure] : []),
   );
   const allUp = failures.includes(undefined);
   const [worstFailure] = because === 'disk-space' && !allUp ? failures : [];
@@ -116,7 +116,10 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
     // `like` is the id of the existing node that the new nodes copy.
     each: nodeHardwareOf(demand, component, add[0]?.like),
     because,
-    short: month === undefined ? null : { month, allUp, ...(lostLevel && { lost: lostLevel }) },
+    short:
+      firstShortMonth === undefined
+        ? null
+        : { month: firstShortMonth, allUp, ...(lostLevel && { lost: lostLevel }) },
     larger: null,
   };
 }
@@ -174,7 +177,11 @@ function fixedOrder(
     count,
     add:
       missingCount > 0
-        ? newNodesOf(cluster, withMore(sitesOf(placedFleetOf(cluster), component), missingCount), component)
+        ? newNodesOf(
+            cluster,
+            countsWithExtraNodes(sitesOf(placedFleetOf(cluster), component), missingCount),
+            component,
+          )
         : [],
     each: nodeHardwareOf(demand, component),
     because: null,

@@ -15,13 +15,13 @@ export function newNodesOf(cluster: Description, counts: Counts, component: Comp
     .flatMap(([site, count]) =>
       site.added(Math.max(0, count - site.present)).flatMap((group) =>
         [...groupBy(group.processes, ({ labels }) => pathOf(labels)).values()].map(
-          (tierProcesses): NewNodes => {
+          (sameLabelProcesses): NewNodes => {
             // New machines are copies of `site.model`, the site's typical machine.
-            const copiedNode = site.model.machines[0]?.[tierProcesses[0].index];
+            const copiedNode = site.model.machines[0]?.[sameLabelProcesses[0].index];
             const writtenKeys = [...cluster.levels, ...(copiedNode?.labels ?? []).map(({ key }) => key)];
             // Leave out the labels that say nothing about where to add a machine: `engine`, a machine's own host name
             // (`uniqueLabelValue`), and guessed values.
-            const labels = [...group.location, ...tierProcesses[0].labels]
+            const labels = [...group.location, ...sameLabelProcesses[0].labels]
               .filter(
                 ([key, value]) => key !== 'engine' && value !== uniqueLabelValue && !isAssumedDomain(value),
               )
@@ -31,8 +31,8 @@ export function newNodesOf(cluster: Description, counts: Counts, component: Comp
               ]);
             return {
               labels: Object.fromEntries(labels),
-              count: group.count * tierProcesses.length,
-              machines: (group.count * tierProcesses.length) / group.processes.length,
+              count: group.count * sameLabelProcesses.length,
+              machines: (group.count * sameLabelProcesses.length) / group.processes.length,
               like: copiedNode?.id ?? null,
             };
           },
@@ -45,7 +45,7 @@ export function newNodesOf(cluster: Description, counts: Counts, component: Comp
  * Returns the number of machines for each site after at least `extraNodes` nodes are added. Each new machine goes to
  * the site that has the fewest machines.
  */
-export function withMore(sites: readonly Site[], extraNodes: number): Counts {
+export function countsWithExtraNodes(sites: readonly Site[], extraNodes: number): Counts {
   const counts = new Map(sites.map((site) => [site, site.present]));
   for (let nodesLeft = Math.min(extraNodes, maxMachines); nodesLeft > 0 && sites.length > 0; ) {
     const [site, count] = [...counts].reduce((a, b) => (b[1] < a[1] ? b : a));

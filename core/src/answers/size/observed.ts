@@ -59,7 +59,7 @@ function scaleNumbers(source: YamlNode | undefined, factor: number): readonly Ed
   const node = resolve(source);
   if (node?.kind !== 'scalar') {
     const children = asSequence(node)?.items ?? asMap(node)?.pairs.map(({ value }) => value) ?? [];
-    return children.flatMap((one) => scaleNumbers(one, factor));
+    return children.flatMap((child) => scaleNumbers(child, factor));
   }
   const text = node.text.replace(new RegExp(numberPattern.source), (digits) => {
     const value = Number(digits.replace(/[_,]/g, '')) * factor;

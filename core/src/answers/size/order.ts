@@ -75,7 +75,7 @@ export function decidingLossOf({ short }: Order): string {
 }
 
 /** Returns the orders whose counts follow from a known load. */
-function withKnownLoad<One extends Order>(needs: readonly One[]): One[] {
+function withKnownLoad<T extends Order>(needs: readonly T[]): T[] {
   return needs.filter(
     ({ because, component }) => because !== null && component !== 'pd' && component !== 'monitoring',
   );

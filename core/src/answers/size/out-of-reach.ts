@@ -35,15 +35,15 @@ export function outOfReach(
 ): Message | undefined {
   const unsatisfied = counters.find(({ smallest }) => !smallest(outlook).isAccepted);
   // Find the first shortage that remains: a resource over its limit, or too few nodes for the replicas.
-  const [lack] = unsatisfied?.search.lacks(unsatisfied.smallest(outlook).counts, demand, outlook) ?? [];
-  if (lack === undefined) return undefined;
-  const args = { component: componentNames[lack.component], most: printNumber(maxMachines) };
+  const [shortage] = unsatisfied?.search.lacks(unsatisfied.smallest(outlook).counts, demand, outlook) ?? [];
+  if (shortage === undefined) return undefined;
+  const args = { component: componentNames[shortage.component], most: printNumber(maxMachines) };
   if (outlook.end === 'high') return message(messages.highEstimate, args);
-  if (!('resource' in lack)) return message(messages.replicas, args);
-  if (lack.isDeadline) return message(messages.deadline, { ...args, factor: printNumber(lack.use) });
+  if (!('resource' in shortage)) return message(messages.replicas, args);
+  if (shortage.isDeadline) return message(messages.deadline, { ...args, factor: printNumber(shortage.use) });
   return message(messages.resource, {
     ...args,
-    resource: message(resourceNames[lack.resource]),
-    use: printShare(lack.use),
+    resource: message(resourceNames[shortage.resource]),
+    use: printShare(shortage.use),
   });
 }

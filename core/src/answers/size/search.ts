@@ -126,12 +126,12 @@ export class Search {
       // because usage falls roughly in proportion to the number of machines.
       const firstPerSite = Math.min(maxPerSite, Math.max(guess(this.sites), Math.min(...counts.values())));
       // `scalable` is the highest use that more nodes can lower.
-      const excess = this.lacks(raisedTo(firstPerSite), demand, outlook).map((lack) =>
+      const overloadFactors = this.lacks(raisedTo(firstPerSite), demand, outlook).map((lack) =>
         'limit' in lack ? lack.scalable / lack.limit : 1,
       );
       const perSite = fewest(
         (candidate) => accepts(raisedTo(candidate)),
-        Math.ceil(firstPerSite * Math.max(1, ...excess)),
+        Math.ceil(firstPerSite * Math.max(1, ...overloadFactors)),
         maxPerSite,
       );
       counts = raisedTo(perSite ?? maxPerSite);
@@ -183,7 +183,7 @@ export class Search {
       // the baseline.
       if (!covers(counts, baseline.counts) && (covers(baseline.counts, counts) || !acceptsBaseline(counts)))
         return false;
-      return !records.some((one) => isMissed(counts, one) && ++missed > maxMisses);
+      return !records.some((record) => isMissed(counts, record) && ++missed > maxMisses);
     });
   }
 

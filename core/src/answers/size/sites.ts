@@ -83,7 +83,7 @@ export function sitesOf(fleet: Fleet, component: Component): Site[] {
         1,
       );
       // Take the component off shared machines last, because those must still be paid for.
-      const rank = (group: Group) => group.processes.length * 2 + Number(group.kind === model.kind);
+      const removalOrder = (group: Group) => group.processes.length * 2 + Number(group.kind === model.kind);
       return {
         component,
         tier,
@@ -92,7 +92,7 @@ export function sitesOf(fleet: Fleet, component: Component): Site[] {
         present: sum(groups.map(({ count }) => count)),
         added: (count) => [...additions(count)].map(([group, machines]) => ({ ...group, count: machines })),
         removed: evenDistributor(
-          groups.toSorted((a, b) => rank(a) - rank(b)),
+          groups.toSorted((a, b) => removalOrder(a) - removalOrder(b)),
           groups,
           -1,
         ),
@@ -113,7 +113,7 @@ function zoneReader(tikvGroups: readonly Group[]): (location: Labels) => string 
 function typicalMachine(groups: readonly [Group, ...Group[]], component: Component): Group {
   const disks = (group: Group) => sum(processesOf(group, component).map((one) => diskOf(group, one)));
   const cores = ({ pools }: Group) => pools.find(({ resource }) => resource === 'cpu')?.capacity ?? 0;
-  const standard = groups.filter(({ hasOwnHardware: isSpecial }) => !isSpecial);
+  const standard = groups.filter(({ hasOwnHardware }) => !hasOwnHardware);
   const sorted = (standard.length > 0 ? standard : groups).toSorted(
     (a, b) => disks(a) - disks(b) || cores(a) - cores(b),
   );

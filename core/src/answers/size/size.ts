@@ -34,7 +34,7 @@ import { assumptionsOf } from './assumption-list';
 import { billOf, totalOf } from './bill';
 import { bottleneckOf } from './bottleneck';
 import { countedInputs, countersOf, defaultHorizon } from './count-nodes';
-import { capacityFigures, presentFigures } from './figures/capacity';
+import { capacityFigures, existingNodeFigures } from './figures/capacity';
 import { figureContextOf } from './figures/figure';
 import { cacheFigures, memoryFigures } from './figures/memory';
 import { figuresOf } from './figures/rows';
@@ -82,7 +82,7 @@ function computeFigures(described: Description, options: SizeOptions) {
 
   const mainFigures = [
     ...figuresOf(context, sheet, ''),
-    ...presentFigures(context),
+    ...existingNodeFigures(context),
     ...capacityFigures(context),
     ...cacheFigures(context),
     ...memoryFigures(context, horizon),

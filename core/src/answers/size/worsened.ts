@@ -70,15 +70,16 @@ export function* worsening(earlier: Description, later: Description): Steps<Comp
     const earlierFaults = laterFaults.length === 0 ? [] : yield* faultsOf(earlier);
     for (const fault of laterFaults) {
       const { what, part, status, amount } = fault;
-      const matchingFaults = earlierFaults.filter(
+      const sameOrWorseBefore = earlierFaults.filter(
         (one) => one.what === what && one.part === part && !isWorse(status, one.status),
       );
       const minEqualAmount = amount - (what === 'quorums' ? noise.quorums : noise.others);
-      if (matchingFaults.some((one) => one.status !== status || one.amount >= minEqualAmount))
+      if (sameOrWorseBefore.some((one) => one.status !== status || one.amount >= minEqualAmount))
         old.push(fault);
       // A loss that already broke quorums may take a larger fraction of Regions after stores are added. That is not
       // fatal.
-      else worse.push(what === 'quorums' && matchingFaults.length > 0 ? { ...fault, isFatal: false } : fault);
+      else
+        worse.push(what === 'quorums' && sameOrWorseBefore.length > 0 ? { ...fault, isFatal: false } : fault);
     }
   }
   yield* comparing(allUpFaults);

@@ -67,7 +67,7 @@ function domainsOf(a: DomainPosition, b: DomainPosition | undefined): FailureDom
 }
 
 /** Adds every pair of domains to `classes` individually. */
-export function everyPair(
+export function addEveryPair(
   positions: readonly DomainPosition[],
   equivalence: Equivalence,
   classes: FailureClasses,
@@ -91,7 +91,7 @@ interface DomainSet {
    * True if stores of unknown location may be in the domain. They may be in any other domain too, so such a domain
    * forms a set by itself.
    */
-  readonly isLone: boolean;
+  readonly hasUnlocatedStores: boolean;
   count: number;
 }
 
@@ -124,7 +124,7 @@ function domainSetsOf(positions: readonly DomainPosition[]): DomainSet[] {
     const domainSet = sets.get(key) ?? {
       path,
       byPart: new Map<number, DomainPosition[]>(),
-      isLone,
+      hasUnlocatedStores: isLone,
       count: 0,
     };
     append(domainSet.byPart, part, position);
@@ -157,7 +157,7 @@ function countInside({ byPart, count }: DomainSet, equivalence: Equivalence, cla
   let pairsInSamePart = 0;
   for (const partDomains of byPart.values()) {
     pairsInSamePart += (partDomains.length * (partDomains.length - 1)) / 2;
-    everyPair(partDomains, equivalence, classes);
+    addEveryPair(partDomains, equivalence, classes);
   }
   const pairsApart = (count * (count - 1)) / 2 - pairsInSamePart;
   const firstOfEachPart = [...byPart.values()].flatMap(([first]) => first ?? []);
@@ -184,16 +184,16 @@ function countAcross(
     for (const a of partDomains)
       for (const b of otherDomains) classes.put(equivalence.pairKey(a, b), a, b, 1);
   }
-  const pair = pairsApart > 0 ? firstApart(one, other) : undefined;
+  const pair = pairsApart > 0 ? firstDisjointPair(one, other) : undefined;
   if (pair === undefined) return;
   const key = equivalence.pairKey(...pair);
   classes.put(key, ...pair, pairsApart);
-  for (const [a, b] of moreApart(one, other)) classes.addExample(key, a, b);
+  for (const [a, b] of moreDisjointPairs(one, other)) classes.addExample(key, a, b);
 }
 
 /** Returns more pairs of domains, one from each set, that have no part in common. */
-function moreApart(one: DomainSet, other: DomainSet): (readonly [DomainPosition, DomainPosition])[] {
-  if (one.isLone || other.isLone) return [];
+function moreDisjointPairs(one: DomainSet, other: DomainSet): (readonly [DomainPosition, DomainPosition])[] {
+  if (one.hasUnlocatedStores || other.hasUnlocatedStores) return [];
   const otherParts = [...other.byPart].slice(1, maxExamples);
   return [...one.byPart].slice(1, maxExamples).flatMap(([part, [a]], index) => {
     const [otherPart, [b]] = otherParts[(index + 1) % Math.max(1, otherParts.length)] ?? [part, []];
@@ -211,7 +211,8 @@ function sharedParts(
     return sharedParts(other, one).map(([otherDomains, partDomains]) => [partDomains, otherDomains]);
   }
   const allOtherDomains = [...other.byPart.values()].flat();
-  if (one.isLone || other.isLone) return [[[...one.byPart.values()].flat(), allOtherDomains]];
+  if (one.hasUnlocatedStores || other.hasUnlocatedStores)
+    return [[[...one.byPart.values()].flat(), allOtherDomains]];
   if (one.path.some((node, depth) => node !== other.path[depth])) return [];
   const partOnPath = other.path[one.path.length];
   if (partOnPath !== undefined) {
@@ -225,7 +226,10 @@ function sharedParts(
 }
 
 /** Returns one domain of each set such that they share no part. Trying two parts of each set is enough. */
-function firstApart(one: DomainSet, other: DomainSet): readonly [DomainPosition, DomainPosition] | undefined {
+function firstDisjointPair(
+  one: DomainSet,
+  other: DomainSet,
+): readonly [DomainPosition, DomainPosition] | undefined {
   for (const [part, [a]] of [...one.byPart].slice(0, 2)) {
     for (const [otherPart, [b]] of [...other.byPart].slice(0, 2)) {
       if (a !== undefined && b !== undefined && !partsOverlap(one, part, other, otherPart)) return [a, b];

@@ -14,7 +14,7 @@ import type { FailureResult, LevelResult, LoneResult } from '../../model/results
 import { stopsService } from '../../model/results/service';
 import type { Equivalence } from '../judge/equivalence';
 import type { SurvivalModel } from '../judge/model';
-import { countPairs, everyPair, type FailureClass, FailureClasses } from './classes';
+import { addEveryPair, countPairs, type FailureClass, FailureClasses } from './classes';
 
 export interface MatrixOptions {
   /** True to list every failure, instead of one for each class of equivalent failures. */
@@ -39,24 +39,27 @@ export type Judge = (
 
 /**
  * Judges the loss of each domain of a level, and of each pair of domains. Returns the classes, worst first. Yields
- * every few ms. `countedKeyOf`, if given, splits the classes further by how many Regions a failure affects.
+ * every few ms. `regionCountKeyOf`, if given, splits the classes further by how many Regions a failure affects.
  */
 export function* judgingLevel(
   { domains }: FailureLevel,
   equivalence: Equivalence,
   judge: Judge,
   { all: listsAll = false }: MatrixOptions,
-  countedKeyOf?: CountedKeyOf,
+  regionCountKeyOf?: RegionCountKeyOf,
 ): Generator<void, JudgedClass[]> {
-  if (countedKeyOf !== undefined && domains.length <= maxCountedDomains) {
-    return yield* judgingClasses(yield* countedClasses(domains, equivalence, countedKeyOf, listsAll), judge);
+  if (regionCountKeyOf !== undefined && domains.length <= maxCountedDomains) {
+    return yield* judgingClasses(
+      yield* countedClasses(domains, equivalence, regionCountKeyOf, listsAll),
+      judge,
+    );
   }
   // The positions of domains with equivalent locations have the same `key`.
   const positions = domains.map((domain) => equivalence.positionOf(domain));
   const singles = new FailureClasses(listsAll);
   for (const position of positions) singles.put(position.key, position, undefined, 1);
   const pairs = new FailureClasses(listsAll);
-  if (listsAll) everyPair(positions, equivalence, pairs);
+  if (listsAll) addEveryPair(positions, equivalence, pairs);
   else countPairs(positions, equivalence, pairs);
   return yield* judgingClasses([...singles.all(), ...pairs.all()], judge);
 }
@@ -74,7 +77,7 @@ function* judgingClasses(classes: readonly FailureClass[], judge: Judge): Genera
  * Counts the Regions that a failure affects in a dump or a sample, and encodes their fractions as a key. Two failures
  * share a class only if their locations are equivalent and these keys are equal.
  */
-type CountedKeyOf = (failed: readonly FailureDomain[]) => string;
+type RegionCountKeyOf = (failed: readonly FailureDomain[]) => string;
 
 /**
  * On a level with up to this many domains, the affected Regions are counted for every pair. On a larger level, one pair
@@ -86,7 +89,7 @@ export const maxCountedDomains = 300;
 function* countedClasses(
   domains: readonly FailureDomain[],
   equivalence: Equivalence,
-  countedKeyOf: CountedKeyOf,
+  regionCountKeyOf: RegionCountKeyOf,
   listsAll: boolean,
 ): Generator<void, readonly FailureClass[]> {
   const positions = domains.map((domain) => equivalence.positionOf(domain));
@@ -95,9 +98,9 @@ function* countedClasses(
     cached(keys, `${locationKey} ${countedKey}`, () => keys.size);
   const [singles, pairs] = [new FailureClasses(listsAll), new FailureClasses(listsAll)];
   for (const [index, a] of positions.entries()) {
-    singles.put(classKeyOf(a.key, countedKeyOf([a.domain])), a, undefined, 1);
+    singles.put(classKeyOf(a.key, regionCountKeyOf([a.domain])), a, undefined, 1);
     for (const b of positions.slice(index + 1)) {
-      pairs.put(classKeyOf(equivalence.pairKey(a, b), countedKeyOf([a.domain, b.domain])), a, b, 1);
+      pairs.put(classKeyOf(equivalence.pairKey(a, b), regionCountKeyOf([a.domain, b.domain])), a, b, 1);
     }
     yield;
   }
@@ -158,17 +161,17 @@ function outageRank({ service }: Judgement): number {
  * Judges the loss of each domain, machine and process on its own, and the loss of S3. The drawing of the cluster shows
  * a result when the user selects one of them. Equivalent losses are judged once. Yields every few milliseconds.
  */
-export function* judgingAlone(
+export function* judgingSingleLosses(
   { cluster, levels, byRole, equivalence }: SurvivalModel,
   judge: Judge,
-  countedKeyOf?: CountedKeyOf,
+  regionCountKeyOf?: RegionCountKeyOf,
 ): Generator<void, Unrendered<LoneResult>[]> {
   const domains = allSingleDomains(levels, byRole, cluster.nodes);
   const classes = new FailureClasses(true);
   for (const domain of domains) {
     const position = equivalence.positionOf(domain);
     const countedKey =
-      countedKeyOf === undefined || domains.length > maxCountedDomains ? '' : countedKeyOf([domain]);
+      regionCountKeyOf === undefined || domains.length > maxCountedDomains ? '' : regionCountKeyOf([domain]);
     // `likely` is the same domain, assuming that each machine without a zone is in the zone of its subnet.
     const guessedKey = domain.likely && equivalence.keyOf(domain.likely);
     classes.put(`${position.key} ${guessedKey} ${countedKey}`, position, undefined, 1);

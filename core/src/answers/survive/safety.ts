@@ -4,7 +4,7 @@ import { unhashed } from '../../base/findings/fingerprint';
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
-import { processDomain } from '../../input/cluster/location';
+import { domainNameOfProcess } from '../../input/cluster/location';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { FailureDomain } from '../../model/description/failures/levels';
@@ -76,9 +76,9 @@ export function* judgingSafety(models: Models, question: SafetyQuestion): Genera
   troubles.sort((a, b) => rank(b) - rank(a) || b.weight - a.weight);
   const unsafe = new Set(troubles.flatMap(({ isCertain, paths }) => (isCertain ? paths : [])));
   const unknown = new Set(troubles.flatMap(({ paths }) => paths).filter((path) => !unsafe.has(path)));
-  const [[main], [worst]] = [models, troubles];
-  const missingFact = missingFactIn(main, question);
-  const notes = downMessage(main, question);
+  const [[defaultModel], [worst]] = [models, troubles];
+  const missingFact = missingFactIn(defaultModel, question);
+  const notes = downMessage(defaultModel, question);
   const commonFields = {
     troubles,
     notes,
@@ -93,12 +93,12 @@ export function* judgingSafety(models: Models, question: SafetyQuestion): Genera
     const likely = missingFact
       ? undefined
       : likelyOutcomeOf(
-          main.cluster,
+          defaultModel.cluster,
           losses.map(({ after }) => after),
         );
     return { ...commonFields, answer: 'unknown', why, likely };
   }
-  return { ...commonFields, answer: 'safe', notes: [...notes, ...uncheckedLoad(main.cluster)] };
+  return { ...commonFields, answer: 'safe', notes: [...notes, ...uncheckedLoad(defaultModel.cluster)] };
 }
 
 /** Returns the judgement for a cluster whose failures cannot be computed. */
@@ -146,7 +146,7 @@ function downMessage({ cluster }: SurvivalModel, question: SafetyQuestion): Mess
   const downInFiles = [...absentNodes(cluster).silent].filter((node) => !namedAsDown.has(node));
   const names = [
     ...question.down.map(({ path }) => partName(path)),
-    ...downInFiles.map(({ role, id, name }) => partName(processDomain(role, id, name))),
+    ...downInFiles.map(({ role, id, name }) => partName(domainNameOfProcess(role, id, name))),
   ];
   return names.length === 0 ? [] : [message(messages.down, { names: listOf(names) })];
 }

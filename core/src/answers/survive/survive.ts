@@ -31,8 +31,8 @@ import { cutsOf } from './cuts';
 import {
   type Judge,
   type JudgedClass,
-  judgingAlone,
   judgingLevel,
+  judgingSingleLosses,
   levelResult,
   type MatrixOptions,
 } from './matrix';
@@ -202,7 +202,7 @@ function* answering(
   // The loss of each single location and process is shown in the cluster's drawing. The drawing covers all data, so
   // these losses are judged on `allModels`.
   const alone =
-    options.alone === true ? yield* judgingAlone(model, judgeOf(allModels), countedKeyOf) : undefined;
+    options.alone === true ? yield* judgingSingleLosses(model, judgeOf(allModels), countedKeyOf) : undefined;
   const cuts = yield* cutsOf(model, classesByLevel);
   return {
     levels,

@@ -38,7 +38,7 @@ export function aftermathOf(
     failed.has(cluster.stores[index]?.store.id ?? 0),
   );
   // `Refill` runs PD's repair, here for all data classes. `lacking` has the Regions that still miss a copy.
-  const { world, lacking, together } = new Refill(cluster, layout).after(
+  const { world, lacking, addedSameMachineShare } = new Refill(cluster, layout).after(
     failedStoreIndexes,
     new Set(described.classes.keys()),
   );
@@ -54,20 +54,20 @@ export function aftermathOf(
         hasPeerOnLeavingStore(described, judgedRegion.region) &&
         world.liveCopiesOf(judgedRegion.region) === judgedRegion.region.peers.length;
       yield finalStateOf(
-        isUnaffected ? { ...judgedRegion, want: { what: 'well' } } : judgedRegion,
+        isUnaffected ? { ...judgedRegion, need: { what: 'well' } } : judgedRegion,
         lacksCopy,
         hasNewPeers,
       );
     }
   };
   const before = new World(described, layout);
-  const momentsOf = (someWorld: World) =>
+  const storeFiguresIn = (someWorld: World) =>
     [...described.stores.keys()].map((storeIndex) => someWorld.figuresOf(storeIndex));
-  const maxSafeFill = highestSafeFill(described, momentsOf(before), momentsOf(world));
+  const maxSafeFill = highestSafeFill(described, storeFiguresIn(before), storeFiguresIn(world));
   return {
     census: censusOf(finalStates(), layout.weight),
     cluster: { ...cluster, view: world.now },
-    together,
+    together: addedSameMachineShare,
     ...(maxSafeFill === undefined ? {} : { roomUpTo: maxSafeFill }),
   };
 }
@@ -78,11 +78,11 @@ function hasPeerOnLeavingStore({ storeById }: Description, { peers }: Region): b
 
 /** Returns a Region's final state. Temporary obstacles have ended by then, and a Region with a new copy counts as helped. */
 function finalStateOf(
-  { region, want }: RegionWithNeed,
+  { region, need }: RegionWithNeed,
   lacksCopy: boolean,
   hasNewPeers: boolean,
 ): RegionWithNeed {
-  if (lacksCopy) return { region, want: want.what === 'blocked' ? want : blockedFor('unexplained') };
-  if (want.what === 'blocked' && !want.isTemporary) return { region, want };
-  return { region, want: { what: hasNewPeers ? 'helped' : 'well' } };
+  if (lacksCopy) return { region, need: need.what === 'blocked' ? need : blockedFor('unexplained') };
+  if (need.what === 'blocked' && !need.isTemporary) return { region, need };
+  return { region, need: { what: hasNewPeers ? 'helped' : 'well' } };
 }

@@ -135,12 +135,12 @@ class Question {
     if (store !== undefined && !store.ok) return store;
     const region = this.hypothesis.regionAfterFailure(regionLookup.result);
     const storeId = store?.result.store.id;
-    // `why` is the explanation, and `want` is what the Region needs from PD.
-    const { why, want, ...verdict } = whyRegion(this.explainer, region, circumstances, storeId);
+    // `why` is the explanation, and `need` is what the Region needs from PD.
+    const { why, need, ...verdict } = whyRegion(this.explainer, region, circumstances, storeId);
     const args = { region: this.explainer.region(region), store: store?.result.node.id ?? '' };
     const question = message(store === undefined ? messages.region : messages.choice, args);
     const about = new Set(region.peers.map((peer) => peer.storeId));
-    const facts = { ...this.adviceFactsOf(censusOf([{ region, want }])), about };
+    const facts = { ...this.adviceFactsOf(censusOf([{ region, need }])), about };
     return this.result(question, withPdMajorityChecked(this.hypothesis, verdict), { region: why }, facts);
   }
 
@@ -166,7 +166,7 @@ class Question {
 
   /**
    * Converts a census, which counts the Regions by state, into fractions and obstacles. `stuck` has the Regions that PD
-   * cannot repair, grouped by `want.reason`. `lost` counts the Regions without any voter left.
+   * cannot repair, grouped by `need.reason`. `lost` counts the Regions without any voter left.
    */
   private adviceFactsOf({ counts, stuck, lost }: Census): AdviceFacts {
     const count = Math.max(1, counts.count);

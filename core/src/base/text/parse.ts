@@ -43,7 +43,7 @@ export function parseFile(path: string, text: string, previous?: ParsedFile): Pa
   }
   // A lone `\r` (classic Mac OS) ends a line too. The replacement has the same length, so positions do not shift.
   const normalizedText = text.includes('\r') ? unfenced.text.replace(/\r(?!\n)/g, '\n') : unfenced.text;
-  const repairsErrors = text.length <= limits.mendedFileLength;
+  const repairsErrors = text.length <= limits.repairedFileLength;
   const canReuseBlocks =
     hasBlocks(previous) && previous.path === path && previous.repairsErrors === repairsErrors;
   const cache = new BlockCache(canReuseBlocks ? previous.blocks : [], repairsErrors);

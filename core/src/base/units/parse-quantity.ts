@@ -77,11 +77,8 @@ function tryParse<D extends DimensionName>(text: string, dimension: D): Quantity
 }
 
 /** Splits a multiplier off a unit: `k/s` gives 1000 and `/s`. Without a multiplier, `times` is 1. */
-function multiplierOf(
-  text: string,
-  { allowsMultiplier: isCounted }: Dimension,
-): { times: bigint; unitText: string } {
-  const times = isCounted && /^.\s*(?:\/|$)/.test(text) ? multipliers[text.charAt(0)] : undefined;
+function multiplierOf(text: string, { allowsMultiplier }: Dimension): { times: bigint; unitText: string } {
+  const times = allowsMultiplier && /^.\s*(?:\/|$)/.test(text) ? multipliers[text.charAt(0)] : undefined;
   return times === undefined ? { times: 1n, unitText: text } : { times, unitText: text.slice(1).trim() };
 }
 

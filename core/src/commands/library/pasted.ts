@@ -139,7 +139,7 @@ export function withPasted<T extends object>(
     );
   // These files are passed on unchanged. A dump that was only found nearby (`companion`) is left out, because it may
   // belong to another cluster.
-  const others = files.filter(
+  const unchangedFiles = files.filter(
     (file) =>
       file !== plan &&
       !(file.state && file.companion && inputFiles[files.indexOf(file)]?.companion) &&
@@ -148,8 +148,13 @@ export function withPasted<T extends object>(
   const importedFiles = wholeFiles(imported.result).filter(
     ({ path }) => !usesOriginalSql || path !== policiesPath,
   );
-  const { origins, notes } = assignPaths(importedFiles, { first, pasted, plan, others });
-  const answer = command([...origins.map(({ file }) => file), ...others]);
+  const { origins, notes } = assignPaths(importedFiles, {
+    firstPasted: first,
+    pasted,
+    plan,
+    others: unchangedFiles,
+  });
+  const answer = command([...origins.map(({ file }) => file), ...unchangedFiles]);
   if (!answer.ok) return { ok: false, problem: withOrigins(answer.problem, origins) };
   const result: T & { readonly warnings?: readonly string[] } = withOrigins(answer.result, origins);
   const warnings = [
@@ -205,7 +210,7 @@ function pathsOf(files: readonly InputFile[]): string {
 }
 
 interface UserFiles {
-  readonly first: Pasted;
+  readonly firstPasted: Pasted;
   readonly pasted: readonly Pasted[];
   readonly plan: InputFile | undefined;
   readonly others: readonly InputFile[];
@@ -215,10 +220,10 @@ interface UserFiles {
  * Gives each imported file a path next to the pasted output, so that the analysis joins them into one cluster. Returns
  * `origins`, which pairs each imported file with its source, and `notes` about omitted plan sections.
  */
-function assignPaths(importedFiles: readonly InputFile[], { first, pasted, plan, others }: UserFiles) {
+function assignPaths(importedFiles: readonly InputFile[], { firstPasted, pasted, plan, others }: UserFiles) {
   const sourceOf = (has: (part: Inventory) => unknown) => pasted.find(({ parts }) => parts.some(has))?.file;
   const mainSource =
-    sourceOf(({ nodes }) => nodes?.length) ?? sourceOf(({ dumps }) => dumps?.length) ?? first.file;
+    sourceOf(({ nodes }) => nodes?.length) ?? sourceOf(({ dumps }) => dumps?.length) ?? firstPasted.file;
   // A TiUP cluster takes its name from its file, so the file is named after the cluster.
   const name =
     pasted.flatMap(({ parts }) => parts.flatMap((part) => part.name ?? []))[0] ??

@@ -5,7 +5,7 @@ import { type Language, tr, translate } from '../../base/messages/message';
 import { absolute } from '../../base/text/tree/place';
 import { lineEnd, lineStart } from '../../base/text/yaml/lexical';
 import type { Analysis } from '../../check/analyse';
-import { documented } from '../../rules/documented';
+import { documentedRules } from '../../rules/documented';
 import { type Completion, completionOf, type Offer, valueOffer } from './offer';
 
 /** Matches a comment line up to the cursor, if its text may be the start of a directive. The group is that text. */
@@ -69,7 +69,7 @@ function directiveOffers(
 
 /** Offers `firstCodes`, and then the codes of all documented rules. */
 function codeOffers(firstCodes: readonly string[], language: Language): Offer[] {
-  const titleByCode = new Map(documented.map(({ code, title }) => [code, translate(title, language)]));
+  const titleByCode = new Map(documentedRules.map(({ code, title }) => [code, translate(title, language)]));
   return [...new Set([...firstCodes, ...titleByCode.keys()])].map((label) =>
     valueOffer(label, titleByCode.get(label)),
   );

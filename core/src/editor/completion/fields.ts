@@ -25,8 +25,8 @@ export function fieldOffers(
   fields: readonly Field[],
   server: ServerSection | undefined,
 ): Offer[] {
-  const { siblingKeys: present } = context.cursor;
-  const missingFields = fields.filter(({ name, managed }) => managed !== true && !present.includes(name));
+  const { siblingKeys } = context.cursor;
+  const missingFields = fields.filter(({ name, managed }) => managed !== true && !siblingKeys.includes(name));
   const instanceCounts = server === undefined ? undefined : instanceCountsByField(context, server);
   const rank = ({ name, required, deprecated }: Field) => {
     if (deprecated === true) return -1;

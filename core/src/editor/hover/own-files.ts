@@ -75,7 +75,7 @@ function innermostKeyInValue(
   if (resolved === undefined || !containsOffset(resolved, offset)) return undefined;
   if (resolved.kind === 'map') return innermostKeyInMap(resolved, node, offset);
   if (resolved.kind !== 'sequence') return undefined;
-  const item = resolved.items.find((one) => containsOffset(one, offset));
+  const item = resolved.items.find((candidate) => containsOffset(candidate, offset));
   return item === undefined || node.item === undefined
     ? undefined
     : innermostKeyInValue(item, node.item, offset);

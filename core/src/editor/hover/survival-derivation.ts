@@ -84,11 +84,11 @@ export function derivationOf(cluster: Description, result: SurviveResult, langua
 }
 
 /** Returns sentences on the placement: the replication settings if there is one plain rule, or else each rule. */
-function ruleLines({ ruleParts: parts, placed }: SurvivalModel, language: Language): readonly string[] {
+function ruleLines({ ruleParts, placed }: SurvivalModel, language: Language): readonly string[] {
   const format = formatIn(language);
-  const [firstPart, secondPart] = parts;
+  const [firstPart, secondPart] = ruleParts;
   if (firstPart === undefined || secondPart !== undefined || firstPart.rule.labelConstraints.length > 0) {
-    return parts.map(({ rule }) => `${render(ruleWords(rule), language)}${punctuation(language).stop}`);
+    return ruleParts.map(({ rule }) => `${render(ruleWords(rule), language)}${punctuation(language).stop}`);
   }
   const { locationLabels, isolationLevel } = firstPart.rule;
   return [
@@ -126,7 +126,7 @@ export function deriveFailure(
   for (const path of domains) {
     const domain = model.levels
       .flatMap((level) => level.domains)
-      .find((chanceTexts) => chanceTexts.path === path);
+      .find((candidate) => candidate.path === path);
     if (domain === undefined) return undefined;
     failedDomains.push(domain);
   }

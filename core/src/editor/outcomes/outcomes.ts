@@ -224,12 +224,12 @@ function nonStoreOutcomes(
 }
 
 /** Returns the state of a store whose disk figures are known. */
-function stateOf(store: SimulatedStore, lacksRoom: boolean): OutcomeState {
+function stateOf(store: SimulatedStore, hasRepairWarning: boolean): OutcomeState {
   const { before, after, fullAtMs } = store;
   if (after.state !== 'Up') return 'failed';
   if (fullAtMs !== null) return 'full';
   if (after.peers <= before.peers) return 'same';
-  return lacksRoom && diskFill(store, 'after') > nearlyFull ? 'filling' : 'grows';
+  return hasRepairWarning && diskFill(store, 'after') > nearlyFull ? 'filling' : 'grows';
 }
 
 /** Returns the state from peer counts only, for a store without meaningful disk figures. */

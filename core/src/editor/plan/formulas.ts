@@ -42,7 +42,9 @@ export function planCompletions(text: string, offset: number, language: Language
 /** Returns the hover at an offset of a plan, for a formula or an ordinary key. */
 export function planHover(parsed: ParsedFile, offset: number, language: Language): Hover | undefined {
   const formulas = asMap(find(asMap(parsed.documents[0]?.root), 'formulas')?.value);
-  const pair = (formulas === undefined ? [] : entries(formulas)).find((one) => containsOffset(one, offset));
+  const pair = (formulas === undefined ? [] : entries(formulas)).find((entry) =>
+    containsOffset(entry, offset),
+  );
   const formula = overridableFormulas().find(({ name }) => name === pair?.key.text);
   if (pair === undefined || formula === undefined)
     return planOrScenarioHover(parsed, offset, planTree, language);

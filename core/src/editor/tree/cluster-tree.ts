@@ -141,13 +141,15 @@ function podRow(pod: TopologyInstance, context: TreeContext): PartRow {
 function completeRow(
   row: Pick<PartRow, 'kind' | 'label' | 'children'>,
   instances: readonly TopologyInstance[],
-  domains: readonly string[],
+  domainPaths: readonly string[],
   details: readonly string[],
   context: TreeContext,
 ): PartRow {
   const down = instances.filter(({ id }) => context.down.has(id));
   const isAllDown = down.length === instances.length;
-  const fail = isAllDown ? undefined : domains.find((path) => resolveFailure(context.description, path).ok);
+  const fail = isAllDown
+    ? undefined
+    : domainPaths.find((path) => resolveFailure(context.description, path).ok);
   // Link the row to a store, because a store's entry has the labels that the row is named after.
   const linkedInstance = instances.find(({ role }) => role === 'tikv') ?? instances[0];
   const format = formatIn(context.language);
@@ -183,18 +185,18 @@ function completeRow(
 function lossText(
   children: readonly PartRow[],
   down: readonly TopologyInstance[],
-  count: number,
+  instanceCount: number,
   language: Language,
 ): string {
   const format = formatIn(language);
-  if (down.length === count) return format(messages.down);
+  if (down.length === instanceCount) return format(messages.down);
   const [affectedChild, secondAffectedChild] = children.filter(({ status }) => status !== undefined);
   if (affectedChild?.status === 'failed' && secondAffectedChild === undefined)
     return format(messages.oneDown, { name: affectedChild.label });
   const [firstDown, secondDown] = down;
   return firstDown !== undefined && secondDown === undefined
     ? format(messages.oneDown, { name: firstDown.id })
-    : format(messages.someDown, { down: down.length, count });
+    : format(messages.someDown, { down: down.length, count: instanceCount });
 }
 
 /** Returns the roles on a machine or in a Pod, with their states and disk fill from the dumps. */

@@ -288,10 +288,10 @@ export class RegionGroup {
   private assertLeaderSafety({ id, peer }: RunningPeer): void {
     const { log, term } = peer.node;
     const { confirmed } = this;
-    if ((this.leaders.get(term) ?? id) !== id) throw new Error('a term of Raft has one leader');
+    if ((this.leaders.get(term) ?? id) !== id) throw new Error('two Raft leaders were elected in one term');
     this.leaders.set(term, id);
     if (term >= confirmed.term && log.termAt(confirmed.index) !== confirmed.term)
-      throw new Error('a leader of Raft has every confirmed write');
+      throw new Error('the new Raft leader lacks a confirmed write');
     if (log.committed > confirmed.index)
       this.confirmed = { index: log.committed, term: log.termAt(log.committed) };
   }

@@ -56,8 +56,8 @@ export function drawSamples(
       if (unit === 'share' && end <= 1 && middle <= 1) return Math.min(1, value);
       return isIntegerCount ? Math.round(value) : value;
     });
-  const isConstant = ends.every((end) => typeof end === 'number');
-  return isConstant ? cachedColumn(`${name} ${unit} ${ends.join()}`, sampling, draw) : draw();
+  const hasFixedEnds = ends.every((end) => typeof end === 'number');
+  return hasFixedEnds ? cachedColumn(`${name} ${unit} ${ends.join()}`, sampling, draw) : draw();
 }
 
 /**

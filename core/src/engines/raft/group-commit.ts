@@ -25,17 +25,17 @@ export function groupMajorityIndex(acks: readonly Ack[], groups: CommitGroups): 
   // `match` is the last index that a voter has acknowledged.
   const fastestFirst = [...acks].sort((one, other) => other.match - one.match);
   // The slowest voter of the fastest majority. Its index is the one that plain Raft would commit.
-  const quorum = fastestFirst[majority(acks.length) - 1] ?? { id: 0, match: 0 };
-  let firstGroup = groups.get(quorum.id) ?? 0;
+  const quorumVoter = fastestFirst[majority(acks.length) - 1] ?? { id: 0, match: 0 };
+  let firstGroup = groups.get(quorumVoter.id) ?? 0;
   let allGrouped = true;
   // The fastest voter of a second group limits the index.
   for (const { id, match } of fastestFirst) {
     const voterGroup = groups.get(id) ?? 0;
     if (voterGroup === 0) allGrouped = false;
     else if (firstGroup === 0) firstGroup = voterGroup;
-    else if (voterGroup !== firstGroup) return { index: Math.min(match, quorum.match), byGroups: true };
+    else if (voterGroup !== firstGroup) return { index: Math.min(match, quorumVoter.match), byGroups: true };
   }
-  const index = allGrouped ? quorum.match : (fastestFirst.at(-1)?.match ?? 0);
+  const index = allGrouped ? quorumVoter.match : (fastestFirst.at(-1)?.match ?? 0);
   return { index, byGroups: false };
 }
 

@@ -29,8 +29,8 @@ function install(node: RaftNode, snapshot: Snapshot): boolean {
   const { requestedSnapshot } = node.extras;
   // A follower can request a snapshot to repair its data. `requestedSnapshot` is the minimum index that it asked for,
   // or 0. The follower installs such a snapshot even if it already has the entries.
-  const wanted = requestedSnapshot !== 0 && index >= requestedSnapshot;
-  if (index < log.committed || (index === log.committed && !wanted)) return false;
+  const isRequested = requestedSnapshot !== 0 && index >= requestedSnapshot;
+  if (index < log.committed || (index === log.committed && !isRequested)) return false;
   const configuration = restoreConfiguration(confState);
   // A string is the reason why the snapshot's membership is invalid.
   if (typeof configuration === 'string') {
@@ -41,7 +41,7 @@ function install(node: RaftNode, snapshot: Snapshot): boolean {
     observer?.({ id, kind: 'snapshot-without-self', committed: log.committed, index, term });
     return false;
   }
-  if (!wanted && log.matches(index, term)) {
+  if (!isRequested && log.matches(index, term)) {
     const { committed, lastIndex, lastTerm } = log;
     observer?.({ id, kind: 'fast-forwarded', committed, lastIndex, lastTerm, index, term });
     log.commitTo(index);

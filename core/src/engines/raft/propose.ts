@@ -25,7 +25,7 @@ export function leaderPropose(
     return StepResult.ProposalDropped;
   }
   const entries = proposals.some(({ change }) => change !== null)
-    ? proposals.map((proposal, at) => admitProposal(node, leadership, proposal, at))
+    ? proposals.map((proposal, batchIndex) => admitProposal(node, leadership, proposal, batchIndex))
     : proposals;
   if (!appendEntries(node, leadership, entries)) return StepResult.ProposalDropped;
   broadcastAppend(node, leadership);
@@ -36,12 +36,12 @@ export function leaderPropose(
  * Returns the entry to append for a proposal. Marks a valid membership change as pending, and replaces an invalid
  * change with an empty entry.
  */
-function admitProposal(node: RaftNode, leadership: Leadership, proposal: Entry, at: number): Entry {
+function admitProposal(node: RaftNode, leadership: Leadership, proposal: Entry, batchIndex: number): Entry {
   const { change, type } = proposal;
   if (change === null) return proposal;
   const objection = objectionTo(node, leadership, change);
   if (objection === undefined || !node.settings.validateConfChanges) {
-    leadership.pendingConfIndex = node.log.lastIndex + at + 1;
+    leadership.pendingConfIndex = node.log.lastIndex + batchIndex + 1;
     return proposal;
   }
   node.settings.observer?.({

@@ -51,8 +51,8 @@ export function stepTrusted(node: RaftNode, message: Message): StepResult {
   }
   // Term 0 marks a message that is valid in any term.
   if (term !== 0) {
-    if (term < node.term) return stepOld(node, message);
-    if (term > node.term && !enterTerm(node, message)) return StepResult.Ok;
+    if (term < node.term) return handleOlderTerm(node, message);
+    if (term > node.term && !handleNewerTerm(node, message)) return StepResult.Ok;
   }
   if (type === MessageType.Vote || type === MessageType.PreVote) {
     answerVote(node, message);
@@ -67,7 +67,7 @@ export function stepTrusted(node: RaftNode, message: Message): StepResult {
  * be ignored. This happens to a vote request during the current leader's lease, unless the request is part of a leader
  * transfer.
  */
-function enterTerm(node: RaftNode, message: Message): boolean {
+function handleNewerTerm(node: RaftNode, message: Message): boolean {
   const { type, from, term } = message;
   const isVote = type === MessageType.Vote || type === MessageType.PreVote;
   if (isVote && message.context !== campaignTransfer && inLease(node)) {
@@ -101,7 +101,7 @@ function reportIgnoredVote(node: RaftNode, message: Message): void {
  * Handles a message from an older term. A stale pre-vote is refused, and most other messages are dropped. Source:
  * etcd-io/raft raft.go, Step.
  */
-function stepOld(node: RaftNode, message: Message): StepResult {
+function handleOlderTerm(node: RaftNode, message: Message): StepResult {
   const { checkQuorum, preVote, observer } = node.settings;
   const { type, from } = message;
   if ((checkQuorum || preVote) && (type === MessageType.Heartbeat || type === MessageType.App)) {

@@ -53,7 +53,7 @@ const messages = {
  * The length of the simulation. It covers the return of service, but not the repair, which is slow to simulate. The
  * `size` command has already checked that the disks have room for the repair.
  */
-const untilMs = 5 * 60_000;
+const simulationLengthMs = 5 * 60_000;
 
 /**
  * Checks the files of a design, and returns them with their analysis, or the first reason to refuse them. `knownCodes`
@@ -125,7 +125,7 @@ export function* acceptOrRefuse(
   if (blockingFinding?.code.startsWith('resources/'))
     return { ...refusalOf(blockingFinding), ...memoryShortage };
   if (memoryShortage !== undefined) return { cause: 'machine', reason: sizingHeadline, ...memoryShortage };
-  const survivalRefusal = wish.isTrial ? undefined : yield* missedSurvival(cluster);
+  const survivalRefusal = wish.isTrial ? undefined : yield* checkSurvival(cluster);
   if (survivalRefusal !== undefined) return survivalRefusal;
   // If the simulation recovers too late, report that first. The findings and the verdict of `size` only estimate the
   // recovery time.
@@ -173,7 +173,7 @@ function memoryShortageOf(
 }
 
 /** Returns a refusal if the cluster misses `objectives.survive`, or if unknown locations leave that undecided. */
-function* missedSurvival(cluster: Description): Steps<Refused | undefined> {
+function* checkSurvival(cluster: Description): Steps<Refused | undefined> {
   const [judged] = yield* withoutProgress(
     judgingObjectives(cluster, 0, { only: ['survive'], depth: 'sample' }),
   );
@@ -201,7 +201,7 @@ function* simulateWorst(cluster: Description, wish: Wish): Steps<Design['simulat
   if (failure === undefined) return missesRto ? { cause: 'rto', reason: rto.message } : null;
   const { language } = wish.options;
   const run = yield* withoutProgress(
-    simulating(cluster, { fail: failure, how: 'crash', untilMs, seed: 1, language }),
+    simulating(cluster, { fail: failure, how: 'crash', untilMs: simulationLengthMs, seed: 1, language }),
   );
   if (!run.ok) return { cause: 'other', reason: run.problem };
   const { verdict, client } = run.result;

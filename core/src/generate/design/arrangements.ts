@@ -7,9 +7,9 @@ import { groupBy } from '../../base/collections/maps';
 import { spareMembers } from '../../base/facts/majority';
 import { atLeast, newestLts } from '../../base/facts/versions';
 import type { PlannedZone } from '../../input/formats/plan/plan';
-import { askedCompanions } from '../../model/sizing/companions';
+import { requestedCompanions } from '../../model/sizing/companions';
 import { hasTiFlashTables } from '../../model/sizing/subject';
-import { replicas } from '../new/wishes';
+import { defaultCopies } from '../new/wishes';
 import { exampleZones, sitesInOrder } from './application-zone';
 import type { Role } from './catalogue';
 import { mayShare } from './sharing';
@@ -64,7 +64,7 @@ export function spreadLevel(wish: Wish): Arrangement['level'] | undefined {
 export function domainsOf(wish: Wish, level: Arrangement['level']): readonly Domain[] {
   const sites = sitesInOrder(wish);
   if (sites.length === 0)
-    return exampleZones(wish, level === 'host' ? 1 : replicas).map((zone, index) => ({
+    return exampleZones(wish, level === 'host' ? 1 : defaultCopies).map((zone, index) => ({
       zone,
       ...(level === 'region' && { region: `r${index + 1}` }),
     }));
@@ -80,7 +80,7 @@ export function domainsOf(wish: Wish, level: Arrangement['level']): readonly Dom
   return (
     usableRegions
       .toSorted((a, b) => b.length - a.length)
-      .find((regionSites) => regionSites.length >= replicas) ?? sites
+      .find((regionSites) => regionSites.length >= defaultCopies) ?? sites
   );
 }
 
@@ -93,12 +93,12 @@ export function arrangementsOf(wish: Wish, replicaCounts: readonly number[]): Ar
   const domains = level === 'rack' ? racksOf(wish) : domainsOf(wish, level).slice(0, maxDomains);
   const domainCounts = domains
     .map((_, index) => index + 1)
-    .filter((count) => level === 'host' || count >= replicas);
+    .filter((count) => level === 'host' || count >= defaultCopies);
   const tiflashSetups = tiflashOf(wish).map((tiflash) => ({ tiflash }));
   const variants = [{}, ...(mayShare(wish, 'pd') ? [{ isPdShared: true }] : [])].flatMap((variant) =>
     tiflashSetups.length === 0 ? [variant] : tiflashSetups.map((one) => ({ ...variant, ...one })),
   );
-  const companions = askedCompanions(wish.plan);
+  const companions = requestedCompanions(wish.plan);
   return replicaCounts.flatMap((replicaCount) =>
     domainCounts.flatMap((count) =>
       variants.map((variant) => ({
@@ -115,7 +115,7 @@ export function arrangementsOf(wish: Wish, replicaCounts: readonly number[]): Ar
 /** Returns three racks in the first zone. */
 function racksOf(wish: Wish): Domain[] {
   return domainsOf(wish, 'host').flatMap((site) =>
-    Array.from({ length: replicas }, (_, index) => ({ ...site, rack: `rack${index + 1}` })),
+    Array.from({ length: defaultCopies }, (_, index) => ({ ...site, rack: `rack${index + 1}` })),
   );
 }
 

@@ -15,7 +15,7 @@ import type { NewFiles, StarterOptions } from '../new/begin';
 import { defaultTopologyNames } from '../new/files';
 import { exampleZone } from '../new/layout';
 import { questions } from '../new/questions';
-import { replicas } from '../new/wishes';
+import { defaultCopies } from '../new/wishes';
 import { designNewCluster } from './new-cluster';
 import { readWish } from './wish';
 
@@ -39,7 +39,7 @@ export type CountedStart =
  * Returns the files of the cheapest design on generic machines. Returns undefined if the caller should ask the usual
  * questions of `new` instead.
  */
-export function countedStart(
+export function startFromDesign(
   answers: Answers & { readonly qps?: string },
   { language, name }: StarterOptions,
 ): CountedStart | undefined {
@@ -56,7 +56,7 @@ export function countedStart(
   if (!platform.ok) return { flag: 'platform', problem: platform.problem };
   const zones = readZones(answers.zones ?? questions.zones({}).suggested, machines);
   if (!zones.ok) return { flag: 'zones', problem: zones.problem };
-  const hasEnoughZones = zones.result.count >= replicas;
+  const hasEnoughZones = zones.result.count >= defaultCopies;
   // The search spreads Pods over at least three named zones. In a cluster without these zones, they would stay
   // Pending.
   if (platform.result === 'kubernetes' && !hasEnoughZones) return withoutDesign(messages.zones);
@@ -71,7 +71,7 @@ export function countedStart(
   } = zones.result;
   // Without `sites`, a design uses three zones with example names, so `sites` is needed only for more zones or for
   // given names.
-  const needsSites = hasEnoughZones && (count > replicas || zones.result.given !== undefined);
+  const needsSites = hasEnoughZones && (count > defaultCopies || zones.result.given !== undefined);
   const planText = needsSites ? `sites: ${flowText(zoneNames.map((zone) => ({ zone })))}\n` : '';
   const wish = readWish(
     { path: 'new.plan.yaml', text: planText },

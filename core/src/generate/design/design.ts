@@ -5,7 +5,7 @@
  */
 
 import { speedNotes } from '../../answers/conditions/disk-speed';
-import { futureCount, holdingShareOf, runsOutOf, shortagesOf } from '../../answers/size/futures';
+import { firstShortageOf, futureCount, holdingShareOf, shortagesOf } from '../../answers/size/futures';
 import { sizeAssumptions } from '../../answers/size/size';
 import { type Message, message, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
@@ -104,7 +104,7 @@ function readTask(plan: InputFile | undefined, options: DesignOptions): Result<T
   if (workload.data === undefined && !workload.tables.some(({ rows, row }) => rows && row))
     return { ok: false, problem: message(messages.noData) };
   if (todaysCluster !== undefined) {
-    const flag = sizeFlags.find((one) => options.flags?.[one] !== undefined);
+    const flag = sizeFlags.find((flagName) => options.flags?.[flagName] !== undefined);
     if (flag !== undefined && wishResult.result.plan.observed.storeUsed !== undefined) {
       const problem = wishResult.result.problemAt(
         ({ observed }) => observed.storeUsed?.at,
@@ -183,7 +183,7 @@ function* searchDesigns(task: Task): Steps<Designed> {
     ...(yield* resultOf(task, cheapest, recommended)),
     guesses: weighedGuesses.map(({ guess }) => guess),
   };
-  const files = [...new Set([cheapest, recommended])].map((one) => one.files);
+  const files = [...new Set([cheapest, recommended])].map((found) => found.files);
   if (!onlyCheapest) yield new Preview(earlyResult);
   yield 0.6;
   const rejected = rejectedOf(wish, [
@@ -195,7 +195,9 @@ function* searchDesigns(task: Task): Steps<Designed> {
   const designs = [...earlyResult.designs, ...(safer ? [yield* designOf('safer', task, safer)] : [])];
   if (safer) yield new Preview({ ...earlyResult, designs });
   yield 0.85;
-  const suggestions = isSound(wish, recommended) ? [] : yield* waysToSound(task, cheapest, soundAttempt);
+  const suggestions = isSound(wish, recommended)
+    ? []
+    : yield* changesForSoundDesign(task, cheapest, soundAttempt);
   // The offers are notes on further options: cheaper layouts for a small workload, and reads from the replica in
   // TiDB's own zone.
   const offers = [
@@ -226,7 +228,11 @@ function* searchDesigns(task: Task): Steps<Designed> {
  * Returns changes to the wish that make a sound design possible. `attempt` is the result of the search without these
  * changes.
  */
-function waysToSound({ wish, search }: Task, cheapest: FoundDesign, attempt: Attempt): Steps<Message[]> {
+function changesForSoundDesign(
+  { wish, search }: Task,
+  cheapest: FoundDesign,
+  attempt: Attempt,
+): Steps<Message[]> {
   // Turns a design whose machines are unfit into a rejection.
   const requireFitMachines = (variant: Wish, tried: Attempt): Attempt => {
     const [gradeProblem] = tried.found ? unacceptedGradeProblems(variant, tried.found) : [];
@@ -345,7 +351,7 @@ function* designOf(name: Design['name'], { wish, search }: Task, found: FoundDes
     shortages: shortagesOf(cluster, horizon),
     isForProduction: gradeProblemsOf(wish, found).length === 0,
     risks: [...new Set(risksOf(wish, found).map((risk) => render(risk, language)))],
-    runsOut: runsOutOf(cluster, horizon),
+    runsOut: firstShortageOf(cluster, horizon),
     purchases: yield* purchasesOf(wish, found, search),
     ...computeCacheOf(cluster, horizon),
     durations: durationsOf(cluster, horizon),

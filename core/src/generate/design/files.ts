@@ -15,7 +15,7 @@ import { evenShare, exampleAddress, type Layout } from '../new/layout';
 import { explanationLines } from '../new/messages';
 import { bucketPolicy, isOnS3, policyFileName } from '../new/tiflash-s3';
 import { versionOf } from './arrangements';
-import { readsClose } from './bill/close-reads';
+import { usesCloseReads } from './bill/close-reads';
 import { type Candidate, type Choice, choicesOf, nodeGroupsOf } from './candidate';
 import type { Role } from './catalogue';
 import { leaderFiles } from './leaders';
@@ -65,7 +65,7 @@ export function candidateFiles(
       'objectives.survive': survivedLevelOf(wish),
       'objectives.budget': undefined,
       ...(!layout.hasZones && { 'workload.zone': undefined }),
-      ...(!layout.hasZones && readsClose(wish) && { 'workload.replicaRead': undefined }),
+      ...(!layout.hasZones && usesCloseReads(wish) && { 'workload.replicaRead': undefined }),
       catalogue: undefined,
       sharing: undefined,
       environment: undefined,
@@ -150,7 +150,7 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
     machines: machines.map((machine, index) => ({ ...machine, monitoring: index === monitoringIndex })),
     zones: [...new Set(domains.map(({ zone }) => zone))],
     hasZones: level === 'zone' || level === 'region',
-    readsClose: readsClose(wish),
+    readsClose: usesCloseReads(wish),
     isShared: false,
     stores: nodes.tikv.count,
     copies: replicas,

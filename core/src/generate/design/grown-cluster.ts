@@ -27,7 +27,7 @@ import { type Description, describeCluster } from '../../model/description/descr
 import { domainOf } from '../../model/description/nodes';
 import type { DesignNodes } from '../../model/results/design-result';
 import type { Need } from '../../model/results/size-result';
-import { askedCompanions } from '../../model/sizing/companions';
+import { requestedCompanions } from '../../model/sizing/companions';
 import { componentNames, componentOf, instancesOf, roleOf } from '../../model/sizing/components';
 import { chooseCluster } from '../../workspace/choose-cluster';
 import { changedFiles, type InputFile } from '../../workspace/files';
@@ -121,7 +121,7 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
     rejected: [{ cause, what, reason }],
   });
   // Returns today's files plus the new plan. The plan gets `prices`, and loses the keys that only `design` reads.
-  const filesWith = (prices: Readonly<Record<string, string | undefined>>) => {
+  const filesWithPrices = (prices: Readonly<Record<string, string | undefined>>) => {
     const lines = planLines(wish.plan.root, {
       ...newCompanionHardware(wish, today.cluster),
       ...prices,
@@ -133,7 +133,7 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
     });
     return [...today.files, { path: fileNames.plan, text: `${lines.join('\n')}\n` }];
   };
-  const todaysDescription = describeFiles(filesWith({}));
+  const todaysDescription = describeFiles(filesWithPrices({}));
   if (todaysDescription === undefined) return reject('other', message(messages.cannotAdd));
   const orders = ordersOf(todaysDescription, wish.options.horizon, wish.reserve?.(todaysDescription.demand));
   yield;
@@ -146,10 +146,12 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   const prices = [...machines].flatMap(([component, machine]) =>
     machine.price === undefined ? [] : [[`prices.${roleOf(component)}`, priceText(machine)] as const],
   );
-  const startFiles = filesWith(Object.fromEntries(prices));
-  const shortOrders = orders.filter((order) => order.short !== null);
+  const startFiles = filesWithPrices(Object.fromEntries(prices));
+  const ordersWithShortage = orders.filter((order) => order.short !== null);
   const edits =
-    shortOrders.length === 0 ? [] : addNodes(describeFiles(startFiles) ?? todaysDescription, shortOrders);
+    ordersWithShortage.length === 0
+      ? []
+      : addNodes(describeFiles(startFiles) ?? todaysDescription, ordersWithShortage);
   if (edits === undefined) return reject('other', message(messages.cannotAdd));
   const checked = checkEdits(
     edits,
@@ -175,7 +177,7 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
       return reject('stock', message(messages.stock, { count, machine: name, available }));
   }
   const allowedZones = wish.plan.sites.map(({ zone }) => zone.toLowerCase());
-  const forbiddenZone = shortOrders
+  const forbiddenZone = ordersWithShortage
     .flatMap(({ add }) => add.flatMap(({ labels }) => Object.entries(labels)))
     .find(
       ([key, value]) => isZone(key) && allowedZones.length > 0 && !allowedZones.includes(value.toLowerCase()),
@@ -196,7 +198,7 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   const notes = [
     ...(wish.plan.observed.storeUsed === undefined ? [] : [message(messages.measured)]),
     message(messages.alike),
-    ...(shortOrders.some(({ component, present }) => component === 'tiproxy' && present === 0)
+    ...(ordersWithShortage.some(({ component, present }) => component === 'tiproxy' && present === 0)
       ? [message(messages.graceful, { seconds: gracefulSeconds })]
       : []),
     ...(wish.plan.sharing.length === 0 ? [] : [message(messages.notShared)]),
@@ -210,7 +212,7 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
  * cheapest machine with the advised cores.
  */
 function newCompanionHardware({ plan, machines }: Wish, cluster: Cluster): Record<string, string> {
-  const newCompanions = askedCompanions(plan).filter(
+  const newCompanions = requestedCompanions(plan).filter(
     (role) => instancesOf(cluster, role).length === 0 && !plan.hardware.has(role),
   );
   return Object.fromEntries(
@@ -241,14 +243,14 @@ function machineLike(
   const role = roleOf(component);
   // Sizes may be rounded, or written in decimal or binary units, so they may differ by a tenth.
   const isNear = (a: number, b: number) => Math.abs(a - b) <= 0.1 * b;
-  const isLike = (one: CatalogueMachine) =>
-    one.cpuCores === each.cores && isNear(one.memoryBytes, each.memoryBytes);
+  const isLike = (machine: CatalogueMachine) =>
+    machine.cpuCores === each.cores && isNear(machine.memoryBytes, each.memoryBytes);
   const [matchingMachine] = (plan.catalogue.length > 0 || hasPrices({ machines }) ? machines : [])
     .filter(
-      (one) =>
-        mayRun(one, role) &&
-        (isLike(one) || (isPod && isLike(podShareOf(one)))) &&
-        (role === 'tidb' || role === 'pd' || role === 'tiproxy' || isNear(one.diskBytes, each.diskBytes)),
+      (machine) =>
+        mayRun(machine, role) &&
+        (isLike(machine) || (isPod && isLike(podShareOf(machine)))) &&
+        (role === 'tidb' || role === 'pd' || role === 'tiproxy' || isNear(machine.diskBytes, each.diskBytes)),
     )
     .sort((a, b) => costOf(a) - costOf(b));
   const price = (plan.prices.nodes.get(role) ?? plan.prices.nodes.get('node'))?.value.mid;

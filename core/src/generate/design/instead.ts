@@ -13,7 +13,7 @@ import type { Steps } from '../../base/steps';
 import { flowText, stringText } from '../../base/text/edit/render';
 import { printNumber } from '../../base/units/print';
 import { backupSheet } from '../../model/capacity/durations';
-import { replicas } from '../new/wishes';
+import { defaultCopies } from '../new/wishes';
 import { exampleZones } from './application-zone';
 import { domainsOf } from './arrangements';
 import { type Attempt, costMessage, type FoundDesign, type Rejection, type Search } from './attempt';
@@ -58,17 +58,17 @@ interface Loosened {
  * as a host instead of a zone.
  */
 export function* suggestWishChanges(wish: Wish, attempt: Attempt, search: Search): Steps<Message[]> {
-  const atLowerLevel = lowerLevel(wish);
+  const atLowerLevel = withSmallerFailure(wish);
   const found = atLowerLevel && (yield* search(atLowerLevel.wish)).found;
   const suggestions = [
-    ...(yield* withNearLeaders(wish, attempt, search)),
-    ...(yield* withLowestLatency(wish, attempt, search)),
-    ...(yield* withLessTraffic(wish, attempt, search)),
-    ...(yield* withSlowerRestore(wish, search)),
+    ...(yield* suggestNearLeaders(wish, attempt, search)),
+    ...(yield* suggestLowestLatency(wish, attempt, search)),
+    ...(yield* suggestCloseReads(wish, attempt, search)),
+    ...(yield* suggestSlowerRestore(wish, search)),
     ...(yield* loosen(wish, attempt, search, [], messages.designCost)),
   ];
   return [
-    ...(suggestions.length > 0 ? suggestions : yield* withFewerQueries(wish, attempt, search)),
+    ...(suggestions.length > 0 ? suggestions : yield* suggestFewerQueries(wish, attempt, search)),
     ...(atLowerLevel && found ? [suggestionFor(found, [atLowerLevel])] : []),
   ];
 }
@@ -85,7 +85,11 @@ export function suggestChangesForSoundDesign(wish: Wish, attempt: Attempt, searc
 const loadSteps = 20;
 
 /** Suggests the highest QPS that one cluster can carry, if PD or the largest machine is the limit. */
-function* withFewerQueries(wish: Wish, { rejected: [blocker] }: Attempt, search: Search): Steps<Message[]> {
+function* suggestFewerQueries(
+  wish: Wish,
+  { rejected: [blocker] }: Attempt,
+  search: Search,
+): Steps<Message[]> {
   const qps = wish.plan.workload.qps?.value;
   if (qps === undefined || (blocker?.cause !== 'load' && blocker?.cause !== 'machine')) return [];
   const lowered = (steps: number) => {
@@ -107,7 +111,7 @@ function* withFewerQueries(wish: Wish, { rejected: [blocker] }: Attempt, search:
 }
 
 /** Suggests keeping the leaders in the application's zone. That saves most round trips, so the plan's p99 may be met. */
-function* withNearLeaders(wish: Wish, { rejected: [blocker] }: Attempt, search: Search): Steps<Message[]> {
+function* suggestNearLeaders(wish: Wish, { rejected: [blocker] }: Attempt, search: Search): Steps<Message[]> {
   const { workload, sites } = wish.plan;
   // `--from` writes no placement rules, so it cannot move the leaders.
   if (blocker?.cause !== 'p99' || workload.zone !== undefined || wish.options.from) return [];
@@ -123,7 +127,11 @@ function* withNearLeaders(wish: Wish, { rejected: [blocker] }: Attempt, search: 
  * Suggests the lowest `objectives.p99` that the search reached by adding nodes. That latency may need many more nodes
  * than the cheapest design has.
  */
-function* withLowestLatency(wish: Wish, { rejected: [blocker] }: Attempt, search: Search): Steps<Message[]> {
+function* suggestLowestLatency(
+  wish: Wish,
+  { rejected: [blocker] }: Attempt,
+  search: Search,
+): Steps<Message[]> {
   const ms = Math.ceil(blocker?.lowestMs ?? Number.POSITIVE_INFINITY);
   if (!Number.isFinite(ms)) return [];
   const slower = withPlanChanges(wish, { 'objectives.p99': `${ms} ms` });
@@ -137,7 +145,7 @@ function* withLowestLatency(wish: Wish, { rejected: [blocker] }: Attempt, search
  * Suggests close reads (reads from the replica in TiDB's own zone) if the budget is exceeded. If close reads alone do
  * not meet the budget, it suggests them together with a higher budget, provided that they pay off.
  */
-function* withLessTraffic(wish: Wish, { rejected: [blocker] }: Attempt, search: Search): Steps<Message[]> {
+function* suggestCloseReads(wish: Wish, { rejected: [blocker] }: Attempt, search: Search): Steps<Message[]> {
   const closeReadsWish = blocker?.cause === 'budget' ? withCloseReads(wish) : undefined;
   if (closeReadsWish === undefined) return [];
   const closeReadsChange = { wish: closeReadsWish, changes: () => [message(messages.closeReads)] };
@@ -161,7 +169,7 @@ function* withLessTraffic(wish: Wish, { rejected: [blocker] }: Attempt, search: 
  * Suggests the shortest `objectives.restore` that a design meets, as a round number. The upper bound is the restore
  * time of the design that is found without this objective.
  */
-function* withSlowerRestore(wish: Wish, search: Search): Steps<Message[]> {
+function* suggestSlowerRestore(wish: Wish, search: Search): Steps<Message[]> {
   const goalMs = wish.plan.objectives.restore?.value.mid;
   if (goalMs === undefined) return [];
   const withRestoreTime = (time: string | undefined) => withPlanChanges(wish, { 'objectives.restore': time });
@@ -263,7 +271,7 @@ function withoutLimit(wish: Wish, cause: Rejection['cause']): Loosened | undefin
     case 'sites':
       return withThreeSites(wish);
     case 'stock':
-      return withoutStock(wish);
+      return withUnlimitedStock(wish);
     case 'machine':
       if (wish.plan.catalogue.length === 0 && !hasPrices(wish)) return undefined;
       return {
@@ -283,7 +291,7 @@ function p99Ms({ cluster }: FoundDesign): number {
 function withThreeSites(wish: Wish): Loosened {
   const level = survivedLevelOf(wish) === 'region' ? 'region' : 'zone';
   const domains = domainsOf(wish, level);
-  const addedDomains = Array.from({ length: replicas - domains.length }, (_, index) => {
+  const addedDomains = Array.from({ length: defaultCopies - domains.length }, (_, index) => {
     const name = `another-${'abc'.charAt(index)}`;
     return { zone: name, region: level === 'region' ? name : domains[0]?.region };
   });
@@ -297,7 +305,7 @@ function withThreeSites(wish: Wish): Loosened {
 }
 
 /** Returns the wish with no limit on how many machines of each type are available. */
-function withoutStock(wish: Wish): Loosened {
+function withUnlimitedStock(wish: Wish): Loosened {
   return {
     wish: { ...wish, machines: wish.machines.map(({ available: _, ...machine }) => machine) },
     changes: ({ design }) =>
@@ -313,14 +321,14 @@ function withoutStock(wish: Wish): Loosened {
  * Returns the wish with a smaller failure to survive: a zone or a host instead of a region, or a host instead of a
  * zone. Returns undefined for any other level.
  */
-function lowerLevel(wish: Wish): Loosened | undefined {
+function withSmallerFailure(wish: Wish): Loosened | undefined {
   const wanted = survivedLevelOf(wish);
   if (wanted !== 'region' && wanted !== 'zone') return undefined;
   // Fall back from a region to a zone only if there are three zones in one region. Zones in different regions are as
   // far apart as those regions, so surviving such a zone is no easier.
   const areZonesInOneRegion = new Set(domainsOf(wish, 'zone').map(({ region }) => region)).size === 1;
   const level =
-    wanted === 'region' && areZonesInOneRegion && domainsOf(wish, 'zone').length >= replicas
+    wanted === 'region' && areZonesInOneRegion && domainsOf(wish, 'zone').length >= defaultCopies
       ? 'zone'
       : 'host';
   return {

@@ -194,7 +194,7 @@ export class MachineSearch {
    * Corrects a machine's count after a check of the whole cluster has shown that it is too low. An infinite `count`
    * rules the machine out.
    */
-  correct(machine: CatalogueMachine, count: number, reason: Message): void {
+  correctCount(machine: CatalogueMachine, count: number, reason: Message): void {
     const hardware = this.hardwareOf(machine);
     // For PD, the new count is also a lower bound for smaller machines. For other roles it is not: a store may be
     // refused for being too large, which says nothing about smaller stores.

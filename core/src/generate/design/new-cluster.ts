@@ -156,7 +156,7 @@ export function* designNewCluster(wish: Wish, replicaCounts: readonly number[] =
     if (budgetProblem !== undefined)
       return finish(undefined, [{ cause: 'budget', what: proposer.what, reason: budgetProblem }]);
     const verdict = yield* acceptOrRefuse(candidateFiles(wish, last.candidate), wish);
-    if (!('cause' in verdict)) return finish(foundOf(wish, last, verdict));
+    if (!('cause' in verdict)) return finish(toFoundDesign(wish, last, verdict));
     const isCorrected = refusals < maxRefusals && applyRefusal(wish, proposer, last, verdict);
     best.last = isCorrected
       ? yield* proposer.propose()
@@ -183,7 +183,7 @@ function applyRefusal(wish: Wish, proposer: Proposer, { candidate }: Proposal, r
   }
   for (const { role: chosenRole, machine } of choicesOf(candidate)) {
     const count = minCounts.get(chosenRole);
-    if (count !== undefined) proposer.searchOf(chosenRole).correct(machine, count, reason);
+    if (count !== undefined) proposer.searchOf(chosenRole).correctCount(machine, count, reason);
     if (chosenRole === role && memoryBytes !== undefined)
       proposer.searchOf(chosenRole).requireMemory(memoryBytes, reason);
   }
@@ -209,7 +209,7 @@ function podNote({ nodes }: Candidate): Message {
 }
 
 /** Returns the design for an accepted proposal, with notes on what it ignores or assumes. */
-function foundOf(wish: Wish, { candidate }: Proposal, accepted: Accepted): FoundDesign {
+function toFoundDesign(wish: Wish, { candidate }: Proposal, accepted: Accepted): FoundDesign {
   const { domains, replicas, tiflash } = candidate;
   const hasAnalytics = wish.plan.workload.analytics.length > 0;
   const hasPods = wish.options.platform === 'kubernetes';

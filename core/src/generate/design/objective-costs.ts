@@ -19,7 +19,7 @@ const messages = {
   restore: tr('A restore within {time}: {price}'),
   free: tr('no extra cost'),
   traffic: tr('traffic between zones'),
-  larger: tr('other machines'),
+  otherMachines: tr('other machines'),
 };
 
 /** Returns the cost of each objective in the plan. Skips an objective if the search finds no design to compare with. */
@@ -60,12 +60,12 @@ function costOf(
   const share = costPerMonth === 0 ? 0 : costPerMonth / baseline.costPerMonth;
   const extraNodes = [...new Set(design.nodes.map(({ component }) => component))].flatMap((component) => {
     const countIn = ({ nodes }: FoundDesign['design']) =>
-      sum(nodes.map((one) => (one.component === component ? one.count : 0)));
+      sum(nodes.map((group) => (group.component === component ? group.count : 0)));
     const count = countIn(design) - countIn(baseline);
     return count === 0 || costPerMonth === 0 ? [] : [{ component, count }];
   });
   const machinesOf = ({ nodes }: FoundDesign['design'], component: Component) =>
-    nodes.flatMap((one) => (one.component === component ? one.machine : [])).join();
+    nodes.flatMap((group) => (group.component === component ? group.machine : [])).join();
   // A difference in the number of nodes is named only if both designs use the same machine for the component.
   const hasSameMachine = (component: Component) =>
     machinesOf(design, component) === machinesOf(baseline, component);
@@ -73,7 +73,9 @@ function costOf(
     ...extraNodes.flatMap(({ component, count }) =>
       count > 0 && hasSameMachine(component) ? `+${count} ${componentNames[component]}` : [],
     ),
-    ...(design.nodes.every(({ component }) => hasSameMachine(component)) ? [] : [format(messages.larger)]),
+    ...(design.nodes.every(({ component }) => hasSameMachine(component))
+      ? []
+      : [format(messages.otherMachines)]),
     ...(costIn(design, 'traffic') > costIn(baseline, 'traffic') + 0.5 ? [format(messages.traffic)] : []),
     `+${render(printShare(Math.max(0.01, share), 'rough'), wish.options.language)}`,
   ];

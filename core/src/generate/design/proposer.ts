@@ -57,7 +57,7 @@ export class Proposer {
   readonly roles: readonly Role[];
   private readonly searches = new Map<string, MachineSearch>();
   /** The number of steps by which the CPU limit was reduced for the last proposal. */
-  private step = 0;
+  private cpuReductionSteps = 0;
 
   constructor(
     private readonly wish: Wish,
@@ -75,7 +75,7 @@ export class Proposer {
   *propose(): Steps<Proposal | Rejection> {
     const { wish, what } = this;
     const atFullLimit = yield* this.cheapest(0);
-    if (atFullLimit === undefined) return yield* this.shortage();
+    if (atFullLimit === undefined) return yield* this.whyNoCandidate();
     // The lowest p99 latency of all tried candidates, which a rejection reports.
     let lowestMs = Number.POSITIVE_INFINITY;
     const latencyProblemOf = (candidate: Candidate | undefined) => {
@@ -86,15 +86,15 @@ export class Proposer {
     };
     const missedLatency = latencyProblemOf(atFullLimit);
     const cheapest = (triedStep: number) => this.cheapest(triedStep);
-    function* isFast(triedStep: number): Steps<boolean> {
+    function* meetsLatency(triedStep: number): Steps<boolean> {
       return !latencyProblemOf(yield* cheapest(triedStep));
     }
     // If the full CPU limit misses the latency objective, find the fewest steps of reduction that meet the objective.
-    const step = missedLatency === undefined ? 0 : yield* fewestInSteps(isFast, 1, maxSteps);
+    const step = missedLatency === undefined ? 0 : yield* fewestInSteps(meetsLatency, 1, maxSteps);
     const candidate = step ? yield* this.cheapest(step) : atFullLimit;
     if (step === undefined || candidate === undefined)
       return { cause: 'p99', what, reason: missedLatency ?? what, lowestMs };
-    this.step = step;
+    this.cpuReductionSteps = step;
     const { traffic, s3 } = wish.plan.prices;
     const services =
       (traffic ?? s3) && hasPrices(wish)
@@ -104,10 +104,10 @@ export class Proposer {
   }
 
   /**
-   * Returns the search for a role with the CPU limit reduced by `step` steps. By default, that is the search behind
+   * Returns the search for a role with the CPU limit reduced by `cpuReductionSteps` steps. By default, that is the search behind
    * the last proposal.
    */
-  searchOf(role: Role, step = this.step): MachineSearch {
+  searchOf(role: Role, step = this.cpuReductionSteps): MachineSearch {
     const cpuShare = role === 'tikv' || role === 'tidb' ? 1 - step / stepsInFullLimit : 1;
     return cached(
       this.searches,
@@ -117,7 +117,7 @@ export class Proposer {
   }
 
   /**
-   * Returns the cheapest machines with the CPU limit reduced by `step` steps. If several roles choose the same machine
+   * Returns the cheapest machines with the CPU limit reduced by `cpuReductionSteps` steps. If several roles choose the same machine
    * type and together exceed its stock, one role switches to another type.
    */
   *cheapest(step: number, banned: Banned = {}): Steps<Candidate | undefined> {
@@ -159,7 +159,7 @@ export class Proposer {
    * Returns why no candidate exists: PD cannot carry the load, no machine suits a role, or too few machines are
    * available.
    */
-  private *shortage(): Steps<Rejection> {
+  private *whyNoCandidate(): Steps<Rejection> {
     const { roles } = this;
     const choices = yield* mapInSteps(roles, (role) => this.searchOf(role, 0).cheapest());
     const rolesWithoutChoice = roles.filter((_, index) => choices[index] === undefined);

@@ -35,7 +35,7 @@ export function seedCluster(
     count: minMachineCount(arrangement, seedRole),
   });
   const candidate = candidateOf(arrangement, choice);
-  if (candidate === undefined) throw new Error('each role has a choice');
+  if (candidate === undefined) throw new Error('no machine was chosen for a role');
   return describeCandidate(wish, candidate);
 }
 

@@ -9,7 +9,7 @@ import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { recommendedShare } from '../../model/results/design-result';
 import { layOut } from '../new/layout';
-import { replicas } from '../new/wishes';
+import { defaultCopies } from '../new/wishes';
 import { acceptOrRefuse } from './accept';
 import { minMachineCount, versionOf } from './arrangements';
 import { type Accepted, costMessage, type FoundDesign } from './attempt';
@@ -39,7 +39,7 @@ export function* smallLayouts(wish: Wish, { candidate, design }: FoundDesign): S
   const trial = { ...wish, isTrial: true };
   const testDesign =
     wish.plan.catalogue.length === 0
-      ? (yield* designNewCluster(forTests(trial), [replicas])).found
+      ? (yield* designNewCluster(forTests(trial), [defaultCopies])).found
       : undefined;
   const { costPerMonth, costUnit } = design;
   const sharedLayoutCost = yield* sharedCost(trial, candidate, costUnit === 'USD');
@@ -68,11 +68,11 @@ function* sharedCost(wish: Wish, candidate: Candidate, isPriced: boolean): Steps
   const { tikv } = candidate.nodes;
   const hasOnlyBasicComponents =
     (level === 'host' || level === 'zone') && tiflash === undefined && companions.length === 0;
-  if (!hasOnlyBasicComponents || tikv.count !== replicas || wish.options.platform === 'kubernetes')
+  if (!hasOnlyBasicComponents || tikv.count !== defaultCopies || wish.options.platform === 'kubernetes')
     return undefined;
   const zones = { count: domains.length, given: domains.map(({ zone }) => zone) };
   const layout = {
-    ...layOut({ platform: 'tiup', machines: { count: replicas }, zones }),
+    ...layOut({ platform: 'tiup', machines: { count: defaultCopies }, zones }),
     version: versionOf(wish),
   };
   const verdict = yield* acceptOrRefuse(
@@ -82,7 +82,7 @@ function* sharedCost(wish: Wish, candidate: Candidate, isPriced: boolean): Steps
   if ('cause' in verdict || verdict.size.outcome.status === 'warning' || !isLikelyToLast(wish, verdict))
     return undefined;
   const services = isPriced ? serviceLines(verdict.cluster, wish.options.horizon) : [];
-  return replicas * costOf(tikv.machine) + totalOf(services);
+  return defaultCopies * costOf(tikv.machine) + totalOf(services);
 }
 
 /** Returns true if the nodes are enough until the horizon in at least `recommendedShare` of the futures. */

@@ -73,7 +73,7 @@ export function addToImport(
   if (!hasImportHeading && !earlier.cluster?.shown?.unseen.size) return unrelated(messages.notImported);
   if (isOtherCluster(earlier, newInventories)) return unrelated(messages.otherCluster);
 
-  const after = importFiles(files, { ...options, earlier: stillValid(earlier, newInventories) });
+  const after = importFiles(files, { ...options, earlier: factsStillValid(earlier, newInventories) });
   if (!after.ok) return after;
   // Runs an import on facts read from existing files, without the new output.
   const reimport = ({ nodes, dumps }: EarlierFacts, otherFacts: Inventory = {}) => {
@@ -167,7 +167,7 @@ function isOtherCluster({ cluster }: EarlierFacts, newInventories: readonly Inve
  * Returns the facts of the earlier import that the new output does not replace. A dump of PD's settings may be
  * partial, so the old one is kept for merging.
  */
-function stillValid(
+function factsStillValid(
   { cluster, nodes: earlierInventory, dumps }: EarlierFacts,
   newInventories: readonly Inventory[],
 ): Inventory[] {
@@ -245,7 +245,8 @@ function mergeDocuments(
           );
     if (merged === undefined) return undefined;
     text += merged.text;
-    for (const one of merged.kept) keptValues.push({ ...one, path, line: one.line + lineOffset });
+    for (const keptValue of merged.kept)
+      keptValues.push({ ...keptValue, path, line: keptValue.line + lineOffset });
     lineOffset += document.split('\n').length - 1;
   }
   warnings.push(...keptValues.slice(0, maxKeptWarnings).map((one) => message(messages.kept, one)));
@@ -254,10 +255,10 @@ function mergeDocuments(
   // Append the documents that the new output adds, without their leading comments. A document that the earlier import
   // had too is not added again.
   const added = newDocuments.filter(
-    (one) => nameOf(one) && !oldDocuments.some((old) => nameOf(old) === nameOf(one)),
+    (document) => nameOf(document) && !oldDocuments.some((old) => nameOf(old) === nameOf(document)),
   );
   return added.reduce(
-    (mergedText, one) => `${mergedText.trimEnd()}\n---\n${one.replace(/^(?:(?:#.*|---)\n)*/, '')}`,
+    (mergedText, document) => `${mergedText.trimEnd()}\n---\n${document.replace(/^(?:(?:#.*|---)\n)*/, '')}`,
     text,
   );
 }

@@ -143,15 +143,15 @@ function portsOf({ component, address, ports = {} }: ImportedNode): number[] {
 
 /** Merges two records of one node. Where they differ, the record with more ports wins. Of two states, the worse wins. */
 function mergeRecords(one: ImportedNode, other: ImportedNode): ImportedNode {
-  const [firstDefined, second] = portsOf(other).length > portsOf(one).length ? [other, one] : [one, other];
-  const state = isWorse(stateOfWord(second.state), stateOfWord(firstDefined.state))
-    ? second.state
-    : (firstDefined.state ?? second.state);
-  const labels = { ...second.labels, ...firstDefined.labels };
+  const [preferred, fallback] = portsOf(other).length > portsOf(one).length ? [other, one] : [one, other];
+  const state = isWorse(stateOfWord(fallback.state), stateOfWord(preferred.state))
+    ? fallback.state
+    : (preferred.state ?? fallback.state);
+  const labels = { ...fallback.labels, ...preferred.labels };
   return {
-    ...second,
-    ...firstDefined,
-    ports: { ...second.ports, ...firstDefined.ports },
+    ...fallback,
+    ...preferred,
+    ports: { ...fallback.ports, ...preferred.ports },
     labels,
     ...(state !== undefined && { state }),
   };

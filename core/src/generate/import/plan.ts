@@ -23,7 +23,10 @@ export function planFile(merged: MergedImport, sources: string, language: Langua
   const sourceComment = commentLine(translate(messages.source, language).replace('{sources}', () => sources));
   const { roles, hosts } = hardwareOf(merged);
   const rows = [
-    ...merged.measured.map((one) => ({ path: one.key.split('.'), text: measuredText(one, language) })),
+    ...merged.measured.map((measurement) => ({
+      path: measurement.key.split('.'),
+      text: measuredText(measurement, language),
+    })),
     ...roles.map(({ path, value }) => ({ path, text: `${value} ${sourceComment}` })),
   ];
   const uniqueRows = [...groupBy(rows, ({ path }) => path.join('.')).values()].map(([first]) => first);
@@ -31,9 +34,9 @@ export function planFile(merged: MergedImport, sources: string, language: Langua
   const isOfWorkload = ({ path }: Row) => path[0] === 'workload';
   // A plan may give the size of the data only once. If the lines for the tables give it, a measured size is dropped.
   const hasSize = tableLines.some((line) => /^ {2}(?:data|innodbSize):/.test(line));
-  const isSecondSize = ({ path }: Row) => hasSize && path[1] === 'data';
+  const repeatsDataSize = ({ path }: Row) => hasSize && path[1] === 'data';
   const workload = nestedLines(
-    uniqueRows.filter((row) => isOfWorkload(row) && !isSecondSize(row)),
+    uniqueRows.filter((row) => isOfWorkload(row) && !repeatsDataSize(row)),
     0,
   );
   return [
@@ -109,7 +112,8 @@ function hardwareOf(merged: MergedImport): { roles: { path: string[]; value: str
     const isCoveredByRoles = (key: string) =>
       nodes.every(
         ({ component }) =>
-          !keysOf(component).includes(key) || roles.some((one) => one.role === component && one.key === key),
+          !keysOf(component).includes(key) ||
+          roles.some((shared) => shared.role === component && shared.key === key),
       );
     const hostValues = {
       ...Object.fromEntries(Object.entries(keys).filter(([key]) => !isCoveredByRoles(key))),

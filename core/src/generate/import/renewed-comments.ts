@@ -27,14 +27,14 @@ export function withoutOutdatedNotes(text: string, before: string, after: string
     .join('\n');
 }
 
-/** Copies the directives from a newly generated topology (`after`) into the user's topology (`text`). */
-export function withRenewedDirectives(after: string, text: string): string {
-  const [userCluster, newCluster] = [clusterOf(text), clusterOf(after)];
+/** Copies the directives from a newly generated topology (`generatedText`) into the user's topology (`text`). */
+export function withRenewedDirectives(generatedText: string, text: string): string {
+  const [userCluster, newCluster] = [clusterOf(text), clusterOf(generatedText)];
   if (userCluster === undefined || newCluster === undefined) return text;
   // The directive `unknown` lists the facts that the sources did not show. Keep a fact in it only if both topologies
   // list it, because the user may have supplied it meanwhile.
   const unknown = [...(userCluster.shown?.unseen ?? [])].filter((word) => newCluster.shown?.unseen.has(word));
-  const withNewStates = withStates(text, userCluster, after, newCluster);
+  const withNewStates = withStates(text, userCluster, generatedText, newCluster);
   const withName =
     userCluster.tiupName === undefined && newCluster.tiupName !== undefined
       ? withDirective(withNewStates, 'name', [newCluster.tiupName])
@@ -61,10 +61,10 @@ function withDirective(text: string, name: string, words: readonly string[]): st
 const stateDirective = /[ \t]*# regionwise: (?:pod=\S+ )?state=(?:"[^"]*"|\S+)/;
 
 /** Replaces the `state` directive of each node whose state differs between the two topologies. */
-function withStates(text: string, userCluster: Cluster, after: string, newCluster: Cluster): string {
+function withStates(text: string, userCluster: Cluster, generatedText: string, newCluster: Cluster): string {
   const lineAt = (within: string, offset: number) => within.slice(0, offset).split('\n').length - 1;
   const lines: (string | undefined)[] = text.split('\n');
-  const newLines = after.split('\n');
+  const newLines = generatedText.split('\n');
   for (const { id, role, host, head } of userCluster.instances) {
     const [oldState, newState] = [userCluster.shown?.states.get(id), newCluster.shown?.states.get(id)];
     if (oldState?.word === newState?.word) continue;
@@ -75,7 +75,7 @@ function withStates(text: string, userCluster: Cluster, after: string, newCluste
       lines[lineIndex] = rest?.trim() === '' ? undefined : rest;
     }
     const directive =
-      newState && stateDirective.exec(newLines[lineAt(after, absolute(newState.at).from)] ?? '')?.[0];
+      newState && stateDirective.exec(newLines[lineAt(generatedText, absolute(newState.at).from)] ?? '')?.[0];
     // A server's directive goes at the end of its first line. A Pod has no line of its own, so its directive goes below
     // the key of its section.
     const place =

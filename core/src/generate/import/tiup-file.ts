@@ -31,13 +31,13 @@ export function tiupFile(merged: MergedImport, language: Language): string {
   const { exporters, byNode: portsByNode } = writtenPorts(writtenNodes, merged.exporterPorts);
 
   const byHost = groupBy(writtenNodes, hostOf);
-  const shareOn = (node: ImportedNode) => processLimitsOf(node, machineOf(byHost.get(hostOf(node)) ?? []));
+  const limitsOf = (node: ImportedNode) => processLimitsOf(node, machineOf(byHost.get(hostOf(node)) ?? []));
   const settings = Object.entries(replicationOf(merged)).map(
     ([key, value]) => `    replication.${key}: ${flowText(value)}`,
   );
   const sections = roles.flatMap((role) => {
     const lines = (byRole.get(role) ?? []).flatMap((node) =>
-      nodeLines(node, portsByNode.get(node) ?? {}, shareOn(node)),
+      nodeLines(node, portsByNode.get(node) ?? {}, limitsOf(node)),
     );
     // The sections of TiDB and TiKV are written even if empty. Otherwise Regionwise would read the file as a
     // scale-out fragment.
@@ -59,13 +59,15 @@ export function tiupFile(merged: MergedImport, language: Language): string {
 }
 
 /** Returns the lines of one server. */
-function nodeLines(node: ImportedNode, ports: Ports, share: CoresAndMemory): string[] {
+function nodeLines(node: ImportedNode, ports: Ports, processLimits: CoresAndMemory): string[] {
   const { component, name, dataDir, deployDir, labels = {}, tiflashMode } = node;
   const hasField = (key: string) => sectionOfRole(component)?.fields.some((field) => field.name === key);
   const hasLabels = Object.keys(labels).length > 0;
   const limits = {
-    ...(share.cores !== undefined && { cpu_quota: `${Math.round(100 * share.cores)}%` }),
-    ...(share.memoryBytes !== undefined && { memory_limit: `${Math.round(share.memoryBytes / 1024 ** 2)}M` }),
+    ...(processLimits.cores !== undefined && { cpu_quota: `${Math.round(100 * processLimits.cores)}%` }),
+    ...(processLimits.memoryBytes !== undefined && {
+      memory_limit: `${Math.round(processLimits.memoryBytes / 1024 ** 2)}M`,
+    }),
   };
   const fields: Record<string, EditValue> = {
     ...(name !== undefined && hasField('name') && { name }),

@@ -22,7 +22,8 @@ const messages = {
 };
 
 /** Matches the comment that marks a value as measured, in English or Chinese. */
-const sourceComment = /^([ \t]+)(# (?:From |来源：)?(?:PD|Prometheus)[,，][^\r\n]*\d{4}-\d\d-\d\d[^\r\n]*)/;
+const measurementComment =
+  /^([ \t]+)(# (?:From |来源：)?(?:PD|Prometheus)[,，][^\r\n]*\d{4}-\d\d-\d\d[^\r\n]*)/;
 
 /** The keys that are measured together, and are meaningful only as a set. */
 const cpuKeys = ['observed.qps', 'observed.tidbCpu', 'observed.tikvCpu'];
@@ -102,7 +103,7 @@ function measuredAt(text: string, key: string) {
   const node = pairsTo(text, key)[key.split('.').length - 1]?.value;
   if (node?.kind !== 'scalar') return undefined;
   const { from, to } = absolute(node);
-  const [, space = '', comment] = sourceComment.exec(text.slice(to)) ?? [];
+  const [, space = '', comment] = measurementComment.exec(text.slice(to)) ?? [];
   if (comment === undefined) return undefined;
   return { from, to: to + space.length + comment.length, value: text.slice(from, to), space, comment };
 }

@@ -143,7 +143,7 @@ function tableLine(table: ImportedTable): string {
 export function hotKeyWarnings(tables: readonly ImportedTable[]): Message[] {
   const sorted = largestFirst(tables);
   return [messages.autoIncrement, messages.sequential, messages.rowId].flatMap((template) => {
-    const hotTables = sorted.filter((table) => hotCause(table) === template).map(({ name }) => name);
+    const hotTables = sorted.filter((table) => hotWarningFor(table) === template).map(({ name }) => name);
     if (hotTables.length === 0) return [];
     const names = hotTables.slice(0, maxNamedTables).join(', ');
     const unnamedCount = hotTables.length - maxNamedTables;
@@ -156,7 +156,7 @@ export function hotKeyWarnings(tables: readonly ImportedTable[]): Message[] {
 }
 
 /** Returns the warning for a table whose inserts all go to one Region, or undefined if they are spread. */
-function hotCause({ primary, clustered }: ImportedTable): Template | undefined {
+function hotWarningFor({ primary, clustered }: ImportedTable): Template | undefined {
   const key: TableKey = {
     ...(primary === undefined ? {} : { primary: { value: primary } }),
     ...(clustered === undefined ? {} : { clustered: { value: clustered } }),

@@ -7,8 +7,8 @@ import { parseQuantity } from '../../base/units/parse-quantity';
 import { isValidNameFor } from '../../workspace/names';
 import {
   type CountOrNames,
+  defaultCopies,
   platforms,
-  replicas,
   type StarterRequirements,
   type Survival,
   survivals,
@@ -94,12 +94,13 @@ function readNames(text: string, { maxCount, isName, invalidName }: NameKind): R
 export function readSurvival(text: string, machines: CountOrNames, zones: CountOrNames): Result<Survival> {
   const level = survivals.find((survival) => survival === text.trim().toLowerCase());
   if (level === undefined) return refused(messages.survive);
-  if (level !== 'nothing' && machines.count < replicas) {
+  if (level !== 'nothing' && machines.count < defaultCopies) {
     return refused(messages.fewMachines, { machines: machines.count });
   }
-  if (level === 'zone' && zones.count < replicas) return refused(messages.fewZones, { zones: zones.count });
+  if (level === 'zone' && zones.count < defaultCopies)
+    return refused(messages.fewZones, { zones: zones.count });
   // With three machines, surviving the loss of one costs nothing extra, so `nothing` is raised to `machine`.
-  return { ok: true, result: level === 'nothing' && machines.count >= replicas ? 'machine' : level };
+  return { ok: true, result: level === 'nothing' && machines.count >= defaultCopies ? 'machine' : level };
 }
 
 /** Checks an amount of data, and returns it as written, for the plan. */

@@ -61,6 +61,6 @@ function hostLines(machines: readonly Machine[], language: Language): readonly s
 export function describeWritten(files: readonly InputFile[]): Description {
   const { clusters, plans } = openWorkspace(files);
   const [cluster] = clusters;
-  if (cluster === undefined) throw new Error('the written files hold a cluster');
+  if (cluster === undefined) throw new Error('the generated files describe no cluster');
   return describeCluster(cluster, plans.get(cluster));
 }

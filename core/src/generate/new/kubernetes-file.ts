@@ -10,7 +10,7 @@ import { explanationLines, survivalCommentKeys } from './messages';
 import { componentHead, objectHead } from './sections';
 import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
 import { levelsOf } from './tiup-file';
-import { type Purpose, replicas } from './wishes';
+import { defaultCopies, type Purpose } from './wishes';
 
 const zoneKey = 'topology.kubernetes.io/zone';
 const hostKey = 'kubernetes.io/hostname';
@@ -50,7 +50,7 @@ export function kubernetesFile(
   // Returns the lines of a comment, by its key in `messages.ts`, indented to `column`.
   const commentLines = (key: Parameters<typeof explanationLines>[0], column: number, args = {}) =>
     explanationLines(key, language, column, args);
-  const hasOneCopy = stores < replicas;
+  const hasOneCopy = stores < defaultCopies;
   const count = (role: SizedRole) => machines.filter((machine) => machine[role]).length;
   const spreadKeys = hasZones ? [zoneKey, hostKey] : [hostKey];
   const locationLabels = levelsOf(layout).map((level) => storeLabel(layout, level));
@@ -99,14 +99,14 @@ export function kubernetesFile(
     ...componentHead(
       'pd',
       count('pd'),
-      hasOneCopy ? [] : commentLines(copies > replicas ? 'fiveMembers' : 'members', 4),
+      hasOneCopy ? [] : commentLines(copies > defaultCopies ? 'fiveMembers' : 'members', 4),
     ),
     ...commentLines('failover', 4),
     '    maxFailoverCount: 0',
     ...resources(pods.pd),
     '    config: |',
     '      [replication]',
-    ...commentLines(hasOneCopy ? 'oneCopy' : copies > replicas ? 'fiveCopies' : 'copies', 6),
+    ...commentLines(hasOneCopy ? 'oneCopy' : copies > defaultCopies ? 'fiveCopies' : 'copies', 6),
     `      max-replicas = ${hasOneCopy ? 1 : copies}`,
     ...commentLines(hasZones ? 'zoneLevels' : 'hostLevel', 6),
     ...(layout.readsClose ? commentLines('shortLabels', 6) : []),

@@ -2,7 +2,7 @@
 import { newestLts } from '../../base/facts/versions';
 import type { TiFlashMode } from '../../input/cluster/cluster';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
-import { replicas, type StarterRequirements } from './wishes';
+import { defaultCopies, type StarterRequirements } from './wishes';
 
 export interface Machine {
   readonly address: string;
@@ -61,31 +61,28 @@ export function layOut({
   zones,
 }: Pick<StarterRequirements, 'platform' | 'machines' | 'zones'>): Layout {
   const zoneNames =
-    zones.given ??
-    Array.from({ length: zones.count }, (_, indexInZone) => exampleZone(platform, indexInZone));
-  const hasZones = zoneNames.length >= replicas;
-  const zoneSizes = zoneNames.map((_, indexInZone) =>
-    evenShare(machines.count, zoneNames.length, indexInZone),
-  );
+    zones.given ?? Array.from({ length: zones.count }, (_, zoneIndex) => exampleZone(platform, zoneIndex));
+  const hasZones = zoneNames.length >= defaultCopies;
+  const zoneSizes = zoneNames.map((_, zoneIndex) => evenShare(machines.count, zoneNames.length, zoneIndex));
   const smallestZoneSize = Math.min(...zoneSizes);
   const positions = zoneSizes.flatMap((size, zoneIndex) =>
     Array.from({ length: size }, (_, indexInZone) => ({ zone: zoneIndex, at: indexInZone })),
   );
   // PD and TiDB share machines with TiKV only if there are too few machines to keep them apart.
-  const isShared = hasZones ? smallestZoneSize < 2 : machines.count < 2 * replicas;
+  const isShared = hasZones ? smallestZoneSize < 2 : machines.count < 2 * defaultCopies;
   // The number of machines without data: in each zone if the copies are spread over zones, else in the whole cluster.
   const tidbMachineCount = hasZones
     ? Math.max(1, Math.floor(smallestZoneSize / machinesPerTidb))
-    : Math.max(replicas, Math.floor(machines.count / machinesPerTidb));
-  const hasOneCopy = machines.count < replicas;
+    : Math.max(defaultCopies, Math.floor(machines.count / machinesPerTidb));
+  const hasOneCopy = machines.count < defaultCopies;
   const roles = positions.map(({ zone: zoneIndex, at: indexInZone }, index) => {
     const position = hasZones ? indexInZone : index;
-    const isPdPosition = hasZones ? indexInZone === 0 : index < replicas;
+    const isPdPosition = hasZones ? indexInZone === 0 : index < defaultCopies;
     // The extra machines of a larger zone hold no data, because the smaller zones would fill up first anyway.
     const isSurplus = hasZones && indexInZone >= smallestZoneSize;
     if (hasOneCopy) return { pd: index === 0, tidb: index === 0, tikv: index === machines.count - 1 };
     return {
-      pd: isPdPosition && (!hasZones || zoneIndex < replicas),
+      pd: isPdPosition && (!hasZones || zoneIndex < defaultCopies),
       tidb: isSurplus || (isShared ? isPdPosition : position < tidbMachineCount),
       tikv: !isSurplus && (isShared || position >= tidbMachineCount),
     };
@@ -104,7 +101,7 @@ export function layOut({
     hasZones,
     isShared,
     stores: roles.filter(({ tikv }) => tikv).length,
-    copies: replicas,
+    copies: defaultCopies,
     isolation: 'host',
     version: newestLts,
   };

@@ -21,7 +21,7 @@ export interface Choice<Text = Template> {
   readonly detail: Text;
 }
 
-export interface QuestionRow<Text = Template> {
+export interface QuestionDefinition<Text = Template> {
   /** The key of the answer. */
   readonly id: string;
   readonly title: Text;
@@ -33,7 +33,7 @@ export interface QuestionRow<Text = Template> {
 }
 
 /** A question as a client shows it: translated, and with its position among all questions. */
-export interface Question extends QuestionRow<string> {
+export interface Question extends QuestionDefinition<string> {
   /** The reason why the last answer was refused. */
   readonly problem?: string;
   /** The number of this question, from 1 to `steps`. */
@@ -49,7 +49,7 @@ export function choice(value: string, label: Template = verbatim(value), detail:
 
 /** Renders a question. `ids` lists all questions in the order in which they are asked. */
 export function toQuestion(
-  { id, title, choices, suggested, hint }: QuestionRow,
+  { id, title, choices, suggested, hint }: QuestionDefinition,
   ids: readonly string[],
   problem: Message | undefined,
   language: Language,

@@ -1,10 +1,10 @@
 /** Lists the questions of `new`. */
 import { type Template, tr } from '../../base/messages/message';
-import { choice, type QuestionRow } from './question';
-import { replicas, type StarterRequirements } from './wishes';
+import { choice, type QuestionDefinition } from './question';
+import { defaultCopies, type StarterRequirements } from './wishes';
 
 /** A function that builds a question from the answers to the earlier questions. */
-type QuestionBuilder = (earlierAnswers: Partial<StarterRequirements>) => Omit<QuestionRow, 'id'>;
+type QuestionBuilder = (earlierAnswers: Partial<StarterRequirements>) => Omit<QuestionDefinition, 'id'>;
 
 const choiceWithDetail = (value: string, detail: Template) => choice(value, undefined, detail);
 
@@ -46,14 +46,14 @@ export const questions: Readonly<Record<keyof StarterRequirements, QuestionBuild
       choiceWithDetail('1', tr('one data centre, or not sure')),
       choiceWithDetail('2', tr('one zone would hold two of the three copies')),
       choiceWithDetail('3', tr('a whole zone may fail')),
-    ].filter(({ value }) => Number(value) <= (machines?.count ?? replicas)),
+    ].filter(({ value }) => Number(value) <= (machines?.count ?? defaultCopies)),
     suggested: '1',
     hint: tr('Choose, or type another number or the names: eu-1a, eu-1b, eu-1c'),
   }),
   survive: ({ machines, zones }) => {
-    // `replicas` is 3, the fewest machines or zones that can survive the loss of one.
-    const hasTooFewMachines = (machines?.count ?? 0) < replicas;
-    const hasEnoughZones = (zones?.count ?? 0) >= replicas;
+    // `defaultCopies` is 3, the fewest machines or zones that can survive the loss of one.
+    const hasTooFewMachines = (machines?.count ?? 0) < defaultCopies;
+    const hasEnoughZones = (zones?.count ?? 0) >= defaultCopies;
     const zonesDetail = hasEnoughZones ? undefined : tr('takes three zones');
     const machinesDetail = hasTooFewMachines ? tr('takes three machines') : undefined;
     const nothing = choice('nothing', tr('Nothing: this is a trial'));

@@ -40,11 +40,11 @@ const expectRepaired = '{ degraded: "= 0", at: end }';
 
 /**
  * Returns the starter scenarios. A scenario is left out if it needs a key that the plan lacks, and a cluster without
- * stores has none. `file` is the path of the topology, relative to the scenario's folder.
+ * stores has none. `topologyPath` is the path of the topology, relative to the scenario's folder.
  */
 export function scenarioDrafts(
   cluster: Cluster,
-  file: string,
+  topologyPath: string,
   language: Language,
   plan?: Plan,
 ): ScenarioDraft[] {
@@ -69,7 +69,7 @@ export function scenarioDrafts(
     const translatedTitle = formatIn(language)(title, args);
     const lines = [
       `# ${translatedTitle}`,
-      `topology: ${scenarioScalar(file)}`,
+      `topology: ${scenarioScalar(topologyPath)}`,
       ...body,
       'expect:',
       ...yamlItems(expect),

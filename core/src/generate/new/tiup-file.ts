@@ -1,5 +1,5 @@
 /**
- * Writes the topology for TiUP, with a comment on the reason for each setting. The imported constant `replicas` is 3,
+ * Writes the topology for TiUP, with a comment on the reason for each setting. The imported constant `defaultCopies` is 3,
  * the default number of copies. A layout with fewer than 3 stores keeps only one copy.
  */
 
@@ -13,7 +13,7 @@ import { gracefulSeconds, type Layout, type Machine } from './layout';
 import { explanationLines, survivalCommentKeys } from './messages';
 import { hostLine, serverSection } from './sections';
 import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
-import { type Purpose, replicas } from './wishes';
+import { defaultCopies, type Purpose } from './wishes';
 
 export function tiupFile(layout: Layout, purpose: Purpose, name: string, language: Language): string {
   // `split` is set if each TiKV machine runs several stores. It holds the number of stores and the machine's hardware.
@@ -80,10 +80,12 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
         ]
       : []),
     '',
-    ...(layout.stores < replicas ? [] : commentLines(copies > replicas ? 'fiveMembers' : 'members', 0)),
+    ...(layout.stores < defaultCopies
+      ? []
+      : commentLines(copies > defaultCopies ? 'fiveMembers' : 'members', 0)),
     ...section('pd'),
     '',
-    ...commentLines(layout.stores < replicas ? 'oneTidb' : hasProxy ? 'behindProxy' : 'tidb', 0),
+    ...commentLines(layout.stores < defaultCopies ? 'oneTidb' : hasProxy ? 'behindProxy' : 'tidb', 0),
     ...(tidbMemoryBytes === undefined ? [] : commentLines('besidePd', 0)),
     ...section('tidb', (machine) => [
       ...(hasZones ? ['    config:', `      labels: { ${locationLabelsText(machine)} }`] : []),
@@ -93,11 +95,11 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
     ]),
     '',
     ...commentLines(
-      hasFullCopyInEachZone ? 'storesInZones' : layout.stores < replicas ? 'oneStore' : 'stores',
+      hasFullCopyInEachZone ? 'storesInZones' : layout.stores < defaultCopies ? 'oneStore' : 'stores',
       0,
     ),
     ...section('tikv', (machine, index) =>
-      layout.stores < replicas
+      layout.stores < defaultCopies
         ? []
         : Array.from({ length: splitMachine?.stores ?? 1 }, (_, storeIndex) => [
             ...(storeIndex === 0 ? [] : [hostLine(machine.address)]),
@@ -197,14 +199,14 @@ function replicationLines(
   ) => readonly string[],
 ): readonly string[] {
   const { hasZones, stores, zones, copies, isolation, machines } = layout;
-  if (stores < replicas) return [...commentLines('oneCopy', 4), '    replication.max-replicas: 1'];
+  if (stores < defaultCopies) return [...commentLines('oneCopy', 4), '    replication.max-replicas: 1'];
   const commentWithoutZones = zones.length > 1 ? 'twoZones' : machines[0]?.rack ? 'rackLevels' : 'hostLevel';
   const isolationLines = [
     ...commentLines(isolation === 'host' ? 'isolation' : 'wideIsolation', 4, { level: isolation }),
     `    replication.isolation-level: ${isolation}`,
   ];
   return [
-    ...commentLines(copies > replicas ? 'fiveCopies' : 'copies', 4),
+    ...commentLines(copies > defaultCopies ? 'fiveCopies' : 'copies', 4),
     `    replication.max-replicas: ${copies}`,
     ...commentLines(hasZones ? 'zoneLevels' : commentWithoutZones, 4),
     `    replication.location-labels: [${levelsOf(layout).join(', ')}]`,

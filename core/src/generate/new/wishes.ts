@@ -33,4 +33,4 @@ export interface CountOrNames {
 }
 
 /** The default number of copies. Three are the fewest that keep a majority after the loss of one copy. */
-export const replicas = 3;
+export const defaultCopies = 3;

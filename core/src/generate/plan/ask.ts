@@ -121,8 +121,8 @@ export function withEntries(
   // First validate the answer alone, in an empty plan, so that a mistake elsewhere in the plan cannot reject it. An
   // empty plan has no list items, so every list index becomes 0. If two entries then have the same path, the last is
   // used.
-  const entriesAtIndexZero = entries.result.map(({ path: keys, yaml }) => ({
-    path: keys.map(withIndexZero),
+  const entriesAtIndexZero = entries.result.map(({ path, yaml }) => ({
+    path: path.map(withIndexZero),
     yaml,
   }));
   const answerOnlyPlan = withPlanEntries(path, '', [

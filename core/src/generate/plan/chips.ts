@@ -180,7 +180,8 @@ function hardwareRows({ nodes, hardware, demand: { sheet } }: Description): Chip
     const rolesOnMachines = new Set(
       nodes.filter(({ machine }) => machines.has(machine)).map((node) => node.role),
     );
-    const keysFor = (resource: string) => [...rolesOnMachines].map((one) => `hardware.${one}.${resource}`);
+    const keysFor = (resource: string) =>
+      [...rolesOnMachines].map((roleOnMachine) => `hardware.${roleOnMachine}.${resource}`);
     // The question on memory also asks for the cores if they are unknown, and then settles them too.
     const coreKeys = roleNodes.every(({ id }) => hardware.get(id)?.cores.length)
       ? []

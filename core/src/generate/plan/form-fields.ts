@@ -157,13 +157,8 @@ function dataFields({ cluster, plan }: PlannedCluster, answers: Answers): FieldD
 function surviveField({ cluster, plan }: PlannedCluster): FieldDefinition {
   const id = 'objectives.survive';
   const suggested = writtenAt(plan, id);
-  const labels = cluster.replication.locationLabels.value.filter((messageKey) => !isMachineLevel(messageKey));
-  const levels = new Set([
-    'host',
-    'zone',
-    ...labels.map((messageKey) => messageKey.replace(/.*\//, '')),
-    suggested,
-  ]);
+  const labels = cluster.replication.locationLabels.value.filter((label) => !isMachineLevel(label));
+  const levels = new Set(['host', 'zone', ...labels.map((label) => label.replace(/.*\//, '')), suggested]);
   const translatedLevels = ['host', 'zone', 'region'] as const;
   return {
     id,

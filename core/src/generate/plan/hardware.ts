@@ -308,23 +308,34 @@ function answerScope(
   { role, machines, clusterMachineCount }: ComponentHardware,
   plan: Plan | undefined,
 ) {
-  const open = machines.filter((processes) => !processes.some((one) => statedSize(one, resource)));
-  const asked = open.length > 0 ? open : machines;
+  const machinesWithoutValue = machines.filter(
+    (processes) => !processes.some((one) => statedSize(one, resource)),
+  );
+  const affectedMachines = machinesWithoutValue.length > 0 ? machinesWithoutValue : machines;
   const isShared = (processes: readonly Instance[]) => processes.some((one) => one.role !== role);
   const hasSizeInHosts = ([first]: readonly Instance[]) => {
     const { cpu, memory } = (first && plan?.hosts.get(machineOf(first))) ?? {};
     return (cpu ?? memory) !== undefined;
   };
   const writesDefault =
-    asked.length === clusterMachineCount && asked.some(isShared) && !plan?.hardware.get(role)?.[resource];
-  const withHostSection = asked.filter(
+    affectedMachines.length === clusterMachineCount &&
+    affectedMachines.some(isShared) &&
+    !plan?.hardware.get(role)?.[resource];
+  const withHostSection = affectedMachines.filter(
     (processes) => hasSizeInHosts(processes) || (!writesDefault && isShared(processes)),
   );
   const targets = [
-    ...(withHostSection.length === asked.length ? [] : [['hardware', writesDefault ? 'default' : role]]),
+    ...(withHostSection.length === affectedMachines.length
+      ? []
+      : [['hardware', writesDefault ? 'default' : role]]),
     ...withHostSection.flatMap(([first]) => (first ? [['hosts', machineOf(first)]] : [])),
   ];
-  return { open, asked, targets, isPod: asked[0]?.[0]?.host === undefined };
+  return {
+    open: machinesWithoutValue,
+    asked: affectedMachines,
+    targets,
+    isPod: affectedMachines[0]?.[0]?.host === undefined,
+  };
 }
 
 /** Returns the stated cores or memory of a Pod or a machine. A limit in a TiUP file does not give the machine's size. */

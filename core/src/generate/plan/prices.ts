@@ -40,7 +40,7 @@ export function priceFields(
   const statedKeys = pairsOf(mapAt(before.plan?.root, 'prices')).map(({ key }) => `prices.${key.text}`);
   const statedPrice = (key: string) => writtenAt(before.plan, key);
   const matchesAwsPrices = () => {
-    const { prices } = listPrices(before);
+    const { prices } = awsListPricesFor(before);
     return (
       prices.size === statedKeys.length && statedKeys.every((key) => prices.get(key) === statedPrice(key))
     );
@@ -48,7 +48,7 @@ export function priceFields(
   const sourceInPlan: PriceSource = statedKeys.length === 0 ? 'none' : matchesAwsPrices() ? 'aws' : 'own';
   const sources = ['none', 'aws', 'own'] as const;
   const source = sources.find((one) => one === answers.prices) ?? sourceInPlan;
-  const awsPrices = source === 'aws' ? listPrices(after) : undefined;
+  const awsPrices = source === 'aws' ? awsListPricesFor(after) : undefined;
   // Custom prices get a field for `prices.node`, and one for each custom price already in the plan.
   const customKeys =
     source !== 'own' ? [] : [...new Set(['prices.node', ...(sourceInPlan === 'own' ? statedKeys : [])])];
@@ -112,7 +112,7 @@ function readPrice(typed: string): string | undefined {
 }
 
 /** Returns the plan's price keys with the list prices of AWS as values, and the names of the EC2 instance types used. */
-function listPrices({ cluster }: PlannedCluster): { prices: Map<string, string>; instances: string } {
+function awsListPricesFor({ cluster }: PlannedCluster): { prices: Map<string, string>; instances: string } {
   const prices = new Map<string, string>();
   const typeNames = new Set<string>();
   const machines = [...groupBy(cluster.instances, machineOf).values()];

@@ -6,7 +6,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { quantityText } from '../../input/formats/plan/edit';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import type { Plan } from '../../input/formats/plan/plan';
-import { type Choice, choice, type QuestionRow } from '../new/question';
+import { type Choice, choice, type QuestionDefinition } from '../new/question';
 
 /** A plan, and its cluster with the plan's values applied. */
 export interface PlannedCluster {
@@ -18,7 +18,7 @@ export interface PlannedCluster {
 export type Answers = Readonly<Record<string, string>>;
 
 /** A question that asks for the value of one plan key. Its `id` is that key. Also used when a new cluster is designed. */
-export interface KeyQuestion extends QuestionRow {
+export interface KeyQuestion extends QuestionDefinition {
   /** Returns the entries to write for an answer: plan keys with their values. They are validated afterwards. */
   readonly entries: (answer: string) => Result<readonly PlanEntry[]>;
 }

@@ -22,7 +22,7 @@ export interface WhatIfControl {
   readonly label: string;
   /** The present value. Null if no file gives it, or if the nodes differ. */
   readonly present: number | null;
-  /** The present value as shown, such as `3 TB`, `2 TB–4 TB` or `unknownText`. */
+  /** The present value as shown, such as `3 TB`, `2 TB–4 TB` or `unknown`. */
   readonly presentText: string;
   /** The steps in ascending order, including the present value. Empty if the value cannot be changed. */
   readonly steps: readonly WhatIfStep[];

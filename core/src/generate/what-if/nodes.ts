@@ -1,6 +1,6 @@
 /** Defines the control for the number of nodes of a component. New nodes go where the `size` command would put them. */
 
-import { addNodes, morePods } from '../../answers/size/add-nodes';
+import { addNodes, scalePodSet } from '../../answers/size/add-nodes';
 import { newMachinesOf } from '../../answers/size/new-machines';
 import { newNodesOf } from '../../answers/size/new-nodes';
 import { rescaleObserved } from '../../answers/size/observed';
@@ -187,7 +187,7 @@ function removeServers({ cluster, files }: Draft, removedInstances: readonly Ins
 function removePods({ cluster }: Draft, ids: ReadonlySet<string>): Edit[] {
   return (cluster.kubernetes?.podSets ?? []).flatMap((podSet) => {
     const removedCount = podSet.instances.filter((id) => ids.has(id)).length;
-    return removedCount === 0 ? [] : morePods(cluster, podSet, -removedCount);
+    return removedCount === 0 ? [] : scalePodSet(cluster, podSet, -removedCount);
   });
 }
 

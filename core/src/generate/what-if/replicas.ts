@@ -67,7 +67,7 @@ export function replicasControl({ cluster, plan }: Draft): ControlDefinition {
         edits: [...setReplicas(cluster, count), ...scaledMeasurements.edits],
         notes: [
           ...scaledMeasurements.notes,
-          ...(classes.some(({ rules }) => !followsSetting(rules))
+          ...(classes.some(({ rules }) => !followsMaxReplicas(rules))
             ? [message(messages.ownRulesUnaffected)]
             : []),
           ...(plan?.observed.tikvCpu && count > voters
@@ -85,11 +85,11 @@ export function replicasControl({ cluster, plan }: Draft): ControlDefinition {
  */
 function isOverriddenByRules({ placement }: Cluster, { classes: [main], rules }: Description): boolean {
   const statedRules = placement?.ruleFiles.flatMap((file) => file.rules.map(({ rule }) => rule)) ?? [];
-  return rules !== undefined && (statedRules.some(isDefaultRule) || !followsSetting(main?.rules ?? []));
+  return rules !== undefined && (statedRules.some(isDefaultRule) || !followsMaxReplicas(main?.rules ?? []));
 }
 
 /** Returns true if only the default rule places voters, so that `max-replicas` decides their number. */
-function followsSetting(rules: readonly Rule[]): boolean {
+function followsMaxReplicas(rules: readonly Rule[]): boolean {
   return rules.every((rule) => isDefaultRule(rule) || isForTiflash(rule) || rule.role === 'learner');
 }
 

@@ -51,24 +51,24 @@ interface StorePair {
  * - the plan cannot describe a store's disk, or unrelated data fills that disk.
  */
 export function withoutDumps(draft: Draft): Draft | undefined {
-  const undumped = draft.cluster.running?.state.stores && withoutDumpFiles(draft);
-  if (undumped === undefined) return undefined;
+  const draftWithoutDumps = draft.cluster.running?.state.stores && withoutDumpFiles(draft);
+  if (draftWithoutDumps === undefined) return undefined;
   const [running, stated] = [
     describeCluster(draft.cluster, draft.plan),
-    describeCluster(undumped.cluster, undumped.plan),
+    describeCluster(draftWithoutDumps.cluster, draftWithoutDumps.plan),
   ];
-  const diskChanges = diskSizeChanges(pairsOf(running, stated), undumped);
+  const diskChanges = diskSizeChanges(pairsOf(running, stated), draftWithoutDumps);
   const entries = [...amountEntries(running, stated), ...diskChanges.entries];
   const notes = [
     messages.balanced,
     ...(entries.length + diskChanges.edits.length > 0 ? [messages.moved] : []),
   ];
-  const measuredDraft = withControlEdits(undumped, {
+  const measuredDraft = withControlEdits(draftWithoutDumps, {
     entries,
     edits: diskChanges.edits,
     notes: notes.map((note) => message(note)),
   });
-  if (!measuredDraft.ok || newError(undumped, measuredDraft.result) !== undefined) return undefined;
+  if (!measuredDraft.ok || newError(draftWithoutDumps, measuredDraft.result) !== undefined) return undefined;
   const readBack = describeCluster(measuredDraft.result.cluster, measuredDraft.result.plan);
   const pairs = pairsOf(running, readBack);
   const matchesDump =
@@ -133,7 +133,7 @@ function amountEntries(running: Description, stated: Description): PlanEntry[] {
  * Returns the changes that give the plan the dumped disk sizes. If every TiKV machine has one disk, and all have the
  * same size, that size is written once. Each other machine whose disks differ from the dump gets its own entry.
  */
-function diskSizeChanges(pairs: readonly StorePair[], undumped: Draft) {
+function diskSizeChanges(pairs: readonly StorePair[], draftWithoutDumps: Draft) {
   const machines = [...groupBy(pairs, ({ stated }) => stated.node.machineName).values()];
   const mismatchedMachines = machines.filter((machinePairs) => !hasSameDisks(machinePairs));
   const tikvMachines = machines.filter((machinePairs) =>
@@ -148,9 +148,9 @@ function diskSizeChanges(pairs: readonly StorePair[], undumped: Draft) {
         isCloseTo(dumpedBytes(machinePairs[0]), smallestBytes),
     );
   const commonChanges = writePlannedSize(
-    undumped,
+    draftWithoutDumps,
     'disk',
-    writesCommonSize ? undumped.cluster.instances.filter(isTiKV) : [],
+    writesCommonSize ? draftWithoutDumps.cluster.instances.filter(isTiKV) : [],
     dumpedSize(smallestBytes),
   );
   const remainingMachines = mismatchedMachines.filter(
@@ -160,7 +160,7 @@ function diskSizeChanges(pairs: readonly StorePair[], undumped: Draft) {
     edits: commonChanges.edits,
     entries: [
       ...commonChanges.entries,
-      ...remainingMachines.map((machinePairs) => machineEntry(machinePairs, undumped)),
+      ...remainingMachines.map((machinePairs) => machineEntry(machinePairs, draftWithoutDumps)),
     ],
   };
 }

@@ -125,7 +125,7 @@ function resourcesOf(instance: Instance, host: PlannedHost, stores: readonly Ins
   // If the plan lists no disk, the stores of a machine are assumed to share one disk.
   const speed = disk ?? dividedSpeed(host.diskSpeed, isStore(instance) ? stores.length : 1);
   const limits = instance.resources;
-  const diskBytes = smaller(limits.diskBytes, disk?.part);
+  const diskBytes = smaller(limits.diskBytes, disk?.usableBytes);
   return present<Resources>({
     cpuCores: smaller(limits.cpuCores, cpuCores),
     memoryBytes: smaller(limits.memoryBytes, memoryBytes),
@@ -137,10 +137,10 @@ function resourcesOf(instance: Instance, host: PlannedHost, stores: readonly Ins
     diskBytes,
     // A small first disk can cap TiFlash's usable space (see `diskOf`). That is irrelevant if the process's own limit
     // is even lower.
-    smallFirstDisk: diskBytes === disk?.part ? disk?.smallFirstDisk : undefined,
+    smallFirstDisk: diskBytes === disk?.usableBytes ? disk?.smallFirstDisk : undefined,
     diskIops: speed.iops,
     diskBytesPerSecond: speed.bytesPerSecond,
-    sharedDisk: disk?.shared,
+    sharedDisk: disk?.sharedDiskId,
     numaNodes,
   });
 }
@@ -154,13 +154,13 @@ function smaller(
 }
 
 /**
- * An instance's share of its disks. `wholeBytes` is the size of the undivided disk. `shared` is set only if several
+ * An instance's share of its disks. `wholeBytes` is the size of the undivided disk. `sharedDiskId` is set only if several
  * stores use the disk.
  */
 interface DiskPart extends DiskSpeed, Pick<Resources, 'smallFirstDisk'> {
-  readonly part: Sourced<number>;
+  readonly usableBytes: Sourced<number>;
   readonly wholeBytes?: number;
-  readonly shared?: string;
+  readonly sharedDiskId?: string;
 }
 
 /** Returns an instance's share of the disks that hold its data. Stores on the same disk get equal shares. */
@@ -177,7 +177,7 @@ function diskOf(instance: Instance, host: PlannedHost, stores: readonly Instance
   );
   return {
     // TiFlash keeps a tenth of its data on the first of several disks, so it can use at most ten times that disk.
-    part: { ...firstPart, value: Math.min(totalBytes, 10 * firstPart.value) },
+    usableBytes: { ...firstPart, value: Math.min(totalBytes, 10 * firstPart.value) },
     ...((instance.role !== 'tiflash' || host.disks.length === 1) && {
       wholeBytes: firstDisk.sizeBytes.value,
     }),
@@ -185,7 +185,7 @@ function diskOf(instance: Instance, host: PlannedHost, stores: readonly Instance
       smallFirstDisk: { path: firstDisk.path ?? '', sizeBytes: firstPart.value, allBytes: totalBytes },
     }),
     ...dividedSpeed(firstDisk, storeCount),
-    ...(storeCount <= 1 ? {} : { shared: `${instance.host?.value ?? ''} ${firstDisk.path ?? ''}` }),
+    ...(storeCount <= 1 ? {} : { sharedDiskId: `${instance.host?.value ?? ''} ${firstDisk.path ?? ''}` }),
   };
 }
 

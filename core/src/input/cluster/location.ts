@@ -85,7 +85,7 @@ export function domainPath(
  * Returns the name of a failure domain that consists of one process, such as `store=10.0.0.1:20160`, `pd=pd-1` or
  * `tidb=10.0.0.1:4000`.
  */
-export function processDomain(role: Role, id: string, name = id): string {
+export function domainNameOfProcess(role: Role, id: string, name = id): string {
   if (role === 'tikv' || role === 'tiflash') return `store=${id}`;
   return `${role}=${role === 'pd' ? name : id}`;
 }

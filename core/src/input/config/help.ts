@@ -96,7 +96,7 @@ function helpOf(key: ConfigKey, version: string): ConfigHelp {
     key: key.key,
     type: key.type,
     meaning: templateOf(key.meaning),
-    fallback: key.fallback(version),
+    fallback: key.defaultIn(version),
     derived: templateOf(key.derived),
     unit: templateOf(key.unit),
     bounds: isBounded ? boundsText(key) : undefined,

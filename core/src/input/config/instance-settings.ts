@@ -31,7 +31,7 @@ export function instanceSettings(
 ): (instance: Instance | undefined) => InstanceSettings {
   const { version } = configContextOf(cluster, component);
   const sharedSettings = sharedConfig(cluster, component);
-  const defaultAt = (path: string) => configKey(component, path)?.fallback(version) ?? undefined;
+  const defaultAt = (path: string) => configKey(component, path)?.defaultIn(version) ?? undefined;
   return (instance) => {
     const yamlNodeAt = (path: string) =>
       (findPath(asMap(instance?.config), path) ?? findPath(sharedSettings, path))?.value;

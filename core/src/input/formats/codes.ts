@@ -4,7 +4,7 @@
  */
 import type { Described } from '../../base/findings/described';
 import { manifestCodes } from './operator/codes';
-import { ruleDescribed } from './pd/rules/codes';
+import { placementRuleCodes } from './pd/rules/codes';
 import { planCodeDescriptions } from './plan/codes';
 import { scenarioCodeDescriptions } from './scenario/codes';
 import { settingsCodeDescriptions } from './settings/codes';
@@ -17,6 +17,6 @@ export const readerCodes: readonly Described[] = [
   ...planCodeDescriptions,
   ...scenarioCodeDescriptions,
   ...settingsCodeDescriptions,
-  ...ruleDescribed,
+  ...placementRuleCodes,
   ...policyCodeDescriptions,
 ];

@@ -80,8 +80,17 @@ function readByFormat(parsed: ParsedFile): ReadResult {
     return { kind: 'settings', clusters: [], findings, settings };
   }
   if (isSql(parsed.path)) {
-    const { file, findings, isOurs } = readSql({ path: parsed.path, text: parsed.text, start: 0 });
-    return { kind: isOurs ? 'sql' : 'none', clusters: [], findings, ...(isOurs ? { sql: file } : {}) };
+    const { file, findings, hasPlacementStatements } = readSql({
+      path: parsed.path,
+      text: parsed.text,
+      start: 0,
+    });
+    return {
+      kind: hasPlacementStatements ? 'sql' : 'none',
+      clusters: [],
+      findings,
+      ...(hasPlacementStatements ? { sql: file } : {}),
+    };
   }
   for (const document of parsed.documents) {
     const detected = detectTopology(document.root, parsed);

@@ -58,15 +58,15 @@ function readLines(text: string): ImportResult {
   const remainingLines: Line[] = [];
   // The command whose output comes next, and the database of the last `USE`.
   let [command, usedDatabase] = ['', ''];
-  for (let at = 0; at < lines.length; ) {
-    const line = lines[at] ?? { text: '', number: 0 };
+  for (let lineIndex = 0; lineIndex < lines.length; ) {
+    const line = lines[lineIndex] ?? { text: '', number: 0 };
     if (command === '' && schemaLine.test(line.text)) {
       remainingLines.push(line);
-      at++;
+      lineIndex++;
       continue;
     }
     // `block` is undefined if no output starts at this line. Its `content` is undefined for output of an unknown kind.
-    const block = readBlock({ lines, lineIndex: at, command }, usedDatabase);
+    const block = readBlock({ lines, lineIndex, command }, usedDatabase);
     if (block?.content?.ok === false) return block.content;
     if (block !== undefined && block.content === undefined && selectAllQuery.test(command)) {
       return importProblem(message(messages.truncatedResult), line.number);
@@ -83,7 +83,7 @@ function readLines(text: string): ImportResult {
     // statement at an SQL prompt may define a table, and a lone `$` may be an SQL delimiter.
     if (block === undefined && (!isPrompt(line.text) || sqlPrompt.test(line.text) || line.text === '$'))
       remainingLines.push(line);
-    at = Math.max(block?.end ?? 0, at + 1);
+    lineIndex = Math.max(block?.end ?? 0, lineIndex + 1);
   }
   const schema = readRest(remainingLines, inventories.length > 0);
   if (schema?.ok === false) return schema;

@@ -80,10 +80,10 @@ function spreadOver(
     const groupsThere = placedGroups.filter((other) =>
       [...location].every(([key, value]) => other.location.get(key) === value),
     );
-    return { place: location, before: nodeCount(groupsThere, component), added: 0 };
+    return { place: location, existingNodes: nodeCount(groupsThere, component), added: 0 };
   });
   for (let machinesLeft = group.count; machinesLeft > 0; machinesLeft--)
-    targets.reduce((a, b) => (b.before + b.added < a.before + a.added ? b : a)).added++;
+    targets.reduce((a, b) => (b.existingNodes + b.added < a.existingNodes + a.added ? b : a)).added++;
   let start = 0;
   return targets.flatMap(({ place: location, added }) => {
     const processes = group.processes.map((node) =>

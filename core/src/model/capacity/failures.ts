@@ -4,7 +4,7 @@
  */
 
 import { cached, groupBy } from '../../base/collections/maps';
-import { processDomain } from '../../input/cluster/location';
+import { domainNameOfProcess } from '../../input/cluster/location';
 import { isAssumedDomain } from './assumed-domains';
 import { type Fleet, type Group, type Process, pathOf, subgroupOf } from './fleet';
 import { domainPath, matchesLocation } from './tolerance';
@@ -61,7 +61,7 @@ function failuresOn(groups: readonly Group[], group: Group, unit: 'process' | 'm
     const node = nodes[lost.index];
     const remainingProcesses = group.processes.filter((other) => other !== lost);
     return {
-      domain: node ? processDomain(node.role, node.id, node.name) : '',
+      domain: node ? domainNameOfProcess(node.role, node.id, node.name) : '',
       survivors: [...otherMachines, ...subgroupOf(group, 0, 1, remainingProcesses)],
     };
   };

@@ -107,8 +107,8 @@ export const fleetOf = remembered((cluster: Description): Fleet => {
   const groups = [...machinesByKey]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([, equalMachines]): Group => {
-      const [first] = equalMachines;
-      const processes = first.map(
+      const [firstMachine] = equalMachines;
+      const processes = firstMachine.map(
         (member, index): Process => ({
           index,
           component: member.component,
@@ -117,7 +117,7 @@ export const fleetOf = remembered((cluster: Description): Fleet => {
           diskWeight: member.diskBytes ?? (typicalHardware[roleOf(member.component)].diskBytes || 1),
         }),
       );
-      const pools = poolsOf(first, plan?.observed ?? {});
+      const pools = poolsOf(firstMachine, plan?.observed ?? {});
       return {
         count: equalMachines.length,
         kind: cached(
@@ -130,7 +130,7 @@ export const fleetOf = remembered((cluster: Description): Fleet => {
         hasOwnHardware: equalMachines.every(([{ node }]) =>
           hasOwnHardware(plan?.hosts.get(node.machineName)),
         ),
-        location: labelsOf(locationKeys, first[0], true),
+        location: labelsOf(locationKeys, firstMachine[0], true),
         machines: equalMachines.map((machineMembers) => machineMembers.map(({ node }) => node)),
       };
     });

@@ -1,4 +1,3 @@
-
 import { remembered } from '../../base/collections/remembered';
 import { outOfService } from '../description/absent-nodes';
 import type { Description } from '../description/describe';

@@ -203,7 +203,9 @@ function placedDisks(
     group,
     shares: shares.map((share) => ({
       ...share,
-      room: storesByGroup.get(group)?.find(({ process: one }) => one.index === share.index)?.held ?? 0,
+      room:
+        storesByGroup.get(group)?.find(({ process: storeProcess }) => storeProcess.index === share.index)
+          ?.held ?? 0,
     })),
   }));
   return usagesOf(placedSituation, diskLoads);

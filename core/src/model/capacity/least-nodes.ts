@@ -2,7 +2,7 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { isWithinZone } from '../../input/cluster/level-names';
-import { mostStatedReplicas } from '../description/tiflash/replicas';
+import { maxStatedReplicas } from '../description/tiflash/replicas';
 import type { Component } from '../results/size-result';
 import { carriesLoad } from '../sizing/companions';
 import { hasTiFlashTables, isDisaggregated, type Subject } from '../sizing/subject';
@@ -24,7 +24,7 @@ export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, 
   const minTiflashStores = Math.max(
     1 + spare,
     ...(plan?.workload.tables ?? []).map((table) => table.tiflash?.value ?? 0),
-    mostStatedReplicas(cluster, plan),
+    maxStatedReplicas(cluster, plan),
   );
   if (isDisaggregated(cluster)) {
     minCounts.set('tiflash-write', minTiflashStores);

@@ -110,11 +110,11 @@ export function roomAfter(
   const highestTargetFill = (placedStores: readonly StoreWithCopies[]) =>
     Math.max(0, ...placedStores.filter(receivesCopies).map(fillOf));
   const placedAfter = placedCopies(remainingGroups, rules, scoreInputs);
-  const sumOverStores = (amount: (one: StoreWithCopies) => number) =>
-    sum(placedAfter.map((one) => one.group.count * amount(one)));
-  const meanFillOf = (held: (one: StoreWithCopies) => number) =>
-    sumOverStores((one) => bytesOn(one, held(one))) /
-    (sumOverStores((one) => diskOf(one.group, one.process)) || 1);
+  const sumOverStores = (amount: (placedStore: StoreWithCopies) => number) =>
+    sum(placedAfter.map((placedStore) => placedStore.group.count * amount(placedStore)));
+  const meanFillOf = (held: (placedStore: StoreWithCopies) => number) =>
+    sumOverStores((placedStore) => bytesOn(placedStore, held(placedStore))) /
+    (sumOverStores((placedStore) => diskOf(placedStore.group, placedStore.process)) || 1);
   const meanFillBefore = Math.min(1, meanFillOf(heldBefore));
   const figures = {
     hasDataOfToday: addedBytes === 0,
@@ -130,7 +130,8 @@ export function roomAfter(
   const [highestFill, stopFill] = [highestTargetFill(placedAfter), lowSpaceRatio - stopMargin];
   if (!isBeyond(highestFill, stopFill)) {
     const sizesAndFills = placedBefore.map(
-      (one) => `${diskOf(one.group, one.process)} ${bytesOn(one, one.held).toPrecision(6)}`,
+      (placedStore) =>
+        `${diskOf(placedStore.group, placedStore.process)} ${bytesOn(placedStore, placedStore.held).toPrecision(6)}`,
     );
     const isEven =
       new Set(sizesAndFills).size === 1 && cluster.classes.length === 1 && !cluster.dumps.includes('store');
@@ -182,7 +183,9 @@ function addedBytesOf(
   outlook: Outlook,
   bytesToday: number,
 ): number {
-  const work = works.find((one) => one.component === component && one.resource === 'disk-space');
+  const work = works.find(
+    (candidate) => candidate.component === component && candidate.resource === 'disk-space',
+  );
   if (work === undefined || outlook === today) return 0;
   const storedBytesToday = work.amount(today, subject.stores);
   return (

@@ -71,12 +71,15 @@ export function spreadCopies(
   // Pair each rule with the stores that it may use. The rules with the fewest stores come first, because they have the
   // least choice.
   const leavesByRule = rules
-    .map((rule, index) => ({ rule, own: leaves.filter(({ process: store }) => store.rules.includes(index)) }))
-    .filter(({ own: ruleLeaves }) => ruleLeaves.length > 0)
-    .sort((a, b) => a.own.length - b.own.length);
+    .map((rule, index) => ({
+      rule,
+      ruleLeaves: leaves.filter(({ process: store }) => store.rules.includes(index)),
+    }))
+    .filter(({ ruleLeaves }) => ruleLeaves.length > 0)
+    .sort((a, b) => a.ruleLeaves.length - b.ruleLeaves.length);
   const rulesShareStores = leaves.some(({ process: store }) => store.rules.length > 1);
   for (let pass = 0; pass < (rulesShareStores ? passCount : 1); pass++) {
-    for (const { rule, own: ruleLeaves } of leavesByRule) {
+    for (const { rule, ruleLeaves } of leavesByRule) {
       for (const leaf of ruleLeaves) leaf.held -= leaf.holding.get(rule) ?? 0;
       let root = branch(1, branchesOf(ruleLeaves, rule, 0, options), false);
       // If the rule has too few machines for its copies, let the copies share machines.

@@ -19,7 +19,9 @@ export interface AbsentNodes {
  * the simulator can bring a store back.
  */
 export const absentNodes = remembered(({ nodes, stores, view }: Description): AbsentNodes => {
-  const silentStores = new Set(stores.flatMap((one) => (isSilentStore(one, view.nowMs) ? one.node : [])));
+  const silentStores = new Set(
+    stores.flatMap((store) => (isSilentStore(store, view.nowMs) ? store.node : [])),
+  );
   return {
     silent: new Set(nodes.filter((node) => (holdsRegions(node) ? silentStores.has(node) : node.isDown))),
     leaving: new Set(stores.flatMap(({ node, state }) => (state === 'Offline' ? node : []))),

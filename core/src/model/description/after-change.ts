@@ -51,7 +51,7 @@ export function describeAfterChange(
   // Returns true if the change neither adds, removes nor redeploys any instance that matches `isIncluded`.
   const keepsAll = (isIncluded: (one: Instance) => boolean) =>
     [...instances, ...wanted.instances].every((one) => !isIncluded(one) || stayingById.has(one.id));
-  const keepsCopies =
+  const copiesStayInPlace =
     keepsAll(holdsRegions) &&
     !outdated.rules &&
     outdated.relabelled.size === 0 &&
@@ -73,15 +73,15 @@ export function describeAfterChange(
     ...wanted,
     ...(!outdated.rules && placement !== undefined && { placement }),
     instances: wanted.instances.map((one) =>
-      holdsRegions(one) && !keepsCopies ? withMeasuredDiskAndLabels(one) : one,
+      holdsRegions(one) && !copiesStayInPlace ? withMeasuredDiskAndLabels(one) : one,
     ),
     shown: shownAfter(today, wanted, stayingById),
   };
   const keepsMembers = keepsAll(({ role }) => role === 'pd');
-  const state = running && stateAfter(running.state, outdated, keepsCopies, keepsMembers);
+  const state = running && stateAfter(running.state, outdated, copiesStayInPlace, keepsMembers);
   // Likewise, save what that dump showed about the disk space used by anything other than the store.
   const otherBytes = new Map<string, ColocatedBytes>();
-  for (const [id, { isMeasured, otherBytes: bytes }] of keepsCopies ? [] : storeDisks(today))
+  for (const [id, { isMeasured, otherBytes: bytes }] of copiesStayInPlace ? [] : storeDisks(today))
     if (isMeasured && stayingById.has(id)) otherBytes.set(id, { bytes, growingBytes: 0 });
   return describeAnew(state === undefined ? clusterAfter : withState(clusterAfter, state), plan, {
     subject,
@@ -97,13 +97,13 @@ function diskBytesOf({ resources }: Instance): number | undefined {
 function stateAfter(
   { stores, regions, members, config, rulesOff, ...rest }: RunningState,
   { pdSettings }: Outdated,
-  keepsCopies: boolean,
+  copiesStayInPlace: boolean,
   keepsMembers: boolean,
 ): RunningState {
   return {
     ...rest,
-    ...(keepsCopies && stores && { stores }),
-    ...(keepsCopies && regions && { regions }),
+    ...(copiesStayInPlace && stores && { stores }),
+    ...(copiesStayInPlace && regions && { regions }),
     ...(keepsMembers && members && { members }),
     ...(config && { config: withoutKeys(config, pdSettings) }),
     ...(rulesOff && !pdSettings.includes('replication.enable-placement-rules') && { rulesOff }),

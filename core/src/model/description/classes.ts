@@ -56,7 +56,7 @@ export function classesOf(
   config: Config,
   tables: readonly DescribedTable[],
   placement: Placement | undefined,
-  dataBytesOf: (byTables: readonly DataClass[]) => number,
+  dataBytesOf: (preliminaryClasses: readonly DataClass[]) => number,
 ): DataClasses {
   const pdDefaultRules = defaultRules(config.replication, config.schedule.enableWitness);
   const draftByRules = new Map<string, ClassDraft>();
@@ -78,8 +78,8 @@ export function classesOf(
       range,
       share: shares?.[index] ?? 1 / classes.length,
     }));
-  const byTables = sharesOf(classes, tables, 0);
-  const dataBytes = byTables === undefined ? 0 : dataBytesOf(withShares(byTables));
+  const preliminaryShares = sharesOf(classes, tables, 0);
+  const dataBytes = preliminaryShares === undefined ? 0 : dataBytesOf(withShares(preliminaryShares));
   const areSizesKnown =
     classes.length === 1 || dataBytes > 0 || tables.some(({ bytes }) => bytes !== undefined);
   const shares = areSizesKnown ? sharesOf(classes, tables, dataBytes) : undefined;

@@ -20,7 +20,7 @@ import { withMonitorPods } from '../../input/formats/operator/monitors';
 import { unlistedInstance } from '../../input/formats/pd/apply';
 import { memberOf } from '../../input/formats/pd/match';
 import type { Plan } from '../../input/formats/plan/plan';
-import { repairsSurplusAsNow } from '../facts/pd-versions';
+import { handlesSurplusAsModelled } from '../facts/pd-versions';
 import { type Demand, demandOf } from '../sizing/demand';
 import { isWholeDump, measuredOf } from '../sizing/measured';
 import { type Subject, subjectOf } from '../sizing/subject';
@@ -187,13 +187,19 @@ export function describeAnew(
   const tikvCount = nodes.filter(({ role }) => role === 'tikv').length;
   // The classes' shares depend on the total data, which depends on the mean number of copies. The callback breaks this
   // cycle by estimating the copies from preliminary classes.
-  const { classes, areSharesAssumed } = classesOf(rules, config, tables, cluster.placement, (byTables) => {
-    const heldCopies = copiesOf(byTables, tikvCount, storesWithLabels) || 1;
-    return (
-      logicalData(plan, measuredOf(cluster, plan, tikvCount, heldCopies), splitBytes, heldCopies)?.value
-        .mid ?? 0
-    );
-  });
+  const { classes, areSharesAssumed } = classesOf(
+    rules,
+    config,
+    tables,
+    cluster.placement,
+    (preliminaryClasses) => {
+      const heldCopies = copiesOf(preliminaryClasses, tikvCount, storesWithLabels) || 1;
+      return (
+        logicalData(plan, measuredOf(cluster, plan, tikvCount, heldCopies), splitBytes, heldCopies)?.value
+          .mid ?? 0
+      );
+    },
+  );
   const regionDump = cluster.running?.state.regions;
   const hasAllRegions =
     regionDump !== undefined && isWholeDump(regionDump, cluster.running?.state.stores ?? []);
@@ -214,7 +220,7 @@ export function describeAnew(
   );
   const demand = demandOf(subject);
   const data = dataOf(demand, splitBytes);
-  const initial = storesOf(cluster, {
+  const storesAtStart = storesOf(cluster, {
     nodes,
     data,
     copies,
@@ -224,17 +230,17 @@ export function describeAnew(
   });
   const dumps = dumpsOf(cluster);
   const colocated = new Map([
-    ...colocatedBytesOf({ stores: initial.stores, demand }),
+    ...colocatedBytesOf({ stores: storesAtStart.stores, demand }),
     ...(earlier?.otherBytes ?? []),
   ]);
   // If the disk usage comes from a dump or is assumed, it already includes the colocated processes.
   const stores =
     dumps.includes('store') || data.isAssumed
-      ? initial.stores
-      : withColocatedBytes(initial.stores, colocated);
+      ? storesAtStart.stores
+      : withColocatedBytes(storesAtStart.stores, colocated);
   const view = clusterView({
     stores: stores.map(({ store }) => store),
-    nowMs: initial.nowMs,
+    nowMs: storesAtStart.nowMs,
     config,
     profile: profileOf(version),
     rules: rules === undefined ? noRules : ruleView(rules.list),
@@ -297,7 +303,7 @@ export function describeAnew(
       ...stateAssumptions(cluster, nodes, schedulers, standings),
       ...(regionDump === undefined || hasAllRegions ? [] : [partialDumpMessage(regionDump)]),
       ...(regionDump === undefined ? [] : surplusAssumption(version)),
-      ...initial.assumptions,
+      ...storesAtStart.assumptions,
       ...statedRules.assumptions,
       ...unknownLabelsMessage(unknownLabelKeys),
     ],
@@ -309,7 +315,7 @@ export function describeAnew(
  * list if the version is known to do so. Surplus peers occur in dumps, and after stores return.
  */
 export function surplusAssumption(version: string): readonly Message[] {
-  return repairsSurplusAsNow(version) ? [] : [message(messages.surplus, { version })];
+  return handlesSurplusAsModelled(version) ? [] : [message(messages.surplus, { version })];
 }
 
 function partialDumpMessage({ count }: RunningRegions): Message {

@@ -30,11 +30,11 @@ const rolesWithDisk: readonly Role[] = ['tikv', 'tiflash', 'tidb', 'pd', 'ticdc'
 export const usedDisks = remembered(({ stores, demand }: DiskUsageInputs): Disk[] => {
   const instances = demand.subject.cluster.instances.filter(({ role }) => rolesWithDisk.includes(role));
   const storeOf = new Map(stores.map((store) => [store.node.id, store]));
-  const onMachine = groupBy(instances, ({ host, id }) => host?.value ?? id);
+  const instancesByHost = groupBy(instances, ({ host, id }) => host?.value ?? id);
   // Returns a value that is the same for all instances on one disk.
   const diskKeyOf = (instance: Instance) => {
-    const onSamePlannedDisk = (onMachine.get(instance.host?.value ?? instance.id) ?? []).filter((other) =>
-      isOnePlannedDisk(instance, other),
+    const onSamePlannedDisk = (instancesByHost.get(instance.host?.value ?? instance.id) ?? []).filter(
+      (other) => sharesPlannedDisk(instance, other),
     );
     const [store] = [instance, ...onSamePlannedDisk].flatMap(({ id }) => storeOf.get(id) ?? []);
     return store?.disk ?? onSamePlannedDisk[0] ?? instance;
@@ -57,6 +57,6 @@ function statedBytes({ resources }: Instance): number {
 }
 
 /** Returns true if both instances take their disk size from the same place in the plan. */
-function isOnePlannedDisk({ resources: { diskBytes } }: Instance, other: Instance): boolean {
+function sharesPlannedDisk({ resources: { diskBytes } }: Instance, other: Instance): boolean {
   return diskBytes?.origin === 'plan' && diskBytes.at === other.resources.diskBytes?.at;
 }

@@ -57,7 +57,7 @@ export function rulesOf(
   // A dump has all rules that PD holds, including those of policies and TiFlash.
   if (dumpFiles.length > 0) {
     builder.load(dumpFiles.flatMap(changesOf), dumpFiles[0]?.path ?? '');
-    return builder.answer([]);
+    return builder.finish([]);
   }
   for (const file of ruleFiles) {
     // PD checks only new rules against the stores. A plain list of rules is PD's own output, so those rules are not new
@@ -82,7 +82,7 @@ export function rulesOf(
   if (assumedPolicyNames.length > 0)
     builder.assume(messages.policies, { names: assumedPolicyNames.join(', ') });
   for (const name of undefinedPolicies(cluster)) builder.assume(messages.undefinedPolicy, { name });
-  return builder.answer([message(messages.rulesDefault)]);
+  return builder.finish([message(messages.rulesDefault)]);
 }
 
 /** Returns TiDB's rules for the tables of a policy. They override the groups with a lower index. */
@@ -210,7 +210,7 @@ class RuleSetBuilder {
     this.assumptions.push(message(template, args));
   }
 
-  answer(firstAssumptions: readonly Message[]): RulesWithAssumptions {
+  finish(firstAssumptions: readonly Message[]): RulesWithAssumptions {
     return { set: this.set, assumptions: [...firstAssumptions, ...this.assumptions] };
   }
 }

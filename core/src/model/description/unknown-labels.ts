@@ -13,7 +13,6 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { domainOf, type Node } from './nodes';
 
-
 const messages = {
   labels: tr(
     'The labels {labels} come from the Kubernetes Nodes and are unknown, so copies are assumed to be placed without them. `kubectl get nodes --show-labels` shows them. If the manifest spreads the Pods evenly, list the zones under `sites` in the plan.',
@@ -87,8 +86,8 @@ export function knownIsolation(
     );
     return labelsDownToLevel.some((label) => unknownKeys.includes(label));
   };
-  const withoutUnknownIsolation = <T extends Isolation>(one: T): T =>
-    dependsOnUnknown(one) ? { ...one, isolationLevel: '' } : one;
+  const withoutUnknownIsolation = <T extends Isolation>(ruleOrConfig: T): T =>
+    dependsOnUnknown(ruleOrConfig) ? { ...ruleOrConfig, isolationLevel: '' } : ruleOrConfig;
   const { replication, schedule } = config;
   const openIsolation = (rules?.rules ?? defaultRules(replication, schedule.enableWitness)).filter(
     dependsOnUnknown,

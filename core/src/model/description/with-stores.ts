@@ -14,7 +14,12 @@ import { type DescribedStore, filledStoreFigures, plannedFill, storesOnSameDisk 
 /** Returns the cluster with these stores. */
 export function withStores(cluster: Description, stores: readonly DescribedStore[]): Description {
   const view = clusterView({ ...cluster.view, stores: stores.map(({ store }) => store) });
-  return { ...cluster, stores, view, storeById: new Map(stores.map((one) => [one.store.id, one])) };
+  return {
+    ...cluster,
+    stores,
+    view,
+    storeById: new Map(stores.map((described) => [described.store.id, described])),
+  };
 }
 
 /** Returns the cluster with each store's fields overridden by what `figures` returns for it. */
@@ -24,9 +29,9 @@ export function withFigures(
 ): Description {
   return withStores(
     cluster,
-    cluster.stores.map((one, storeIndex) => ({
-      ...one,
-      store: { ...one.store, ...figures(one, storeIndex) },
+    cluster.stores.map((described, storeIndex) => ({
+      ...described,
+      store: { ...described.store, ...figures(described, storeIndex) },
     })),
   );
 }
@@ -82,7 +87,7 @@ export function withDataAmount(
   if ((fill ?? regions) === undefined || tikv.length === 0) return cluster;
   const capacityOf = ({ store }: DescribedStore) =>
     store.capacityBytes || (fill === undefined ? 0 : assumedDiskBytes);
-  const storeCountOnDisk = (one: DescribedStore) => storesOnSameDisk(tikv, one).length;
+  const storeCountOnDisk = (described: DescribedStore) => storesOnSameDisk(tikv, described).length;
   const copies = copiesOf(
     cluster.classes,
     tikv.length,
@@ -103,9 +108,12 @@ export function withDataAmount(
   const colocated: Description['colocated'] =
     fill === undefined && !data.isAssumed ? cluster.colocated : new Map();
   const refilled = withColocatedBytes(
-    tikv.map((one) => ({
-      ...one,
-      store: { ...one.store, ...filledStoreFigures(capacityOf(one), fillPerStore, storeCountOnDisk(one)) },
+    tikv.map((described) => ({
+      ...described,
+      store: {
+        ...described.store,
+        ...filledStoreFigures(capacityOf(described), fillPerStore, storeCountOnDisk(described)),
+      },
     })),
     colocated,
   );

@@ -69,7 +69,7 @@ export function knowsHaltScheduling(version: string): boolean {
 }
 
 /** Returns true if this version of PD handles surplus peers like the newest patch releases, which Regionwise models. */
-export function repairsSurplusAsNow(version: string): boolean {
+export function handlesSurplusAsModelled(version: string): boolean {
   return (['removesDeadSurplus', 'promotesSurplus', 'keepsNeededSurplus'] as const).every((change) =>
     pdHas(change, version),
   );

@@ -89,6 +89,7 @@ export const storeComponents: readonly Component[] = ['tikv', 'tiflash', 'tiflas
  */
 export function budgetMark(budget: Pick<Budget, 'resource' | 'status' | 'components'>): OutcomeStatus {
   const { resource, status, components } = budget;
-  const isDiskWithoutTables = resource === 'disk' && !components.some((one) => storeComponents.includes(one));
+  const isDiskWithoutTables =
+    resource === 'disk' && !components.some((component) => storeComponents.includes(component));
   return status === 'failed' && isDiskWithoutTables ? 'warning' : status;
 }

@@ -6,10 +6,10 @@ import { absolute } from '../../base/text/tree/place';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import {
+  domainNameOfProcess,
   domainPath,
   type InstanceLocation,
   instanceLocations,
-  processDomain,
 } from '../../input/cluster/location';
 import { locationsBySubnet, statedValue } from '../../input/cluster/subnets';
 
@@ -114,7 +114,7 @@ export function topologyOf(cluster: Cluster, lineIndexes: ReadonlyMap<string, Li
 }
 
 function domainsOf({ role, id, name, host }: Instance): string[] {
-  const processPath = processDomain(role, id, name?.value);
+  const processPath = domainNameOfProcess(role, id, name?.value);
   return host === undefined ? [processPath, `machine=${id}`] : [processPath];
 }
 

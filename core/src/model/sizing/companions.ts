@@ -8,7 +8,7 @@ import { sources } from './assumptions';
 import type { Subject } from './subject';
 
 /** Returns the companions that the plan asks for. */
-export function askedCompanions(plan: Plan | undefined): ('tiproxy' | 'ticdc')[] {
+export function requestedCompanions(plan: Plan | undefined): ('tiproxy' | 'ticdc')[] {
   return [
     ...(plan?.proxy === undefined ? [] : (['tiproxy'] as const)),
     ...(plan?.workload.cdc === undefined ? [] : (['ticdc'] as const)),
@@ -21,7 +21,7 @@ export function askedCompanions(plan: Plan | undefined): ('tiproxy' | 'ticdc')[]
  */
 export function carriesLoad({ plan, shapes }: Subject, role: CompanionRole): boolean {
   const hasListedProxy = role === 'tiproxy' && plan !== undefined && shapes.tiproxy.count > 0;
-  return hasListedProxy || askedCompanions(plan).some((asked) => asked === role);
+  return hasListedProxy || requestedCompanions(plan).some((asked) => asked === role);
 }
 
 /**

@@ -335,7 +335,7 @@ function companionWorks(source: WorkSource): Work[] {
 function memoryWorks(source: WorkSource): Work[] {
   const { sheet, subject } = source;
   return [...memoryLoadsByComponent(subject)].map(([component, loads]): Work => {
-    const parts = loads.flatMap(({ memoryFormula, factor, grows, copies }) => {
+    const parts = loads.flatMap(({ memoryFormula, factor, growsWith, copies }) => {
       const today = memoryFormula === undefined ? undefined : sheet.value(memoryFormula);
       const shareByCopies = copies === undefined ? 0 : 1;
       return work(source, component, 'memory', today, {
@@ -343,7 +343,7 @@ function memoryWorks(source: WorkSource): Work[] {
         shareByCopies,
         copies: copies ?? 1,
         factor,
-        grows,
+        grows: growsWith,
       });
     });
     const zeroLoad: Omit<Work, 'resource'> = {

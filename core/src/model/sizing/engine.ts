@@ -44,7 +44,7 @@ export const engineOf = remembered((subject: Subject): Engine => {
   const settings = typicalStoreSettings(cluster);
   const data = workload.given.get('data')?.value.mid;
   const storeBytes = data === undefined ? typicalStoreBytes : (data * copies) / stores;
-  const { short, long, blobs } = sharesOf(subject, smallestBlob(settings));
+  const { short, long, blobs } = sharesOf(subject, minBlobBytesOf(settings));
   const parts = [
     { share: short, ...columnFamilyAmplification(settings, 'writecf', short * storeBytes) },
     { share: long, ...columnFamilyAmplification(settings, 'defaultcf', long * storeBytes) },
@@ -89,7 +89,7 @@ function sharesOf({ workload }: Subject, minBlobBytes: number): Record<'short' |
  * Returns the size of the smallest value that Titan stores, or infinity if Titan stores none. Clusters created with
  * v7.6.0 or later use Titan for values from 32 KiB.
  */
-function smallestBlob({ word, amount, version }: InstanceSettings): number {
+function minBlobBytesOf({ word, amount, version }: InstanceSettings): number {
   const isEnabled = booleanOf(word('rocksdb.titan.enabled'), 'tiup') ?? atLeast(version, 'v7.6.0');
   const writesBlobs = isEnabled && word('rocksdb.defaultcf.titan.blob-run-mode') === 'normal';
   return writesBlobs

@@ -25,7 +25,7 @@ export function roundedAtEachEnd(valueAt: (end: keyof Interval) => number): Inte
 }
 
 export function sumIntervals(intervals: readonly Interval[]): Interval {
-  return atEachEnd((end) => sum(intervals.map((one) => one[end])));
+  return atEachEnd((end) => sum(intervals.map((interval) => interval[end])));
 }
 
 /** Returns an interval whose low and high ends are computed on first use, because sampling the formulas is slow. */

@@ -101,12 +101,12 @@ export function work(
 /** Returns the options of a work for disk space. `diskFormula` names the formula for the size of one node's disk. */
 export function diskSpaceOptions({ sheet, growing }: WorkSource, diskFormula: string): WorkOptions {
   const limit = sheet.value('usable_share')?.mid ?? busyShare;
-  const usual = sheet.value(diskFormula)?.mid;
+  const typicalCapacity = sheet.value(diskFormula)?.mid;
   return {
     grows: 'data',
     shareByCopies: 1,
     limit,
-    typicalCapacity: usual,
+    typicalCapacity,
     isCapacityAssumed: true,
     growth: growing.queries,
   };

@@ -40,7 +40,7 @@ export function workloadInputs(
   const given = new Map<string, GivenValue>();
   const assumptions: Message[] = [];
   const setInput = (name: string, value: Interval, source: Template) =>
-    given.set(name, { value: plain(value), source });
+    given.set(name, { value: onlyLowMidHigh(value), source });
   const data = logicalData(plan, measured, regionBytes, copies);
   if (data !== undefined) {
     setInput('data', data.value, data.source);
@@ -157,6 +157,6 @@ function setQueryMix(
   return reads === undefined && hasQueries ? [message(assumptionTexts.readShare)] : [];
 }
 
-function plain({ low, mid, high }: Interval): Interval {
+function onlyLowMidHigh({ low, mid, high }: Interval): Interval {
   return { low, mid, high };
 }

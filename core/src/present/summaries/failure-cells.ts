@@ -127,8 +127,8 @@ export function repairNote(
 export function repairCell(failure: FailureResult, language: Language): Value {
   const format = formatIn(language);
   const { domains, service, healing, heals: restoresEveryCopy, breaches } = failure;
-  const blockedText = (block: RepairObstacle, isOfTiflash?: boolean) =>
-    blockedRepair(block, domains, language, isOfTiflash);
+  const blockedText = (obstacle: RepairObstacle, isOfTiflash?: boolean) =>
+    blockedRepair(obstacle, domains, language, isOfTiflash);
   const unmarked = (text: string) => ({ text: `– ${text}` });
   if (service.pd === 'lost' || healing.outcome === 'no-quorum') {
     const status = serviceBreach(failure)?.status;

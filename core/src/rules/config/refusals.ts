@@ -148,22 +148,23 @@ function validateMembers(server: Server, cluster: Cluster, context: RuleContext)
   let inputsKey = '';
   let previousEntries: RelevantEntries | undefined;
   for (const member of membersOf(server, cluster, context)) {
-    const own = nonEmptyEntriesOf(asMap(member.config));
+    const ownSettings = nonEmptyEntriesOf(asMap(member.config));
     // The result is cached on the member's own entries, or on the shared entries if it has none.
-    const relevant = own ?? shared;
+    const relevant = ownSettings ?? shared;
     if (relevant === undefined) continue;
     // Rebuild `inputsKey` only if the hardware changes. Skip a member that has the same hardware and the same entries
     // as the previous member.
-    if (previousMember === undefined || !isSameMachine(previousMember, member)) {
+    if (previousMember === undefined || !hasSameHardware(previousMember, member)) {
       previousMember = member;
       inputsKey = `${configContext.version} ${configContext.guessed} ${configContext.deployer} ${mayHaveTls} ${Object.values(machineOf(member))}\n${shared?.text ?? ''}\n`;
     } else if (relevant === previousEntries) continue;
     previousEntries = relevant;
-    const effectiveConfigOf = (ownEntries = own?.entries ?? []) => {
+    const effectiveConfigOf = (ownEntries = ownSettings?.entries ?? []) => {
       // The files' certificate paths do not count if the deployer overrides them. With TLS, the deployer sets all of
       // `tlsKeys`. Without TLS, TiUP removes them from an instance's own map.
       const isOverriddenByDeployer = ({ key, map }: ConfigEntry) =>
-        tlsKeys.includes(key) && (mayHaveTls || (configContext.deployer === 'tiup' && map === own?.map));
+        tlsKeys.includes(key) &&
+        (mayHaveTls || (configContext.deployer === 'tiup' && map === ownSettings?.map));
       const entries = [...(shared?.entries ?? []), ...ownEntries].filter(
         (entry) => !isOverriddenByDeployer(entry),
       );
@@ -175,11 +176,11 @@ function validateMembers(server: Server, cluster: Cluster, context: RuleContext)
       const sharedRefusals =
         sharedRefusalsCache.get(inputsKey) ?? refusals(server.validation(), effectiveConfigOf([]));
       sharedRefusalsCache.set(inputsKey, sharedRefusals);
-      const cacheKey = inputsKey + (own?.text ?? '');
+      const cacheKey = inputsKey + (ownSettings?.text ?? '');
       const refused =
         refusalsCache.get(cacheKey) ??
         validate(server.validation(), effectiveConfigOf(), {
-          keys: own?.entries.map(({ key }) => key) ?? [],
+          keys: ownSettings?.entries.map(({ key }) => key) ?? [],
           sharedFailures: sharedRefusals,
         });
       refusalsCache.set(cacheKey, refused);
@@ -196,13 +197,13 @@ function validateMembers(server: Server, cluster: Cluster, context: RuleContext)
       const values = effectiveConfigOf();
       const mapOf = (entry: ConfigEntry) => ({
         ...values.config,
-        map: own?.entries.includes(entry) ? own.map : (shared ?? relevant).map,
+        map: ownSettings?.entries.includes(entry) ? ownSettings.map : (shared ?? relevant).map,
       });
       const reports = cache.refused.flatMap((refused) => {
         // A refusal can involve several keys. Report it at a key that the files set, preferably in the member's own
         // map.
         const entries = refused.keys.flatMap((key) => values.stated.get(key) ?? []);
-        const reportedEntry = entries.find((entry) => own?.entries.includes(entry)) ?? entries[0];
+        const reportedEntry = entries.find((entry) => ownSettings?.entries.includes(entry)) ?? entries[0];
         return reportedEntry === undefined ? [] : toReport(refused, reportedEntry, { values, member, mapOf });
       });
       cache.placed = { dependencies, reports };
@@ -213,7 +214,7 @@ function validateMembers(server: Server, cluster: Cluster, context: RuleContext)
   return [...reportByEntry.values()];
 }
 
-function isSameMachine(a: Member, b: Member): boolean {
+function hasSameHardware(a: Member, b: Member): boolean {
   return (
     a.resources.requestedMemoryBytes?.value === b.resources.requestedMemoryBytes?.value &&
     a.resources.cpuCores?.value === b.resources.cpuCores?.value &&
@@ -251,22 +252,30 @@ const relatedMessages = {
   memory: tr('The memory that {program} sees.'),
 };
 
-/** Turns a refusal into a report at the entry `at`. Other entries and hardware that it involves become related places. */
-function toReport(refused: Refused, at: ConfigEntry, { values, member, mapOf }: ValidatedMember): Report {
+/** Turns a refusal into a report at the entry `reportedEntry`. Other entries and hardware that it involves become related places. */
+function toReport(
+  refused: Refused,
+  reportedEntry: ConfigEntry,
+  { values, member, mapOf }: ValidatedMember,
+): Report {
   const { check, machine: hardwareKind, severity } = refused;
   const program = programName(values.config.component);
-  const others = refused.keys.flatMap((key) => (key === at.key ? [] : (values.stated.get(key) ?? [])));
+  const others = refused.keys.flatMap((key) =>
+    key === reportedEntry.key ? [] : (values.stated.get(key) ?? []),
+  );
   const hardwarePlace =
     hardwareKind && member.resources[hardwareKind === 'cores' ? 'cpuCores' : 'memoryBytes']?.at;
   // A check with its own code is about one value, so underline the value unless it is empty. Otherwise underline the
   // key.
   const underlinesValue =
-    check.code !== undefined && at.value?.kind === 'scalar' && at.value.to > at.value.from;
+    check.code !== undefined &&
+    reportedEntry.value?.kind === 'scalar' &&
+    reportedEntry.value.to > reportedEntry.value.from;
   return {
     code: check.code ?? 'config/contradiction',
-    entry: at,
+    entry: reportedEntry,
     violation: {
-      at: underlinesValue ? at.value : at.pair.key,
+      at: underlinesValue ? reportedEntry.value : reportedEntry.pair.key,
       template: refused.template,
       args: { ...refused.args, program },
       ...(severity === undefined ? {} : { severity }),
@@ -279,8 +288,8 @@ function toReport(refused: Refused, at: ConfigEntry, { values, member, mapOf }: 
       fixes: (refused.changes ?? []).flatMap((change) => {
         const entry = values.stated.get(change.key);
         // Changing a shared setting affects all instances, so offer that only if the finding is on a shared setting.
-        if (entry !== undefined && mapOf(entry).map !== mapOf(at).map) return [];
-        return changeFixes(change, entry, mapOf(at));
+        if (entry !== undefined && mapOf(entry).map !== mapOf(reportedEntry).map) return [];
+        return changeFixes(change, entry, mapOf(reportedEntry));
       }),
     },
   };

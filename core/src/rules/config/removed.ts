@@ -44,6 +44,6 @@ export const removed: Rule = {
  */
 function severityInTiDB({ entry, key }: Setting, { version }: ConfigMap): Severity {
   const isFormerDefault =
-    entry.value?.kind === 'scalar' && entry.value.text === String(key.fallback(version));
+    entry.value?.kind === 'scalar' && entry.value.text === String(key.defaultIn(version));
   return isFormerDefault ? 'information' : 'warning';
 }

@@ -94,14 +94,14 @@ function moveEdits(
   const { pair, map } = entry;
   const oldValue = pair.value;
   // A manifest may hold the configuration as TOML in a YAML scalar. This is that scalar, or undefined for plain YAML.
-  const tomlHost = tomlSourceScalarOf(config.map);
+  const tomlScalar = tomlSourceScalarOf(config.map);
   if (oldValue?.kind !== 'scalar' || oldValue.template) return [];
   const keyEdits = renameEdits(entry, to, config);
   if (keyEdits.length > 0 && value !== undefined) {
     const valueEdits =
-      tomlHost === undefined
+      tomlScalar === undefined
         ? replaceScalar(oldValue, value)
-        : setTomlValue(tomlHost, entry.key.split('.'), value);
+        : setTomlValue(tomlScalar, entry.key.split('.'), value);
     const hasOverlap = valueEdits.some((edit) => keyEdits.some((keyEdit) => editsOverlap(edit, keyEdit)));
     return valueEdits.length === 0 || hasOverlap ? [] : [...keyEdits, ...valueEdits];
   }
@@ -141,8 +141,8 @@ export function renameEdits(
   config: ConfigMap,
 ): readonly Edit[] {
   const prefix = parentPath === '' ? '' : `${parentPath}.`;
-  const tomlHost = tomlSourceScalarOf(config.map);
-  if (tomlHost !== undefined) return renameTomlKey(tomlHost, key.split('.'), to.split('.'));
+  const tomlScalar = tomlSourceScalarOf(config.map);
+  if (tomlScalar !== undefined) return renameTomlKey(tomlScalar, key.split('.'), to.split('.'));
   const name = to.slice(prefix.length);
   // In a manifest's map, a dot does not separate sections, and TiDB Operator drops keys that it does not know.
   const isDroppedByOperator =

@@ -103,10 +103,10 @@ export function unitFixes({ entry, key }: Setting, config: ConfigMap): readonly 
   ).find(isReadable);
   if (respelled !== undefined) return safeFix(changeTitle, { value: respelled }, editsFor(respelled));
   if (unit !== '' || key.type === 'size') return [];
-  const defaultMs = durationMs(String(key.fallback(config.version)), config);
+  const defaultMs = durationMs(String(key.defaultIn(config.version)), config);
   return likelyDurations(number, defaultMs, config)
     .filter(isReadable)
-    .flatMap((each) => choiceFix(changeTitle, { value: each }, editsFor(each)));
+    .flatMap((duration) => choiceFix(changeTitle, { value: duration }, editsFor(duration)));
 }
 
 /** A duration that is this many times longer or shorter than the default is unlikely to be intended. */

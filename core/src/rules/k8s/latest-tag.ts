@@ -10,11 +10,11 @@ export const latestTag: Rule = {
   onFragments: true,
   check: function* (cluster) {
     const images = ['image', 'baseImage'].flatMap((key) => podSettingValues(cluster, key));
-    const tagsWithPlaces: (readonly [ScalarNode, string])[] = [
+    const nodesWithTags: (readonly [ScalarNode, string])[] = [
       ...podSettingValues(cluster, 'version').map((at) => [at, at.text] as const),
       ...images.map((at) => [at, /:([^:/]+)$/.exec(at.text)?.[1] ?? ''] as const),
     ];
-    for (const [at, tag] of tagsWithPlaces) {
+    for (const [at, tag] of nodesWithTags) {
       if (!/^(?:latest|nightly|master)(?:-|$)/.test(tag)) continue;
       yield {
         at,

@@ -17,16 +17,17 @@ export const shortEvictTimeout: Rule = {
     // A single TiKV has no other store to move its leaders to, so a longer timeout would not help.
     if (!cluster.fragment && context.tikv.length === 1) return;
     for (const set of podSetsOf(cluster, 'tikv')) {
-      const at = scalarAt(set.pods, 'evictLeaderTimeout');
-      const timeoutMs = at === undefined || at.template ? undefined : parseGoDuration(at.text);
-      if (at === undefined || timeoutMs === undefined || timeoutMs <= 0 || timeoutMs >= timeoutMinMs)
+      const timeoutNode = scalarAt(set.pods, 'evictLeaderTimeout');
+      const timeoutMs =
+        timeoutNode === undefined || timeoutNode.template ? undefined : parseGoDuration(timeoutNode.text);
+      if (timeoutNode === undefined || timeoutMs === undefined || timeoutMs <= 0 || timeoutMs >= timeoutMinMs)
         continue;
       yield {
-        at,
+        at: timeoutNode,
         template: tr(
           'After {timeout} TiDB Operator restarts a TiKV with the leaders that it still has, and their Regions wait for an election. Give it 10 minutes or more, or leave the default of 1500.',
         ),
-        args: { timeout: at.text },
+        args: { timeout: timeoutNode.text },
         fixes: removalFix(set.pods, 'evictLeaderTimeout'),
       };
     }

@@ -44,7 +44,7 @@ export const volumeTooSmall: Rule = {
 /** Returns the space that TiKV keeps free, as a size such as `5GiB`: the configured value, or else the version's default. */
 function reservedSpace({ config }: PodSet, version: string): string {
   const written = asScalar(findPath(config, 'storage.reserve-space')?.value)?.text;
-  const defaultValue = configKey('tikv', 'storage.reserve-space')?.fallback(version);
+  const defaultValue = configKey('tikv', 'storage.reserve-space')?.defaultIn(version);
   return written ?? String(defaultValue ?? '');
 }
 

@@ -43,8 +43,7 @@ export const keyPattern: Rule = {
       });
     const stores = [...context.tikv, ...context.ofRole('tiflash')];
     // Return early in the common case that all keys are valid. The result for each store is cached.
-    if (placesByInvalidKey.size === 0 && !cachedForEachStore(stores, '', hasInvalidKey).includes(true))
-      return;
+    if (placesByInvalidKey.size === 0 && !mapStoresCached(stores, '', hasInvalidKey).includes(true)) return;
     for (const { labels } of stores) {
       for (const label of labels) if (!validKeys.has(label.key)) checkKey(label.key, keyPlace(label));
     }
@@ -64,7 +63,7 @@ export const keyPattern: Rule = {
   },
 };
 
-const cachedForEachStore = rememberedEach<Instance, boolean>();
+const mapStoresCached = rememberedEach<Instance, boolean>();
 
 function hasInvalidKey({ labels }: Instance): boolean {
   return labels.some(({ key }) => !isLabelKey(key));

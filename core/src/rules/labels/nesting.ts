@@ -42,7 +42,7 @@ function nestingOf(coarse: string, fine: string, stores: readonly Instance[]): N
  * Returns true if the values show `fine` inside `coarse`: there are at least two values of `coarse`, and each has two
  * or more values of `fine`. A one-to-one mapping proves nothing.
  */
-function coarserByStores(coarse: string, fine: string, stores: readonly Instance[]): boolean {
+function coarserByValues(coarse: string, fine: string, stores: readonly Instance[]): boolean {
   const { isNested, fineCounts } = nestingOf(coarse, fine, stores);
   return isNested && fineCounts.every((count) => count > 1);
 }
@@ -75,7 +75,7 @@ export function belongsBefore(coarse: string, fine: string, stores: readonly Ins
     // Trust the names unless the values show the opposite, such as `coarse` inside `fine`.
     return !isWithin(coarse, fine, stores) && !cutsAcross(coarse, fine, stores);
   }
-  return !coarserByName(fine, coarse) && coarserByStores(coarse, fine, stores);
+  return !coarserByName(fine, coarse) && coarserByValues(coarse, fine, stores);
 }
 
 /** The usual number of copies of a Region. */

@@ -18,7 +18,7 @@ export const valueCase: Rule = {
 };
 
 interface InstanceLabel {
-  readonly store: Instance;
+  readonly instance: Instance;
   readonly label: Label;
 }
 
@@ -35,17 +35,17 @@ function sameButForCase(context: RuleContext): readonly (readonly InstanceLabel[
     for (const value of values) valuesWithCapitals.add(value);
   if (valuesWithCapitals.size === 0) return [];
   const instanceLabels = instances.flatMap((store) =>
-    store.labels.map((label): InstanceLabel => ({ store, label })),
+    store.labels.map((label): InstanceLabel => ({ instance: store, label })),
   );
   const levels = context.locations.levels.map(({ name }) => name.toLowerCase());
   const groups = new Map<string, InstanceLabel[]>();
   for (const instanceLabel of instanceLabels) {
-    const { store, label } = instanceLabel;
+    const { instance, label } = instanceLabel;
     if (!valuesWithCapitals.has(label.value.toLowerCase())) continue;
     const levelIndex = levels.indexOf(label.key.toLowerCase());
     const parentValues = levels
       .slice(0, Math.max(0, levelIndex))
-      .map((name) => labelOf(store, name)?.value ?? '');
+      .map((name) => labelOf(instance, name)?.value ?? '');
     const groupKey = [label.key, ...parentValues, label.value].join('\n').toLowerCase();
     append(groups, groupKey, instanceLabel);
   }
@@ -90,10 +90,10 @@ function* checkGroup(group: readonly InstanceLabel[]): Generator<Violation> {
       related: [
         related(prevailing.label.valueAt, messages.usual, {
           usual: prevailing.label.value,
-          store: prevailing.store.id,
+          store: prevailing.instance.id,
         }),
-        ...relatedForFirstFew(others, ({ label, store }) =>
-          related(label.valueAt, messages.more, { value, store: store.id }),
+        ...relatedForFirstFew(others, ({ label, instance }) =>
+          related(label.valueAt, messages.more, { value, store: instance.id }),
         ),
       ],
       fixes: safeFix(messages.rename, args, edits),

@@ -43,10 +43,10 @@ function otherRoleKeys(path: readonly string[], hardware: Hardware): IdleKey[] {
  */
 function keysOfDisksWithoutSize(path: readonly string[], hardware: Hardware): IdleKey[] {
   const { disks } = hardware;
-  const speedOnlyDisk = speedAlone(hardware);
-  if (disks.every((disk) => disk.size !== undefined || disk === speedOnlyDisk)) return [];
+  const exemptDisk = speedAlone(hardware);
+  if (disks.every((disk) => disk.size !== undefined || disk === exemptDisk)) return [];
   return disks.flatMap((disk, index) =>
-    (disk === speedOnlyDisk ? [] : ['path', 'iops', 'bandwidth']).map((key) => ({
+    (disk === exemptDisk ? [] : ['path', 'iops', 'bandwidth']).map((key) => ({
       path: [...path, 'disks', index, key],
       reason: reasons.without,
       other: 'size',

@@ -8,7 +8,7 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
-import { askedCompanions } from '../../model/sizing/companions';
+import { requestedCompanions } from '../../model/sizing/companions';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import { hasTiflashQueries, tiflashMeasures } from '../../model/sizing/tiflash/queries';
 import type { RuleContext } from '../context';
@@ -88,7 +88,7 @@ function factsOf(cluster: Cluster, plan: Plan, { ofRole }: RuleContext): Facts {
   const labels = [...new Set(cluster.instances.flatMap((instance) => instance.labels.map(({ key }) => key)))];
   const levels = [...labels, ...cluster.replication.locationLabels.value];
   const rolesInPlan: readonly string[] = [
-    ...askedCompanions(plan),
+    ...requestedCompanions(plan),
     ...(hasTiFlashTables(plan) ? ['tiflash'] : []),
   ];
   return {

@@ -49,7 +49,8 @@ function roundTrip(description: Description, { network }: Plan): RoundTrip | und
     const label = levelNamed(description.levels, level);
     if (time === undefined || (label === undefined && level !== 'host')) continue;
     const votersByClass = votersBy(description, level === 'host' ? undefined : label);
-    if (votersByClass.some(({ all, maxInOneDomain: inOne }) => inOne < majority(all))) return { level, time };
+    if (votersByClass.some(({ all, maxInOneDomain }) => maxInOneDomain < majority(all)))
+      return { level, time };
   }
   return undefined;
 }

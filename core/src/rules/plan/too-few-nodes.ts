@@ -69,7 +69,7 @@ export const tooFewNodes: Rule = {
       isLoadReported ||
       resource === 'regions' ||
       resource === 'memory' ||
-      (resource === 'disk-space' && (component !== 'tikv' || reachesLowSpace(cluster, context)));
+      (resource === 'disk-space' && (component !== 'tikv' || isTikvSpaceReported(cluster, context)));
     // The horizon is 0 months, because this rule is only about today.
     const ordersToReport = mayLackNodes(description, isReported)
       ? ordersOf(description, 0).filter((order) => shouldReport(order, isReported))
@@ -100,7 +100,7 @@ export const tooFewNodes: Rule = {
  * Returns true if the rules on disk space already report that TiKV lacks space. Those rules use PD's `low-space-ratio`.
  * The `size` command may use a lower limit, so it can order nodes although those rules report nothing.
  */
-function reachesLowSpace(cluster: Cluster, context: RuleContext): boolean {
+function isTikvSpaceReported(cluster: Cluster, context: RuleContext): boolean {
   const sizing = clusterSizingOf(cluster, context);
   return (
     sizing === undefined || !dataFitsToday(sizing) || [...noRoomAfterLoss.check(cluster, context)].length > 0

@@ -1,6 +1,6 @@
 /** Computes how the voters of a Region are distributed over the domains of a level. */
 
-import { copiesInOne } from '../../answers/judge/by-counts';
+import { maxCopiesInOneDomain } from '../../answers/judge/by-counts';
 import { groupBy } from '../../base/collections/maps';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { peerRoleOf } from '../../engines/placement/model/rule';
@@ -51,7 +51,7 @@ export function votersBy({ classes, stores }: Description, level: string | undef
         domain,
         stores,
       }));
-      const maxPerDomain = copiesInOne(storesByDomain, count);
+      const maxPerDomain = maxCopiesInOneDomain(storesByDomain, count);
       for (const { domain, stores } of storesByDomain)
         votersByDomain.set(domain, (votersByDomain.get(domain) ?? 0) + Math.min(maxPerDomain, stores.length));
     }

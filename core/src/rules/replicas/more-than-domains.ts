@@ -1,4 +1,4 @@
-import { copiesInOne } from '../../answers/judge/by-counts';
+import { maxCopiesInOneDomain } from '../../answers/judge/by-counts';
 import { spareMembers } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { isolationIndex, survivedLevel } from '../labels/levels';
@@ -19,7 +19,7 @@ export const moreThanDomains: Rule = {
     if (level === undefined || at === undefined || isolationIndex(cluster, context) === level.index) return;
     const domainCount = level.domains.length;
     if (domainCount >= replicas || context.tikv.length < replicas) return;
-    const maxCopiesPerDomain = copiesInOne(level.domains, replicas);
+    const maxCopiesPerDomain = maxCopiesInOneDomain(level.domains, replicas);
     yield {
       at,
       template: spareMembers(replicas) > maxCopiesPerDomain ? messages.spareCopy : messages.noSpareCopy,

@@ -3,7 +3,7 @@
  * coarsest on which the stores are in different domains.
  */
 
-import { copiesInOne, survivesAnyOneDomain } from '../../answers/judge/by-counts';
+import { maxCopiesInOneDomain, survivesAnyOneDomain } from '../../answers/judge/by-counts';
 import { tr } from '../../base/messages/message';
 import { isolationIndex, topPlacementLevel } from '../labels/levels';
 import { type Domain, domainName, domainPlace } from '../locations';
@@ -21,7 +21,7 @@ export const tooFewDomains: Rule = {
     const level = topPlacementLevel(cluster, context);
     if (level === undefined || replicas < 3 || tikv.length < replicas) return;
     const { domains } = level;
-    const maxCopiesPerDomain = copiesInOne(domains, replicas);
+    const maxCopiesPerDomain = maxCopiesInOneDomain(domains, replicas);
     if (survivesAnyOneDomain(domains, replicas)) return;
     // If the cluster would survive with one replica fewer, the even count is the cause. `replicas/even` reports that.
     if (replicas % 2 === 0 && survivesAnyOneDomain(domains, replicas - 1)) return;

@@ -25,25 +25,27 @@ export const blockCaches: Rule = {
   check: function* (cluster, context) {
     for (const shortages of memoryShortages(cluster, context.plan, 'caches')) {
       // These shortages have the same cause, and the first is the worst.
-      const [{ budget, mainConsumer: taker, settingAt: typed, bytes: cacheBytes, availableBytes: ofBytes }] =
-        shortages;
+      const [{ budget, mainConsumer, settingAt, bytes: cacheBytes, availableBytes }] = shortages;
       const stores = budget.instances.filter(({ role }) => role === 'tikv');
       const storesOfOtherClusters = budget.tenants?.stores ?? 0;
       const storeCount = stores.length + storesOfOtherClusters;
       yield {
-        at: typed ?? taker.instance.head,
-        severity: cacheBytes > ofBytes ? 'error' : 'warning',
+        at: settingAt ?? mainConsumer.instance.head,
+        severity: cacheBytes > availableBytes ? 'error' : 'warning',
         template: storeCount === 1 ? messages.one : messages.several,
         args: {
           count: storeCount,
           where: shortageScopeText(shortages),
           cache: printBytes(cacheBytes, 'binary'),
-          memory: printBytes(ofBytes, 'binary'),
-          share: Math.round((cacheBytes / ofBytes) * 100),
-          each: printBytes((defaultCacheShareOf(cluster, taker.instance) * ofBytes) / storeCount, 'binary'),
+          memory: printBytes(availableBytes, 'binary'),
+          share: Math.round((cacheBytes / availableBytes) * 100),
+          each: printBytes(
+            (defaultCacheShareOf(cluster, mainConsumer.instance) * availableBytes) / storeCount,
+            'binary',
+          ),
         },
         related: relatedForFirstFew(
-          stores.filter((store) => typed !== undefined || store !== taker.instance),
+          stores.filter((store) => settingAt !== undefined || store !== mainConsumer.instance),
           ({ head, id }) => related(head, tr('{store}.'), { store: id }),
         ),
         fixes: divideMemoryFix(cluster, context, shortages),

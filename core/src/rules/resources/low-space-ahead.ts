@@ -19,14 +19,14 @@ export const lowSpaceAhead: Rule = {
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
     if (sizing === undefined) return;
-    const { plan, description: described, maxDiskFill: fillMax } = sizing;
+    const { plan, description, maxDiskFill } = sizing;
     const growthAt = plan?.workload.growth?.at;
     if (
       growthAt === undefined ||
-      !isAnyDiskFullerThan(described, fillMax, { month: monthsAhead, end: 'mid' })
+      !isAnyDiskFullerThan(description, maxDiskFill, { month: monthsAhead, end: 'mid' })
     )
       return;
-    const month = monthFilled(described, fillMax, 'mid');
+    const month = monthFilled(description, maxDiskFill, 'mid');
     // If the disks are already full today, `resources/low-space` reports that.
     if (month === undefined || month === 0) return;
     yield {

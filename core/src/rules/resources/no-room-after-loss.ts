@@ -46,9 +46,9 @@ export const noRoomAfterLoss: Rule = {
     const worst = blockedRepairs.find(({ cause }) => cause === 'no-room') ?? blockedRepairs[0];
     if (model === undefined || worst === undefined) return;
     const { domain, cause, component } = worst;
-    const nodeListKey = component === 'tikv' ? 'stores' : component;
+    const roleKey = component === 'tikv' ? 'stores' : component;
     // The finding points to the first store of the lost domain. A domain lists indexes into the model's nodes.
-    const firstLostNode = model.byRole[nodeListKey][domain[nodeListKey][0] ?? -1];
+    const firstLostNode = model.byRole[roleKey][domain[roleKey][0] ?? -1];
     // The finding is certain only if the repair is also blocked at the low estimate of the data, and if no placement
     // rule depends on assumed table sizes.
     const isCertain =

@@ -78,6 +78,6 @@ export function usageToday(
   resource: Resource,
 ): Usage | undefined {
   return usagesAllUp(placedFleetOf(description), description.demand, { month: 0, end: 'mid' }).find(
-    (one) => one.component === component && one.resource === resource,
+    (usage) => usage.component === component && usage.resource === resource,
   );
 }

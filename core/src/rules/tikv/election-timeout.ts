@@ -6,7 +6,7 @@ import type { Rule } from '../rule';
 import { findSetting, scalarSetting, settingOf } from '../settings';
 
 /** A longer election timeout is reported. TiDB's documentation recommends 50 to 60 seconds for a distant store. */
-const minReportedSeconds = 60;
+const maxAcceptedSeconds = 60;
 
 export const electionTimeout: Rule = {
   code: 'tikv/election-timeout',
@@ -15,11 +15,11 @@ export const electionTimeout: Rule = {
   title: tr('A store that waits minutes before it campaigns'),
   perPlace: ['store'],
   check: function* (cluster, context) {
-    if (findSetting(cluster, context, 'tikv', minTicksKey).length === 0) return;
+    if (findSetting(cluster, context, 'tikv', minElectionTicksKey).length === 0) return;
     // Several stores may inherit the setting from the same key-value pair in the file. Check each pair only once.
     const checkedPairs = new Set<unknown>();
     for (const store of context.tikv) {
-      const ticks = settingOf(cluster, store, minTicksKey);
+      const ticks = settingOf(cluster, store, minElectionTicksKey);
       const scalar = asScalar(ticks?.value);
       if (scalar === undefined || checkedPairs.has(ticks?.pair)) continue;
       checkedPairs.add(ticks?.pair);
@@ -28,7 +28,7 @@ export const electionTimeout: Rule = {
       const tickMs = tickInterval === undefined ? 1000 : parseGoDuration(tickInterval.text);
       if (tickMs === undefined) continue;
       const seconds = Math.round((Number(scalar.text.replaceAll('_', '')) * tickMs) / 1000);
-      if (seconds <= minReportedSeconds) continue;
+      if (seconds <= maxAcceptedSeconds) continue;
       yield {
         at: scalar,
         template: tr(
@@ -42,4 +42,4 @@ export const electionTimeout: Rule = {
 };
 
 /** The key for the shortest election timeout, in Raft ticks. A tick is one second by default. */
-const minTicksKey = 'raftstore.raft-min-election-timeout-ticks';
+const minElectionTicksKey = 'raftstore.raft-min-election-timeout-ticks';

@@ -57,10 +57,10 @@ export const dirOverlap: Rule = {
     const exporterLog = cleanDir(resolveDir(deployDir, textOf(topology.monitored, 'log_dir')));
     const hosts = hostsOf(topology.instances);
     const cacheKey = `${user}\n${exporterLog}`;
-    const areFreeOfOwnOverlap = mapCached(topology.instances, cacheKey, (instance) =>
+    const isCleanByIndex = mapCached(topology.instances, cacheKey, (instance) =>
       hasNoOwnOverlap(instance, user, exporterLog),
     );
-    const selfOverlapping = new Set(topology.instances.filter((_, index) => !areFreeOfOwnOverlap[index]));
+    const selfOverlapping = new Set(topology.instances.filter((_, index) => !isCleanByIndex[index]));
     for (const instances of machinesOf(topology.instances).all) {
       if (instances.length === 1 && !selfOverlapping.has(instances[0])) continue;
       // The exporters' log directory is added once for each host, with the host's first instance.

@@ -74,13 +74,13 @@ function dirEdits(
   instance: EffectiveInstance,
   field: string,
   port: number,
-  { dirs, entries }: InUse,
+  { dirs, timesListed }: InUse,
 ): readonly Edit[] | undefined {
   const { node, values, section } = instance;
   const isMainPort = field === section.mainPort;
   // Only the main port appears in directory names, so other ports need no edits. But an instance that is listed twice
   // will need a new main port as well. For such an instance, go on and check the directories with its main port + 1.
-  if (!isMainPort && entries.get(entryKeyOf(instance)) === 1) return [];
+  if (!isMainPort && timesListed.get(entryKeyOf(instance)) === 1) return [];
   const oldMainPort = numberOf(values, section.mainPort);
   const renamedDirs = dirFields.map((name) => {
     return [name, withPort(textOf(values, name), oldMainPort, isMainPort ? port : oldMainPort + 1)] as const;
@@ -109,7 +109,7 @@ interface InUse {
   /** The number of instances that use each directory, by `host directory`. */
   readonly dirs: ReadonlyMap<string, number>;
   /** How often each instance is listed, by `entryKeyOf`. */
-  readonly entries: ReadonlyMap<string, number>;
+  readonly timesListed: ReadonlyMap<string, number>;
 }
 
 function collectInUse({ instances, monitored: values }: EffectiveTopology): InUse {
@@ -126,7 +126,7 @@ function collectInUse({ instances, monitored: values }: EffectiveTopology): InUs
   for (const { name, type } of monitored.fields) {
     if (type === 'port') ports.add(`* ${numberOf(values, name)}`);
   }
-  return { ports, dirs, entries };
+  return { ports, dirs, timesListed: entries };
 }
 
 /** Returns the instance's section, address and main port as one key. */

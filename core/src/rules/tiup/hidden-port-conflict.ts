@@ -29,7 +29,7 @@ export const hiddenPortConflict: Rule = {
     const instances = instancesOf(cluster, context);
     const prometheusByHost = prometheusOnDefaultNgPort(cluster, instances);
     // The empty string is an extra cache key, which this rule does not need.
-    const suspectFieldsByInstance = mapCached(instances, '', suspectFields);
+    const suspectFieldsByInstance = mapInstancesCached(instances, '', suspectFields);
     for (const [index, instance] of instances.entries()) {
       for (const field of suspectFieldsByInstance[index] ?? []) {
         const port = numberOf(instance.values, field);
@@ -50,7 +50,7 @@ export const hiddenPortConflict: Rule = {
   },
 };
 
-const mapCached = rememberedEach<EffectiveInstance, readonly string[]>();
+const mapInstancesCached = rememberedEach<EffectiveInstance, readonly string[]>();
 
 /** Returns the instance's port fields whose value is the port of SSH or of ng-monitoring. */
 function suspectFields(instance: EffectiveInstance): readonly string[] {

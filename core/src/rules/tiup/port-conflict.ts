@@ -191,17 +191,17 @@ function exportersOf({ root, monitored: values }: EffectiveTopology): Exporter[]
 
 /** Reports a clash between the two exporters, once for the cluster. */
 function* conflictsAmongExporters(
-  [one, other]: readonly Exporter[],
+  [first, second]: readonly Exporter[],
   topology: EffectiveTopology,
 ): Iterable<Violation> {
-  if (one === undefined || other === undefined || one.port !== other.port) return;
-  if (topology.instances.length === 0 || one.port === 0) return;
-  const [at, relatedAt] = other.at === undefined ? [one.at, undefined] : [other.at, one.at];
+  if (first === undefined || second === undefined || first.port !== second.port) return;
+  if (topology.instances.length === 0 || first.port === 0) return;
+  const [at, relatedAt] = second.at === undefined ? [first.at, undefined] : [second.at, first.at];
   if (at === undefined) return;
   yield {
     at,
     template: messages.exporters,
-    args: { port: one.port, field: one.field, other: other.field },
-    related: [related(relatedAt, messages.other, { field: one.field, port: one.port })],
+    args: { port: first.port, field: first.field, other: second.field },
+    related: [related(relatedAt, messages.other, { field: first.field, port: first.port })],
   };
 }

@@ -32,21 +32,22 @@ export const skew: Rule = {
     if (reference === undefined) return;
     const reportedVersions = new Set<ScalarNode>();
     for (const set of sets) {
-      const at = versionOf(set);
-      if (at === undefined || at === reference || reportedVersions.has(at)) continue;
-      const [setVersion, referenceVersion] = [parseVersion(at.text), parseVersion(reference.text)];
+      const versionNode = versionOf(set);
+      if (versionNode === undefined || versionNode === reference || reportedVersions.has(versionNode))
+        continue;
+      const [setVersion, referenceVersion] = [parseVersion(versionNode.text), parseVersion(reference.text)];
       if (setVersion === undefined || referenceVersion === undefined) continue;
       const isSameMinor =
         setVersion.major === referenceVersion.major && setVersion.minor === referenceVersion.minor;
       if (isSameMinor && setVersion.patch === referenceVersion.patch) continue;
-      reportedVersions.add(at);
+      reportedVersions.add(versionNode);
       yield {
-        at,
+        at: versionNode,
         severity: isSameMinor ? 'information' : 'warning',
         template: tr(
           '{name} is {version}, and the others are {usual}. Different versions may run together only during an upgrade. Use one version for all.',
         ),
-        args: { name: set.name, version: at.text, usual: reference.text },
+        args: { name: set.name, version: versionNode.text, usual: reference.text },
         related: [related(reference, tr('The version of the others.'))],
         topic: 'versions/skew',
       };
@@ -62,7 +63,9 @@ function versionOf(set: PodSet): ScalarNode | undefined {
 
 /** Returns the cluster-wide version, or else the most common version among the sets. A tie goes to TiKV's version. */
 function referenceVersionOf(sets: readonly PodSet[]): ScalarNode | undefined {
-  const clusterVersion = sets.map(({ spec }) => scalarAt(spec, 'version')).find((at) => at !== undefined);
+  const clusterVersion = sets
+    .map(({ spec }) => scalarAt(spec, 'version'))
+    .find((version) => version !== undefined);
   if (clusterVersion !== undefined) return clusterVersion;
   const candidates = [...sets.filter(({ role }) => role === 'tikv'), ...sets].flatMap(
     (set) => versionOf(set) ?? [],

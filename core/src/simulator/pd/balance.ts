@@ -182,7 +182,7 @@ function roundOf(world: World, view: ClusterView, choose: Choose): Scheduling {
     choose,
     search: searchSome,
     influence: new Influence(),
-    averageRegionSizeMib: world.sizeMib * world.balancingUnit,
+    averageRegionSizeMib: world.initialSizeMib * world.balancingUnit,
     ranges: allKeys,
   };
 }

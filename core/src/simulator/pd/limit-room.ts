@@ -11,11 +11,11 @@ export class LimitRoom implements StoreLimitRoom {
   /** Creates the view of one store's limits. Without `limits`, every move is allowed. */
   constructor(
     private readonly storeIndex: number,
-    private readonly limits?: Pick<Timing, 'hasRoom' | 'canGive'>,
+    private readonly limits?: Pick<Timing, 'canReceive' | 'canGive'>,
   ) {}
 
   get addPeer(): boolean {
-    return this.limits?.hasRoom(this.storeIndex) ?? true;
+    return this.limits?.canReceive(this.storeIndex) ?? true;
   }
 
   get removePeer(): boolean {

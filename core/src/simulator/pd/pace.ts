@@ -60,7 +60,7 @@ export interface Timing {
   /** Starts a new time slice, which renews the limits. */
   open(nowMs: number): void;
   /** Returns true if a store can receive one more copy now. */
-  hasRoom(storeIndex: number): boolean;
+  canReceive(storeIndex: number): boolean;
   /** Returns true if one more copy may leave a store now. */
   canGive(storeIndex: number): boolean;
   /** Returns true if PD can start one more operator of this kind now. */
@@ -94,7 +94,7 @@ export class InTurns implements Timing {
     this.receivedCounts.clear();
   }
 
-  hasRoom(storeIndex: number): boolean {
+  canReceive(storeIndex: number): boolean {
     return (this.receivedCounts.get(storeIndex) ?? 0) < this.maxPerTurn;
   }
 
@@ -206,7 +206,7 @@ export class Pace implements Timing {
     this.endMs = Number.POSITIVE_INFINITY;
   }
 
-  hasRoom(storeIndex: number): boolean {
+  canReceive(storeIndex: number): boolean {
     return (this.nextReceiveMs[storeIndex] ?? 0) < this.endMs;
   }
 
@@ -223,7 +223,7 @@ export class Pace implements Timing {
    * one limit does not use up the others.
    */
   move({ kind, sender, target, source, size }: Move): TransferTime {
-    if (!this.hasRoom(target) || !this.canGive(source)) this.overruns++;
+    if (!this.canReceive(target) || !this.canGive(source)) this.overruns++;
     const removalMs = this.nextRemoveMs[source] ?? this.nowMs;
     if (source >= 0)
       this.nextRemoveMs[source] = removalMs + this.limitMs(source, 'remove-peer') * size.regions;
@@ -243,7 +243,8 @@ export class Pace implements Timing {
 
   /** True if a limit is used up for this slice. A blocked move may then succeed in a later slice. */
   get isUsedUp(): boolean {
-    const isFull = (_: number, storeIndex: number) => !this.hasRoom(storeIndex) || !this.canGive(storeIndex);
+    const isFull = (_: number, storeIndex: number) =>
+      !this.canReceive(storeIndex) || !this.canGive(storeIndex);
     return !this.canRun('replica') || !this.canRun('region') || this.nextReceiveMs.some(isFull);
   }
 
@@ -255,20 +256,23 @@ export class Pace implements Timing {
       // How much each store moves: Regions for a store limit, and bytes for snapshots. Both are relative to the initial
       // size of a simulated Region.
       const amounts = new Map<number, number>();
-      const isRate = name === 'add-peer' || name === 'remove-peer';
+      const isStoreLimit = name === 'add-peer' || name === 'remove-peer';
       for (const { [side]: storeIndex, size } of name === 'remove-peer' ? moves : transfers)
         if (storeIndex >= 0)
-          amounts.set(storeIndex, (amounts.get(storeIndex) ?? 0) + (isRate ? size.regions : size.bytes));
+          amounts.set(
+            storeIndex,
+            (amounts.get(storeIndex) ?? 0) + (isStoreLimit ? size.regions : size.bytes),
+          );
       const maxAmount = Math.max(...amounts.values());
       // Count only the busy stores, because balancing also moves a few copies on others.
       const stores = [...amounts.values()].filter((amount) => amount > maxAmount / 4).length;
       return [...amounts].map(([storeIndex, amount]) => ({
         limit: {
           name,
-          value: isRate ? this.rateOf(storeIndex, name) : this.snapshotRateAt(storeIndex),
+          value: isStoreLimit ? this.rateOf(storeIndex, name) : this.snapshotRateAt(storeIndex),
           stores,
         },
-        busyMs: amount * (isRate ? this.limitMs(storeIndex, name) : this.copyMsAt(storeIndex)),
+        busyMs: amount * (isStoreLimit ? this.limitMs(storeIndex, name) : this.copyMsAt(storeIndex)),
       }));
     };
     const scheduleLimits = (['replica', 'region'] as const).map((kind) => ({

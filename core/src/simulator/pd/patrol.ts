@@ -100,13 +100,13 @@ export class Patrol {
    */
   *running(): Generator<number, boolean> {
     // A miss is a Region that a limit blocks. Too many misses in a row end the slice.
-    const { maxMisses: missesMost } = this.pace;
+    const { maxMisses } = this.pace;
     const requeued: number[] = [];
     this.healthyCache.clear();
     let [index, misses, hasRun, canAnyStoreReceive] = [0, 0, false, true];
     for (
       ;
-      index < this.waiting.length && misses < missesMost && canAnyStoreReceive && this.pace.canRun('replica');
+      index < this.waiting.length && misses < maxMisses && canAnyStoreReceive && this.pace.canRun('replica');
       index++
     ) {
       if (index % checksPerYield === checksPerYield - 1) yield this.waiting.length - index;
@@ -194,7 +194,7 @@ export function runOperator(
   const removed = operator.steps.find((step) => step.type === 'RemovePeer');
   const target = added !== undefined && 'toStore' in added ? world.storeIndex(added.toStore) : -1;
   const source = removed === undefined ? -1 : world.storeIndex(removed.fromStore);
-  if ((target >= 0 && !pace.hasRoom(target)) || !pace.canGive(source)) return undefined;
+  if ((target >= 0 && !pace.canReceive(target)) || !pace.canGive(source)) return undefined;
   const size = world.sizeOf(region.id);
   const sender = region.leader === null ? -1 : world.storeIndex(region.leader.storeId);
   const after = applyOperator(region, operator);

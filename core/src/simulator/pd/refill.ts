@@ -21,7 +21,7 @@ export interface RefillResult {
   /** The number of simulated Regions in the requested data classes. */
   readonly regions: number;
   /** The increase in the share of Regions that have several copies on one machine. */
-  readonly together: number;
+  readonly addedSameMachineShare: number;
 }
 
 /** The maximum number of balancing turns. After these, the disks are as even as they will get. */
@@ -80,7 +80,7 @@ export class Refill {
     const lacking = requestedRegions.filter(lacksCopies);
     world.receiveHeartbeats();
     const together = sameMachineShare(cluster, layout.regions.filter(isRequested), requestedRegions);
-    return { world, lacking, regions: requestedRegions.length, together };
+    return { world, lacking, regions: requestedRegions.length, addedSameMachineShare: together };
   }
 }
 

@@ -40,10 +40,10 @@ export class World {
    * `renewStores`.
    */
   readonly extraBytes: Float64Array;
-  readonly sizeMib: number;
+  readonly initialSizeMib: number;
   private readonly sizes: RegionScale[];
   /** For each Region id, the amount that `reweigh` has added to its weight. */
-  private readonly corrections = new Map<number, number>();
+  private readonly weightCorrections = new Map<number, number>();
   private readonly held: readonly StoreHoldings[];
   private readonly heldBy = (storeId: number) => this.held[this.storeIndex(storeId)];
   /** The holdings at the start, against which changes are measured. */
@@ -68,12 +68,12 @@ export class World {
   constructor(
     private cluster: Description,
     { regions, weight }: Layout,
-    limits?: Pick<Timing, 'hasRoom' | 'canGive'>,
+    limits?: Pick<Timing, 'canReceive' | 'canGive'>,
   ) {
     const { stores } = cluster;
     this.weight = weight;
     this.timeMs = 0;
-    this.sizeMib = Math.max(2, regionMib(cluster) * weight);
+    this.initialSizeMib = Math.max(2, regionMib(cluster) * weight);
     for (const [storeIndex, { store }] of stores.entries()) this.indexById[store.id] = storeIndex;
     this.otherBytes = stores.map(({ node }) => storeDisks(cluster).get(node.id)?.otherBytes ?? 0);
     const byDisk = groupBy(stores.keys(), (storeIndex) => stores[storeIndex]?.disk);
@@ -83,7 +83,7 @@ export class World {
     this.extraBytes = new Float64Array(stores.length);
     this.sizes = regions.map(() => initialSize);
     this.totalWeight = regions.length;
-    const size = { approximateSizeMib: this.sizeMib, approximateKeys: this.sizeMib * 10_000 };
+    const size = { approximateSizeMib: this.initialSizeMib, approximateKeys: this.initialSizeMib * 10_000 };
     this.regions = regions.map((region) => revisedRegion(region, size));
     for (const region of this.regions) this.countCopies(region, 1);
     this.baseline = this.held.map((held) => ({ ...held }));
@@ -200,7 +200,7 @@ export class World {
 
   /** Returns a simulated Region's weight. `weightOf(id) / totalWeight` is its share of all real Regions. */
   weightOf(id: number): number {
-    return Math.max(0, this.sizeOf(id).regions + (this.corrections.get(id) ?? 0));
+    return Math.max(0, this.sizeOf(id).regions + (this.weightCorrections.get(id) ?? 0));
   }
 
   /** Sets a Region's weight without changing its size. The caller must keep the sum of all weights constant. */
@@ -208,7 +208,7 @@ export class World {
     const region = this.regions[id - 1];
     if (region === undefined) return;
     this.countCopies(region, -1);
-    this.corrections.set(id, weight - this.sizeOf(id).regions);
+    this.weightCorrections.set(id, weight - this.sizeOf(id).regions);
     this.countCopies(region, 1);
   }
 
@@ -283,7 +283,7 @@ export class World {
     addToHoldings(this.heldBy, region, 0, size.regions - before.regions, size.bytes - before.bytes);
     this.totalWeight += size.regions - before.regions;
     this.sizes[id - 1] = size;
-    const sizeMib = Math.max(1, size.bytes * this.sizeMib);
+    const sizeMib = Math.max(1, size.bytes * this.initialSizeMib);
     // Skip small changes: PD's sizes are estimates too, and replacing a Region is expensive.
     if (Math.abs(sizeMib - region.approximateSizeMib) > region.approximateSizeMib / 5)
       this.put(revisedRegion(region, { approximateSizeMib: sizeMib }));
@@ -366,7 +366,7 @@ export class World {
     addToHoldings(this.heldBy, region, sign, sign * regions, sign * bytes);
     // Include the correction from `reweigh`, so that the leaders of all stores add up to the available Regions.
     const leading = region.leader === null ? undefined : this.heldBy(region.leader.storeId);
-    if (leading !== undefined) leading.leaderRegions += sign * (this.corrections.get(region.id) ?? 0);
+    if (leading !== undefined) leading.leaderRegions += sign * (this.weightCorrections.get(region.id) ?? 0);
     for (const { storeId } of region.peers)
       for (const sharer of this.storesOnDisk[this.storeIndex(storeId)] ?? []) this.staleStores.add(sharer);
   }
@@ -395,7 +395,7 @@ export class World {
     const { peers, usedBytes } = this.figuresOf(storeIndex);
     const availableBytes = store.capacityBytes === 0 ? 0 : Math.max(0, this.freeBytes(storeIndex));
     const lastHeartbeatMs = silentSinceMs === undefined ? nowMs : nowMs - (this.timeMs - silentSinceMs);
-    return storeAfterHeartbeat(store, held, this.sizeMib, {
+    return storeAfterHeartbeat(store, held, this.initialSizeMib, {
       lastHeartbeatMs,
       peers,
       usedBytes,

@@ -51,7 +51,7 @@ const recoveredShare = 0.01;
 export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
   const { periods, faults } = stage;
   const { isForwarded } = stage.pd.cluster.requests;
-  const refused = whileLasting(periods, (period) => period.refused, retryTime);
+  const refused = disturbancesDuring(periods, (period) => period.refused, retryTime);
   // A store refuses requests when its disk is full or slow. They fail on a full disk, but only wait on a slow one. If
   // any disk may be full, all refused requests count as failing.
   const mayDiskBeFull =
@@ -63,15 +63,15 @@ export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
     withoutLeader(stage),
     withoutPdLeader(stage),
     unreportedRegions(stage),
-    whileLasting(periods, ({ unsynced }) => unsynced, retryTime),
+    disturbancesDuring(periods, ({ unsynced }) => unsynced, retryTime),
     mayDiskBeFull ? [] : refused,
   ];
   // `cutOff` is the share of requests whose TiDB server cannot reach the leader or PD. With TiDB's
   // `enable-forwarding` (`isForwarded`), such requests are rerouted after a while.
   const failing = [
     lostServers(stage),
-    whileLasting(periods, ({ service }) => Number(stopsService(service)), restartTime),
-    whileLasting(periods, ({ cutOff }) => cutOff, retryTime, isForwarded ? reconnectTime.mid : never),
+    disturbancesDuring(periods, ({ service }) => Number(stopsService(service)), restartTime),
+    disturbancesDuring(periods, ({ cutOff }) => cutOff, retryTime, isForwarded ? reconnectTime.mid : never),
     mayDiskBeFull ? refused : [],
   ];
   const causes = [...waiting, ...failing];
@@ -87,14 +87,14 @@ export function clientOf(stage: Stage, sinceMs = 0): ClientResult {
       ),
     );
   const errors = curveOf('mid');
-  const remaining = errors.at(-1)?.share ?? 0;
-  if (remaining > recoveredShare) return { recoveredMs: null, longestMs: null, errors: thinned(errors) };
+  const finalShare = errors.at(-1)?.share ?? 0;
+  if (finalShare > recoveredShare) return { recoveredMs: null, longestMs: null, errors: thinned(errors) };
   const worstCaseErrors = curveOf('high');
   // In a large cluster, one store serves less than 1 % of the requests, so its failure never exceeds `recoveredShare`.
   // The worst case therefore uses a stricter threshold: the final share plus a tenth of the peak.
   const strictShare = Math.min(
     recoveredShare,
-    remaining + worstCaseErrors.reduce((peak, { share }) => Math.max(peak, share), 0) / 10,
+    finalShare + worstCaseErrors.reduce((peak, { share }) => Math.max(peak, share), 0) / 10,
   );
   const recoveredMs = {
     low: staysBelowFromMs(curveOf('low'), recoveredShare),
@@ -172,7 +172,7 @@ function withoutLeader({ gaps, script }: Stage): Disturbance[] {
  * Returns a disturbance for each period in which `shareOf` is not 0, and adds `extraTime` to its end. An unbroken run
  * of these periods is cut off after `maxMs`, when requests are rerouted.
  */
-function whileLasting(
+function disturbancesDuring(
   periods: readonly Period[],
   shareOf: (period: Period) => number,
   extraTime: TimeRange,

@@ -11,7 +11,7 @@ import { repairDelayMs } from '../../model/description/repair-delay';
 import { reportDown } from '../pd/outage';
 import type { Process } from './event-queue';
 import type { Fault } from './faults';
-import { disconnectsMs, keepsReportingMs } from './heartbeats';
+import { keepsReportingMs, msUntilDisconnected } from './heartbeats';
 import { type Failure, type Heal, silences } from './script/script';
 import { raisesSlowScore, slowDisk } from './slow-disk';
 import type { SimulatedEvent, Stage } from './stage';
@@ -26,18 +26,19 @@ export function fail(stage: Stage, failure: Failure): void {
   if (silences(failure) && stores.length > 0) {
     const { cluster } = pd;
     const { slowMs } = cluster.requests.hang;
-    const [reportsMs, silenceMs] = [keepsReportingMs(cluster, failure), disconnectsMs(cluster)];
+    const [lastReportMs, silenceMs] = [keepsReportingMs(cluster, failure), msUntilDisconnected(cluster)];
     // PD shows a store as disconnected after `silenceMs` without a heartbeat. For a hanging store that can happen
     // twice, because the store goes through three phases:
     // 1. It is silent until `slowMs`.
-    // 2. It reports itself as slow (the event `stuck`) until `reportsMs`, which is 0 for other kinds of failure.
+    // 2. It reports itself as slow (the event `stuck`) until `lastReportMs`, which is 0 for other kinds of failure.
     // 3. It is silent again.
-    if (reportsMs > 0 && silenceMs < slowMs) queue.start(noticing(stage, fault, 'disconnected', silenceMs));
-    if (reportsMs > 0) queue.start(noticing(stage, fault, 'stuck', slowMs));
-    queue.start(noticing(stage, fault, 'disconnected', reportsMs + silenceMs));
-    queue.start(noticing(stage, fault, 'reported', pd.cluster.raftstore.maxPeerDownMs));
+    if (lastReportMs > 0 && silenceMs < slowMs)
+      queue.start(noteEventLater(stage, fault, 'disconnected', silenceMs));
+    if (lastReportMs > 0) queue.start(noteEventLater(stage, fault, 'stuck', slowMs));
+    queue.start(noteEventLater(stage, fault, 'disconnected', lastReportMs + silenceMs));
+    queue.start(noteEventLater(stage, fault, 'reported', pd.cluster.raftstore.maxPeerDownMs));
     queue.start(
-      awaitingDownStores(stage, fault.fromMs + reportsMs, () => isFaultOver(stage, fault), failure),
+      awaitingDownStores(stage, fault.fromMs + lastReportMs, () => isFaultOver(stage, fault), failure),
     );
   }
   if (how.kind === 'clock') queue.start(wrongClock(stage, fault, how.byMs));
@@ -71,7 +72,7 @@ function lossOf({ how, isDeaf }: Failure): Loss {
 }
 
 /** Adds an event to the timeline once the fault has lasted `afterMs`, unless the fault is over by then. */
-function* noticing(stage: Stage, fault: Fault, what: SimulatedEvent['what'], afterMs: number): Process {
+function* noteEventLater(stage: Stage, fault: Fault, what: SimulatedEvent['what'], afterMs: number): Process {
   yield { atMs: fault.fromMs + afterMs, until: () => fault.nodes.size === 0 };
   // `reported` (leaders report their down peers) is the only event that does not need a working PD.
   if (!isFaultOver(stage, fault) && (what === 'reported' || stage.pd.hasMajority))

@@ -9,7 +9,7 @@ import type { Failure } from './script/script';
  * Returns the ms from a store's failure until it is Disconnected. That is 20 s after its last heartbeat, which on
  * average came half an interval before the failure. Source: tikv/pd pkg/core/store.go, IsDisconnected.
  */
-export function disconnectsMs({ raftstore }: Description): number {
+export function msUntilDisconnected({ raftstore }: Description): number {
   return Math.max(0, disconnectedAfterMs - raftstore.storeHeartbeatMs / 2);
 }
 
@@ -34,8 +34,8 @@ export function silentState(
   sinceMs: number,
   failure?: Failure,
 ): 'Up' | 'Disconnected' | 'Down' {
-  const hasReported = failure !== undefined && sinceMs >= cluster.requests.hang.slowMs;
-  const silentMs = sinceMs - (hasReported ? keepsReportingMs(cluster, failure) : 0);
+  const hasDetectedSlowness = failure !== undefined && sinceMs >= cluster.requests.hang.slowMs;
+  const silentMs = sinceMs - (hasDetectedSlowness ? keepsReportingMs(cluster, failure) : 0);
   if (silentMs >= cluster.view.config.schedule.maxStoreDownMs) return 'Down';
-  return silentMs > disconnectsMs(cluster) ? 'Disconnected' : 'Up';
+  return silentMs > msUntilDisconnected(cluster) ? 'Disconnected' : 'Up';
 }

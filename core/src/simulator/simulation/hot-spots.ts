@@ -127,8 +127,8 @@ function rateOf({ inserts, updates }: Piece): number {
 }
 
 /** Converts a byte rate to PD's loads, assuming one request for each row. */
-function loadsOf(bytes: number, entryBytes: number, ledBytes = bytes): Loads {
-  return { byte: bytes, key: bytes / entryBytes, query: ledBytes / entryBytes };
+function loadsOf(bytes: number, entryBytes: number, leaderBytes = bytes): Loads {
+  return { byte: bytes, key: bytes / entryBytes, query: leaderBytes / entryBytes };
 }
 
 /** Returns each store's loads. A store counts the bytes and keys of all its peers, and the requests of its leaders. */

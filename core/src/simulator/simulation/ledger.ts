@@ -24,7 +24,7 @@ type Figures = Omit<RepairSample, 'tMs'>;
 /** An applied operator, and its Region before the operator ran. */
 interface OperatorRecord {
   readonly before: Region;
-  readonly done: AppliedOperator;
+  readonly applied: AppliedOperator;
 }
 
 /** A share within this distance of 0 or 1 is rounded to it, to hide floating-point errors. */
@@ -59,9 +59,9 @@ export class Ledger {
   recount(): void {
     const { nowMs } = this.world;
     this.countMissing();
-    this.underWay = this.underWay.filter(({ done }) => done.toMs > nowMs);
-    this.curve.amend(nowMs, ({ tMs }) => this.sampleAt(tMs));
-    this.curve.pin({ tMs: nowMs, ...this.sampleAt(nowMs) });
+    this.underWay = this.underWay.filter(({ applied }) => applied.toMs > nowMs);
+    this.curve.amend(nowMs, ({ tMs }) => this.figuresAt(tMs));
+    this.curve.pin({ tMs: nowMs, ...this.figuresAt(nowMs) });
   }
 
   /** Gives a new Region the same target number of copies as its parent. Returns true if it lacks a copy. */
@@ -78,7 +78,7 @@ export class Ledger {
     for (const storeIndex of world.alive.keys())
       if (Number.isNaN(this.fullAtMs[storeIndex]) && world.isFull(storeIndex))
         this.fullAtMs[storeIndex] = world.nowMs;
-    this.curve.offer(world.nowMs, () => this.sample());
+    this.curve.offer(world.nowMs, () => this.currentFigures());
   }
 
   /** Updates the target number of copies of each Region whose rules have changed since the view `before`. */
@@ -99,27 +99,27 @@ export class Ledger {
    * Records an applied operator. `isRepair` is false for a scheduler's move, which does not count as repair even if
    * it restores a copy.
    */
-  note(before: Region, done: AppliedOperator, isRepair: boolean): void {
-    const { after, target, fromMs, toMs } = done;
+  note(before: Region, applied: AppliedOperator, isRepair: boolean): void {
+    const { after, target, fromMs, toMs } = applied;
     const { world } = this;
     const lackingChange = this.lacks(after) - this.lacks(before);
     this.lackingCount += lackingChange;
     this.lackingWeight += lackingChange * world.weightOf(after.id);
-    const record = { before, done };
+    const record = { before, applied };
     this.underWay.push(record);
     // The curve may already have points later than this operator's end, because operators end out of order if a sending
     // store is busy. Add this operator's effect to those points.
     this.curve.amend(toMs, (figures) => this.withOperators(figures, [record], 1));
     // `target` is the index of the store that receives a copy, and is negative if there is none.
     if (isRepair && target >= 0 && world.liveCopiesOf(after) > world.liveCopiesOf(before)) {
-      this.repairs.push(done);
+      this.repairs.push(applied);
       this.startsMs = Math.min(this.startsMs ?? fromMs, fromMs);
       this.endsMs = Math.max(this.endsMs ?? toMs, toMs);
-      if (this.lackingCount === 0) this.curve.pin({ tMs: this.endsMs, ...this.sample() });
+      if (this.lackingCount === 0) this.curve.pin({ tMs: this.endsMs, ...this.currentFigures() });
     }
     if (target >= 0 && Number.isNaN(this.fullAtMs[target]) && world.isFull(target))
       this.fullAtMs[target] = toMs;
-    this.curve.offer(toMs, () => this.sample());
+    this.curve.offer(toMs, () => this.currentFigures());
   }
 
   outcome(): RepairOutcome {
@@ -133,13 +133,13 @@ export class Ledger {
   }
 
   finish(): readonly RepairSample[] {
-    return this.curve.finish(this.world.nowMs, () => this.sample());
+    return this.curve.finish(this.world.nowMs, () => this.currentFigures());
   }
 
   /** Returns the figures at `tMs`, by reverting the operators that end later. */
-  private sampleAt(tMs: number): Figures {
-    const later = this.underWay.filter(({ done }) => done.toMs > tMs);
-    return this.withOperators(this.sample(), later, -1);
+  private figuresAt(tMs: number): Figures {
+    const later = this.underWay.filter(({ applied }) => applied.toMs > tMs);
+    return this.withOperators(this.currentFigures(), later, -1);
   }
 
   /** Returns the figures with these operators applied (1) or reverted (-1). */
@@ -154,11 +154,11 @@ export class Ledger {
         );
     };
     let share = figures.underReplicated;
-    for (const { before, done } of operators) {
-      const lackingChange = this.lacks(done.after) - this.lacks(before);
+    for (const { before, applied } of operators) {
+      const lackingChange = this.lacks(applied.after) - this.lacks(before);
       share += (sign * lackingChange * world.weightOf(before.id)) / world.totalWeight;
-      add(done.target, sign * done.size.bytes);
-      add(done.source, -sign * done.size.bytes);
+      add(applied.target, sign * applied.size.bytes);
+      add(applied.source, -sign * applied.size.bytes);
     }
     return { underReplicated: share < roundingError ? 0 : Math.min(1, share), usedBytes };
   }
@@ -177,7 +177,7 @@ export class Ledger {
   }
 
   /** Returns the current figures for a point of the curve. */
-  private sample(): Figures {
+  private currentFigures(): Figures {
     const { world } = this;
     return {
       underReplicated: this.missingShare,

@@ -44,7 +44,7 @@ export function* operating(stage: Stage, progress: Progress): Process {
   if (what === 'recover') return yield* recovering(stage, progress);
   const restarted = what === 'evictLeader' ? [] : nodes;
   const isReload = restarted.length > 0 && !stage.pd.cluster.isKubernetes;
-  progress.waitsFor = isReload ? onDeadMachine(stage) : undefined;
+  progress.waitsFor = isReload ? unreachableMember(stage) : undefined;
   progress.refusal = progress.waitsFor === undefined ? refusalOf(stage, progress.operation) : 'unreachable';
   if (progress.refusal !== undefined) return;
   progress.startsMs = stage.nowMs;
@@ -69,7 +69,7 @@ export function* operating(stage: Stage, progress: Progress): Process {
  * Returns a node of the cluster whose machine is unreachable. Such a node blocks a reload, because TiUP refreshes the
  * files of all nodes before it restarts any. Source: pingcap/tiup, Manager.Reload.
  */
-function onDeadMachine({ faults, members }: Stage): Node | undefined {
+function unreachableMember({ faults, members }: Stage): Node | undefined {
   for (const { failure, nodes, isPlanned } of faults.active) {
     if (isPlanned || !silences(failure)) continue;
     // A crash or a hang of one process leaves its machine reachable.
@@ -132,21 +132,21 @@ function* scaling(stage: Stage, progress: Progress): Process<number> {
   const removals: AppliedOperator[] = [];
   // Collect the moves that this operation causes: those to joining stores and from leaving stores. An `apply` operation
   // may change any setting, so it gets all moves except the repair of down stores.
-  const listener: Listener = (before, done, isRepair) => {
-    const repairsDownStore = isRepair && world.alive[done.source] === 0;
+  const listener: Listener = (before, operator, isRepair) => {
+    const repairsDownStore = isRepair && world.alive[operator.source] === 0;
     if (
-      !joining.includes(done.target) &&
-      !leaving.includes(done.source) &&
+      !joining.includes(operator.target) &&
+      !leaving.includes(operator.source) &&
       (what !== 'apply' || repairsDownStore)
     )
       return;
     // The target is negative if no store receives a copy.
-    (done.target >= 0 ? progress.moves : removals).push(done);
-    if (before.leader?.storeId !== done.after.leader?.storeId) {
+    (operator.target >= 0 ? progress.moves : removals).push(operator);
+    if (before.leader?.storeId !== operator.after.leader?.storeId) {
       progress.leaders++;
-      if (done.target < 0 && Number.isFinite(pd.leaderMoveMs)) transfersEndMs += pd.leaderMoveMs;
+      if (operator.target < 0 && Number.isFinite(pd.leaderMoveMs)) transfersEndMs += pd.leaderMoveMs;
     }
-    lastMs = Math.max(lastMs, done.toMs, transfersEndMs);
+    lastMs = Math.max(lastMs, operator.toMs, transfersEndMs);
   };
   pd.listeners.add(listener);
   stage.faults.heal(joins, stage.nowMs);

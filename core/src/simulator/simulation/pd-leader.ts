@@ -51,7 +51,7 @@ export function pdLosses({ faults, periods, script: { start } }: Stage): PdLoss[
     const briefMs = briefSilenceMs(start, fault, members);
     // The leader may have changed, so it is unknown for later failures.
     if (hit !== 'follower' && briefMs === undefined) leader = undefined;
-    const { low, mid, high } = withoutTimestamps(start, hit);
+    const { low, mid, high } = timestampWaitMs(start, hit);
     // After a brief silence the same leader resumes, which caps the low and middle estimates.
     const waits = { low: Math.min(low, briefMs ?? low), mid: Math.min(mid, briefMs ?? mid), high };
     // The leader resigns before a planned restart, so no request waits.
@@ -87,7 +87,7 @@ function hitOf(
 }
 
 /** Returns how long all requests wait while another member takes over, in ms from the failure. */
-export function withoutTimestamps(start: Description, hit: PdHit): TimeRange {
+export function timestampWaitMs(start: Description, hit: PdHit): TimeRange {
   if (hit === 'follower') return { low: 0, mid: 0, high: 0 };
   const memberCount = start.nodes.filter(({ role }) => role === 'pd').length;
   const { low, mid, high } = pdLeaderlessMs(start.requests.pdTimers, memberCount);

@@ -29,7 +29,7 @@ export class Probes {
   }
 
   /** Records the current value of each measured expectation, if it has changed. */
-  read(): void {
+  recordValues(): void {
     for (const [expectation, points] of this.curves) {
       const share = this.measure(expectation) ?? 0;
       if (points.at(-1)?.share !== share) points.push({ tMs: this.stage.nowMs, share });

@@ -51,12 +51,12 @@ export function* recovering(stage: Stage, progress: Progress): Process {
   }
   // PD schedules nothing during a recovery, so pause it until the timeout. If the recovery ends sooner, the pause is
   // shortened below.
-  const [previousResumesMs, timeoutMs] = [pd.resumesMs, stage.nowMs + recoveryTimeoutMs];
-  pd.resumesMs = Math.max(previousResumesMs, timeoutMs);
+  const [previousResumesMs, deadlineMs] = [pd.resumesMs, stage.nowMs + recoveryTimeoutMs];
+  pd.resumesMs = Math.max(previousResumesMs, deadlineMs);
   stage.update();
-  const isDone = yield* runningPhases(stage, recovery, timeoutMs);
+  const isDone = yield* runningPhases(stage, recovery, deadlineMs);
   recovery.isRunning = false;
-  if (pd.resumesMs === timeoutMs) pd.resumesMs = Math.max(previousResumesMs, stage.nowMs);
+  if (pd.resumesMs === deadlineMs) pd.resumesMs = Math.max(previousResumesMs, stage.nowMs);
   if (isDone) {
     progress.leaders = restore(stage, recovery);
     progress.endsMs = stage.nowMs;
@@ -71,7 +71,7 @@ export function* recovering(stage: Stage, progress: Progress): Process {
 }
 
 /** The Regions' heartbeats are spread over one heartbeat interval. They are simulated as this many equal batches. */
-const reportSteps = 12;
+const heartbeatBatches = 12;
 
 /**
  * Returns the periods in which requests wait for recovered Regions. After a recovery that changed Regions, PD drops
@@ -87,12 +87,12 @@ export function unreportedRegions({
   return [...recoveries.values()].flatMap(({ stages, forced, emptied }) => {
     const last = stages.at(-1);
     if (last?.stage !== 'finished') return [];
-    return Array.from({ length: reportSteps }, (_, step) => {
-      const mid = last.tMs + (regionHeartbeatMs * (step + 1)) / reportSteps;
+    return Array.from({ length: heartbeatBatches }, (_, batch) => {
+      const mid = last.tMs + (regionHeartbeatMs * (batch + 1)) / heartbeatBatches;
       return {
         fromMs: last.tMs,
         toMs: { low: last.tMs, mid, high: mid + backOff.budgetMs },
-        share: (forced + emptied) / reportSteps,
+        share: (forced + emptied) / heartbeatBatches,
       };
     });
   });
@@ -111,7 +111,7 @@ function silentStore(stage: Stage): Node | undefined {
 }
 
 /** Runs the phases and returns true on success. Each phase ends once all remaining stores have reported in a heartbeat. */
-function* runningPhases(stage: Stage, recovery: Recovery, timeoutMs: number): Process<boolean> {
+function* runningPhases(stage: Stage, recovery: Recovery, deadlineMs: number): Process<boolean> {
   const { pd } = stage;
   const { storeHeartbeatMs } = pd.cluster.raftstore;
   const broken = brokenRegions(stage);
@@ -129,22 +129,22 @@ function* runningPhases(stage: Stage, recovery: Recovery, timeoutMs: number): Pr
     // A phase takes one heartbeat interval. The phase 'force leaders' also waits until every forced copy leads.
     const heartbeats = 1 + (name === 'force leaders' ? Math.floor(forceMs / storeHeartbeatMs) : 0);
     yield {
-      atMs: Math.min(timeoutMs, stage.nowMs + heartbeats * storeHeartbeatMs),
+      atMs: Math.min(deadlineMs, stage.nowMs + heartbeats * storeHeartbeatMs),
       until: () => !pd.hasMajority,
     };
-    yield { atMs: timeoutMs, until: () => !pd.hasMajority || haveReported() };
-    if (!pd.hasMajority || stage.nowMs >= timeoutMs) return false;
+    yield { atMs: deadlineMs, until: () => !pd.hasMajority || haveReported() };
+    if (!pd.hasMajority || stage.nowMs >= deadlineMs) return false;
   }
   return stage.storesOf(stage.members).some(({ node }) => node.role === 'tikv');
 }
 
-function buriedIds({ pd, faults }: Stage): number[] {
+function removedStoreIds({ pd, faults }: Stage): number[] {
   return pd.cluster.stores.flatMap(({ node, store }) => (faults.removedByRecovery.has(node) ? store.id : []));
 }
 
 function brokenRegions(stage: Stage): BrokenRegion[] {
   const { cluster } = stage.pd;
-  const failed = buriedIds(stage);
+  const failed = removedStoreIds(stage);
   return stage.world.regions.flatMap((region): BrokenRegion[] => {
     if (region.leader !== null) return [];
     const survivors = region.peers
@@ -176,7 +176,7 @@ function forcingMs({ pd }: Stage, { peers }: Region, leader: Peer, failed: numbe
 /** Demotes failed voters, promotes the forced leaders and recreates lost Regions. Returns the number of new leaders. */
 function restore(stage: Stage, recovery: Recovery): number {
   const { world, pd, gaps, members, nowMs } = stage;
-  const failed = buriedIds(stage);
+  const failed = removedStoreIds(stage);
   const broken = brokenRegions(stage);
   const tikvStores = pd.cluster.stores.filter(({ node }) => node.role === 'tikv' && members.has(node));
   for (const { region, leader } of broken) {

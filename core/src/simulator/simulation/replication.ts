@@ -57,7 +57,7 @@ export class Replication {
   /** The state when the last TiKV of the primary site went silent. Undefined while a TiKV of that site is up. */
   primaryLoss: Exposure | undefined;
   private status: DrStatus = firstDrStatus;
-  private switchedMs = Number.NEGATIVE_INFINITY;
+  private lastSwitchMs = Number.NEGATIVE_INFINITY;
   /** The status that the stores currently use and confirm. */
   private storesStatus: DrStatus = firstDrStatus;
   private unsyncedSinceMs: number | null = null;
@@ -126,13 +126,13 @@ export class Replication {
     this.wasPrimaryUp = isPrimaryUp;
     if (!hasMajority) this.checksFromMs = never;
     else if (this.checksFromMs === never) this.checksFromMs = world.nowMs + drTimes.firstCheckDelayMs;
-    if (hasMajority && world.nowMs >= this.switchedMs + cluster.raftstore.storeHeartbeatMs)
+    if (hasMajority && world.nowMs >= this.lastSwitchMs + cluster.raftstore.storeHeartbeatMs)
       this.storesStatus = this.status;
     if (world.nowMs < this.checksFromMs) return;
     const before = this.status;
     this.status = this.nextStatus();
     if (this.status.stateId === before.stateId) return;
-    this.switchedMs = world.nowMs;
+    this.lastSwitchMs = world.nowMs;
     if (this.status.state !== before.state) this.record();
   }
 
@@ -161,13 +161,13 @@ export class Replication {
   }
 
   private get asyncSinceMs(): number {
-    return Math.max(0, this.switchedMs);
+    return Math.max(0, this.lastSwitchMs);
   }
 
   /** The time by which every leader has sent a heartbeat in the new state. */
-  private get reportedMs(): number {
+  private get allLeadersReportedMs(): number {
     const { storeHeartbeatMs, regionHeartbeatMs } = this.pd.cluster.raftstore;
-    return this.switchedMs + storeHeartbeatMs + regionHeartbeatMs;
+    return this.lastSwitchMs + storeHeartbeatMs + regionHeartbeatMs;
   }
 
   /** The time at which the next store will have caught up. Infinite if no store is catching up. */
@@ -191,7 +191,9 @@ export class Replication {
       return leader !== null && this.siteCountOf(caughtUpVoters.map(({ storeId }) => storeId)) >= 2;
     };
     const hasReports =
-      regions.length > 0 && nowMs >= this.reportedMs && this.storesStatus.stateId === this.status.stateId;
+      regions.length > 0 &&
+      nowMs >= this.allLeadersReportedMs &&
+      this.storesStatus.stateId === this.status.stateId;
     return hasReports && regions.every(isInSync);
   }
 
@@ -205,9 +207,9 @@ export class Replication {
       ...cluster.stores.flatMap(({ store: { id } }) =>
         world.isUp(id) ? [] : world.nowMs - world.silentMs(id) + waitStoreTimeoutMs,
       ),
-      stateId === this.storesStatus.stateId ? never : this.switchedMs + cluster.raftstore.storeHeartbeatMs,
+      stateId === this.storesStatus.stateId ? never : this.lastSwitchMs + cluster.raftstore.storeHeartbeatMs,
       state === 'async' ? this.asyncSinceMs + waitRecoverTimeoutMs + drTimes.checkIntervalMs : never,
-      ...(state === 'sync_recover' ? [this.reportedMs, this.caughtUpMs] : []),
+      ...(state === 'sync_recover' ? [this.allLeadersReportedMs, this.caughtUpMs] : []),
     ];
     return Math.min(...times.filter((ms) => hasMajority && ms > world.nowMs));
   }

@@ -67,7 +67,7 @@ export class Reweighting {
   }
 
   /** Adjusts the weights. Call it after stores have gone silent or returned, and before the Regions elect new leaders. */
-  fit(isGone: IsGone): void {
+  adjustWeights(isGone: IsGone): void {
     const { world, copiesWhenSilenced: silentBefore } = this;
     const { stores } = this.pd.cluster;
     // Removing a store in a recovery also sets `hasMoved`, because the outage can then no longer be calculated from the
@@ -95,19 +95,20 @@ export class Reweighting {
     if (isHarmless && world.regions.every(serves)) return;
     const strata = this.strata(isGone);
     const { unavailable, lost } = this.hasMoved
-      ? this.estimated(strata, silentBefore, goneIndexes)
+      ? this.estimateOutage(strata, silentBefore, goneIndexes)
       : {
           unavailable: this.expected(this.start, this.nodesAt(silentIndexes)).unavailable,
           lost: this.expected(this.start, this.nodesAt(goneIndexes)).lost,
         };
     if (unavailable === 0 && !this.hasMoved) this.replaceStrays(strata);
-    if (lost > 0 && strata.lost.length === 0) this.addRare(strata, 'lost', goneIndexes, isGone);
-    if (unavailable > lost && strata.down.length === 0) this.addRare(strata, 'down', silentIndexes, isGone);
+    if (lost > 0 && strata.lost.length === 0) this.addRareRegion(strata, 'lost', goneIndexes, isGone);
+    if (unavailable > lost && strata.down.length === 0)
+      this.addRareRegion(strata, 'down', silentIndexes, isGone);
     this.weigh(strata, unavailable, lost);
   }
 
   /** Estimates the outage after copies have moved. Uses the sample if it has enough affected Regions. */
-  private estimated(
+  private estimateOutage(
     strata: Strata,
     silentBefore: ReadonlyMap<number, number>,
     goneIndexes: readonly number[],
@@ -180,7 +181,7 @@ export class Reweighting {
   }
 
   /** Adds an empty Region on the failed stores, to represent the affected Regions that the sample lacks. */
-  private addRare(
+  private addRareRegion(
     strata: Strata,
     stratum: keyof Strata,
     storeIndexes: readonly number[],

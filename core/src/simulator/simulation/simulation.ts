@@ -70,8 +70,8 @@ export function* runningSimulation(
     while (queue.resumeOne(world.nowMs)) yield meter.share;
     writing?.step(endMs);
     while (writing !== undefined && queue.resumeOne(world.nowMs)) writing.step(endMs);
-    if (writing !== undefined) yield meter.pass(world.nowMs / untilMs);
-    probes.read();
+    if (writing !== undefined) yield meter.advanceByTime(world.nowMs / untilMs);
+    probes.recordValues();
     if (world.nowMs >= untilMs) break;
     const dueMs = Math.min(
       queue.nextMs,
@@ -81,9 +81,10 @@ export function* runningSimulation(
     const nextMs = Math.min(dueMs, untilMs, writing?.writes.nextMs ?? untilMs);
     const isBusy = pd.isWorking && !pd.isSettled;
     // In the progress bar, this is the first half of PD's work, and balancing the leaders is the second.
-    if (isBusy) for (const part of pd.working(nextMs)) yield meter.reach(part / 2);
+    if (isBusy) for (const part of pd.working(nextMs)) yield meter.advanceInStep(part / 2);
     if (isBusy && world.nowMs < nextMs) continue;
-    for (const part of pd.balancingLeaders(nextMs)) yield meter.reach(nextMs < untilMs ? 0 : 0.5 + part / 2);
+    for (const part of pd.balancingLeaders(nextMs))
+      yield meter.advanceInStep(nextMs < untilMs ? 0 : 0.5 + part / 2);
     isQuiet = !isBusy && !Number.isFinite(dueMs);
     if (isQuiet && writing === undefined) break;
     if (isQuiet && endMs === undefined && (writing?.writes.busyUntilMs(pd.cluster) ?? 0) <= world.nowMs) {
@@ -146,17 +147,17 @@ function resumeDumped(stage: Stage, layout: Layout): void {
  */
 class ProgressMeter {
   share = 0;
-  private begun = 0;
+  private begunSteps = 0;
 
   constructor(private readonly steps: number) {}
 
   begin(): void {
-    this.begun++;
-    this.reach(0);
+    this.begunSteps++;
+    this.advanceInStep(0);
   }
 
   /** Advances to `part` of the total time, for a simulation with writes. */
-  pass(part: number): number {
+  advanceByTime(part: number): number {
     this.share = Math.max(this.share, part);
     return this.share;
   }
@@ -165,8 +166,8 @@ class ProgressMeter {
    * Advances within the current step. `part` is the completed fraction of PD's work. That work spans 30 % to 95 % of a
    * step, because the elections take the first 30 % (measured on 1,000 stores).
    */
-  reach(part: number): number {
-    this.share = Math.max(this.share, (this.begun - 0.7 + 0.65 * part) / Math.max(1, this.steps));
+  advanceInStep(part: number): number {
+    this.share = Math.max(this.share, (this.begunSteps - 0.7 + 0.65 * part) / Math.max(1, this.steps));
     return this.share;
   }
 }

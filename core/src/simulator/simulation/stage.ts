@@ -40,7 +40,7 @@ export interface Period extends Outage, BlockedRequests {
   /** Whether PD, TiDB and the other services can still answer. */
   readonly service: Service;
   /** Among the Regions that have TiFlash copies, the share with all of those copies down. */
-  readonly noColumns: number;
+  readonly tiflashOutage: number;
   /** The simulated Regions without a quorum. */
   readonly offline: readonly Region[];
 }
@@ -235,7 +235,7 @@ export class Stage {
     this.switchStores(silent);
     const gone = this.goneForGood();
     const isGone = (storeId: number) => this.storeMatches(storeId, (node) => gone.has(node));
-    this.reweighting.fit(isGone);
+    this.reweighting.adjustWeights(isGone);
     const { reaches } = faults;
     // In a network partition, `storesReach` tells whether two stores can reach each other.
     const storesReach =
@@ -253,7 +253,7 @@ export class Stage {
       serving,
       domains,
       service,
-      noColumns: tiflashOutageShare(pd),
+      tiflashOutage: tiflashOutageShare(pd),
       offline: outage.noQuorum === 0 ? [] : world.regions.filter(({ leader }) => leader === null),
       ...outage,
       lost: [...this.recoveries.values()].reduce(

@@ -27,24 +27,23 @@ export function assignRegions(world: World, layout: Layout, pieces: Pieces, rand
     const bytes = sum(ranges.map(({ part }) => part.bytes));
     const divisions = ranges.map((range) => divideRange(range, classIds.length / (bytes || 1)));
     // These are the pieces without a tail. They are interleaved, so that each table is spread evenly over `freeIds`.
-    const interleaved = divisions
+    const restPieces = divisions
       .flatMap(({ range, rest, count }) =>
         Array.from({ length: count }, (_, index) => ({ range, rest, turn: (index + 0.5) / count })),
       )
       .sort((a, b) => a.turn - b.turn);
-    // Takes a random free Region, or returns undefined if all are needed for `interleaved`.
+    // Takes a random free Region, or returns undefined if all are needed for `restPieces`.
     const takeSpareId = () =>
-      freeIds.length > interleaved.length ? freeIds.splice(random.below(freeIds.length), 1)[0] : undefined;
+      freeIds.length > restPieces.length ? freeIds.splice(random.below(freeIds.length), 1)[0] : undefined;
     const tails = divisions.flatMap(({ range, tails: rangeTails }) =>
       rangeTails.map((tail) => ({ range, tail, id: takeSpareId() ?? addRandomRegion() })),
     );
     // Empty the Regions that are left over, and add Regions if there are too few.
     for (let id = takeSpareId(); id !== undefined; id = takeSpareId())
       world.resize(id, { regions: 0, bytes: 0 });
-    while (freeIds.length < interleaved.length)
+    while (freeIds.length < restPieces.length)
       freeIds.splice(random.below(freeIds.length + 1), 0, addRandomRegion());
-    for (const [index, { range, rest }] of interleaved.entries())
-      pieces.put(range, freeIds[index] ?? 0, rest);
+    for (const [index, { range, rest }] of restPieces.entries()) pieces.put(range, freeIds[index] ?? 0, rest);
     for (const { range, tail, id } of tails) pieces.put(range, id, tail);
   }
 }

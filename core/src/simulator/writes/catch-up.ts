@@ -65,7 +65,7 @@ export class Absences {
   }
 
   /** Records that a piece has taken writes at its current rates for `seconds`. */
-  note(piece: Piece, seconds: number): void {
+  recordWrites(piece: Piece, seconds: number): void {
     if (this.missed.size === 0) return;
     for (const { storeId } of this.world.regions[piece.id - 1]?.peers ?? []) {
       const missedByPiece = this.missed.get(this.world.storeIndex(storeId));

@@ -12,13 +12,13 @@ import { Compaction, type DiskTraffic } from './compaction';
 import type { Costs } from './costs';
 
 /** A full store writes again once this share of its disk is free beyond the reserve. The margin prevents flapping. */
-const roomToResume = 0.005;
+const freeShareToResume = 0.005;
 
 /** The share of the reserve that is a placeholder file. Source: tikv/tikv components/server/src/common.rs. */
 const placeholderShare = 0.2;
 
 /** The cores of a small machine: half of what TiDB's documentation asks of a test machine. */
-const fewCores = 4;
+const smallMachineCores = 4;
 
 export class Disk {
   readonly compaction: Compaction;
@@ -53,7 +53,7 @@ export class Disk {
   /** The initial bytes of the store's copies and of its Raft log. */
   private readonly atStart: { readonly bytes: number; readonly logBytes: number };
   /** The bytes that the store would have used at the last measurement, if it had refused nothing. */
-  private wantedBytes = Number.POSITIVE_INFINITY;
+  private bytesIfNoneRefused = Number.POSITIVE_INFINITY;
 
   constructor(
     private readonly world: World,
@@ -137,16 +137,19 @@ export class Disk {
         ? this.overheadBytes(this.writtenBytes) + reserveBytes * placeholderShare
         : 0;
     world.extraBytes[storeIndex] = overhead - missedBytes;
-    const wantedBytes = world.figuresOf(storeIndex).usedBytes;
+    const bytesIfNoneRefused = world.figuresOf(storeIndex).usedBytes;
     const room = this.roomBytes;
     // The store refuses the bytes that do not fit. The refused amount can grow only by what is new since the last
     // measurement, because existing data stays even if something else fills the disk.
-    this.refusedBytes = Math.max(0, Math.min(-room, this.refusedBytes + wantedBytes - this.wantedBytes));
-    this.wantedBytes = wantedBytes;
+    this.refusedBytes = Math.max(
+      0,
+      Math.min(-room, this.refusedBytes + bytesIfNoneRefused - this.bytesIfNoneRefused),
+    );
+    this.bytesIfNoneRefused = bytesIfNoneRefused;
     world.extraBytes[storeIndex] = overhead - missedBytes - this.refusedBytes;
     this.isFull =
       world.peersOn(storeIndex) > 0 &&
-      room <= (this.isFull ? roomToResume * world.capacityOf(storeIndex) : 0);
+      room <= (this.isFull ? freeShareToResume * world.capacityOf(storeIndex) : 0);
   }
 
   /** Updates `traffic`. `slowness` is the factor by which the disk is slowed, and `reads` is in bytes per second. */
@@ -165,7 +168,7 @@ export class Disk {
 
   /** Updates `mayBeTooSlow` for a load of `rate` bytes per second that needs `cores`. */
   checkSpeed(rate: number, cores: number): void {
-    const lacksCores = !Number.isFinite(this.cores) && cores > fewCores;
+    const lacksCores = !Number.isFinite(this.cores) && cores > smallMachineCores;
     const lacksBandwidth =
       !Number.isFinite(this.bandwidth) && rate * this.costs.figure('disk_work') > ordinarySsd.bandwidth;
     this.mayBeTooSlow ||= this.isTikv && (lacksCores || lacksBandwidth);

@@ -67,11 +67,13 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
   const spreadCaches = [new Map<Range, Spread>(), new Map<Range, Spread>()] as const;
   const flows = streams.flatMap((stream): Flow[] => {
     if (!(stream.offered > 0)) return [];
-    const byKeys = goesByKeys(stream);
+    const hasNewKeys = writesNewKeys(stream);
     const targets = stream.targets.map(({ range, share }) => ({
       range,
       share,
-      spread: cached(spreadCaches[byKeys ? 0 : 1], range, () => spreadOf(world, range, byKeys, limits)),
+      spread: cached(spreadCaches[hasNewKeys ? 0 : 1], range, () =>
+        spreadOf(world, range, hasNewKeys, limits),
+      ),
     }));
     return [{ stream, targets, rate: stream.offered }];
   });
@@ -113,10 +115,14 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
   throttle(
     'unavailable',
     ({ targets }) =>
-      limits.served * acceptedRowShare(targets, ({ acceptedShare: open, noSpaceShare: full }) => open + full),
+      limits.served *
+      acceptedRowShare(targets, ({ acceptedShare: accepted, noSpaceShare: noSpace }) => accepted + noSpace),
   );
   throttle('disk-space', ({ targets }) =>
-    acceptedRowShare(targets, ({ acceptedShare: open, noSpaceShare: full }) => open / (open + full || 1)),
+    acceptedRowShare(
+      targets,
+      ({ acceptedShare: accepted, noSpaceShare: noSpace }) => accepted / (accepted + noSpace || 1),
+    ),
   );
   const { gates, reads } = limits;
   // Returns the share of a flow that gets through a gate. `use` is the gate's utilisation under today's load. Only the
@@ -185,7 +191,7 @@ export function flowsOf(world: World, streams: readonly Stream[], costs: Costs, 
 }
 
 /** Returns true if a stream writes where new keys arrive, instead of evenly over the data. */
-function goesByKeys({ kind }: Stream): boolean {
+function writesNewKeys({ kind }: Stream): boolean {
   return kind === 'insert' || kind === 'rolling';
 }
 
@@ -207,7 +213,7 @@ function hottestOf(flows: readonly Flow[]): Map<Range, NonNullable<Flows['busies
   for (const { targets, rate, stream } of flows) {
     for (const { range, share, spread } of targets) {
       const earlier = hottest.get(range);
-      const piece = goesByKeys(stream) ? spread.busiestPiece : (earlier?.piece ?? spread.busiestPiece);
+      const piece = writesNewKeys(stream) ? spread.busiestPiece : (earlier?.piece ?? spread.busiestPiece);
       if (piece !== undefined)
         hottest.set(range, { piece, rate: (earlier?.rate ?? 0) + rate * share * spread.busiestShare });
     }

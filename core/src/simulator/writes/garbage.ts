@@ -104,7 +104,7 @@ export class Garbage {
   }
 
   /** Runs garbage collection for the time from `sinceMs` to `nowMs`. */
-  collect(sinceMs: number, nowMs: number, lifeMs: number, bytes: number): void {
+  collect(sinceMs: number, nowMs: number, lifeMs: number, overwrittenBytes: number): void {
     const previousSafePointMs = this.safePointMs;
     this.safePointMs = Math.max(previousSafePointMs, roundAfter(nowMs) - roundMs - lifeMs);
     for (const removal of this.removals) {
@@ -123,7 +123,7 @@ export class Garbage {
         this.freed.push({ table: range.part.table ?? '', tMs: nowMs });
     }
     this.removals = this.removals.filter((removal) => removal.bytes >= 1);
-    const oldVersionBytes = this.oldVersions(nowMs, lifeMs, bytes);
+    const oldVersionBytes = this.oldVersions(nowMs, lifeMs, overwrittenBytes);
     if (oldVersionBytes > this.peakOldVersions.bytes)
       this.peakOldVersions = { bytes: oldVersionBytes, lifeMs };
     this.pieces.setGarbage(oldVersionBytes);

@@ -46,14 +46,14 @@ export class Merges {
   run(cluster: Description, sinceMs: number, isPdWorking: boolean): void {
     const { nowMs } = this.world;
     const limit = isPdWorking && this.isAnyAllowed ? cluster.view.config.schedule.mergeScheduleLimit : 0;
-    let seconds = (nowMs - sinceMs) / 1000;
+    let secondsLeft = (nowMs - sinceMs) / 1000;
     this.nextMs = Number.POSITIVE_INFINITY;
     for (const { pieces } of limit === 0 ? [] : this.pieces.ranges) {
       for (const piece of pieces.filter(({ mergesFromMs }) => mergesFromMs !== undefined)) {
         const fromMs = piece.mergesFromMs ?? 0;
         if (fromMs > sinceMs) this.nextMs = Math.min(this.nextMs, Math.max(fromMs, nowMs + 1000));
-        else if (seconds <= 0) this.nextMs = Math.min(this.nextMs, nowMs + 60_000);
-        else if (this.isMergeable(piece)) seconds -= this.merge(piece, seconds, cluster, limit);
+        else if (secondsLeft <= 0) this.nextMs = Math.min(this.nextMs, nowMs + 60_000);
+        else if (this.isMergeable(piece)) secondsLeft -= this.merge(piece, secondsLeft, cluster, limit);
       }
     }
   }
@@ -67,7 +67,7 @@ export class Merges {
     const { now, regions } = this.world;
     const region = regions[piece.id - 1];
     const bytes = piece.bytes / piece.regions;
-    if (bytes > this.smallBytes(piece)) piece.mergesFromMs = undefined;
+    if (bytes > this.maxMergeBytes(piece)) piece.mergesFromMs = undefined;
     const isHot = (piece.inserts + piece.updates) / piece.regions >= hotBytesPerSecond;
     if (region === undefined || isHot || piece.mergesFromMs === undefined) return false;
     // The checker is asked about two made-up adjacent Regions that have the piece's mean size and its stores.
@@ -85,7 +85,7 @@ export class Merges {
   }
 
   /** Returns the size up to which PD may merge a Region of this piece, by the limits on bytes and keys. */
-  private smallBytes({ range }: Piece): number {
+  private maxMergeBytes({ range }: Piece): number {
     const { config } = this.world.now;
     return Math.min(
       config.schedule.maxMergeRegionSizeMib * mib,
@@ -96,8 +96,8 @@ export class Merges {
   /** Merges a piece's Regions for up to `seconds`, and returns the seconds used. */
   private merge(piece: Piece, seconds: number, cluster: Description, limit: number): number {
     const secondsPerMerge = Math.max(1 / (limit * mergesPerSecond), moveSeconds(cluster, piece));
-    // Merging ends when the Regions' mean size reaches `smallBytes` × `mergedSizeFactor`.
-    const minRegions = Math.max(1, Math.ceil(piece.bytes / (this.smallBytes(piece) * mergedSizeFactor)));
+    // Merging ends when the Regions' mean size reaches `maxMergeBytes` × `mergedSizeFactor`.
+    const minRegions = Math.max(1, Math.ceil(piece.bytes / (this.maxMergeBytes(piece) * mergedSizeFactor)));
     const possibleMerges = Math.max(0, piece.regions - minRegions);
     const merged = Math.min(possibleMerges, seconds / secondsPerMerge);
     this.pieces.recount(piece, piece.regions - merged);
@@ -106,7 +106,7 @@ export class Merges {
       this.nextMs = Math.min(this.nextMs, this.world.nowMs + 60_000);
       return seconds;
     }
-    const isSmall = minRegions === 1 && piece.bytes <= this.smallBytes(piece);
+    const isSmall = minRegions === 1 && piece.bytes <= this.maxMergeBytes(piece);
     return (merged + (isSmall ? this.absorb(piece, cluster) : 0)) * secondsPerMerge;
   }
 

@@ -59,7 +59,7 @@ export type PieceContent = Pick<Piece, 'bytes' | 'regions' | 'share' | 'tails'>;
 export type SplitListener = (parent: Piece, child: Piece, bytes: number) => void;
 
 /** The target number of pieces. With a few dozen on each store, PD can balance the disks to within a few percent. */
-const targetPieces = { eachStore: 16, least: 512, most: 4096 };
+const targetPieces = { perStore: 16, min: 512, max: 4096 };
 
 /** A piece is busy if it gets more than this fraction of an average store's inserts. Busy pieces are cut smaller. */
 const busyShare = 1 / 8;
@@ -100,8 +100,8 @@ export class Pieces {
 
   /** The bytes up to which a new piece grows. */
   get targetPieceBytes(): number {
-    const { eachStore, least, most } = targetPieces;
-    return this.bytes / Math.min(most, Math.max(least, eachStore * this.world.alive.length));
+    const { perStore, min, max } = targetPieces;
+    return this.bytes / Math.min(max, Math.max(min, perStore * this.world.alive.length));
   }
 
   /** The bytes of data in a simulated Region of the initial size. */
@@ -205,7 +205,7 @@ export class Pieces {
     changed.clear();
     let largest = 0;
     for (const { pieces } of this.ranges) for (const { bytes } of pieces) largest = Math.max(largest, bytes);
-    world.balancingUnit = Math.max(largest * sizePerByte, 2 / world.sizeMib);
+    world.balancingUnit = Math.max(largest * sizePerByte, 2 / world.initialSizeMib);
     return true;
   }
 
@@ -213,14 +213,14 @@ export class Pieces {
   private splitTail(tail: Piece, targetPieceBytes: number): void {
     const { splitBytes, maxSizeFactor } = tail.range;
     const regionsPerPiece = Math.max(1, Math.floor(targetPieceBytes / splitBytes));
-    for (let left = Math.floor(tail.bytes / splitBytes - maxSizeFactor) + 1; left > 0; ) {
+    for (let remaining = Math.floor(tail.bytes / splitBytes - maxSizeFactor) + 1; remaining > 0; ) {
       const collector =
         tail.splitOffPiece &&
         tail.splitOffPiece.regions < regionsPerPiece &&
         this.canCollectFor(tail, tail.splitOffPiece)
           ? tail.splitOffPiece
           : undefined;
-      const regions = Math.min(left, Math.ceil(regionsPerPiece - (collector?.regions ?? 0)));
+      const regions = Math.min(remaining, Math.ceil(regionsPerPiece - (collector?.regions ?? 0)));
       const bytes = regions * splitBytes;
       if (collector === undefined)
         tail.splitOffPiece = this.cut(tail, { bytes, regions, share: 0, tails: 0 });
@@ -231,7 +231,7 @@ export class Pieces {
         for (const listener of this.listeners) listener(tail, collector, bytes);
       }
       this.splits += regions;
-      left -= regions;
+      remaining -= regions;
     }
   }
 
@@ -291,14 +291,16 @@ export class Pieces {
   }
 
   /**
-   * Returns true if `other` can take the Regions that split off `one`. It must still have Regions, get no inserts, and
+   * Returns true if `collector` can take the Regions that split off `tail`. It must still have Regions, get no inserts, and
    * be on the same stores.
    */
-  private canCollectFor(one: Piece, other: Piece): boolean {
-    const [peers = [], otherPeers = []] = [one, other].map(({ id }) => this.world.regions[id - 1]?.peers);
+  private canCollectFor(tail: Piece, collector: Piece): boolean {
+    const [peers = [], otherPeers = []] = [tail, collector].map(
+      ({ id }) => this.world.regions[id - 1]?.peers,
+    );
     return (
-      other.regions > 0 &&
-      other.tails === 0 &&
+      collector.regions > 0 &&
+      collector.tails === 0 &&
       peers.every(({ storeId }) => otherPeers.some((peer) => peer.storeId === storeId))
     );
   }

@@ -18,12 +18,12 @@ const maxPieces = 512;
 export function presplit(pieces: Pieces, range: Range, regions: number): Piece[] {
   const cuts = (regions - 1) * range.part.partitions;
   // `share` is a piece's share of the inserts.
-  const written = range.pieces.filter(({ share }) => share > 0);
-  const childrenPerPiece = Math.ceil(Math.min(cuts + 1, maxPieces) / Math.max(1, written.length));
-  const regionsAfter = sum(written.map((piece) => piece.regions)) + cuts;
+  const writtenPieces = range.pieces.filter(({ share }) => share > 0);
+  const childrenPerPiece = Math.ceil(Math.min(cuts + 1, maxPieces) / Math.max(1, writtenPieces.length));
+  const regionsAfter = sum(writtenPieces.map((piece) => piece.regions)) + cuts;
   // A tail is a point where rising keys, such as auto-increment ids, are inserted. Each child needs at least one. With
   // random keys, `tails` is the constant `randomKeys`, which is infinity.
-  const resulting = written.flatMap((piece) =>
+  const resulting = writtenPieces.flatMap((piece) =>
     cutEvenly(pieces, piece, Math.min(childrenPerPiece, piece.tails)),
   );
   pieces.splits += cuts;
@@ -42,9 +42,9 @@ export function presplit(pieces: Pieces, range: Range, regions: number): Piece[]
 /** Cuts a piece into `count` pieces with about equal shares of its inserts, and returns all of them. */
 function cutEvenly(pieces: Pieces, piece: Piece, count: number): Piece[] {
   const resulting = [piece];
-  for (let left = count; left > 1; left--) {
-    const tails = piece.tails === randomKeys ? randomKeys : Math.floor(piece.tails / left);
-    const fraction = tails === randomKeys ? 1 / left : tails / piece.tails;
+  for (let piecesLeft = count; piecesLeft > 1; piecesLeft--) {
+    const tails = piece.tails === randomKeys ? randomKeys : Math.floor(piece.tails / piecesLeft);
+    const fraction = tails === randomKeys ? 1 / piecesLeft : tails / piece.tails;
     resulting.push(
       pieces.cut(piece, { bytes: piece.bytes * fraction, regions: 1, share: piece.share * fraction, tails }),
     );

@@ -85,7 +85,8 @@ export function planStreams(
     1,
     (writeRate * costs.figure('insert_share') - insertRate) / (writeRate - insertRate) || 0,
   );
-  const rollingTables = rollingShare > 0 ? tables.filter((tableRanges) => tableRanges.some(isRising)) : [];
+  const rollingTables =
+    rollingShare > 0 ? tables.filter((tableRanges) => tableRanges.some(hasRisingKeys)) : [];
   const updates = evenStreams(writeRate - insertRate, 'update', pieces, costs);
   const writesTo = (tableRanges: readonly Range[]) => (stream: Stream) =>
     stream.targets.some(({ range }) => tableRanges.includes(range));
@@ -142,7 +143,7 @@ export function planStreams(
  * Returns true if a range holds rows with rising keys, so that each partition has a single tail: a point where the new
  * keys arrive.
  */
-function isRising({ part, pieces }: Range): boolean {
+function hasRisingKeys({ part, pieces }: Range): boolean {
   // The last test excludes a table that the simulation has sharded as a trial. Its pieces have more tails than the
   // table had at the start.
   return (

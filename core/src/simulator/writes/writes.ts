@@ -50,11 +50,11 @@ export interface Conditions {
 
 /**
  * The limits on the length of a step:
- * - `least`: a simulation has at least this many steps.
+ * - `minSteps`: a simulation has at least this many steps.
  * - `diskShare`: steps get shorter as a disk nears a space limit, but may always fill this share of the disk.
  * - `storeShare`: in one step, rising keys add at most this share to a store's data.
  */
-const stepLimits = { least: 200, diskShare: 0.001, storeShare: 0.05 };
+const stepLimits = { minSteps: 200, diskShare: 0.001, storeShare: 0.05 };
 
 export class Writes {
   readonly costs: Costs;
@@ -170,7 +170,7 @@ export class Writes {
     for (const piece of flows.pieces) {
       if (piece.inserts > 0) pieces.add(piece, piece.inserts * seconds);
       overwritten += piece.updates * seconds;
-      this.absences.note(piece, seconds);
+      this.absences.recordWrites(piece, seconds);
     }
     for (const disk of this.disks) {
       const rate = flows.copies[disk.storeIndex] ?? 0;
@@ -227,7 +227,7 @@ export class Writes {
     const { world, pieces, costs, disks } = this;
     const { cluster, served, slowness } = conditions;
     const { nowMs } = world;
-    const maxStepMs = Math.max(1000, (untilMs ?? 4 * nowMs) / stepLimits.least);
+    const maxStepMs = Math.max(1000, (untilMs ?? 4 * nowMs) / stepLimits.minSteps);
     // The plan's rates are taken over this span, which assumes that the next step is as long as the last one.
     const span = [nowMs, nowMs + Math.min(maxStepMs, Math.max(1000, 1000 * this.stepSeconds))] as const;
     const planned = this.writing.isPlanned
@@ -274,7 +274,7 @@ export class Writes {
     }
     this.flows = flows;
     this.lastMs = nowMs;
-    const leftSeconds = ((untilMs ?? nowMs) - nowMs) / 1000;
+    const remainingSeconds = ((untilMs ?? nowMs) - nowMs) / 1000;
     const hasWrites = streams.length > 0;
     // The step lasts until the rates change, from 100 ms up to `maxStepMs`. It ends earlier if a load ends, or if
     // garbage collection or merges are due.
@@ -285,7 +285,7 @@ export class Writes {
             100,
             Math.min(
               maxStepMs,
-              hasWrites ? 1000 * this.secondsToChange(flows, cluster, leftSeconds) : maxStepMs,
+              hasWrites ? 1000 * this.secondsToChange(flows, cluster, remainingSeconds) : maxStepMs,
             ),
           ),
         ),
@@ -297,9 +297,9 @@ export class Writes {
   }
 
   /** Returns the seconds until a piece must split, a disk reaches a limit, or flow control starts. */
-  private secondsToChange(flows: Flows, { view }: Description, leftSeconds: number): number {
+  private secondsToChange(flows: Flows, { view }: Description, remainingSeconds: number): number {
     const { world, pieces } = this;
-    const tailBytes = this.tailBytes(flows, view.config.schedule.lowSpaceRatio, leftSeconds);
+    const tailBytes = this.tailBytes(flows, view.config.schedule.lowSpaceRatio, remainingSeconds);
     let [seconds, inserts, allWrites] = [Number.POSITIVE_INFINITY, 0, 0];
     for (const piece of flows.pieces) {
       inserts += piece.inserts;
@@ -340,7 +340,7 @@ export class Writes {
    * Returns the bytes that a tail may add to its stores in one step, before PD can spread them. The amount shrinks near
    * a disk's limit and near the end of the simulation, because a large step would then make a store look too full.
    */
-  private tailBytes({ copies, accepted }: Flows, lowSpaceRatio: number, leftSeconds: number): number {
+  private tailBytes({ copies, accepted }: Flows, lowSpaceRatio: number, remainingSeconds: number): number {
     const { world, pieces } = this;
     let maxBytes = Number.POSITIVE_INFINITY;
     for (const { storeIndex, roomBytes } of this.disks) {
@@ -353,7 +353,7 @@ export class Writes {
     }
     return Math.max(
       pieces.targetPieceBytes,
-      Math.min(maxBytes / pieces.onDisk(1), (accepted * leftSeconds) / 2),
+      Math.min(maxBytes / pieces.onDisk(1), (accepted * remainingSeconds) / 2),
     );
   }
 

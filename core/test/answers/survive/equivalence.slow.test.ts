@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { failureKeyOf } from '#core/answers/judge/damage';
 import { type SurvivalModel, survivalModels } from '#core/answers/judge/model';
-import { countPairs, everyPair, FailureClasses } from '#core/answers/survive/classes';
+import { addEveryPair, countPairs, FailureClasses } from '#core/answers/survive/classes';
 import { type Judgement, judgingLevel } from '#core/answers/survive/matrix';
 import { judgeOf } from '#core/answers/survive/survive';
 import { rendered } from '#core/base/messages/rendered';
@@ -112,7 +112,7 @@ describe('equivalent failures', () => {
         for (const { domains } of model.levels) {
           const positions = domains.map((domain) => model.equivalence.positionOf(domain));
           const [one, other] = [new FailureClasses(false), new FailureClasses(false)];
-          everyPair(positions, model.equivalence, one);
+          addEveryPair(positions, model.equivalence, one);
           countPairs(positions, model.equivalence, other);
           const counts = (classes: FailureClasses) =>
             classes

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { randomStream } from '#core/base/random';
 import { parseFile } from '#core/base/text/parse';
 import { exampleFiles } from '#core/check/example-files';
-import { documented } from '#core/rules/documented';
+import { documentedRules } from '#core/rules/documented';
 import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';
 import { pagesOf } from '../../examples/pages';
@@ -157,7 +157,7 @@ function assertSameStyle({ before, after }: Offered['changes'][number], style: S
 }
 
 describe('an edit does the same in every style of YAML', () => {
-  for (const { code, example } of pagesOf(documented)) {
+  for (const { code, example } of pagesOf(documentedRules)) {
     const files = exampleFiles(example, example.bad);
     if (!files.every(hasPlainForm)) continue;
     it(`the fixes for the example of ${code} have the same effect`, () =>

@@ -4,7 +4,7 @@ import type { Language } from '#core/base/messages/message';
 import { check } from '#core/check/check';
 import { exampleFiles } from '#core/check/example-files';
 import { planDraft } from '#core/generate/plan/draft';
-import { documented } from '#core/rules/documented';
+import { documentedRules } from '#core/rules/documented';
 import type { InputFile } from '#core/workspace/files';
 import { planPath } from '#core/workspace/plans';
 import { openWorkspace } from '#core/workspace/workspace';
@@ -60,7 +60,7 @@ describe('the draft of a plan', () => {
         .map((file) => ({ path: file, text: readFileSync(`samples/${name}/${file}`, 'utf8') })),
     }));
   /** Those whose places, disks or components differ: a draft is made of nothing else. */
-  const examples = pagesOf(documented)
+  const examples = pagesOf(documentedRules)
     .filter(({ code }) => /^(?:labels|k8s|pd|replicas|resources|tidb|tiflash)\//.test(code))
     .map(({ code, example }) => ({ name: code, files: exampleFiles(example, example.bad) }));
   const told = (files: readonly InputFile[]) =>

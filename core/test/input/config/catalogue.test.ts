@@ -34,7 +34,7 @@ describe('the catalogue of configuration keys', () => {
   ];
   for (const [key, version, value] of defaults) {
     it(`knows the default of ${key} in ${version}`, () => {
-      assert.equal(configKey('tikv', key)?.fallback(version), value);
+      assert.equal(configKey('tikv', key)?.defaultIn(version), value);
     });
   }
 

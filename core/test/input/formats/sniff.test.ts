@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { parseFile } from '#core/base/text/parse';
 import { readParsed } from '#core/input/formats/read';
 import { mayBeOurs } from '#core/input/formats/sniff';
-import { documented } from '#core/rules/documented';
+import { documentedRules } from '#core/rules/documented';
 import { pagesOf } from '../../examples/pages';
 
 describe('the quick check before parsing', () => {
   it('accepts every file that Regionwise can read', () => {
-    const texts = pagesOf(documented).flatMap(({ example: { path, bad, good } }) => [
+    const texts = pagesOf(documentedRules).flatMap(({ example: { path, bad, good } }) => [
       { path, text: bad },
       { path, text: good },
     ]);

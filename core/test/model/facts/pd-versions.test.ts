@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import {
+  handlesSurplusAsModelled,
   knowsHaltScheduling,
   type pdChanges,
   pdHas,
-  repairsSurplusAsNow,
 } from '#core/model/facts/pd-versions';
 
 describe('versions of PD', () => {
@@ -31,7 +31,9 @@ describe('versions of PD', () => {
   }
 
   it('lists the releases that treat surplus peers as the newest does', () => {
-    const told = 'v6.5.6 v6.5.7 v7.1.3 v7.1.4 v7.5.0 v7.5.1 v8.5.7'.split(' ').filter(repairsSurplusAsNow);
+    const told = 'v6.5.6 v6.5.7 v7.1.3 v7.1.4 v7.5.0 v7.5.1 v8.5.7'
+      .split(' ')
+      .filter(handlesSurplusAsModelled);
     assert.deepEqual(told, ['v6.5.7', 'v7.1.4', 'v7.5.1', 'v8.5.7']);
   });
 

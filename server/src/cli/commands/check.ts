@@ -86,7 +86,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const { flags, terminal } = call;
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
-  const misuseRefusal = refuseArguments(call);
+  const misuseRefusal = refuseMisusedArguments(call);
   if (misuseRefusal !== undefined) return misuseRefusal;
   const outputDestinations = readDestinations(flags);
   if (isRefusal(outputDestinations)) return outputDestinations;
@@ -132,7 +132,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     : exitCode.clean;
 }
 
-function refuseArguments(call: Call): Refusal | undefined {
+function refuseMisusedArguments(call: Call): Refusal | undefined {
   if (call.paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'check' }));
   if (call.flags.has('stdin-filename') && !call.paths.includes('-')) {
     return refuse(message(cliMessages.stdinFilenameAlone));

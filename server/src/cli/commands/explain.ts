@@ -1,7 +1,7 @@
 import { type Described, message, nearest, tr, translate } from '#core/base';
 import { printPage, severityName } from '#core/check';
 import { toJson } from '#core/model';
-import { describedBy, documented } from '#core/rules';
+import { documentedRules, findDocumentedRule } from '#core/rules';
 import { rulePageOf } from '../../rule-pages/page-of';
 import { type Call, type Command, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
@@ -40,11 +40,13 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     return refuse(message(cliMessages.tooManyOperands, { what: 'CODE', count: paths.length }));
   if (code === undefined) {
     terminal.out(
-      asJson ? explainJson({ rules: documented.map((rule) => ruleAsJson(rule, call)) }) : ruleTable(call),
+      asJson
+        ? explainJson({ rules: documentedRules.map((rule) => ruleAsJson(rule, call)) })
+        : ruleTable(call),
     );
     return exitCode.clean;
   }
-  const rule = describedBy(code.toLowerCase());
+  const rule = findDocumentedRule(code.toLowerCase());
   if (rule === undefined) return refuseUnknownCode(code);
   const markdown = printPage(rulePageOf(rule, language), language);
   terminal.out(asJson ? explainJson({ ...ruleAsJson(rule, call), markdown }) : markdownText(markdown, style));
@@ -60,7 +62,7 @@ function explainJson(content: object): string {
 }
 
 function ruleTable({ language, style }: Call): string {
-  const rows = documented.map(({ code, severity, title }) => [
+  const rows = documentedRules.map(({ code, severity, title }) => [
     code,
     style.severity[severity](severityName(severity, language)),
     translate(title, language),
@@ -78,7 +80,7 @@ function ruleTable({ language, style }: Call): string {
  * often type only that part.
  */
 function refuseUnknownCode(code: string): Refusal {
-  const codes = documented.map((rule) => rule.code);
+  const codes = documentedRules.map((rule) => rule.code);
   const similarCode =
     codes.find((knownCode) => knownCode.endsWith(`/${code.toLowerCase()}`)) ??
     nearest(code.toLowerCase(), codes);

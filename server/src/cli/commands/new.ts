@@ -2,10 +2,10 @@ import { basename, dirname } from 'node:path';
 import { message, render, tr } from '#core/base';
 import {
   beginCluster,
-  countedStart,
   type NewFiles,
   platforms,
   type StarterOptions,
+  startFromDesign,
   survivals,
 } from '#core/generate';
 import { toJson } from '#core/model';
@@ -127,9 +127,9 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
 /** Returns the new files. Each question is answered by its flag, or else by the suggested value. */
 function filesFrom(flags: FlagValues, options: StarterOptions): NewFiles | Refusal {
   const flagEntries = answerFlags.map(({ name }) => [name, flags.text(name)]);
-  // If a workload is given without `--machines`, `countedStart` chooses the machines as the `design` command does.
+  // If a workload is given without `--machines`, `startFromDesign` chooses the machines as the `design` command does.
   // Otherwise it returns undefined.
-  const designedStart = countedStart(Object.fromEntries(flagEntries), options);
+  const designedStart = startFromDesign(Object.fromEntries(flagEntries), options);
   if (designedStart !== undefined && 'files' in designedStart) return designedStart.files;
   if (designedStart !== undefined) {
     const { flag, problem } = designedStart;

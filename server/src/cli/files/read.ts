@@ -237,7 +237,11 @@ async function walk(folder: string, entries: readonly Entry[], expansion: Operan
 }
 
 /** Reads one file, or returns an error message. */
-async function readInputFile(absolute: string, path: string, isNamed = false): Promise<InputFile | Message> {
+async function readInputFile(
+  absolute: string,
+  path: string,
+  isOperand = false,
+): Promise<InputFile | Message> {
   try {
     let maxBytes: number = limits.fileLength;
     const stats = await stat(absolute);
@@ -250,7 +254,7 @@ async function readInputFile(absolute: string, path: string, isNamed = false): P
       const hasUnknownFormat = !isPlanName(path) && analyseFile(path, head).read.kind === 'none';
       // An oversized file of unknown format is no error, and its head is enough. But pasted command output given as an
       // operand is read in full, because its head would describe only a part of the cluster.
-      if (hasUnknownFormat && !(isNamed && looksPasted(head))) return { path, text: head };
+      if (hasUnknownFormat && !(isOperand && looksPasted(head))) return { path, text: head };
       if (hasUnknownFormat) maxBytes = maxPastedBytes;
     }
     const textOrFailure = await readText(nodeDisk, absolute, maxBytes);

@@ -1,7 +1,7 @@
 import { escapeMarkdown, type Language, type Severity, translate } from '#core/base';
 import { type CheckResult, severities, toJson } from '#core/model';
 import { sarif } from '#core/present';
-import { documented } from '#core/rules';
+import { documentedRules } from '#core/rules';
 import { rulePageOf } from '../../rule-pages/page-of';
 import { repository, version } from '../../version';
 import {
@@ -49,7 +49,7 @@ function sarifTool(language: Language) {
   return {
     version,
     informationUri: repository,
-    rules: documented.map((rule) => ({
+    rules: documentedRules.map((rule) => ({
       code: rule.code,
       severity: rule.severity,
       title: translate(rule.title, language),

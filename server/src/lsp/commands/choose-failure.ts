@@ -3,7 +3,7 @@
  * can show those. A *part* is something that can fail, such as a zone, a machine or a process.
  */
 import { clustersIn, type FailureMenu, type FailurePart, kindsFor } from '../../protocol/failure-menu';
-import { runFromArguments } from '../../protocol/read-failure';
+import { parseSimulationArguments } from '../../protocol/read-failure';
 import type { Run } from '../../protocol/requests';
 import type { Session } from '../session';
 import { choiceTitle, chooseItem, chooseTitle, maxChoicesPerPage } from './choose';
@@ -24,11 +24,12 @@ export async function chooseFailure(
   const parts = menu.parts.filter((part) => part.cluster === cluster);
   const firstChoice = await choosePart(session, texts.whatFails, parts, [texts.several, texts.scenarios]);
   if (firstChoice === texts.scenarios) return 'scenarios';
-  if (typeof firstChoice !== 'string') return firstChoice && runFromArguments(firstChoice.path, cluster);
+  if (typeof firstChoice !== 'string')
+    return firstChoice && parseSimulationArguments(firstChoice.path, cluster);
   const failingParts = await chooseSeveral(session, texts, parts);
   const kind = failingParts && (await chooseItem(session, texts.how, kindsFor(menu, failingParts)));
   const paths = failingParts?.map(({ path }) => path);
-  return kind && runFromArguments(paths, cluster, kind.how);
+  return kind && parseSimulationArguments(paths, cluster, kind.how);
 }
 
 /** Asks for one part after another, until the user chooses *Nothing else*. Returns undefined if the user cancels. */

@@ -1,5 +1,5 @@
 import { translate } from '#core/base';
-import { documented } from '#core/rules';
+import { documentedRules } from '#core/rules';
 import { messages } from '../messages';
 import { explain } from '../requests/explain';
 import { type Session, sessionLanguage } from '../session';
@@ -7,7 +7,7 @@ import { chooseTitle } from './choose';
 import { showMessage } from './show-message';
 import { showPage } from './show-page';
 
-const documentedCodes = new Set(documented.map(({ code }) => code));
+const documentedCodes = new Set(documentedRules.map(({ code }) => code));
 
 /**
  * Runs `regionwise.explainRule [code]`, which opens a rule's page. Without a code, the user chooses among the rules

@@ -1,7 +1,7 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { formatIn, translate } from '#core/base';
 import { completeRun } from '../../protocol/complete-run';
-import { runFromArguments } from '../../protocol/read-failure';
+import { parseSimulationArguments } from '../../protocol/read-failure';
 import type { Run } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
 import { messages } from '../messages';
@@ -27,7 +27,7 @@ export async function simulateFailure(
 ): Promise<void> {
   const document = await topologyForCommand(session, uri);
   if (document === undefined) return;
-  const run = runFromArguments(fail, cluster) ?? (await chooseRun(session, document));
+  const run = parseSimulationArguments(fail, cluster) ?? (await chooseRun(session, document));
   if (run !== undefined) await simulateAndShow(session, document, run, token);
 }
 

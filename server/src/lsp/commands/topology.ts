@@ -19,10 +19,10 @@ export async function topologyForCommand(
   const argumentDocument = typeof argument === 'string' ? documents.get(argument) : undefined;
   return argumentDocument === undefined
     ? chooseOpenTopology(session)
-    : openTopologyOf(session, argumentDocument);
+    : findOpenTopologyOrWarn(session, argumentDocument);
 }
 
-function openTopologyOf(session: Session, argumentDocument: OpenDocument): OpenDocument | undefined {
+function findOpenTopologyOrWarn(session: Session, argumentDocument: OpenDocument): OpenDocument | undefined {
   const { documents } = session;
   const format = formatIn(sessionLanguage(session));
   const topologyFile = findTopology(session, argumentDocument);

@@ -16,7 +16,7 @@ export class Siblings {
   belongingTo(anchors: readonly AnalysedFile[], files: readonly RelatedFile[]): RelatedFile[] {
     const analysed = files.flatMap((file) => this.analysed(file) ?? []);
     const belongingPaths = new Set(
-      anchors.flatMap((one) => relatedByContent(one, analysed)).map(({ path }) => path),
+      anchors.flatMap((anchor) => relatedByContent(anchor, analysed)).map(({ path }) => path),
     );
     return files.filter(({ path }) => belongingPaths.has(path));
   }

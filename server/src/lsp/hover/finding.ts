@@ -1,6 +1,6 @@
 import type { Position } from 'vscode-languageserver';
 import { type Described, type Language, translate } from '#core/base';
-import { describedBy } from '#core/rules';
+import { findDocumentedRule } from '#core/rules';
 import { rulePageOf } from '../../rule-pages/page-of';
 import type { Client } from '../client';
 import { toRange, touches } from '../convert';
@@ -16,7 +16,7 @@ export function findingHover(session: Session, document: OpenDocument, position:
   const findingsAtCursor = findings.filter((finding) => touches(toRange(finding.at, lines), cursor));
   const language = languageOf(session, document.uri);
   return [...new Set(findingsAtCursor.map(({ code }) => code))].flatMap((code) => {
-    const rule = describedBy(code);
+    const rule = findDocumentedRule(code);
     return rule === undefined ? [] : [ruleSummary(rule, session.client, language)];
   });
 }

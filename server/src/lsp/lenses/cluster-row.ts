@@ -86,5 +86,5 @@ export function verdictLines({ clusters, lines }: Reading, path: string): Verdic
       },
     ];
   });
-  return startLines.map((one) => (one.index === 0 ? { ...one, line: 0 } : one));
+  return startLines.map((start) => (start.index === 0 ? { ...start, line: 0 } : start));
 }

@@ -179,7 +179,7 @@ function offeredFixes(session: Session, document: OpenDocument, range: Range): C
   const fixesInRange = (finding: Finding) =>
     fixesOf([finding]).filter(({ fix }) => fix.alsoAt?.some(isInRange));
   const paths = new Set(
-    reading.analysis.allFindings.flatMap((one) => fixesInRange(one).map(() => one.at.block.path)),
+    reading.analysis.allFindings.flatMap((finding) => fixesInRange(finding).map(() => finding.at.block.path)),
   );
   if (paths.size === 0) return [];
   // Take the findings from `byFile`. `allFindings` also has those that a comment silences, which must offer no fix.

@@ -57,8 +57,8 @@ function sectionSymbol(
       name: section.name,
       detail: String(count),
       kind: SymbolKind.Module,
-      at: section.key,
-      over: section.place,
+      selection: section.key,
+      extent: section.place,
     },
     children,
     lines,
@@ -73,14 +73,18 @@ function instanceSymbol([first, ...others]: readonly Instance[], lines: LineInde
     .filter(({ keyAt }) => keyAt.block === first.place.block)
     .map(({ key, value, keyAt, valueAt }) =>
       makeSymbol(
-        { name: key || '""', detail: value, kind: SymbolKind.Key, at: keyAt, over: valueAt },
+        { name: key || '""', detail: value, kind: SymbolKind.Key, selection: keyAt, extent: valueAt },
         [],
         lines,
       ),
     );
   const detail = first.name?.origin === 'file' ? first.name.value : first.role;
   return [
-    makeSymbol({ name, detail, kind: SymbolKind.Object, at: first.head, over: first.place }, labels, lines),
+    makeSymbol(
+      { name, detail, kind: SymbolKind.Object, selection: first.head, extent: first.place },
+      labels,
+      lines,
+    ),
   ];
 }
 
@@ -89,19 +93,19 @@ interface SymbolSpec {
   readonly detail: string;
   readonly kind: SymbolKind;
   /** The place that the editor selects when the user picks the symbol. */
-  readonly at: Place;
+  readonly selection: Place;
   /** The place that the symbol covers. */
-  readonly over: Place;
+  readonly extent: Place;
 }
 
 /** Returns a symbol whose range contains its name and all its children, as LSP requires. */
 function makeSymbol(
-  { name, detail, kind, at, over }: SymbolSpec,
+  { name, detail, kind, selection, extent }: SymbolSpec,
   children: DocumentSymbol[],
   lines: LineIndex,
 ): DocumentSymbol {
-  const selectionRange = toRange(at, lines);
-  const coveredRanges = [toRange(over, lines), ...children.map((child) => child.range)];
+  const selectionRange = toRange(selection, lines);
+  const coveredRanges = [toRange(extent, lines), ...children.map((child) => child.range)];
   const [shownName, shownDetail] = [sanitizeLine(name), sanitizeLine(detail)];
   return {
     name: shownName,

@@ -36,8 +36,10 @@ export function analysisScope(session: Session, document: OpenDocument): NameSco
  * or not. Open documents are read after the last `await`, so the user's typing cannot make the scope stale.
  */
 export async function folderScope(session: Session, document: OpenDocument): Promise<NameScope> {
-  const { documents, folderListings: folders } = session;
-  const fileNames = (await folders.fileNamesBeside(document.uri)).filter(mayHoldNames).sort(rulesFirst);
+  const { documents, folderListings } = session;
+  const fileNames = (await folderListings.fileNamesBeside(document.uri))
+    .filter(mayHoldNames)
+    .sort(rulesFirst);
   const uris = new Map<string, string>();
   const closedFiles: InputFile[] = [];
   for (const fileName of fileNames.slice(0, maxScopeFiles)) {

@@ -1,6 +1,6 @@
 import type { CodeAction, Diagnostic } from 'vscode-languageserver';
 import { type Finding, render } from '#core/base';
-import { describedBy } from '#core/rules';
+import { findDocumentedRule } from '#core/rules';
 import { commands } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
 import { messages } from '../messages';
@@ -14,7 +14,7 @@ export function ruleAction(
   { code }: Finding,
   diagnostics: Diagnostic[],
 ): CodeAction[] {
-  if (describedBy(code) === undefined) return [];
+  if (findDocumentedRule(code) === undefined) return [];
   const title = render({ template: messages.openRule, args: { code } }, languageOf(session, document.uri));
   const command = { title, command: commands.explainRule, arguments: [code] };
   return [{ title, kind: CodeActionKind.QuickFix, diagnostics, command }];

@@ -6,7 +6,7 @@
 import { changeBetween, formatIn, type Language, LineIndex, render, tr, translate } from '#core/base';
 import { type AskOptions, askPlan, missingSizingKeys, type SizingKey } from '#core/generate';
 import { isBrokenPlan } from '#core/input';
-import { refusingFile } from '#core/workspace';
+import { blockingUnreadFile } from '#core/workspace';
 import type {
   PlanEdit,
   PlanQuestionsAnswer,
@@ -67,7 +67,7 @@ export function writablePlan(
   // If `file` is missing, the cause may be another file that could not be read and blocks all answers on the cluster.
   const refusal =
     file === undefined
-      ? cluster && refusingFile(cluster, analysis)?.reason
+      ? cluster && blockingUnreadFile(cluster, analysis)?.reason
       : whyNotEditable(analysis, [file.path]);
   if (refusal !== undefined) return { message: render(refusal, language) };
   if (file === undefined) return { message: format(commonMessages.saveWhole) };

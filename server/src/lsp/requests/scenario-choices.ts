@@ -9,7 +9,7 @@ import { resolveUri } from '../documents/neighbours';
 import { languageOf, type Session } from '../session';
 import { failureKinds } from './failure-kinds';
 import { failureParts } from './failure-parts';
-import { writeScenarioChoices } from './write-choices';
+import { choicesOfWriteScenarios } from './write-choices';
 
 const labels = {
   restart: tr('Rolling restart of TiKV'),
@@ -28,7 +28,7 @@ export async function scenarioChoices(session: Session, { uri }: ScenariosParams
   const wholeClusters = clusters.filter(({ fragment }) => !fragment);
   if (wholeClusters.length === 0) return { scenarios: [] };
   const language = languageOf(session, uri);
-  const writeScenarios = writeScenarioChoices(
+  const writeScenarios = choicesOfWriteScenarios(
     wholeClusters,
     (cluster) => analysis.plans.get(cluster),
     language,

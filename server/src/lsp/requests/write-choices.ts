@@ -21,7 +21,7 @@ const messages = {
  * which are its variants, such as one per table. If a choice needs a key that the plan lacks, its `detail` names that
  * key.
  */
-export function writeScenarioChoices(
+export function choicesOfWriteScenarios(
   clusters: readonly Cluster[],
   planOf: (cluster: Cluster) => Plan | undefined,
   language: Language,

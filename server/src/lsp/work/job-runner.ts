@@ -28,7 +28,7 @@ export interface JobRequest<W extends JobName> {
 }
 
 interface PendingJob {
-  readonly order: JobRequest<JobName>;
+  readonly request: JobRequest<JobName>;
   /** Resolves the caller's promise. The answer is undefined if the job was cancelled or the worker ended unexpectedly. */
   readonly settle: (answer: unknown) => void;
   readonly fail: (error: Error) => void;
@@ -62,11 +62,11 @@ export class JobRunner {
    */
   run<W extends JobName>(request: JobRequest<W>): Promise<JobAnswerOf<W> | undefined> {
     const key = replacementKey(request);
-    for (const [id, { order: olderRequest }] of this.pendingJobs)
+    for (const [id, { request: olderRequest }] of this.pendingJobs)
       if (replacementKey(olderRequest) === key) this.cancel(id);
     const id = ++this.lastId;
     return new Promise<unknown>((settle, fail) => {
-      this.pendingJobs.set(id, { order: request, settle, fail });
+      this.pendingJobs.set(id, { request, settle, fail });
       request.token?.onCancellationRequested(() => this.cancel(id));
       this.dispatch(id, request);
     }) as Promise<JobAnswerOf<W> | undefined>;
@@ -118,8 +118,8 @@ export class JobRunner {
   private handleMessage(message: FromWorker): void {
     if ('isReady' in message) this.isReady = true;
     else if ('share' in message)
-      this.pendingJobs.get(message.id)?.order.onProgress?.(message.share, message.headline);
-    else if ('partial' in message) this.pendingJobs.get(message.id)?.order.onPartial?.(message.partial);
+      this.pendingJobs.get(message.id)?.request.onProgress?.(message.share, message.headline);
+    else if ('partial' in message) this.pendingJobs.get(message.id)?.request.onPartial?.(message.partial);
     else if ('fault' in message) this.takePending(message.id)?.fail(new Error(message.fault));
     else this.takePending(message.id)?.settle(message.answer);
   }
@@ -130,14 +130,14 @@ export class JobRunner {
     this.end();
     if (!wasReady) {
       this.canStartWorker = false;
-      for (const [id, { order: request }] of this.pendingJobs) this.dispatch(id, request);
+      for (const [id, { request }] of this.pendingJobs) this.dispatch(id, request);
       return;
     }
     const lostJobs = [...this.pendingJobs.keys()].flatMap((id) => this.takePending(id) ?? []);
     if (lostJobs.length > 0)
       this.onWorkerLost(
         why,
-        lostJobs.map(({ order: request }) => request),
+        lostJobs.map(({ request }) => request),
       );
     for (const { settle } of lostJobs) settle(undefined);
   }

@@ -3,7 +3,7 @@ import type { Analysis } from '#core/check';
 import type { Cluster } from '#core/input';
 import { statusMarks } from '#core/model';
 import { inlineMarkdown } from '#core/present';
-import { refusingFile, templateRefusal, unanswerable, unreadHeadline } from '#core/workspace';
+import { blockingUnreadFile, templateRefusal, unanswerable, unreadHeadline } from '#core/workspace';
 import type { ReportTab } from '../../protocol/requests';
 import { withoutCommandLineAdvice } from '../../report/sentences';
 import { messages } from '../messages';
@@ -29,7 +29,7 @@ export function refusalLensAnswer(
   const problem = unanswerable(cluster, analysis);
   if (problem === undefined) return undefined;
   const sentence = withoutCommandLineAdvice(render(problem, language));
-  const unreadableFile = refusingFile(cluster, analysis);
+  const unreadableFile = blockingUnreadFile(cluster, analysis);
   const title =
     unreadableFile === undefined
       ? translate(templateRefusal(cluster, analysis) ? messages.notFilledIn : messages.tooLarge, language)

@@ -23,7 +23,7 @@ const seriesClasses = {
   present: 'information',
   range: 'information band',
   ordered: 'ok dashed',
-  before: 'hint dashed',
+  files: 'hint dashed',
 };
 
 /**
@@ -69,7 +69,7 @@ function nodeCountLabel(
 }
 
 /**
- * Returns the data of the chart. `whatIf.before` is the curve for the values in the files. With `whatIf`, the chart
+ * Returns the data of the chart. `whatIf.files` is the curve for the values in the files. With `whatIf`, the chart
  * shows that curve instead of the curve with the ordered nodes.
  */
 export function limitChart(
@@ -98,7 +98,7 @@ export function limitChart(
     ...(points.some(({ use }) => use.low < use.high)
       ? [{ cssClasses: seriesClasses.range, points: band }]
       : []),
-    ...(filesLine && filesLine.length > 1 ? [{ cssClasses: seriesClasses.before, points: filesLine }] : []),
+    ...(filesLine && filesLine.length > 1 ? [{ cssClasses: seriesClasses.files, points: filesLine }] : []),
     ...(last.ordered === undefined || whatIf
       ? []
       : [{ cssClasses: seriesClasses.ordered, points: lineOf(({ ordered = 0 }) => ordered) }]),

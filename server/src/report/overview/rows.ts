@@ -82,7 +82,7 @@ export function answerRows(cluster: ClusterReport, outcomes: TabHeadlines, view:
   );
   const survivalObjectives = objectives.filter(({ key, topic }) => topic === 'failures' && key === 'survive');
   const [firstRecoveryObjective, ...otherRecoveryObjectives] = recoveryKeys.flatMap((key) =>
-    objectives.filter((one) => one.key === key),
+    objectives.filter((objective) => objective.key === key),
   );
   const recoveryObjective =
     firstRecoveryObjective && worstOf(firstRecoveryObjective, otherRecoveryObjectives);
@@ -139,7 +139,7 @@ function cells(name: string, answer: Headline | Template, language: Language): M
 
 function worstOf<Answer extends Headline>(first: Answer, others: readonly Answer[]): Answer {
   return others.reduce(
-    (worstSoFar, one) => (isWorse(one.status, worstSoFar.status) ? one : worstSoFar),
+    (worstSoFar, answer) => (isWorse(answer.status, worstSoFar.status) ? answer : worstSoFar),
     first,
   );
 }

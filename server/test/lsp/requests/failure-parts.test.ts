@@ -4,7 +4,7 @@ import { analyse } from '#core/check';
 import { resolveFailure } from '#core/model/description/failures/failure-domain';
 import { nodesOf } from '#core/model/description/nodes';
 import { domainsIn, failureParts, roleCounts } from '#server/lsp/requests/failure-parts';
-import { runFromArguments } from '#server/protocol/read-failure';
+import { parseSimulationArguments } from '#server/protocol/read-failure';
 
 const clustersOf = (text: string) => analyse([{ path: 'topology.yaml', text }], { language: 'en' }).clusters;
 
@@ -108,9 +108,9 @@ describe('the parts that can fail', () => {
 
   it('are read from the arguments of a command', () => {
     for (const fail of [undefined, null, 7, [], ['zone=z1', 7]])
-      assert.equal(runFromArguments(fail), undefined);
-    assert.deepEqual(runFromArguments(['zone=z1'], null), { fail: 'zone=z1' });
-    assert.deepEqual(runFromArguments(['zone=z1', 'pd=a'], 'shop'), {
+      assert.equal(parseSimulationArguments(fail), undefined);
+    assert.deepEqual(parseSimulationArguments(['zone=z1'], null), { fail: 'zone=z1' });
+    assert.deepEqual(parseSimulationArguments(['zone=z1', 'pd=a'], 'shop'), {
       fail: ['zone=z1', 'pd=a'],
       cluster: 'shop',
     });

@@ -44,15 +44,15 @@ export function podHolders({ objects }: ClusterState): KeyHolder[] {
     podLayouts.flatMap(([kind, setPath, podPath, configPath]): KeyHolder[] => {
       if (!name.startsWith(`${kind} `) || !valueAt(object, [...setPath, 'replicas'])) return [];
       const path = [...setPath, ...podPath, ...configPath];
-      const withKey: KeyHolder['withKey'] = (state, table, key, keyedState) => {
+      const withKey: KeyHolder['withKey'] = (state, table, key, stateUsingKey) => {
         const oldObject = state.objects.get(name);
         const editedConfig = withTable(valueAt(oldObject, path), encryptionPrefix + table, key);
         if (editedConfig === undefined) return undefined;
-        // `keyedState` is a later state in which the servers use the key. Copy from it the fields that give the Pods
+        // `stateUsingKey` is a later state in which the servers use the key. Copy from it the fields that give the Pods
         // access to the key.
         const editedObject = accessFields.reduce(
           (partial, field) => {
-            const value = valueAt(keyedState.objects.get(name), [...setPath, ...podPath, field]);
+            const value = valueAt(stateUsingKey.objects.get(name), [...setPath, ...podPath, field]);
             return value === undefined
               ? partial
               : withValueAt(partial, [...setPath, ...podPath, field], value);

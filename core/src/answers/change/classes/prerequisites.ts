@@ -43,7 +43,9 @@ export function prerequisites(
 ): Message[] {
   const fileConditions = Object.entries(templateByNeed).flatMap(([need, template]) => {
     const keys = new Set(
-      settings.flatMap(({ changeClass: way, key, after }) => (way?.needs === need && after ? key : [])),
+      settings.flatMap(({ changeClass: howToChange, key, after }) =>
+        howToChange?.needs === need && after ? key : [],
+      ),
     );
     return keys.size === 0 ? [] : message(template, { keys: [...keys].join(', ') });
   });

@@ -9,7 +9,7 @@ import type { ImmutabilityReason } from '../../../input/schemas/changes/change-c
 import { immutabilityExplanations, procedureExplanations } from '../../../input/schemas/changes/words';
 import type { Difference } from '../difference/difference';
 import { isPersistedByPd, type SettingChange } from '../difference/settings';
-import { isOfApiSwitch } from '../procedures/api-version';
+import { isPartOfApiSwitch } from '../procedures/api-version';
 import type { Phase, RefusalKind } from '../runbook';
 
 const newCluster = tr(
@@ -66,7 +66,7 @@ function settingsToCheck({ before, settings, inherited, switchesTiflash }: Diffe
 export const refuseByClass: Phase = (runbook) => {
   for (const setting of settingsToCheck(runbook.difference)) {
     const { changeClass, key, at } = setting;
-    if (isOfApiSwitch(setting, runbook.difference)) continue;
+    if (isPartOfApiSwitch(setting, runbook.difference)) continue;
     if (changeClass?.how === 'never') runbook.refuse(refusalFor(changeClass.because), key, {}, at);
     if (changeClass?.how === 'procedure' && changeClass.procedure === 'api-version')
       runbook.refuse(

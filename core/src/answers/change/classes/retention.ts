@@ -51,7 +51,7 @@ export function expiredMetrics(
           [monitorRetention(counterpart(manifest, manifestsOf(before))), monitorRetention(manifest)] as const,
       ),
   ];
-  return oldAndNewLimits.some(([old, now]) => now.days < old.days || now.bytes < old.bytes)
+  return oldAndNewLimits.some(([old, wanted]) => wanted.days < old.days || wanted.bytes < old.bytes)
     ? [metricsExpiry]
     : [];
 }

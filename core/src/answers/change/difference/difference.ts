@@ -46,11 +46,11 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
   const { absent, unlisted } = today.running ?? {};
   // An absent instance is not deployed. The exception is a Tombstone store, which counts as deployed until it is
   // pruned.
-  const isDeployed = (one: Instance) => !absent?.has(one) || isTombstone(today, one);
+  const isDeployed = (instance: Instance) => !absent?.has(instance) || isTombstone(today, instance);
   const before = absent?.size ? { ...today, instances: today.instances.filter(isDeployed) } : today;
   const usesS3BySide = [before, after]
     .map(({ instances }) => instances.find(({ role }) => role === 'tiflash'))
-    .map((one) => one && isInS3(one));
+    .map((tiflash) => tiflash && isInS3(tiflash));
   const switchesTiflash =
     (usesS3BySide.includes(true) && usesS3BySide.includes(false)) ||
     s3LocationMove(before, after) !== undefined;
@@ -73,17 +73,19 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
   const paired = new Set([...kept, ...redeployed].flat());
   const compared = kept.filter(([was]) => was.node !== undefined);
   const comparedInstances = new Set(compared.map(([, now]) => now));
-  const otherInstances = after.instances.filter((one) => !comparedInstances.has(one));
+  const uncomparedInstances = after.instances.filter((one) => !comparedInstances.has(one));
   const keptChanges = settingChanges(before, after, compared);
   // Maps each of today's instances to the same instance as its file describes it, without the dumps' corrections.
   const asInFile = new Map(pairsOf(before.instances, (today.running?.written ?? before).instances));
-  // Find the changes of shared settings that affect only `otherInstances`. Pairing each instance with itself rules out
+  // Find the changes of shared settings that affect only `uncomparedInstances`. Pairing each instance with itself rules out
   // changes of its own settings, and so leaves only the shared ones.
   const sharedChanges = settingChanges(
     before,
     after,
-    otherInstances.map((one) => [one, one]),
-  ).filter(({ section, key }) => !keptChanges.some((one) => one.section === section && one.key === key));
+    uncomparedInstances.map((one) => [one, one]),
+  ).filter(
+    ({ section, key }) => !keptChanges.some((change) => change.section === section && change.key === key),
+  );
   return {
     before,
     after,
@@ -96,9 +98,9 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
     // A setting that PD persists is in force for the whole cluster, even if no PD member stays.
     settings: [
       ...keptChanges,
-      ...sharedChanges.filter(({ catalogueEntry: known }) => known?.persisted === true),
+      ...sharedChanges.filter(({ catalogueEntry }) => catalogueEntry?.persisted === true),
     ],
-    inherited: sharedChanges.filter(({ catalogueEntry: known }) => known?.persisted !== true),
+    inherited: sharedChanges.filter(({ catalogueEntry }) => catalogueEntry?.persisted !== true),
     fields,
     manifests: manifestChanges(before, after),
     placement: placementChanges(before, after),

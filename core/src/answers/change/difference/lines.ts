@@ -55,12 +55,12 @@ function labelLines({ before, relabelled }: Difference): DiffLine[] {
 
 function fieldLines({ before, fields }: Difference): DiffLine[] {
   const { maps: oldValuesByOwner } = storedTopologyOf(before);
-  return fields.map(({ owner, instance, name, newYaml: written }) =>
+  return fields.map(({ owner, instance, name, newYaml }) =>
     changedLine(
       instance ? `${instance.role} ${owner}` : owner,
       name,
       oldValuesByOwner.get(owner)?.get(name),
-      written,
+      newYaml,
     ),
   );
 }

@@ -161,14 +161,15 @@ function changesOf(oldManifest: Manifest, manifest: Manifest): ManifestChange[] 
     const isQuiet =
       (changesClass && !isStorageClassByChange.includes(false)) ||
       isIgnoredStorage(componentSets, fieldPath, old, value);
-    const kindWithPods = isQuiet ? 'quiet' : kindOfChange(fieldPath, old, value);
+    const kindIfPodsRun = isQuiet ? 'quiet' : kindOfChange(fieldPath, old, value);
     const [hadPodsBefore, hasPodsAfter] = [oldManifest, manifest].map((side) =>
       hasPods(componentSets.length > 0 ? setsAtPath(side) : side.sets),
     );
     // No rolling restart is needed if the set starts empty or ends empty.
-    const affectsEmptySet = sets.length === 1 && !(hadPodsBefore && hasPodsAfter) && kindWithPods !== 'quiet';
+    const affectsEmptySet =
+      sets.length === 1 && !(hadPodsBefore && hasPodsAfter) && kindIfPodsRun !== 'quiet';
     const kindForEmptySet =
-      hadPodsBefore || hasPodsAfter ? (kindWithPods === 'replicas' ? kindWithPods : 'set') : 'quiet';
+      hadPodsBefore || hasPodsAfter ? (kindIfPodsRun === 'replicas' ? kindIfPodsRun : 'set') : 'quiet';
     return {
       manifest,
       path,
@@ -182,7 +183,7 @@ function changesOf(oldManifest: Manifest, manifest: Manifest): ManifestChange[] 
           : 'quiet'
         : affectsEmptySet
           ? kindForEmptySet
-          : kindWithPods,
+          : kindIfPodsRun,
       sets,
       at: pathFromRoot.reduce<YamlNode | undefined>(
         (node, key) => find(asMap(node), key)?.value,

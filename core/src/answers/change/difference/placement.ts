@@ -28,19 +28,19 @@ export function placementChanges(before: Cluster, after: Cluster): PlacementChan
   const rulesText = (policy: PlacementPolicy | undefined) =>
     JSON.stringify(policy?.rules.map(({ rule }) => rule));
   // If any table is named without its database, all tables are compared by their bare names.
-  const allTablesNameDatabase = [before, after]
+  const areNamesQualified = [before, after]
     .flatMap(({ placement }) => placement?.attachments ?? [])
     .every(({ target }) => target?.kind !== 'TABLE' || target.name.includes('.'));
   const [oldAssignments, newAssignments] = [
-    attachments(before, allTablesNameDatabase),
-    attachments(after, allTablesNameDatabase),
+    attachments(before, areNamesQualified),
+    attachments(after, areNamesQualified),
   ];
-  const ownRuleFiles = ({ placement }: Cluster) =>
+  const userRuleFiles = ({ placement }: Cluster) =>
     placement?.ruleFiles.filter(({ isDump }) => isDump !== true) ?? [];
 
-  const oldItems = new Set(ownRuleFiles(before).flatMap(itemsOf));
+  const oldItems = new Set(userRuleFiles(before).flatMap(serializedRulesAndGroups));
   const rulesIn = (cluster: Cluster) =>
-    ownRuleFiles(cluster).flatMap(({ rules }) => rules.map(({ rule }) => rule));
+    userRuleFiles(cluster).flatMap(({ rules }) => rules.map(({ rule }) => rule));
   return {
     policies: [...newPolicies]
       .filter(([name, policy]) => rulesText(policy) !== rulesText(oldPolicies.get(name)))
@@ -49,7 +49,9 @@ export function placementChanges(before: Cluster, after: Cluster): PlacementChan
     attached: [...new Map([...oldAssignments, ...newAssignments])]
       .filter(([key]) => oldAssignments.get(key)?.policy !== newAssignments.get(key)?.policy)
       .map(([key, { target }]) => newAssignments.get(key) ?? { target, policy: undefined, at: undefined }),
-    ruleFiles: ownRuleFiles(after).filter((file) => itemsOf(file).some((item) => !oldItems.has(item))),
+    ruleFiles: userRuleFiles(after).filter((file) =>
+      serializedRulesAndGroups(file).some((item) => !oldItems.has(item)),
+    ),
     droppedRules: rulesIn(before).filter(
       ({ groupId, id }) => !rulesIn(after).some((rule) => rule.groupId === groupId && rule.id === id),
     ),
@@ -65,18 +67,18 @@ function policiesOf({ placement }: Cluster): Map<string, PlacementPolicy> {
 }
 
 /** Returns the last policy attached to each target. */
-function attachments({ placement }: Cluster, allTablesNameDatabase: boolean): Map<string, PolicyAssignment> {
+function attachments({ placement }: Cluster, includeDatabase: boolean): Map<string, PolicyAssignment> {
   return new Map(
     placement?.attachments.flatMap(({ target, policy }): [string, PolicyAssignment][] => {
       if (target === undefined) return [];
-      const name = allTablesNameDatabase ? target.name : target.name.split('.').at(-1);
+      const name = includeDatabase ? target.name : target.name.split('.').at(-1);
       const key = JSON.stringify([target.kind, name, target.partition]).toLowerCase();
       return [[key, { target, policy: policy?.text.toLowerCase(), at: policy?.at }]];
     }),
   );
 }
 
-function itemsOf({ rules, groups }: RuleFile): string[] {
+function serializedRulesAndGroups({ rules, groups }: RuleFile): string[] {
   return [
     ...rules.map(({ rule }) => JSON.stringify(rule)),
     ...groups.map(({ group }) => JSON.stringify(group)),

@@ -1,6 +1,6 @@
 /** Finds the server settings that differ between two states of a cluster, however the files spell and nest them. */
 
-import { quotedInFlow } from '../../../base/text/edit/copy-yaml';
+import { copyInFlowQuoted } from '../../../base/text/edit/copy-yaml';
 import type { Place, YamlNode } from '../../../base/text/tree/node';
 import { asMap, asSequence } from '../../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../../../input/cluster/cluster';
@@ -116,7 +116,7 @@ function changesIn(
           component && classOfChange(component, key, texts, configContextOf(before, component).version),
         ...texts,
         isInForce: isSame(texts, catalogueEntry, configContext),
-        newYaml: newEntry && quotedInFlow(newEntry.value),
+        newYaml: newEntry && copyInFlowQuoted(newEntry.value),
         isOnInstance: entry.isOnInstance || oldEntries.get(key)?.isOnInstance === true,
         instances: [],
         at: newEntry?.pair,
@@ -142,7 +142,7 @@ function entriesOf(
 /** Returns a value as text. A list that contains maps is written as YAML on one line. */
 function textOf(node: YamlNode | undefined): string | undefined {
   return asSequence(node)?.items.some((item) => asMap(item) !== undefined)
-    ? quotedInFlow(node)
+    ? copyInFlowQuoted(node)
     : valueText(node);
 }
 
@@ -159,7 +159,7 @@ function isSame(
   const defaultText =
     configContext.guessed && !catalogueEntry.persisted
       ? undefined
-      : catalogueEntry.fallback(configContext.version)?.toString();
+      : catalogueEntry.defaultIn(configContext.version)?.toString();
   const [oldText, newText] = [texts.before ?? defaultText, texts.after ?? defaultText];
   if (oldText === undefined || newText === undefined) return false;
   const normalized = (text: string) =>
@@ -187,7 +187,7 @@ export function valueInForce(
 ): string | undefined {
   return (
     change[side] ??
-    change.catalogueEntry?.fallback(version)?.toString() ??
+    change.catalogueEntry?.defaultIn(version)?.toString() ??
     (change.key === 'schedule.max-merge-region-keys' ? '0' : undefined)
   );
 }

@@ -2,7 +2,7 @@
 
 import { remembered } from '../../../base/collections/remembered';
 import { atLeast } from '../../../base/facts/versions';
-import { quotedInFlow } from '../../../base/text/edit/copy-yaml';
+import { copyInFlowQuoted } from '../../../base/text/edit/copy-yaml';
 import { sameJson } from '../../../base/text/json/value';
 import type { MapNode, Place } from '../../../base/text/tree/node';
 import { asMap, find, mapAt } from '../../../base/text/tree/walk';
@@ -85,7 +85,7 @@ export function fieldChanges(before: Cluster, after: Cluster, kept: readonly Ins
       ...change,
       isEditable:
         change.isEditable ||
-        keepsDirectories(change.name, asWritten(before, oldDeployed), asWritten(after, newDeployed)),
+        onlyAppendsDirectories(change.name, asWritten(before, oldDeployed), asWritten(after, newDeployed)),
       owner: instance.id,
       instance,
     }));
@@ -111,7 +111,7 @@ function asWritten(cluster: Cluster, instance: EffectiveInstance | undefined): E
  * Returns true if `edit-config` accepts a change to TiFlash's list of directories, which may only grow at its end
  * (`expandable`). TiUP compares the lists before it makes them absolute, so a space after a comma is no change.
  */
-function keepsDirectories(
+function onlyAppendsDirectories(
   name: string,
   old: EffectiveInstance | undefined,
   now: EffectiveInstance | undefined,
@@ -146,7 +146,7 @@ function changesOf(
     return [
       {
         name,
-        newYaml: newPair && quotedInFlow(newPair.value),
+        newYaml: newPair && copyInFlowQuoted(newPair.value),
         isEditable: isEditable(field, before, after),
         changeClass: fieldClass(section.name, field),
         isDoubtful: isDoubtfulField(section.name, name, {

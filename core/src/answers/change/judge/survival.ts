@@ -39,10 +39,10 @@ export function survivalJudge(runbook: Runbook): (state: ClusterState, ids: Read
     .filter((level) => level !== undefined)
     .map((level) => ({
       level,
-      isKept: once(() => startAndEnd().every((end) => survivalAt(end, level)?.answer === 'safe')),
+      isSurvivedAtEnds: once(() => startAndEnd().every((end) => survivalAt(end, level)?.answer === 'safe')),
     }));
   const flawsIn = (cluster: Description) =>
-    levels.flatMap(({ level, isKept: isSurvivedAtEnds }): Flaw[] => {
+    levels.flatMap(({ level, isSurvivedAtEnds }): Flaw[] => {
       const result = survivalAt(cluster, level);
       if (result === undefined || result.answer === 'safe' || !isSurvivedAtEnds()) return [];
       const why = message(whyOnly, { why: result.sentence });
@@ -51,15 +51,15 @@ export function survivalJudge(runbook: Runbook): (state: ClusterState, ids: Read
   const flawsCache = new Map<string, Flaw[]>();
   return (state, ids) => {
     const cluster = describeState(runbook, state, ids);
-    const { quorums, servers } = survivalInputsOf(cluster);
+    const { pdAndRules, servers } = survivalInputsOf(cluster);
     // Skip a state that is at least as safe as one end of the change. Such a state has the same PD members and
     // placement rules as that end, and all of its TiDB and TiKV servers. Any extra servers must do no harm.
     const containedEnds = endInputs().filter(
-      (end) => end.quorums === quorums && end.servers.every((one) => servers.includes(one)),
+      (end) => end.pdAndRules === pdAndRules && end.servers.every((one) => servers.includes(one)),
     );
     if (containedEnds.some((end) => end.servers.length === servers.length || keepsCopiesApart(cluster)))
       return [];
-    return cached(flawsCache, `${quorums} ${servers}`, () => flawsIn(cluster));
+    return cached(flawsCache, `${pdAndRules} ${servers}`, () => flawsIn(cluster));
   };
 }
 
@@ -78,11 +78,11 @@ function keepsCopiesApart(cluster: Description): boolean {
 }
 
 /**
- * Returns the inputs of the `survive` command as comparable text. `quorums` has PD's members and the placement rules.
+ * Returns the inputs of the `survive` command as comparable text. `pdAndRules` has PD's members and the placement rules.
  * `servers` has the TiDB servers, and the TiKV stores with their labels.
  */
 function survivalInputsOf(cluster: Description): {
-  readonly quorums: string;
+  readonly pdAndRules: string;
   readonly servers: readonly string[];
 } {
   const idsOf = (role: string) => cluster.nodes.flatMap((node) => (node.role === role ? node.id : []));
@@ -101,7 +101,7 @@ function survivalInputsOf(cluster: Description): {
   const stores = cluster.stores
     .filter(({ node }) => node.role === 'tikv')
     .map(({ node, store }) => `${node.id} ${store.labels.map(({ key, value }) => `${key}=${value}`).sort()}`);
-  return { quorums: `${idsOf('pd').sort()} ${rules.sort()}`, servers: [...idsOf('tidb'), ...stores] };
+  return { pdAndRules: `${idsOf('pd').sort()} ${rules.sort()}`, servers: [...idsOf('tidb'), ...stores] };
 }
 
 /**

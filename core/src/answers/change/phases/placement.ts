@@ -150,11 +150,11 @@ function addConfiguringStep(runbook: Runbook, draft: Draft, waits: boolean): voi
 
 /** Gives the stores in the runbook's current state their wanted labels. */
 function takeWantedLabels(runbook: Runbook): void {
-  const changedValue = new Map(
+  const wantedLabelsById = new Map(
     runbook.sides.wanted.description.stores.map(({ node, store }) => [node.id, store.labels]),
   );
   runbook.cluster = withFigures(runbook.cluster, ({ node, store }) => ({
-    labels: changedValue.get(node.id) ?? store.labels,
+    labels: wantedLabelsById.get(node.id) ?? store.labels,
   }));
 }
 

@@ -74,7 +74,7 @@ const waveTitle = tr('Remove {nodes} (wave {wave} of {waves})');
 
 const othersUp = tr('All other stores are Up.');
 
-const lastCdc = tr(
+const changefeedsRemoved = tr(
   'All changefeeds are removed. Without TiCDC they stop, and hold back garbage collection until gc-ttl.',
 );
 
@@ -83,7 +83,7 @@ const undoByHttp = tr(
   'While a store is Offline, a POST to PD’s /pd/api/v1/store/ID/state?state=Up keeps it. Once it is Tombstone, only a new, empty store can take its place.',
 );
 
-const inWaves = tr('No other wave is running: a Region can have copies in both.');
+const noOtherWave = tr('No other wave is running: a Region can have copies in both.');
 
 /** Adds the steps that remove instances of one role from the cluster. */
 export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]): void {
@@ -123,7 +123,10 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
         ...deployer.scaleIn(wave),
         deployer.show,
       ],
-      before: [...(hasSeveralWaves ? [message(inWaves)] : []), ...(isLastCdc ? [message(lastCdc)] : [])],
+      before: [
+        ...(hasSeveralWaves ? [message(noOtherWave)] : []),
+        ...(isLastCdc ? [message(changefeedsRemoved)] : []),
+      ],
       operations: [
         ...leavingInTurn.map((leaves) => runbook.operation('scaleIn', { leaves })),
         ...waitForMoves,

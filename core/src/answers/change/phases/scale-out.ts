@@ -54,8 +54,12 @@ export function isStore({ role }: { readonly role: Role }): boolean {
   return role === 'tikv' || role === 'tiflash';
 }
 
-/** Adds a step that scales out instances of one role. With `waits`, the step lasts until PD has filled the new stores. */
-export function addScaleOutSteps(runbook: Runbook, instances: readonly Instance[], waits = true): void {
+/** Adds a step that scales out instances of one role. With `waitsForData`, the step lasts until PD has filled the new stores. */
+export function addScaleOutSteps(
+  runbook: Runbook,
+  instances: readonly Instance[],
+  waitsForData = true,
+): void {
   const [first] = instances;
   if (first === undefined) return;
   const { deployer, difference, steps, cluster } = runbook;
@@ -80,14 +84,14 @@ export function addScaleOutSteps(runbook: Runbook, instances: readonly Instance[
     runbook.risks.push(message(messages.sharedSettings, { keys: keysReachingOldNodes.join(', ') }));
   const isGateway = first.role === 'tidb' || first.role === 'tiproxy';
   runbook.add({
-    kind: isStore(first) && waits ? addStoresStep : isGateway ? addGatewaysStep : addServersStep,
+    kind: isStore(first) && waitsForData ? addStoresStep : isGateway ? addGatewaysStep : addServersStep,
     args: { nodes: countedNodes(difference, instances), names: runbook.names(instances) },
     commands: [...deployer.scaleOut(instances, steps.length + 1, wavesOf(runbook, instances)), deployer.show],
     before: [
       message(cluster.isKubernetes ? messages.pods : messages.machines),
       ...deadServers.map(({ id }) => message(scaleOutEndsWithError, { id })),
     ],
-    operations: [runbook.operation('scaleOut', { joins, endsAtOnce: !waits })],
+    operations: [runbook.operation('scaleOut', { joins, endsAtOnce: !waitsForData })],
     at: instances.map(({ head }) => head),
   });
   const tidb = difference.kept.filter(({ role }) => role === 'tidb');

@@ -103,14 +103,14 @@ export const tiflashPhase: Phase = (runbook) => {
 
 /**
  * Adds a step that gives each part `countOf(part)` TiFlash replicas. Tables that the files do not mention get
- * `unnamedCount` replicas. With `isNeeded`, the step is added even if no part changes.
+ * `unnamedCount` replicas. With `alwaysAddsStep`, the step is added even if no part changes.
  */
 function setReplicas(
   runbook: Runbook,
   kind: StepKind,
   countOf: (part: Part) => number,
   unnamedCount: number,
-  isNeeded: boolean,
+  alwaysAddsStep: boolean,
 ): void {
   // The SQL statement also replaces the replicas' location labels. Only the step that raises the replicas sets the
   // wanted labels, because the new nodes have joined by then.
@@ -118,7 +118,7 @@ function setReplicas(
   const isRelabelled = (part: Part) =>
     countOf(part) > 1 && `${labelsOf(part)}` !== `${part.now.tiflashLabels}`;
   const changed = runbook.parts.filter((part) => countOf(part) !== part.now.tiflash || isRelabelled(part));
-  if (changed.length === 0 && !isNeeded) return;
+  if (changed.length === 0 && !alwaysAddsStep) return;
   const namedStatements = tablesToSet(runbook.parts, changed).map(([table, part]) =>
     setTiflashReplicas(table, countOf(part), part.now.tiflash, labelsOf(part), part.now.tiflashLabels),
   );
@@ -139,7 +139,7 @@ function setReplicas(
     commands: namedStatements.length > 0 ? [...namedStatements, query] : [query, ...unnamedStatements],
     // In the simulation, `apply` waits until the data has moved, and `set` does not. `set` is enough before a scale-in,
     // which waits itself.
-    operations: [runbook.configureOperation(kind === lowerReplicasStep && isNeeded ? 'set' : 'apply')],
+    operations: [runbook.configureOperation(kind === lowerReplicasStep && alwaysAddsStep ? 'set' : 'apply')],
     at:
       runbook.sides.wanted.plan?.workload.tables
         .filter(({ name }) => changed.some(({ tables }) => tables.includes(name?.value ?? '')))

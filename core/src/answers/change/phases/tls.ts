@@ -30,7 +30,7 @@ const disableTlsStep: StepKind = {
   title: tr('Switch TLS off; the whole cluster restarts'),
 };
 
-const oneMember = tr(
+const singlePdMemberRisk = tr(
   'TiUP switches TLS only while PD has one member. Until the others have joined again, {member} has the only copy of PD’s data.',
 );
 
@@ -69,7 +69,7 @@ export const tlsPhase: Phase = (runbook) => {
     ({ id, role }) => role === 'pd' && runbook.state.topology.servers.has(id),
   );
   if (remainingMember !== undefined && otherMembers.length > 0)
-    runbook.risks.push(message(oneMember, { member: remainingMember.id }));
+    runbook.risks.push(message(singlePdMemberRisk, { member: remainingMember.id }));
   addScaleInSteps(runbook, otherMembers);
   runbook.add({
     kind: hasTls ? enableTlsStep : disableTlsStep,

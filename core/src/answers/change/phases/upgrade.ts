@@ -85,9 +85,9 @@ function changedDefaults({ before, after }: Difference): Message[] {
     const maps = componentMaps(after, role);
     const isSet = (key: string) => maps.some((map) => findPath(map, key) !== undefined);
     const changed = [...new Set(configKeys(role).values())].flatMap(
-      ({ key, hidden: isUndocumented, persisted, presence, fallback }) => {
+      ({ key, hidden: isUndocumented, persisted, presence, defaultIn }) => {
         const [oldDefault, newDefault] = [from, to].map((version) =>
-          presence(version) === 'present' ? fallback(version)?.toString() : undefined,
+          presence(version) === 'present' ? defaultIn(version)?.toString() : undefined,
         );
         const isRegionSize = key.startsWith('coprocessor.region-');
         const isIrrelevant =

@@ -51,9 +51,9 @@ export const volumesPhase: Phase = (runbook) => {
     );
     if (manifests.length === 0 || oldPods === undefined) continue;
     const instances = before.instances.filter(({ id }) => oldPods.set.instances.includes(id));
-    const isAppended = volumeCount(pods) > volumeCount(oldPods);
+    const addsVolumes = volumeCount(pods) > volumeCount(oldPods);
     // `limits.storage` is TiKV's capacity. TiKV reads it only when it starts, so a change needs a restart.
-    const restarts = isAppended || manifests.some(({ path }) => path.includes('limits'));
+    const restarts = addsVolumes || manifests.some(({ path }) => path.includes('limits'));
     const wantedBytes =
       runbook.sides.wanted.description.stores.find(({ node }) => pods.set.instances.includes(node.id))?.store
         .capacityBytes ?? 0;
@@ -70,7 +70,7 @@ export const volumesPhase: Phase = (runbook) => {
     // The volume claims of a StatefulSet cannot change, so the StatefulSet is deleted and TiDB Operator creates it
     // anew. Its Pods keep running, and are then restarted one by one. An empty `pods.path` means a group of Operator
     // v2, which has no StatefulSet.
-    const statefulSetDeletion = isAppended && pods.path.length > 0 ? [deleteStatefulSet(pods, 'kept')] : [];
+    const statefulSetDeletion = addsVolumes && pods.path.length > 0 ? [deleteStatefulSet(pods, 'kept')] : [];
     runbook.add({
       kind: statefulSetDeletion.length > 0 ? appendVolumesStep : growVolumesStep,
       args: { role: roleName(pods.set.role) },

@@ -25,7 +25,10 @@ const messages = {
  * Returns true if a setting is part of a valid switch of the API version. A switch is valid if every remaining store
  * takes part. A cluster without TiDB cannot switch, because other clients wrote its data.
  */
-export function isOfApiSwitch({ role, key }: SettingChange, { before, kept, settings }: Difference): boolean {
+export function isPartOfApiSwitch(
+  { role, key }: SettingChange,
+  { before, kept, settings }: Difference,
+): boolean {
   if (role !== 'tikv' || (key !== 'storage.api-version' && key !== 'storage.enable-ttl')) return false;
   const switched = new Set(settings.filter(changesApiVersion).flatMap(({ instances }) => instances));
   const stores = kept.filter(isTiKV);

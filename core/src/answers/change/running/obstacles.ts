@@ -96,14 +96,14 @@ export function obstacleTo(
   const { sides, difference, deadNodes } = runbook;
   const { cluster } = runbook.state;
   const [restarts = [], joins = [], leaves = []] = (['nodes', 'joins', 'leaves'] as const).map((field) =>
-    operations.flatMap((one) => one[field]),
+    operations.flatMap((operation) => operation[field]),
   );
   const hasRole = (role: Role, nodes: readonly Node[]) => nodes.some((node) => node.role === role);
   const isDead = ({ id }: Node) => before.dead.has(id);
   const stayingNodes = (role: Role, test: (node: Node) => boolean) =>
     [...presentNodes].filter((node) => node.role === role && !leaves.includes(node) && test(node));
   // A node is doubtful if no dump shows its state and another node of its machine is down.
-  const isDoubtful = ({ id }: Node) => deadNodes.doubtful.some((one) => one.id === id);
+  const isDoubtful = ({ id }: Node) => deadNodes.doubtful.some((node) => node.id === id);
   const isOffline = ({ id }: Node) =>
     sides.today.description.stores.some(({ node, state }) => node.id === id && state === 'Offline');
   const { maxReplicas, strictlyMatchLabel, locationLabels } = cluster.view.config.replication;
@@ -112,7 +112,9 @@ export function obstacleTo(
     maxReplicas < before.cluster.view.config.replication.maxReplicas;
   // etcd accepts no new member while a member is down ("unhealthy cluster"). A dead member may always leave.
   const needsHealthyPd = hasRole('pd', [...restarts, ...joins, ...leaves.filter((node) => !isDead(node))]);
-  const growsVolumes = difference.manifests.some((one) => one.what === 'volumes' && at?.includes(one.at));
+  const growsVolumes = difference.manifests.some(
+    (change) => change.what === 'volumes' && at?.includes(change.at),
+  );
   // Each row has a refusal, whether it applies to this step, and the nodes that would cause it.
   const rows: readonly (readonly [RefusalKind, boolean, () => readonly Node[], Arguments?])[] = [
     [refusals.deadStore, reducesLiveCopies, () => stayingNodes('tikv', isDead)],

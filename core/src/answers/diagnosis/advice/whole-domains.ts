@@ -4,7 +4,7 @@ import { message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { isMachineLevel } from '../../../input/cluster/level-names';
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
-import { fixedKinds } from '../../../model/description/failures/failure-domain';
+import { builtInDomainKinds } from '../../../model/description/failures/failure-domain';
 import { partName } from '../../../model/results/names';
 import { bringBack, idsOf } from '../../actions/processes';
 import type { Advice } from './advice';
@@ -24,7 +24,9 @@ export function wideDomains(domains: readonly FailedDomain[]): FailedDomain[] {
   return domains.filter(({ path }) => {
     // The level is the last key of the path: `rack` in `zone=z1/rack=r1`.
     const level = /([^/=]+)=[^=]*$/.exec(path)?.[1]?.toLowerCase();
-    return level !== undefined && !isMachineLevel(level) && !fixedKinds.some((kind) => kind === level);
+    return (
+      level !== undefined && !isMachineLevel(level) && !builtInDomainKinds.some((kind) => kind === level)
+    );
   });
 }
 

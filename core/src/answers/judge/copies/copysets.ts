@@ -20,7 +20,7 @@ interface StoreGroup {
   /** The change in the number of unavailable, lost and degraded Regions if only this group fails. */
   readonly change: Readonly<RegionCounts>;
   /** The largest number of failed voters of one Region if only this group fails. */
-  readonly most: number;
+  readonly maxFailedVoters: number;
 }
 
 /** An index from store to kinds: the kinds on store `s` are at `starts[s]` up to `starts[s + 1]` in `kinds`. */
@@ -73,7 +73,7 @@ export class Copysets {
     const allKinds = Uint32Array.from({ length: columns.count }, (_, kind) => kind);
     this.kindsByStore = this.indexByStore(allKinds);
     const base = this.countKinds(allKinds, []);
-    this.base = { id: 0, stores: [], change: base.sums, most: base.most };
+    this.base = { id: 0, stores: [], change: base.sums, maxFailedVoters: base.most };
   }
 
   /**
@@ -86,10 +86,10 @@ export class Copysets {
     const cachedResult = this.resultCache.get(cacheKey);
     if (cachedResult !== undefined) return cachedResult;
     const sums: RegionCounts = { ...this.base.change };
-    let maxFailedVoters = this.base.most;
+    let maxFailedVoters = this.base.maxFailedVoters;
     for (const group of groups) {
       add(sums, group.change, 1);
-      maxFailedVoters = Math.max(maxFailedVoters, group.most);
+      maxFailedVoters = Math.max(maxFailedVoters, group.maxFailedVoters);
     }
     const sharedKinds = this.kindsSharedBy(groups);
     if (sharedKinds.length > 0) {
@@ -190,7 +190,7 @@ export class Copysets {
     const touched = this.kindsOn(stores, this.kindsByStore);
     const { sums: change, most } = this.countKinds(touched, [{ stores }]);
     add(change, this.countKinds(touched, []).sums, -1);
-    const group = { id: this.groupCache.size + 1, stores, change, most };
+    const group = { id: this.groupCache.size + 1, stores, change, maxFailedVoters: most };
     this.groupCache.set(stores, group);
     return group;
   }

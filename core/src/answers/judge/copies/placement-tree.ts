@@ -101,11 +101,11 @@ export function machineTag(tags: readonly string[], stores: readonly number[]): 
 /** What the builder knows about a tree node before it builds the children. See `PlacementNode` for the fields. */
 interface NodeContext {
   readonly path: string;
-  readonly single: boolean;
+  readonly holdsAtMostOneCopy: boolean;
   readonly unlabelledScore: number | undefined;
 }
 
-const wholeCluster: NodeContext = { path: '', single: false, unlabelledScore: undefined };
+const wholeCluster: NodeContext = { path: '', holdsAtMostOneCopy: false, unlabelledScore: undefined };
 
 class Builder {
   exact = true;
@@ -159,10 +159,15 @@ class Builder {
     const storesBySpelling = groupBy(members, (store) =>
       isolationKey(this.stores.values[store] ?? [], level),
     );
-    if (storesBySpelling.size <= 1) return this.split(members, level + 1, { ...innerContext, single: true });
+    if (storesBySpelling.size <= 1)
+      return this.split(members, level + 1, { ...innerContext, holdsAtMostOneCopy: true });
     if (!this.areApart([...storesBySpelling.values()], level + 1)) this.exact = false;
     const variants = [...storesBySpelling.values()].map((group) =>
-      this.split(group, level + 1, { path: innerContext.path, single: true, unlabelledScore: undefined }),
+      this.split(group, level + 1, {
+        path: innerContext.path,
+        holdsAtMostOneCopy: true,
+        unlabelledScore: undefined,
+      }),
     );
     return this.splitNode(variants, this.finerPairScore(members, level), innerContext);
   }
@@ -170,13 +175,16 @@ class Builder {
   private splitNode(
     children: readonly PlacementNode[],
     pairScore: number,
-    { path, single, unlabelledScore }: NodeContext,
+    { path, holdsAtMostOneCopy, unlabelledScore }: NodeContext,
   ): PlacementNode {
-    const shape = this.shapes.split(children, pairScore, single);
+    const shape = this.shapes.split(children, pairScore, holdsAtMostOneCopy);
     return { id: this.nextId++, path, shape, children, machines: [], unlabelledScore };
   }
 
-  private pool(members: readonly number[], { path, single, unlabelledScore }: NodeContext): PlacementNode {
+  private pool(
+    members: readonly number[],
+    { path, holdsAtMostOneCopy, unlabelledScore }: NodeContext,
+  ): PlacementNode {
     const byMachine = groupBy(members, (store) => this.stores.machines[store] ?? '');
     const machines = [...byMachine.values()];
     const sizes = machines.map(
@@ -185,7 +193,7 @@ class Builder {
         tag: machineTag(this.stores.tags, machineStores),
       }),
     );
-    const shape = this.shapes.pool(sizes, single);
+    const shape = this.shapes.pool(sizes, holdsAtMostOneCopy);
     return { id: this.nextId++, path, shape, children: [], machines, unlabelledScore };
   }
 

@@ -72,7 +72,7 @@ export class Shapes {
   }
 
   split(children: readonly SplitChild[], pairScore: number, single: boolean): Split {
-    const groups = grouped(children.filter(({ shape }) => shape.stores > 0));
+    const groups = groupEqualChildren(children.filter(({ shape }) => shape.stores > 0));
     const childRoom = sum(groups.map(({ shape, count }) => shape.room * count));
     const room = single ? Math.min(1, childRoom) : childRoom;
     const stores = sum(groups.map(({ shape, count }) => shape.stores * count));
@@ -99,7 +99,7 @@ function runLengths(sorted: readonly string[]): string {
   return [...groupBy(sorted, (item) => item)].map(([item, { length }]) => `${item}x${length}`).join(' ');
 }
 
-function grouped(children: readonly SplitChild[]): Group[] {
+function groupEqualChildren(children: readonly SplitChild[]): Group[] {
   const equalChildren = groupBy(
     children,
     ({ shape, unlabelledScore }) => `${shape.id} ${unlabelledScore ?? ''}`,

@@ -90,8 +90,15 @@ export function looseRangeOf({ least, most }: Extremes, placed: number): ShareRa
 }
 
 /** Returns the range if nothing is known about PD's placement. */
-export function rangeForAnyPlacement(failed: number, stores: number, placed: number): ShareRange {
-  return looseRangeOf({ least: placed - (stores - failed), most: Math.min(failed, placed) }, placed);
+export function rangeForAnyPlacement(
+  failedStoreCount: number,
+  storeCount: number,
+  placed: number,
+): ShareRange {
+  return looseRangeOf(
+    { least: placed - (storeCount - failedStoreCount), most: Math.min(failedStoreCount, placed) },
+    placed,
+  );
 }
 
 /**

@@ -88,8 +88,8 @@ export function coldCaches(
     ]);
     const [bytes, seconds] = [sheet.value('cold_data'), sheet.value('warm_time')];
     if (!bytes?.mid || seconds === undefined) return [];
-    const endMs = (end: keyof Interval) =>
-      Math.min(revertedMs, fetchEndMs(atMs, 1000 * seconds[end], stage.faults.bucketOutages));
+    const endMs = (estimate: keyof Interval) =>
+      Math.min(revertedMs, fetchEndMs(atMs, 1000 * seconds[estimate], stage.faults.bucketOutages));
     return [{ bytes, endMs }];
   });
   if (fetches.length === 0) return { coldBytes: null, warmMs: null };
@@ -102,13 +102,13 @@ export function coldCaches(
 }
 
 /**
- * Returns the time at which fetching ends, if it starts at `fromMs` and needs `takesMs`. Fetching pauses during an S3
+ * Returns the time at which fetching ends, if it starts at `fromMs` and needs `durationMs`. Fetching pauses during an S3
  * outage.
  */
-function fetchEndMs(fromMs: number, takesMs: number, outages: readonly BucketOutage[]): number {
+function fetchEndMs(fromMs: number, durationMs: number, outages: readonly BucketOutage[]): number {
   return outages.reduce(
     (endMs, { fromMs: outageFromMs, toMs = Number.POSITIVE_INFINITY }) =>
       outageFromMs < endMs && toMs > fromMs ? endMs + toMs - Math.max(outageFromMs, fromMs) : endMs,
-    fromMs + takesMs,
+    fromMs + durationMs,
   );
 }

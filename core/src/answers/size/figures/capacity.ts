@@ -89,7 +89,7 @@ export function capacityFigures(context: FigureContext): Figure[] {
 }
 
 /** Returns the number of nodes of each role in the topology, for comparison with the needed counts. */
-export function presentFigures(context: FigureContext): Figure[] {
+export function existingNodeFigures(context: FigureContext): Figure[] {
   return databaseRoles.flatMap((role) => {
     const { count } = context.subject.shapes[role];
     if (count === 0) return [];

@@ -45,8 +45,16 @@ export function tableFigures(context: FigureContext): Figure[] {
   const hotShares = new Map(hotTables(tables).map(({ table, share }) => [table, share]));
   return tables.flatMap(({ table, name, rows, indexes }) => {
     const figureIfPositive = (kind: keyof typeof figureKinds, value: Interval): Figure[] => {
-      const { title, unit, how } = figureKinds[kind];
-      const derivation = computedDerivation(context, `table.${kind}`, title, value, unit, how, sources.plan);
+      const { title, unit, how: expression } = figureKinds[kind];
+      const derivation = computedDerivation(
+        context,
+        `table.${kind}`,
+        title,
+        value,
+        unit,
+        expression,
+        sources.plan,
+      );
       return value.mid > 0 ? [figure(context, `table.${kind}`, `table=${name}`, derivation)] : [];
     };
     return [

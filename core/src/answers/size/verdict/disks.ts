@@ -112,18 +112,18 @@ function smallDiskTrouble(
   horizon: number,
   orderedComponents: readonly Component[],
 ): Trouble | undefined {
-  const fullIn = (month: number) =>
+  const fullDisksInMonth = (month: number) =>
     spaceBudgetsOf(cluster, month).filter(
       ({ status, components }) =>
         status === 'failed' && !orderedComponents.some((ordered) => components.includes(ordered)),
     );
-  const [first] = fullIn(horizon);
+  const [first] = fullDisksInMonth(horizon);
   if (first === undefined) return undefined;
-  const failingToday = fullIn(0).find((budget) => budgetMark(budget) === 'failed');
+  const failingToday = fullDisksInMonth(0).find((budget) => budgetMark(budget) === 'failed');
   // Prefer a disk that fails today. `scope` names where the disk is, and `leastBytes` is the smallest size that is
   // enough.
   const { scope, totalBytes, leastBytes } =
-    fullIn(horizon).find((budget) => budget.scope === failingToday?.scope) ?? first;
+    fullDisksInMonth(horizon).find((budget) => budget.scope === failingToday?.scope) ?? first;
   // Print both sizes in the units, binary or decimal, in which the disk's size is a round number.
   const family = naturalByteFamily(totalBytes ?? 0);
   const args = {

@@ -22,7 +22,7 @@ export function copyInFlow(source: YamlNode | undefined, replace?: Replace, path
 }
 
 /** Works like `copyInFlow`, but quotes all scalars except single words and numbers. `replace` may override a scalar. */
-export function quotedInFlow(
+export function copyInFlowQuoted(
   source: YamlNode | undefined,
   replace?: (scalar: ScalarNode) => string | undefined,
 ): string {

@@ -50,19 +50,19 @@ export class JsonCursor {
   private readonly keyCache: string[] = [];
 
   /**
-   * Starts in the buffer `text` at `at`, and refills the buffer from `nextChunks`. `bufferStart` is the offset of the
+   * Starts in the buffer `text` at `readIndex`, and refills the buffer from `nextChunks`. `bufferStart` is the offset of the
    * buffer in the whole text.
    */
   constructor(
     private text: string,
-    private at = 0,
+    private readIndex = 0,
     private readonly nextChunks?: Iterator<string, undefined>,
     private bufferStart = 0,
   ) {}
 
   /** The offset of the next unread character in the whole text. */
   get offset(): number {
-    return this.bufferStart + this.at;
+    return this.bufferStart + this.readIndex;
   }
 
   /** Returns the kind of the next value without consuming it, or undefined after a fault. */
@@ -74,15 +74,15 @@ export class JsonCursor {
     if (code === quote) return 'string';
     if (code === minus || isDigit(code)) return 'number';
     // Buffer enough text to hold any word.
-    while (this.at + longestWord > this.text.length && this.readChunk(this.at));
-    if (words.some((word) => this.text.startsWith(word, this.at))) return 'word';
+    while (this.readIndex + longestWord > this.text.length && this.readChunk(this.readIndex));
+    if (words.some((word) => this.text.startsWith(word, this.readIndex))) return 'word';
     this.stop(code === -1 ? 'cut' : 'stray');
     return undefined;
   }
 
   /** Enters an object or an array. The caller must then call `key` or `item` until the collection ends. */
   enter(): void {
-    this.at++;
+    this.readIndex++;
     this.depth++;
     this.isAtFirstEntry = true;
     if (this.depth > maxDepth) this.stop('deep');
@@ -99,7 +99,7 @@ export class JsonCursor {
     const { from, to } = this;
     if (this.fault === undefined && this.peek() !== colon) this.stop(this.peek() === -1 ? 'cut' : 'stray');
     if (this.fault !== undefined) return undefined;
-    this.at++;
+    this.readIndex++;
     this.from = from;
     this.to = to;
     return key;
@@ -114,7 +114,7 @@ export class JsonCursor {
   string(): string {
     this.skipString();
     if (this.fault !== undefined) return '';
-    const content = this.text.slice(this.from - this.bufferStart + 1, this.at - 1);
+    const content = this.text.slice(this.from - this.bufferStart + 1, this.readIndex - 1);
     return this.unescaped(content);
   }
 
@@ -122,14 +122,14 @@ export class JsonCursor {
   number(): number {
     this.skipPlain();
     if (this.fault !== undefined) return Number.NaN;
-    const { text, at } = this;
+    const { text, readIndex } = this;
     const from = this.from - this.bufferStart;
-    if (at - from > exactDigits) return Number(text.slice(from, at));
+    if (readIndex - from > exactDigits) return Number(text.slice(from, readIndex));
     // Short integers are the common case, and are computed from their digits without creating a string.
     let value = 0;
-    for (let index = from; index < at; index++) {
+    for (let index = from; index < readIndex; index++) {
       const code = text.charCodeAt(index);
-      if (!isDigit(code)) return Number(text.slice(from, at));
+      if (!isDigit(code)) return Number(text.slice(from, readIndex));
       value = value * 10 + code - zero;
     }
     return value;
@@ -138,7 +138,7 @@ export class JsonCursor {
   /** Reads the next number, `true`, `false` or `null`, and returns its source text. */
   plain(): string {
     this.skipPlain();
-    return this.fault === undefined ? this.text.slice(this.from - this.bufferStart, this.at) : '';
+    return this.fault === undefined ? this.text.slice(this.from - this.bufferStart, this.readIndex) : '';
   }
 
   /** Skips the next value. */
@@ -178,11 +178,11 @@ export class JsonCursor {
   private readKey(): string {
     this.skipString();
     const from = this.from - this.bufferStart + 1;
-    const length = this.at - 1 - from;
+    const length = this.readIndex - 1 - from;
     if (this.fault !== undefined || length < 1) return '';
     // The hash is cheap: it uses only the key's third character, last character and length.
     const slot =
-      (this.text.charCodeAt(from + 2) * 5 + this.text.charCodeAt(this.at - 2) * 3 + length * 37) & 255;
+      (this.text.charCodeAt(from + 2) * 5 + this.text.charCodeAt(this.readIndex - 2) * 3 + length * 37) & 255;
     const cachedKey = this.keyCache[slot];
     if (cachedKey !== undefined && cachedKey.length === length && this.hasTextAt(cachedKey, from))
       return cachedKey;
@@ -197,15 +197,15 @@ export class JsonCursor {
     if (!content.includes('\\') && !hasControlCharacter(content)) return content;
     const text = parseJsonValue(`"${content}"`);
     if (typeof text === 'string') return text;
-    this.at = this.from - this.bufferStart;
+    this.readIndex = this.from - this.bufferStart;
     this.stop('stray');
     return '';
   }
 
   /** Returns whether the buffer holds `expected` at the index `from`. */
   private hasTextAt(expected: string, from: number): boolean {
-    for (let at = 0; at < expected.length; at++) {
-      if (expected.charCodeAt(at) !== this.text.charCodeAt(from + at)) return false;
+    for (let index = 0; index < expected.length; index++) {
+      if (expected.charCodeAt(index) !== this.text.charCodeAt(from + index)) return false;
     }
     return true;
   }
@@ -215,87 +215,87 @@ export class JsonCursor {
     if (this.fault !== undefined) return false;
     const code = this.peek();
     if (code === closingBracket) {
-      this.at++;
+      this.readIndex++;
       this.depth--;
       this.isAtFirstEntry = false;
       return false;
     }
     if (!this.isAtFirstEntry) {
       if (code !== comma) return this.stop(code === -1 ? 'cut' : 'stray');
-      this.at++;
+      this.readIndex++;
     }
     this.isAtFirstEntry = false;
     return this.peek() === -1 ? this.stop('cut') : true;
   }
 
   private skipString(): void {
-    let at = this.at + 1;
+    let end = this.readIndex + 1;
     for (;;) {
-      const code = this.text.charCodeAt(at);
+      const code = this.text.charCodeAt(end);
       if (code === quote) break;
-      if (code === backslash) at++;
+      if (code === backslash) end++;
       // `code` is NaN at the end of the buffer. The `else` branch then reads the next chunk, which shifts all
       // indexes.
-      if (code >= 0) at++;
+      if (code >= 0) end++;
       else {
-        const tokenStart = this.at;
+        const tokenStart = this.readIndex;
         const hasNextChunk = this.readChunk(tokenStart);
-        at -= tokenStart;
+        end -= tokenStart;
         if (hasNextChunk) continue;
-        this.at = this.text.length;
+        this.readIndex = this.text.length;
         this.stop('cut');
         return;
       }
     }
-    this.consumeToken(at + 1);
+    this.consumeToken(end + 1);
   }
 
   /** Skips a number or a word. */
   private skipPlain(): void {
-    let at = this.at;
+    let end = this.readIndex;
     let hasOnlyDigits = true;
     for (;;) {
-      const code = this.text.charCodeAt(at);
-      if (isDigit(code)) at++;
+      const code = this.text.charCodeAt(end);
+      if (isDigit(code)) end++;
       else if (isNonDigitOfToken(code)) {
         hasOnlyDigits = false;
-        at++;
+        end++;
       } else {
         // Any other character ends the token. NaN is only the end of the buffer.
         if (code >= 0) break;
-        const tokenStart = this.at;
+        const tokenStart = this.readIndex;
         const hasNextChunk = this.readChunk(tokenStart);
-        at -= tokenStart;
+        end -= tokenStart;
         if (!hasNextChunk) break;
       }
     }
-    const hasLeadingZero = at - this.at > 1 && this.text.charCodeAt(this.at) === zero;
+    const hasLeadingZero = end - this.readIndex > 1 && this.text.charCodeAt(this.readIndex) === zero;
     // A plain run of digits is valid. Anything else must be a word or match JSON's grammar of numbers.
-    if (!hasOnlyDigits || hasLeadingZero || at === this.at) {
-      const token = this.text.slice(this.at, at);
+    if (!hasOnlyDigits || hasLeadingZero || end === this.readIndex) {
+      const token = this.text.slice(this.readIndex, end);
       if (!words.includes(token) && !/^-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?$/.test(token)) {
-        this.stop(at === this.text.length ? 'cut' : 'stray');
+        this.stop(end === this.text.length ? 'cut' : 'stray');
         return;
       }
     }
-    this.consumeToken(at);
+    this.consumeToken(end);
   }
 
   /** Records the token from the current index up to `end` as the last one read, and moves past it. */
   private consumeToken(end: number): void {
-    this.from = this.bufferStart + this.at;
+    this.from = this.bufferStart + this.readIndex;
     this.to = this.bufferStart + end;
-    this.at = end;
+    this.readIndex = end;
   }
 
   /** Skips white space and returns the code of the next character, or -1 at the end. */
   private peek(): number {
     for (;;) {
-      const code = this.text.charCodeAt(this.at);
+      const code = this.text.charCodeAt(this.readIndex);
       if (code > 32) return code;
-      if (code === 32 || code === 10 || code === 13 || code === 9) this.at++;
+      if (code === 32 || code === 10 || code === 13 || code === 9) this.readIndex++;
       else if (code >= 0) return code;
-      else if (!this.readChunk(this.at)) return -1;
+      else if (!this.readChunk(this.readIndex)) return -1;
     }
   }
 
@@ -304,14 +304,14 @@ export class JsonCursor {
     const next = this.nextChunks?.next().value;
     this.text = this.text.slice(keepFrom) + (next ?? '');
     this.bufferStart += keepFrom;
-    this.at -= keepFrom;
+    this.readIndex -= keepFrom;
     return next !== undefined;
   }
 
   private stop(kind: JsonFault['kind']): false {
     const length = this.bufferStart + this.text.length;
-    const at = Math.min(this.bufferStart + this.at, length);
-    this.fault ??= { kind, from: at, to: Math.min(at + 1, length) };
+    const offset = Math.min(this.bufferStart + this.readIndex, length);
+    this.fault ??= { kind, from: offset, to: Math.min(offset + 1, length) };
     return false;
   }
 }
@@ -328,6 +328,6 @@ function isNonDigitOfToken(code: number): boolean {
 
 /** Returns whether a string has a control character, such as a line break that was copied from a terminal. */
 function hasControlCharacter(content: string): boolean {
-  for (let at = 0; at < content.length; at++) if (content.charCodeAt(at) < 32) return true;
+  for (let index = 0; index < content.length; index++) if (content.charCodeAt(index) < 32) return true;
   return false;
 }

@@ -51,7 +51,7 @@ const escapes: Readonly<Record<string, string>> = {
 
 /** A recursive-descent parser. */
 class JsonReader {
-  private at = 0;
+  private offset = 0;
   private readonly text: string;
   private readonly problems: SyntaxProblem[] = [];
 
@@ -60,33 +60,33 @@ class JsonReader {
   }
 
   read(): { readonly root: YamlNode | undefined; readonly problems: readonly SyntaxProblem[] } {
-    if (this.text.startsWith('\uFEFF')) this.at = 1;
+    if (this.text.startsWith('\uFEFF')) this.offset = 1;
     this.skipSpaceAndComments();
-    const root = this.at < this.text.length ? this.value(0) : undefined;
+    const root = this.offset < this.text.length ? this.readValue(0) : undefined;
     this.skipSpaceAndComments();
-    if (this.at < this.text.length) this.report('unexpected', this.at, this.at + 1);
+    if (this.offset < this.text.length) this.report('unexpected', this.offset, this.offset + 1);
     return { root, problems: this.problems };
   }
 
-  private value(depth: number): YamlNode | undefined {
-    const opener = this.text[this.at];
+  private readValue(depth: number): YamlNode | undefined {
+    const opener = this.text[this.offset];
     if (depth > limits.depth) {
-      const at = this.place(this.at, this.at + 1);
+      const at = this.place(this.offset, this.offset + 1);
       this.problems.push({ code: 'yaml/too-deep', at, args: { limit: limits.depth } });
-      this.at = this.text.length;
+      this.offset = this.text.length;
       return undefined;
     }
-    if (opener === '{') return this.map(depth);
-    if (opener === '[') return this.sequence(depth);
-    return this.scalar();
+    if (opener === '{') return this.readMap(depth);
+    if (opener === '[') return this.readSequence(depth);
+    return this.readScalar();
   }
 
-  private map(depth: number): MapNode {
-    const from = this.at++;
+  private readMap(depth: number): MapNode {
+    const from = this.offset++;
     const pairs: Pair[] = [];
     const keysByName = new Map<string, ScalarNode>();
-    this.members(from, '}', () => {
-      const key = this.scalar(true);
+    this.readMembers(from, '}', () => {
+      const key = this.readScalar(true);
       if (key === undefined) return false;
       const earlier = keysByName.get(key.text);
       if (earlier === undefined) keysByName.set(key.text, key);
@@ -97,52 +97,52 @@ class JsonReader {
           related: earlier,
           args: { key: key.text },
         });
-      pairs.push(this.pair(key, depth));
+      pairs.push(this.readPair(key, depth));
       return true;
     });
-    return { kind: 'map', flow: true, pairs, ...this.place(from, this.at) };
+    return { kind: 'map', flow: true, pairs, ...this.place(from, this.offset) };
   }
 
-  private pair(key: ScalarNode, depth: number): Pair {
+  private readPair(key: ScalarNode, depth: number): Pair {
     this.skipSpaceAndComments();
-    if (this.text[this.at] !== ':') {
+    if (this.text[this.offset] !== ':') {
       this.report('missing-colon', key.from, key.to, { at: this.place(key.to, key.to), newText: ':' });
       if (!this.startsValue()) return { ...this.place(key.from, key.to), key, value: undefined };
     } else {
-      this.at++;
+      this.offset++;
       this.skipSpaceAndComments();
     }
-    const value = this.startsValue() ? this.value(depth + 1) : undefined;
+    const value = this.startsValue() ? this.readValue(depth + 1) : undefined;
     if (value === undefined) this.report('missing-value', key.from, key.to);
-    return { ...this.place(key.from, value?.to ?? this.at), key, value };
+    return { ...this.place(key.from, value?.to ?? this.offset), key, value };
   }
 
-  private sequence(depth: number): SequenceNode {
-    const from = this.at++;
+  private readSequence(depth: number): SequenceNode {
+    const from = this.offset++;
     const items: YamlNode[] = [];
-    this.members(from, ']', () => {
-      const item = this.startsValue() ? this.value(depth + 1) : undefined;
+    this.readMembers(from, ']', () => {
+      const item = this.startsValue() ? this.readValue(depth + 1) : undefined;
       if (item !== undefined) items.push(item);
       return item !== undefined;
     });
-    return { kind: 'sequence', flow: true, items, ...this.place(from, this.at) };
+    return { kind: 'sequence', flow: true, items, ...this.place(from, this.offset) };
   }
 
   /**
    * Reads the comma-separated members of the collection that opens at `from`. `readMember` returns whether it found
    * one. Each iteration consumes at least one character, so the loop ends even on broken input.
    */
-  private members(from: number, closer: '}' | ']', readMember: () => boolean): void {
+  private readMembers(from: number, closer: '}' | ']', readMember: () => boolean): void {
     // The offset of the latest comma, if no member has followed it yet.
     let pendingComma: number | undefined;
     let isAfterMember = false;
     for (;;) {
       this.skipSpaceAndComments();
-      const next = this.text[this.at];
+      const next = this.text[this.offset];
       if (next === closer) {
         if (pendingComma !== undefined)
           this.reportRemovable('trailing-comma', pendingComma, pendingComma + 1);
-        this.at++;
+        this.offset++;
         return;
       }
       if (next === undefined || next === '}' || next === ']') {
@@ -150,81 +150,84 @@ class JsonReader {
         return;
       }
       if (next === ',') {
-        if (!isAfterMember) this.report('missing-value', this.at, this.at + 1);
-        pendingComma = this.at++;
+        if (!isAfterMember) this.report('missing-value', this.offset, this.offset + 1);
+        pendingComma = this.offset++;
         isAfterMember = false;
         continue;
       }
-      const start = this.at;
+      const start = this.offset;
       if (isAfterMember) {
         const end = this.previousTokenEnd(start);
         const insert = { at: this.place(end, end), newText: ',' };
         this.report('missing-comma', start, this.wordEnd(start), insert);
       }
       pendingComma = undefined;
-      if (!readMember() && this.at === start) {
+      if (!readMember() && this.offset === start) {
         this.report('unexpected', start, start + 1);
-        this.at++;
+        this.offset++;
       }
       isAfterMember = true;
     }
   }
 
-  private scalar(isKey = false): ScalarNode | undefined {
-    const from = this.at;
+  private readScalar(isKey = false): ScalarNode | undefined {
+    const from = this.offset;
     const first = this.text[from];
-    if (first === '"' || first === "'") return this.quoted(first);
+    if (first === '"' || first === "'") return this.readQuoted(first);
     const word = this.match(bareWordPattern);
     if (word === undefined) return undefined;
-    this.at += word.length;
+    this.offset += word.length;
     const isValidUnquoted =
       word === 'true' || word === 'false' || word === 'null' || this.isNumber(from, word);
     if (isKey || !isValidUnquoted) {
-      this.report('bare-word', from, this.at, { at: this.place(from, this.at), newText: `"${word}"` });
+      this.report('bare-word', from, this.offset, {
+        at: this.place(from, this.offset),
+        newText: `"${word}"`,
+      });
     }
-    return { kind: 'scalar', style: 'plain', text: word, ...this.place(from, this.at) };
+    return { kind: 'scalar', style: 'plain', text: word, ...this.place(from, this.offset) };
   }
 
-  private quoted(quote: '"' | "'"): ScalarNode {
-    const from = this.at++;
+  private readQuoted(quote: '"' | "'"): ScalarNode {
+    const from = this.offset++;
     let text = '';
     for (;;) {
-      const character = this.text[this.at];
+      const character = this.text[this.offset];
       if (character === undefined || character === '\n' || character === '\r') {
-        this.report('unclosed-quote', from, this.at);
+        this.report('unclosed-quote', from, this.offset);
         break;
       }
-      this.at++;
+      this.offset++;
       if (character === quote) break;
       if (character < ' ' && quote === '"') this.reportControlCharacter(character);
-      text += character === '\\' ? this.escape(quote) : character;
+      text += character === '\\' ? this.readEscape(quote) : character;
     }
     if (quote === "'") {
       const newText = JSON.stringify(text);
-      this.report('single-quotes', from, this.at, { at: this.place(from, this.at), newText });
+      this.report('single-quotes', from, this.offset, { at: this.place(from, this.offset), newText });
     }
-    return { kind: 'scalar', style: 'double', text, ...this.place(from, this.at) };
+    return { kind: 'scalar', style: 'double', text, ...this.place(from, this.offset) };
   }
 
   /** Reports a control character in a string, usually a pasted tab. JSON requires an escape. */
   private reportControlCharacter(character: string): void {
-    const at = this.place(this.at - 1, this.at);
+    const at = this.place(this.offset - 1, this.offset);
     this.report('control', at.from, at.to, { at, newText: JSON.stringify(character).slice(1, -1) });
   }
 
   /** Reads the escape sequence after a backslash and returns its character. */
-  private escape(quote: '"' | "'"): string {
-    const character = this.text[this.at];
+  private readEscape(quote: '"' | "'"): string {
+    const character = this.text[this.offset];
     // The text ends here. The caller reports the missing closing quote.
     if (character === undefined) return '';
-    const hexDigits = /^u([\da-fA-F]{4})/.exec(this.text.slice(this.at, this.at + 5))?.[1];
+    const hexDigits = /^u([\da-fA-F]{4})/.exec(this.text.slice(this.offset, this.offset + 5))?.[1];
     if (hexDigits !== undefined) {
-      this.at += 5;
+      this.offset += 5;
       return String.fromCharCode(Number.parseInt(hexDigits, 16));
     }
     const decoded = character === quote ? quote : escapes[character];
-    if (decoded === undefined) this.report('escape', this.at - 1, this.at + 1);
-    if (character !== '\n' && character !== '\r') this.at++;
+    if (decoded === undefined) this.report('escape', this.offset - 1, this.offset + 1);
+    if (character !== '\n' && character !== '\r') this.offset++;
     return decoded ?? character;
   }
 
@@ -236,21 +239,22 @@ class JsonReader {
   /** Skips white space and comments. Reports each comment, because JSON has no comments. */
   private skipSpaceAndComments(): void {
     for (;;) {
-      while (this.at < this.text.length && ' \t\r\n'.includes(this.text[this.at] ?? '')) this.at++;
+      while (this.offset < this.text.length && ' \t\r\n'.includes(this.text[this.offset] ?? ''))
+        this.offset++;
       const commentText = this.match(commentPattern);
       if (commentText === undefined) return;
-      this.reportRemovable('comment', this.at, this.at + commentText.length);
-      this.at += commentText.length;
+      this.reportRemovable('comment', this.offset, this.offset + commentText.length);
+      this.offset += commentText.length;
     }
   }
 
   private startsValue(): boolean {
-    const next = this.text[this.at];
+    const next = this.text[this.offset];
     return next !== undefined && !',:]}'.includes(next);
   }
 
   private match(pattern: RegExp): string | undefined {
-    pattern.lastIndex = this.at;
+    pattern.lastIndex = this.offset;
     return pattern.exec(this.text)?.[0];
   }
 

@@ -17,7 +17,7 @@ export const limits = {
    * The longest file in which the parser repairs syntax errors in order to continue. In longer files it only reports
    * them.
    */
-  mendedFileLength: 512 * 1024,
+  repairedFileLength: 512 * 1024,
   /** The deepest nesting of collections. The parser recurses, so this must stay far below any engine's stack limit. */
   depth: 200,
   /** The longest TOML text inside a YAML scalar. A component's whole configuration has about 50 KB. */

@@ -33,22 +33,22 @@ export function splitDocuments(text: string): readonly DocumentSpan[] {
     const canOmitMarker = from > headerStart && !/^%/m.test(text.slice(from, to));
     spans.push({ from: canOmitMarker ? from : Math.min(from, headerStart), to });
   };
-  for (const { 0: marker, index: at } of text.matchAll(markers)) {
-    const end = offsetAfterLine(text, at);
+  for (const { 0: marker, index: markerStart } of text.matchAll(markers)) {
+    const end = offsetAfterLine(text, markerStart);
     if (marker === '...') {
-      endDocument(at);
+      endDocument(markerStart);
       from = end;
       headerStart = undefined;
       continue;
     }
-    if (headerStart === undefined && hasOnlyDirectives(text, from, at)) {
+    if (headerStart === undefined && hasOnlyDirectives(text, from, markerStart)) {
       headerStart = from;
       continue;
     }
-    endDocument(at);
-    headerStart = at;
+    endDocument(markerStart);
+    headerStart = markerStart;
     // The new document starts below its `---`, unless that line has more than a comment after the marker.
-    from = /^---[ \t]*(?:#.*)?$/.test(text.slice(at, end).trimEnd()) ? end : at;
+    from = /^---[ \t]*(?:#.*)?$/.test(text.slice(markerStart, end).trimEnd()) ? end : markerStart;
   }
   endDocument(text.length);
   return spans;

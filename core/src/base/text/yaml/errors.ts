@@ -120,15 +120,15 @@ function wordEnd(text: string, from: number): number {
   return Math.min(from + wordLength, text.length);
 }
 
-/** Returns the start of the next token, skipping white space and comments. Returns `at` if no token follows. */
-function nextToken(text: string, at: number): number {
+/** Returns the start of the next token, skipping white space and comments. Returns `offset` if no token follows. */
+function nextToken(text: string, offset: number): number {
   const spaceAndComments = /(?:[ \t\r\n]+|#[^\n]*(?:\n|$))*/y;
-  const lineFrom = lineStart(text, at);
-  spaceAndComments.lastIndex = at;
+  const lineFrom = lineStart(text, offset);
+  spaceAndComments.lastIndex = offset;
   const skippedLength = spaceAndComments.exec(text)?.[0].length ?? 0;
   // `#` starts a comment only after white space or at the start of a line. Any other `#` is itself the token.
-  const isHashInsideWord = text[at] === '#' && at > lineFrom && !/\s/.test(text[at - 1] ?? '');
-  return isHashInsideWord || at + skippedLength >= text.length ? at : at + skippedLength;
+  const isHashInsideWord = text[offset] === '#' && offset > lineFrom && !/\s/.test(text[offset - 1] ?? '');
+  return isHashInsideWord || offset + skippedLength >= text.length ? offset : offset + skippedLength;
 }
 
 function restOfLine(text: string, at: number): string {

@@ -62,8 +62,8 @@ export const flowScalar = new RegExp(
 /** Matches a line of a literal block scalar. */
 export const printableLine = new RegExp(raw`[\t -~${nonAscii}]*${lineEnd}`, 'y');
 
-/** Returns the offset after a match of a sticky pattern at `at`, or undefined if there is no match. */
-export function matchEnd(pattern: RegExp, text: string, at: number): number | undefined {
-  pattern.lastIndex = at;
+/** Returns the offset after a match of a sticky pattern at `offset`, or undefined if there is no match. */
+export function matchEnd(pattern: RegExp, text: string, offset: number): number | undefined {
+  pattern.lastIndex = offset;
   return pattern.test(text) ? pattern.lastIndex : undefined;
 }

@@ -12,23 +12,23 @@ export const Lexical = { structure: 0, quoted: 1, comment: 2, block: 3 } as cons
  */
 export function lexicalClassesOf(text: string): Uint8Array {
   const classes = new Uint8Array(text.length);
-  let at = 0;
+  let lineFrom = 0;
   // Inside a block scalar, the column of its key or dash. The content is indented deeper. Undefined elsewhere.
   let scalarParentColumn: number | undefined;
-  while (at < text.length) {
-    const end = lineEnd(text, at);
-    const indent = indentOf(text, at, end);
-    const isBlank = at + indent >= end || text[at + indent] === '\r';
+  while (lineFrom < text.length) {
+    const end = lineEnd(text, lineFrom);
+    const indent = indentOf(text, lineFrom, end);
+    const isBlank = lineFrom + indent >= end || text[lineFrom + indent] === '\r';
     if (scalarParentColumn !== undefined && (isBlank || indent > scalarParentColumn)) {
-      classes.fill(Lexical.block, at, end);
-      at = end + 1;
+      classes.fill(Lexical.block, lineFrom, end);
+      lineFrom = end + 1;
       continue;
     }
     scalarParentColumn = undefined;
-    const lineTo = classifyLine(text, classes, at, end, indent);
-    if (lineTo === end && opensBlockScalar(text, classes, at, end))
-      scalarParentColumn = parentColumn(text, at, end);
-    at = lineTo + 1;
+    const lineTo = classifyLine(text, classes, lineFrom, end, indent);
+    if (lineTo === end && opensBlockScalar(text, classes, lineFrom, end))
+      scalarParentColumn = parentColumn(text, lineFrom, end);
+    lineFrom = lineTo + 1;
   }
   return classes;
 }

@@ -34,15 +34,15 @@ export function readBlock(block: Block, repairsErrors: boolean): BlockContent {
   const problems: SyntaxProblem[] = [...controlCharacters(block)];
   const firstAttempt = attempt(text, templates);
   const withCharactersRepaired = repairsErrors
-    ? withLookalikes(block, withTabs(block, firstAttempt, problems), problems)
+    ? repairLookalikes(block, repairTabs(block, firstAttempt, problems), problems)
     : firstAttempt;
   const recovered = recover(block, withCharactersRepaired, repairsErrors ? limits.repairs : 0);
 
-  const { document, toBlockOffset: original } = recovered.attempt;
+  const { document, toBlockOffset: offsetInBlock } = recovered.attempt;
   const tree =
     document === undefined
       ? { root: undefined, problems: [], hasAnchorsOrAliases: false }
-      : convertDocument(document, block, original, templates);
+      : convertDocument(document, block, offsetInBlock, templates);
   const emptyLineTabProblems = tabsOnEmptyLines(text)
     .slice(0, limits.problems)
     .map((repair) => tabProblem(block, repair));
@@ -81,7 +81,7 @@ function templateProblem(block: Block, templates: readonly Repair[]): SyntaxProb
  * Replaces indenting tabs with spaces if the text has errors, and adds a problem for each. Uses the tab width that
  * leaves the fewest errors.
  */
-function withTabs(block: Block, before: Attempt, problems: SyntaxProblem[]): Attempt {
+function repairTabs(block: Block, before: Attempt, problems: SyntaxProblem[]): Attempt {
   if (before.faults.length === 0) return before;
   const repairsPerWidth = [2, 4, 8]
     .map((width) => tabRepairs(block.text, width))
@@ -124,7 +124,7 @@ function tabProblem(block: Block, repair: Repair): SyntaxProblem {
  * The replacements are kept if they reduce the errors. They are also kept if the text parses both ways, because
  * `key：value` is valid YAML but is a single string.
  */
-function withLookalikes(block: Block, before: Attempt, problems: SyntaxProblem[]): Attempt {
+function repairLookalikes(block: Block, before: Attempt, problems: SyntaxProblem[]): Attempt {
   const repairs = findLookalikes(block.text);
   if (repairs.length === 0) return before;
   const after = attempt(block.text, mergeRepairs(before.repairs, repairs));

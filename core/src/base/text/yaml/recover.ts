@@ -144,12 +144,12 @@ function repairFault(
     if (nextFault === undefined || next.toBlockOffset(nextFault.from) > lineTo)
       return { attempt: next, repairs };
   }
-  const skipRepair = skipLineRepair(current, start);
+  const skipRepair = blankLineRepair(current, start);
   return skipRepair === undefined ? undefined : { attempt: apply([skipRepair]), repairs: undefined };
 }
 
 /** Returns a repair that skips a line except for its list dashes, so that the lines below keep their parent. */
-function skipLineRepair(current: Attempt, start: number): Repair | undefined {
+function blankLineRepair(current: Attempt, start: number): Repair | undefined {
   const from = lineStart(current.text, start);
   const line = current.text.slice(from, lineEnd(current.text, start));
   const prefixLength = /^[ \t]*(?:-[ \t]+)*/.exec(line)?.[0].length ?? 0;

@@ -18,7 +18,7 @@ export interface AdjacentRegions {
 }
 
 /** The state of PD that merging depends on, besides the Regions. */
-export interface MergeMemory {
+export interface MergeCheckerState {
   /** The ids of the Regions that split within the last `split-merge-interval`. */
   readonly recentlySplit: ReadonlySet<number>;
   /** PD's uptime. PD merges nothing during its first `split-merge-interval`, since Regions may just have been loaded. */
@@ -35,7 +35,7 @@ export function checkMerge(
   view: ClusterView,
   region: Region,
   adjacent: AdjacentRegions,
-  memory: MergeMemory,
+  memory: MergeCheckerState,
 ): readonly Operator[] {
   const sourceRefusalCode = sourceRefusal(view, region, memory);
   if (sourceRefusalCode !== undefined) return refuse(view, sourceRefusalCode);
@@ -60,7 +60,7 @@ export function maxMergeKeys({ schedule }: Config): number {
 }
 
 /** Returns the reason why the Region may not be the source of a merge, or undefined if it may. */
-function sourceRefusal(view: ClusterView, region: Region, memory: MergeMemory): string | undefined {
+function sourceRefusal(view: ClusterView, region: Region, memory: MergeCheckerState): string | undefined {
   const { schedule } = view.config;
   if (memory.runningMs < schedule.splitMergeIntervalMs) return 'recently-started';
   if (memory.recentlySplit.has(region.id)) return 'recently-split';
@@ -86,7 +86,7 @@ function targetOf(
   view: ClusterView,
   region: Region,
   { previous, next }: AdjacentRegions,
-  memory: MergeMemory,
+  memory: MergeCheckerState,
 ): Region | undefined {
   const ifEligible = (adjacent: Region | undefined): Region | undefined =>
     adjacent !== undefined && isEligibleTarget(view, region, adjacent, memory) ? adjacent : undefined;
@@ -98,7 +98,12 @@ function targetOf(
     : eligibleNext;
 }
 
-function isEligibleTarget(view: ClusterView, region: Region, adjacent: Region, memory: MergeMemory): boolean {
+function isEligibleTarget(
+  view: ClusterView,
+  region: Region,
+  adjacent: Region,
+  memory: MergeCheckerState,
+): boolean {
   return (
     !memory.recentlySplit.has(adjacent.id) &&
     !view.isHot(adjacent) &&

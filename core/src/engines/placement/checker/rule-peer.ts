@@ -84,7 +84,7 @@ export type ReplaceCause = 'down' | 'offline' | 'swap-fit';
 
 /**
  * Moves a peer to another store. If the peer is the leader, the operator also transfers the leadership to the peer
- * that `newLeader` chooses.
+ * that `chooseNextLeader` chooses.
  */
 export function replacePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer, cause: ReplaceCause): Attempt {
   const { rule } = ruleFit;
@@ -96,7 +96,7 @@ export function replacePeer(check: RuleCheck, ruleFit: RuleFit, peer: Peer, caus
     return { error: 'no-store-to-replace' };
   }
   const newPeer = plannedPeer(selection.id, rule, addsWitness);
-  const leader = isLeader(check.region, peer) ? newLeader(check, peer) : undefined;
+  const leader = isLeader(check.region, peer) ? chooseNextLeader(check, peer) : undefined;
   const built =
     leader !== undefined && leader.id !== peer.id
       ? createReplaceLeaderPeer(
@@ -134,7 +134,7 @@ function isFastFailover(
  * Chooses the next leader when the leading peer is replaced. It prefers the store that has received the fewest leaders
  * in earlier replacements (`offlineLeaders`). The first peer wins a tie. The replaced peer is eligible too.
  */
-function newLeader(check: RuleCheck, replaced: Peer): Peer | undefined {
+function chooseNextLeader(check: RuleCheck, replaced: Peer): Peer | undefined {
   const { region, memory } = check;
   let best: Peer | undefined;
   let minCount = Number.POSITIVE_INFINITY;

@@ -35,7 +35,7 @@ export class TargetTable {
   /** The fast path, which finds the stores whose coarsest label differs from that of every existing copy. */
   private readonly apartTargets: ApartTargets;
   /** Returns true if the store's rate limit allows one more copy. */
-  private readonly hasRoom: (store: Store) => boolean;
+  private readonly isWithinStoreLimit: (store: Store) => boolean;
   /** The reused buffer for the result of `findFurthest`. */
   private readonly furthestIndexes: Int32Array;
   /** A cache for `maxDistanceFrom`, keyed by the coarsest label values of the existing copies. */
@@ -72,8 +72,8 @@ export class TargetTable {
     }
     // Each new operator uses up a part of a store's rate limit, so the limit is read in every search. A witness holds
     // no data and is exempt.
-    this.hasRoom = isWitness ? () => true : ({ limit }) => limit.addPeer;
-    this.apartTargets = new ApartTargets(candidates, this.hasRoom);
+    this.isWithinStoreLimit = isWitness ? () => true : ({ limit }) => limit.addPeer;
+    this.apartTargets = new ApartTargets(candidates, this.isWithinStoreLimit);
     this.furthestIndexes = new Int32Array(this.stores.length);
   }
 
@@ -141,7 +141,8 @@ export class TargetTable {
       const store = this.stores[storeIndex];
       const load = loads[storeIndex] ?? 0;
       if (load > minLoad) break;
-      if (store === undefined || !this.hasRoom(store) || this.holdsPeer(storeIndex, region)) continue;
+      if (store === undefined || !this.isWithinStoreLimit(store) || this.holdsPeer(storeIndex, region))
+        continue;
       let distance = 0;
       for (const other of copyCodes) distance += this.distance(storeIndex, other);
       if (distance < minDistance) continue;
@@ -207,7 +208,7 @@ export class TargetTable {
       const load = this.loads[storeIndex] ?? 0;
       const store = this.stores[storeIndex];
       if (store === undefined || load === Number.POSITIVE_INFINITY || load > minLoad) continue;
-      if (!this.hasRoom(store)) continue;
+      if (!this.isWithinStoreLimit(store)) continue;
       if (load < minLoad) tiedStores = [];
       minLoad = load;
       tiedStores.push(store);

@@ -5,7 +5,7 @@
 import type { CheckResult, WaitReason } from '../checker/check-result';
 import { checkJointState } from '../checker/joint-state-checker';
 import { checkLearners } from '../checker/learner-checker';
-import { type AdjacentRegions, checkMerge, type MergeMemory } from '../checker/merge-checker';
+import { type AdjacentRegions, checkMerge, type MergeCheckerState } from '../checker/merge-checker';
 import { checkReplicas } from '../checker/replica-checker';
 import { emptyRuleCheckerMemory, type RuleCheckerMemory } from '../checker/rule-check';
 import { checkRules } from '../checker/rule-checker';
@@ -25,7 +25,7 @@ export interface RegionCheck {
   /** Returns the number of running operators of a kind, for the schedule limits. */
   readonly running: (kind: OperatorKind) => number;
   /** The state that the merge checker and the rule checker keep between Regions. */
-  readonly memory: { readonly merge: MergeMemory; readonly rules?: RuleCheckerMemory };
+  readonly memory: { readonly merge: MergeCheckerState; readonly rules?: RuleCheckerMemory };
 }
 
 export interface RegionCheckResult {

@@ -117,7 +117,7 @@ function fillSearchRow(
     // A witness holds no data, so the leader cannot become one.
     const suits = matchesConstraints(stores[column], rule.labelConstraints) && !(leads && wantsWitness);
     search.suits[rowStart + column] = suits ? 1 : 0;
-    const hasDifferentRole = differs(rule, isLearner(peer), peer.isWitness, leads, supportsWitness);
+    const hasDifferentRole = differsFromRule(rule, isLearner(peer), peer.isWitness, leads, supportsWitness);
     search.differs[rowStart + column] = hasDifferentRole ? 1 : 0;
   }
   // `isolates` says whether the rule's peers must be kept apart. `witnesses` has the witness count of each peer's
@@ -181,7 +181,7 @@ function ruleFitOf(
 }
 
 /** Returns true if a peer's role or witness flag differs from what the rule requires. */
-function differs(
+function differsFromRule(
   rule: Pick<Rule, 'role' | 'isWitness'>,
   isLearner: boolean,
   isWitness: boolean,

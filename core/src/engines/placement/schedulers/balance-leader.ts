@@ -79,10 +79,7 @@ interface Round {
 }
 
 /** Adds an operator's influence to the round, and sorts the affected stores again. */
-function recordOperator(
-  { scheduling, usedRegionIds: used, lists, evaluator }: Round,
-  operator: Operator,
-): void {
+function recordOperator({ scheduling, usedRegionIds, lists, evaluator }: Round, operator: Operator): void {
   const region = scheduling.regions.region(operator.regionId);
   const affectedStoreIds: number[] = [];
   for (const step of operator.steps)
@@ -93,7 +90,7 @@ function recordOperator(
   const positions = mapped(lists, (list) => list.positionsOf(stores));
   // `add` returns the ids of the stores whose influence has changed, and `forget` drops their cached scores.
   if (region !== undefined) evaluator.forget(scheduling.influence.add(operator, region));
-  used.add(operator.regionId);
+  usedRegionIds.add(operator.regionId);
   for (const [index, list] of lists.entries()) list.sortAgain(stores, positions[index] ?? []);
 }
 
@@ -141,9 +138,11 @@ function transferIn(round: Round, target: Store): Operator | undefined {
   });
 }
 
-function isMovable({ scheduling: { view }, usedRegionIds: used }: Round, region: Region): boolean {
+function isMovable({ scheduling: { view }, usedRegionIds }: Round, region: Region): boolean {
   return (
-    !used.has(region.id) && !view.isHot(region) && regionRefusal(view, region, regionFilters) === undefined
+    !usedRegionIds.has(region.id) &&
+    !view.isHot(region) &&
+    regionRefusal(view, region, regionFilters) === undefined
   );
 }
 

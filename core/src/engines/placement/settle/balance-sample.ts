@@ -37,9 +37,9 @@ function sweepOnce(rows: Rows, load: SampleLoad, dice: Dice): number {
       const random = dice.unit();
       const to = emptiestFirst[Math.floor(random * random * emptiestFirst.length)] ?? from;
       if (!load.isWorthMoving(from, to) || !rows.mayMove(row, slot, from, to)) continue;
-      // With `meetsOthers`, the copy must also stay apart from the copies of other rules. If the move brings it nearer
+      // With `overlapsOtherRules`, the copy must also stay apart from the copies of other rules. If the move brings it nearer
       // to them, look for a better location afterwards, as PD's rule checker does.
-      const isNearer = rule?.meetsOthers === true && rows.isNearer(row, slot, from, to);
+      const isNearer = rule?.overlapsOtherRules === true && rows.isNearer(row, slot, from, to);
       rows.put(row, slot, to);
       load.add(from, -1);
       load.add(to, 1);

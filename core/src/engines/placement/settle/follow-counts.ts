@@ -16,19 +16,20 @@ export const countTolerance = 0.1;
 
 /**
  * Moves voters from stores above their share of `peerCounts` to stores below it, keeping copies as far apart as
- * possible. Skips a rule that shares stores with other rules (`meetsOthers`), because the counts are not broken down by
+ * possible. Skips a rule that shares stores with other rules (`overlapsOtherRules`), because the counts are not broken down by
  * rule.
  */
 export function followCounts(rows: Rows, load: SampleLoad, peerCounts: readonly number[]): void {
   for (const rule of rows.rules)
-    if (rule.rule.role !== 'learner' && !rule.meetsOthers) followCountsForRule(rows, load, peerCounts, rule);
+    if (rule.rule.role !== 'learner' && !rule.overlapsOtherRules)
+      followCountsForRule(rows, load, peerCounts, rule);
 }
 
 function followCountsForRule(
   rows: Rows,
   load: SampleLoad,
   peerCounts: readonly number[],
-  { candidates, first, count }: SlotRule,
+  { candidates, firstSlot, count }: SlotRule,
 ): void {
   const storeIndexes = [...candidates];
   // The factor from the dump's counts to the sample's. If the dump has no peers on these stores, it is NaN and nothing
@@ -49,7 +50,7 @@ function followCountsForRule(
     surplus(storeIndex) < countTolerance * wantedCopies(storeIndex) &&
     !rows.has(row, storeIndex) &&
     !rows.breaksIsolation(row, slot, storeIndex);
-  const slots = Array.from({ length: count }, (_, offset) => first + offset);
+  const slots = Array.from({ length: count }, (_, offset) => firstSlot + offset);
   for (let round = 0; round < count; round++) {
     for (let row = 0; row < rows.count; row++) {
       const distanceFromOthers = (slot: number) => rows.distance(row, slot, rows.at(row, slot));

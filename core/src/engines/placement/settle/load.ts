@@ -8,7 +8,7 @@ import { regionScore } from '../score/region';
 
 const mib = 1024 ** 2;
 
-interface Scored {
+interface Scorer {
   /** Returns the score of a store after it has received `copies` copies of the sample. */
   scoreWith(copies: number): number;
 }
@@ -20,7 +20,7 @@ const unwantedScore = 1e9;
  * Scores a store whose final number of copies is known from a dump. The score is the fraction of those copies that the
  * store has received so far.
  */
-class Filling implements Scored {
+class KnownCountScorer implements Scorer {
   constructor(private readonly wantedCopies: number) {}
 
   scoreWith(copies: number): number {
@@ -32,7 +32,7 @@ class Filling implements Scored {
  * Gives PD's region score for a store that has received some copies of the sample. Scores are computed on demand and
  * cached, and equal stores share one instance.
  */
-class Scores implements Scored {
+class RegionScorer implements Scorer {
   private readonly scoreCache: number[] = [];
 
   constructor(
@@ -69,7 +69,7 @@ export class SampleLoad {
   readonly copies: Int32Array;
   /** The current score of each store. */
   readonly scores: Float64Array;
-  private readonly scorers: readonly Scored[];
+  private readonly scorers: readonly Scorer[];
 
   /**
    * `copyMib` is the size of one sampled copy. `peerCounts` is the known number of peers on each store. If it is
@@ -77,11 +77,11 @@ export class SampleLoad {
    */
   constructor(stores: readonly Store[], config: Config, copyMib: number, peerCounts?: readonly number[]) {
     this.copies = new Int32Array(stores.length);
-    const scorersByKey = new Map<string, Scored>();
+    const scorersByKey = new Map<string, Scorer>();
     this.scorers = stores.map((store, storeIndex) => {
-      if (peerCounts !== undefined) return new Filling(peerCounts[storeIndex] ?? 0);
+      if (peerCounts !== undefined) return new KnownCountScorer(peerCounts[storeIndex] ?? 0);
       const key = regionScoreKeyOf(store);
-      const scorer = scorersByKey.get(key) ?? new Scores(store, config, copyMib);
+      const scorer = scorersByKey.get(key) ?? new RegionScorer(store, config, copyMib);
       scorersByKey.set(key, scorer);
       return scorer;
     });

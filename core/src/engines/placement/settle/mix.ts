@@ -27,7 +27,7 @@ function trySwap(rows: Rows, row: number, slot: number, dice: Dice): void {
   const rule = rows.ruleOf[slot];
   if (rule === undefined) return;
   const otherRow = dice.below(rows.count);
-  const otherSlot = rule.count === 1 ? slot : rule.first + dice.below(rule.count);
+  const otherSlot = rule.count === 1 ? slot : rule.firstSlot + dice.below(rule.count);
   const store = rows.at(row, slot);
   const otherStore = rows.at(otherRow, otherSlot);
   if (store === noStore || otherStore === noStore || store === otherStore || otherRow === row) return;
@@ -43,9 +43,9 @@ function trySwap(rows: Rows, row: number, slot: number, dice: Dice): void {
 /**
  * Returns true if the slot's copy may move from the store `from` to the store `to`, and gets no nearer to the
  * Region's other copies. `mayMove` checks the copies of the same rule. The copies of other rules matter only if the
- * rules share stores (`meetsOthers`).
+ * rules share stores (`overlapsOtherRules`).
  */
 function isAsGood(rows: Rows, row: number, slot: number, from: number, to: number): boolean {
   if (!rows.mayMove(row, slot, from, to)) return false;
-  return rows.ruleOf[slot]?.meetsOthers !== true || !rows.isNearer(row, slot, from, to);
+  return rows.ruleOf[slot]?.overlapsOtherRules !== true || !rows.isNearer(row, slot, from, to);
 }

@@ -69,14 +69,14 @@ export class Placer {
    * `noStore` if none does, or if there are too few stores for drawing to save time.
    */
   private drawStore(row: number, slot: number): number {
-    const { rows, load, dice, bestDistances: farthest } = this;
+    const { rows, load, dice, bestDistances } = this;
     const candidates = rows.ruleOf[slot]?.candidates ?? [];
     let best = noStore;
-    if (candidates.length <= drawCount || (farthest[slot] ?? -1) < 0) return best;
+    if (candidates.length <= drawCount || (bestDistances[slot] ?? -1) < 0) return best;
     for (let drawn = 0; drawn < drawCount; drawn++) {
       const storeIndex = candidates[dice.below(candidates.length)] ?? 0;
       const isEmptier = best === noStore || (load.scores[storeIndex] ?? 0) < (load.scores[best] ?? 0);
-      if (!isEmptier || rows.distance(row, slot, storeIndex) < (farthest[slot] ?? 0)) continue;
+      if (!isEmptier || rows.distance(row, slot, storeIndex) < (bestDistances[slot] ?? 0)) continue;
       if (!rows.has(row, storeIndex) && !rows.breaksIsolation(row, slot, storeIndex)) best = storeIndex;
     }
     return best;
@@ -157,11 +157,16 @@ function improveRule(rows: Rows, load: SampleLoad, row: number, rule: SlotRule, 
 }
 
 /** Returns the slot of the copy that is nearest to the rule's other copies, or -1 (`noStore`) if the rule has no copy. */
-function nearestSlot(rows: Rows, { scores }: SampleLoad, row: number, { first, count }: SlotRule): number {
+function nearestSlot(
+  rows: Rows,
+  { scores }: SampleLoad,
+  row: number,
+  { firstSlot, count }: SlotRule,
+): number {
   let nearest = noStore;
   let minDistance = 0;
   let maxScore = 0;
-  for (let slot = first; slot < first + count; slot++) {
+  for (let slot = firstSlot; slot < firstSlot + count; slot++) {
     const storeIndex = rows.at(row, slot);
     if (storeIndex === noStore) continue;
     const distance = rows.distance(row, slot, storeIndex);

@@ -17,7 +17,7 @@ export const noStore = -1;
 /** A rule, and the range of its slots within a row. */
 export interface SlotRule {
   readonly rule: Rule;
-  readonly first: number;
+  readonly firstSlot: number;
   readonly count: number;
   /** The indexes of the stores that the rule may use. */
   readonly candidates: Int32Array;
@@ -29,7 +29,7 @@ export interface SlotRule {
    */
   readonly compared: Uint8Array;
   /** True if another rule can place copies on a store in `compared`. Those copies then count for the distances too. */
-  readonly meetsOthers: boolean;
+  readonly overlapsOtherRules: boolean;
   /** The distance of every pair of stores, at `a * storeCount + b`. Undefined if the rule has no location labels. */
   readonly distances: PairMatrix | undefined;
   /**
@@ -60,7 +60,7 @@ export class Rows {
   ) {
     const matches = (rule: Rule, store: Store) => matchesConstraints(store, rule.labelConstraints);
     const matrixCache = new Map<string, PairMatrix>();
-    let first = 0;
+    let firstSlot = 0;
     this.rules = rules.map((rule, ruleIndex): SlotRule => {
       const { role, locationLabels } = rule;
       const usable = Uint8Array.from(
@@ -71,21 +71,28 @@ export class Rows {
       const compared = Uint8Array.from(stores, (store) =>
         Number(rules.some((other) => other.role === role && matches(other, store))),
       );
-      const meetsOthers = rules.some(
+      const overlapsOtherRules = rules.some(
         (other, otherIndex) =>
           otherIndex !== ruleIndex &&
           stores.some((store, index) => compared[index] === 1 && matches(other, store)),
       );
-      const pairs =
+      const distances =
         locationLabels.length === 0
           ? undefined
           : cached(matrixCache, JSON.stringify(locationLabels), () => pairMatrix(stores, locationLabels));
-      const slots = { first, count: rule.count, candidates, matching: usable, compared, meetsOthers };
-      first += rule.count;
-      return { rule, ...slots, distances: pairs, isolationDomains: isolationDomainsOf(rule, stores) };
+      const slots = {
+        firstSlot,
+        count: rule.count,
+        candidates,
+        matching: usable,
+        compared,
+        overlapsOtherRules,
+      };
+      firstSlot += rule.count;
+      return { rule, ...slots, distances, isolationDomains: isolationDomainsOf(rule, stores) };
     });
     this.engines = stores.map((store) => labelValue(store, engineKey));
-    this.width = first;
+    this.width = firstSlot;
     this.ruleOf = this.rules.flatMap((rule) => Array.from({ length: rule.count }, () => rule));
     this.storeCount = stores.length;
     this.storeIndexes = new Int16Array(count * this.width).fill(noStore);
@@ -100,22 +107,22 @@ export class Rows {
   }
 
   has(row: number, storeIndex: number): boolean {
-    const { width, storeIndexes: places } = this;
+    const { width, storeIndexes } = this;
     for (let cell = row * width; cell < (row + 1) * width; cell++)
-      if (places[cell] === storeIndex) return true;
+      if (storeIndexes[cell] === storeIndex) return true;
     return false;
   }
 
   /** Returns the distance of a store from the other copies of the slot's rule. */
   distance(row: number, slot: number, storeIndex: number): number {
-    const { width, storeIndexes: places, storeCount: stores } = this;
-    const { distances: pairs, first, count } = this.ruleOf[slot] ?? this.emptyRule;
-    if (pairs === undefined) return 0;
-    const matrixRowStart = storeIndex * stores;
+    const { width, storeIndexes, storeCount } = this;
+    const { distances, firstSlot, count } = this.ruleOf[slot] ?? this.emptyRule;
+    if (distances === undefined) return 0;
+    const matrixRowStart = storeIndex * storeCount;
     let sum = 0;
-    for (let otherSlot = first; otherSlot < first + count; otherSlot++) {
-      const otherStore = places[row * width + otherSlot] ?? noStore;
-      if (otherSlot !== slot && otherStore !== noStore) sum += pairs[matrixRowStart + otherStore] ?? 0;
+    for (let otherSlot = firstSlot; otherSlot < firstSlot + count; otherSlot++) {
+      const otherStore = storeIndexes[row * width + otherSlot] ?? noStore;
+      if (otherSlot !== slot && otherStore !== noStore) sum += distances[matrixRowStart + otherStore] ?? 0;
     }
     return sum;
   }
@@ -125,17 +132,22 @@ export class Rows {
    * PD, it checks only the distances here, not the isolation level. Source: placement/fit.go, Replace.
    */
   mayMove(row: number, slot: number, from: number, to: number): boolean {
-    const { width, storeIndexes: places, storeCount: stores } = this;
-    const { distances: pairs, first, count } = this.ruleOf[slot] ?? this.emptyRule;
+    const { width, storeIndexes, storeCount } = this;
+    const { distances, firstSlot, count } = this.ruleOf[slot] ?? this.emptyRule;
     let before = 0;
     let after = 0;
     for (let otherSlot = 0; otherSlot < width; otherSlot++) {
-      const otherStore = places[row * width + otherSlot] ?? noStore;
+      const otherStore = storeIndexes[row * width + otherSlot] ?? noStore;
       if (otherStore === to) return false;
-      if (otherSlot === slot || otherSlot < first || otherSlot >= first + count || otherStore === noStore)
+      if (
+        otherSlot === slot ||
+        otherSlot < firstSlot ||
+        otherSlot >= firstSlot + count ||
+        otherStore === noStore
+      )
         continue;
-      before += pairs?.[from * stores + otherStore] ?? 0;
-      after += pairs?.[to * stores + otherStore] ?? 0;
+      before += distances?.[from * storeCount + otherStore] ?? 0;
+      after += distances?.[to * storeCount + otherStore] ?? 0;
     }
     return after >= before;
   }
@@ -145,14 +157,14 @@ export class Rows {
    * rules. Source: checker/rule_checker.go, getBetterLocation.
    */
   storesToKeepApartFrom(row: number, slot: number): readonly number[] {
-    const { meetsOthers, compared, first, count } = this.ruleOf[slot] ?? this.emptyRule;
-    const [startSlot, endSlot] = meetsOthers ? [0, this.width] : [first, first + count];
+    const { overlapsOtherRules, compared, firstSlot, count } = this.ruleOf[slot] ?? this.emptyRule;
+    const [startSlot, endSlot] = overlapsOtherRules ? [0, this.width] : [firstSlot, firstSlot + count];
     const engine = this.engines[this.at(row, slot)];
     const storeIndexes: number[] = [];
     for (let otherSlot = startSlot; otherSlot < endSlot; otherSlot++) {
       const otherStore = this.at(row, otherSlot);
       if (otherSlot === slot || otherStore === noStore) continue;
-      if (!meetsOthers || (compared[otherStore] === 1 && this.engines[otherStore] === engine))
+      if (!overlapsOtherRules || (compared[otherStore] === 1 && this.engines[otherStore] === engine))
         storeIndexes.push(otherStore);
     }
     return storeIndexes;
@@ -160,11 +172,11 @@ export class Rows {
 
   /** Returns the distance of a store from `others`, by the labels of the slot's rule. */
   distanceTo(others: readonly number[], slot: number, storeIndex: number): number {
-    const { distances: pairs } = this.ruleOf[slot] ?? this.emptyRule;
-    if (pairs === undefined) return 0;
+    const { distances } = this.ruleOf[slot] ?? this.emptyRule;
+    if (distances === undefined) return 0;
     let sum = 0;
     for (let index = 0; index < others.length; index++)
-      sum += pairs[(others[index] ?? 0) * this.storeCount + storeIndex] ?? 0;
+      sum += distances[(others[index] ?? 0) * this.storeCount + storeIndex] ?? 0;
     return sum;
   }
 
@@ -176,11 +188,15 @@ export class Rows {
 
   /** Returns true if the isolation level forbids a copy of the slot's rule on the store. */
   breaksIsolation(row: number, slot: number, storeIndex: number): boolean {
-    const { isolationDomains: isolation, first, count } = this.ruleOf[slot] ?? this.emptyRule;
-    if (isolation === undefined) return false;
-    for (let otherSlot = first; otherSlot < first + count; otherSlot++) {
+    const { isolationDomains, firstSlot, count } = this.ruleOf[slot] ?? this.emptyRule;
+    if (isolationDomains === undefined) return false;
+    for (let otherSlot = firstSlot; otherSlot < firstSlot + count; otherSlot++) {
       const otherStore = this.at(row, otherSlot);
-      if (otherSlot !== slot && otherStore !== noStore && isolation[otherStore] === isolation[storeIndex])
+      if (
+        otherSlot !== slot &&
+        otherStore !== noStore &&
+        isolationDomains[otherStore] === isolationDomains[storeIndex]
+      )
         return true;
     }
     return false;
@@ -190,9 +206,9 @@ export class Rows {
   private readonly emptyRule: Omit<SlotRule, 'rule' | 'candidates' | 'matching'> = {
     distances: undefined,
     isolationDomains: undefined,
-    meetsOthers: false,
+    overlapsOtherRules: false,
     compared: new Uint8Array(),
-    first: 0,
+    firstSlot: 0,
     count: 0,
   };
 }

@@ -96,7 +96,7 @@ function* placeAll(rows: Rows, load: SampleLoad, placer: Placer, dice: Dice): Ge
     bestScore = Math.max(bestScore, score);
     if (row % rowsPerYield === rowsPerYield - 1) yield;
   }
-  const rulesShareStores = rows.rules.some(({ meetsOthers }) => meetsOthers);
+  const rulesShareStores = rows.rules.some(({ overlapsOtherRules }) => overlapsOtherRules);
   for (let row = 0; row < rows.count; row++) {
     if (rulesShareStores || (scores[row] ?? 0) < bestScore) improveRow(rows, load, row, dice);
     if (row % rowsPerYield === rowsPerYield - 1) yield;

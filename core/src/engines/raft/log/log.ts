@@ -72,8 +72,8 @@ export class RaftLog extends Unstable {
 
   /** Returns true if another log, given by its last entry, is at least as up to date as this one (Raft paper, §5.4.1). */
   isUpToDate(lastIndex: number, lastTerm: number): boolean {
-    const own = this.lastTerm;
-    return lastTerm > own || (lastTerm === own && lastIndex >= this.lastIndex);
+    const ownLastTerm = this.lastTerm;
+    return lastTerm > ownLastTerm || (lastTerm === ownLastTerm && lastIndex >= this.lastIndex);
   }
 
   /** Appends entries, which must begin after the committed ones. */
@@ -194,34 +194,36 @@ export class RaftLog extends Unstable {
   }
 
   /**
-   * Returns the last committed index that may be applied. `ahead`, here and below, is how many entries may be applied
+   * Returns the last committed index that may be applied. `maxUnpersisted`, here and below, is how many entries may be applied
    * before they are on this node's disk.
    */
-  maxAppliable(ahead: number): number {
-    return Math.min(this.committed, this.offset - 1 + ahead);
+  maxAppliable(maxUnpersisted: number): number {
+    return Math.min(this.committed, this.offset - 1 + maxUnpersisted);
   }
 
   /** Returns true if there are entries to apply. Returns false while a snapshot is pending, because that comes first. */
-  hasNextCommitted(ahead: number): boolean {
-    return !this.applyingPaused && this.arriving === null && this.applying < this.maxAppliable(ahead);
+  hasNextCommitted(maxUnpersisted: number): boolean {
+    return (
+      !this.applyingPaused && this.arriving === null && this.applying < this.maxAppliable(maxUnpersisted)
+    );
   }
 
   /** Returns the next entries to apply, within the byte limit. */
-  nextCommitted(ahead: number): readonly Entry[] {
-    if (!this.hasNextCommitted(ahead)) return noEntries;
+  nextCommitted(maxUnpersisted: number): readonly Entry[] {
+    if (!this.hasNextCommitted(maxUnpersisted)) return noEntries;
     const limit = this.settings.maxApplyingBytes - this.applyingBytes;
-    return this.slice(this.applying + 1, this.maxAppliable(ahead) + 1, limit) ?? noEntries;
+    return this.slice(this.applying + 1, this.maxAppliable(maxUnpersisted) + 1, limit) ?? noEntries;
   }
 
   /**
    * Records that entries up to `index` were handed out. If they reached the byte limit or were cut short by it,
    * pauses until they are acknowledged.
    */
-  acceptApplying(index: number, bytes: number, ahead: number): void {
+  acceptApplying(index: number, bytes: number, maxUnpersisted: number): void {
     this.applying = index;
     this.applyingBytes += bytes;
     this.applyingPaused =
-      this.applyingBytes >= this.settings.maxApplyingBytes || index < this.maxAppliable(ahead);
+      this.applyingBytes >= this.settings.maxApplyingBytes || index < this.maxAppliable(maxUnpersisted);
   }
 
   /** Records that entries up to `index` are applied. Returns false without a change unless applied ≤ `index` ≤ committed. */

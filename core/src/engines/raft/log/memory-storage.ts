@@ -65,13 +65,13 @@ export class MemoryStorage implements Storage {
   append(entries: readonly Entry[]): void {
     if (entries.length === 0) return;
     if (this.storedEntries === null) this.storedEntries = [];
-    const { storedEntries: held, firstIndex } = this;
+    const { storedEntries, firstIndex } = this;
     for (const entry of entries) {
       const position = entry.index - firstIndex;
       if (position < 0) continue;
-      if (position > held.length) throw new RangeError(`entry ${entry.index} leaves a gap`);
-      if (position < held.length) held.length = position;
-      held.push(entry);
+      if (position > storedEntries.length) throw new RangeError(`entry ${entry.index} leaves a gap`);
+      if (position < storedEntries.length) storedEntries.length = position;
+      storedEntries.push(entry);
     }
   }
 

@@ -15,7 +15,7 @@ import { adoptCommitFromVote, campaignNow, countVote } from './election';
 export function stepCandidate(node: RaftNode, message: Message): StepResult {
   const { id, term, role, settings } = node;
   // Only responses of this type count in this role.
-  const answer = role === Role.PreCandidate ? MessageType.PreVoteResp : MessageType.VoteResp;
+  const responseType = role === Role.PreCandidate ? MessageType.PreVoteResp : MessageType.VoteResp;
   switch (message.type) {
     case MessageType.Prop:
       settings.observer?.({ id, kind: 'proposal-without-leader', term });
@@ -32,7 +32,7 @@ export function stepCandidate(node: RaftNode, message: Message): StepResult {
     case MessageType.TimeoutNow:
       settings.observer?.({ id, kind: 'timeout-now-ignored', from: message.from, term, role });
       return StepResult.Ok;
-    case answer:
+    case responseType:
       handleVoteResponse(node, message);
       return StepResult.Ok;
     default:

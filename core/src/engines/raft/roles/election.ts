@@ -82,13 +82,13 @@ function responseTypeOf(requestType: MessageType): MessageType {
 export function answerVote(node: RaftNode, message: Message): void {
   const { id, term, vote, log, settings } = node;
   const { lastIndex, lastTerm } = log;
-  const free = vote === none && node.lead === none;
+  const isFreeToVote = vote === none && node.lead === none;
   // A pre-vote for a future term does not conflict with a vote in this term.
-  const future = message.type === MessageType.PreVote && message.term > term;
+  const isFuturePreVote = message.type === MessageType.PreVote && message.term > term;
   // The candidate's log must be at least as up to date as this node's. The candidate must also have a longer log, or
   // at least this node's priority.
   const granted =
-    (vote === message.from || free || future) &&
+    (vote === message.from || isFreeToVote || isFuturePreVote) &&
     log.isUpToDate(message.index, message.logTerm) &&
     (message.index > lastIndex || settings.priority <= message.priority);
   const kind = granted ? 'vote-cast' : 'vote-refused';

@@ -7,7 +7,7 @@ import { Role } from '../role';
 interface Proposal {
   readonly index: number;
   readonly term: number;
-  readonly at: number;
+  readonly proposedAt: number;
 }
 
 /**
@@ -21,13 +21,13 @@ export class LeaseKeeper {
   private proposals: Proposal[] = [];
   private wasLeader = false;
 
-  constructor(max: number) {
-    this.lease = new LeaderLease(max);
+  constructor(duration: number) {
+    this.lease = new LeaderLease(duration);
   }
 
-  /** Records that the newest entry of the log was proposed at time `at`. */
+  /** Records that the newest entry of the log was proposed at time `proposedAt`. */
   recordProposal({ leadership, log, term }: RaftNode, at: number): void {
-    if (leadership !== null) this.proposals.push({ index: log.lastIndex, term, at });
+    if (leadership !== null) this.proposals.push({ index: log.lastIndex, term, proposedAt: at });
   }
 
   /** Updates the lease after the node has handled a message or a tick. Returns true if the node has just been elected. */
@@ -41,12 +41,12 @@ export class LeaseKeeper {
       this.recordProposal(node, now);
     }
     // Renew the lease from the time of this term's newest committed proposal.
-    let renewed: number | undefined;
+    let renewFrom: number | undefined;
     while ((this.proposals[0]?.index ?? Number.POSITIVE_INFINITY) <= node.log.committed) {
       const proposal = this.proposals.shift();
-      if (isLeader && proposal?.term === node.term) renewed = proposal.at;
+      if (isLeader && proposal?.term === node.term) renewFrom = proposal.proposedAt;
     }
-    if (renewed !== undefined) this.lease.renew(renewed);
+    if (renewFrom !== undefined) this.lease.renew(renewFrom);
     return isNewlyElected;
   }
 
@@ -78,7 +78,7 @@ type LeaseState = 'valid' | 'suspect' | 'expired';
 /**
  * A leader's lease. After a follower hears from the leader, it grants no vote until an election timeout has passed. So
  * once a quorum has answered a message, no other node can be elected for that long. The timeout is counted in ticks,
- * and the first tick may come at once, so `max` must not exceed the timeout minus one tick. Times are on the leader's
+ * and the first tick may come at once, so `duration` must not exceed the timeout minus one tick. Times are on the leader's
  * clock, in any unit. Source: tikv/tikv components/raftstore/src/store/util.rs, Lease; `raft-store-max-leader-lease`, 9
  * s.
  */
@@ -87,11 +87,11 @@ class LeaderLease {
   private bound = Number.NEGATIVE_INFINITY;
   private suspected = false;
 
-  constructor(readonly max: number) {}
+  constructor(readonly duration: number) {}
 
   /** Extends the lease after a quorum has answered a message sent at `sentAt`. */
   renew(sentAt: number): void {
-    const bound = sentAt + this.max;
+    const bound = sentAt + this.duration;
     if (bound < this.bound) return;
     this.bound = bound;
     this.suspected = false;
@@ -102,7 +102,7 @@ class LeaderLease {
    * messages that were sent earlier. Source: tikv/tikv components/raftstore/src/store/peer.rs, send_raft_messages.
    */
   suspect(sentAt: number): void {
-    this.bound = sentAt + this.max;
+    this.bound = sentAt + this.duration;
     this.suspected = true;
   }
 

@@ -55,7 +55,7 @@ export class TikvPeer {
   /** The outgoing extra messages. The caller sends and removes them. */
   extras: ExtraMessage[] = [];
   /** The ticks that were counted during hibernation. They are passed to the Raft node when the peer wakes. */
-  private missingTicks = 0;
+  private deferredTicks = 0;
   /** The time at which a periodic check first missed the leader. A message from the leader resets it to null. */
   private leaderMissingSinceMs: number | null = null;
   /** On a leader, the time of the last message from each member. */
@@ -87,18 +87,18 @@ export class TikvPeer {
     if (hibernation.state === 'idle') {
       const { electionTicks, heartbeatTicks } = settings;
       const countsTick = countsTickWhileAsleep(
-        this.missingTicks,
+        this.deferredTicks,
         node.electionElapsed,
         electionTicks,
         heartbeatTicks,
       );
-      if (countsTick) this.missingTicks++;
+      if (countsTick) this.deferredTicks++;
       this.ticking = countsTick;
       return;
     }
     const wasLeader = this.isLeader;
     const wasLeaderIdle = leaderMaySleep(node);
-    for (; this.missingTicks > 0; this.missingTicks--) tick(node);
+    for (; this.deferredTicks > 0; this.deferredTicks--) tick(node);
     tick(node);
     this.updateLease(nowMs);
     const maySleep = wasLeader
@@ -156,7 +156,7 @@ export class TikvPeer {
         if (this.isLeader && node.configuration.members.includes(from)) hibernation.recordAgreement(from);
         return;
       case 'awaken':
-        this.missingTicks = 0;
+        this.deferredTicks = 0;
         this.wake(this.isLeader ? 'ordered' : 'chaos');
         sendHeartbeats(node);
         return;
@@ -229,14 +229,14 @@ export class TikvPeer {
 
   /** Wakes the peer and discards its deferred ticks, because the leader is known to be alive. */
   private wakeWithLiveLeader(): void {
-    this.missingTicks = 0;
+    this.deferredTicks = 0;
     this.wake('ordered');
   }
 
   /** Updates the lease. If this peer has just been elected, starts timing the silence of all members. */
   private updateLease(nowMs: number): void {
     if (!this.leaseKeeper.update(this.node, nowMs)) return;
-    this.missingTicks = 0;
+    this.deferredTicks = 0;
     this.lastHeardMs.clear();
     for (const id of this.node.configuration.members) this.lastHeardMs.set(id, nowMs);
   }

@@ -26,7 +26,7 @@ const messages = {
 const minSaving = 0.05;
 
 /** Returns true if the plan reads from the closest replicas. */
-export function readsClose({ plan }: Wish): boolean {
+export function usesCloseReads({ plan }: Wish): boolean {
   return plan.workload.replicaRead?.value.startsWith('closest') === true;
 }
 
@@ -40,7 +40,7 @@ export function roundedUpForCloseReads(
   role: Role,
   machineCount: number,
 ): number {
-  const needsEqualZones = role === 'tidb' && readsClose(wish) && wish.plan.workload.zone === undefined;
+  const needsEqualZones = role === 'tidb' && usesCloseReads(wish) && wish.plan.workload.zone === undefined;
   return needsEqualZones ? zoneCount * Math.ceil(machineCount / zoneCount) : machineCount;
 }
 
@@ -77,7 +77,7 @@ export function closeReadsPayOff(withLeaderReads: FoundDesign, withCloseReads: F
 
 /** Returns the notes for a plan with close reads, such as the SQL statement that the user has to run. */
 export function closeReadsNotes(wish: Wish, { cluster, design }: FoundDesign): Message[] {
-  if (!readsClose(wish)) return [];
+  if (!usesCloseReads(wish)) return [];
   const mode = cluster.demand.subject.plan?.workload.replicaRead?.value;
   if (mode === undefined) return [message(messages.oneZone)];
   const isOptimistic = mode === 'closest-adaptive' && costIn(design, 'traffic') > 0;

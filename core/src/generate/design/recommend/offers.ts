@@ -23,7 +23,7 @@ interface PendingChoice extends Choice {
   /** The demand that the count was computed for. */
   readonly reserve: Reserve;
   /** The futures that remain to be checked. All others are known to be covered. */
-  readonly doubtful: readonly Reserve[];
+  readonly futuresToCheck: readonly Reserve[];
 }
 
 const priceOf = ({ machine, count }: Choice) => count * costOf(machine);
@@ -39,7 +39,7 @@ class Offers {
     private readonly search: MachineSearch,
     banned: readonly CatalogueMachine[],
     private readonly futureLoads: FutureLoads,
-    private readonly misses: number,
+    private readonly maxMisses: number,
   ) {
     this.excludedMachines = new Set(banned);
   }
@@ -58,7 +58,7 @@ class Offers {
         this.evaluate({
           ...newMachineChoice,
           reserve: this.search.reserve,
-          doubtful: this.futureLoads.futures,
+          futuresToCheck: this.futureLoads.futures,
         });
       } else if (cheapestPending !== undefined && priceOf(cheapestPending) < costLimit) {
         this.pending.shift();
@@ -74,19 +74,19 @@ class Offers {
    * Finds the futures that a choice misses. Keeps the choice as an offer, unless it misses too many or a cheaper offer
    * is as good. Then queues the same machine with a higher count, to cover one more future.
    */
-  private evaluate({ machine, count, reserve, doubtful }: PendingChoice): void {
+  private evaluate({ machine, count, reserve, futuresToCheck }: PendingChoice): void {
     // `excess` returns how far a future overloads these machines, or 0 if they are enough.
     const { excess } = this.search.countFor(machine, reserve);
-    const missedByExcess = doubtful
+    const missedByExcess = futuresToCheck
       .filter((future) => excess(future) > 0)
       .sort((a, b) => excess(a) - excess(b));
     const missed = new Set(missedByExcess);
     const isBeaten = this.offers.some((offer) => [...offer.missed].every((future) => missed.has(future)));
-    if (missed.size <= this.misses && !isBeaten)
+    if (missed.size <= this.maxMisses && !isBeaten)
       this.offers.push({ machine, count, cost: priceOf({ machine, count }), missed });
     // Raise the count to cover the future that is missed most narrowly. If too many futures are missed, raise it
     // further, so that only the allowed number stay missed.
-    for (const next of missedByExcess.slice(Math.max(0, missedByExcess.length - this.misses - 1))) {
+    for (const next of missedByExcess.slice(Math.max(0, missedByExcess.length - this.maxMisses - 1))) {
       const higherCount = Math.max(count, this.search.countFor(machine, next).count);
       // No count of this machine covers this future, so try the next future.
       if (!Number.isFinite(higherCount)) continue;
@@ -95,7 +95,7 @@ class Offers {
           machine,
           count: higherCount,
           reserve: next,
-          doubtful: missedByExcess.filter((future) => future !== next),
+          futuresToCheck: missedByExcess.filter((future) => future !== next),
         });
       return;
     }
@@ -106,7 +106,7 @@ class Offers {
 export type RoleSearch = readonly [search: MachineSearch, banned: readonly CatalogueMachine[]];
 
 /**
- * Returns one choice for each role, or undefined if every combination misses more than `misses` futures. By default,
+ * Returns one choice for each role, or undefined if every combination misses more than `maxMisses` futures. By default,
  * TiDB is chosen first and may use a share of the allowed misses. The other roles get the rest. With `tradesTidb`, all
  * roles are chosen together, so that more TiDB servers may allow fewer stores.
  */
@@ -141,15 +141,15 @@ const margins = [0.02, 0.04, 0.08, 0.16, 0.32, 0.64, 1.28];
 
 /**
  * Returns the cheapest combination of one offer for each role, or undefined if every combination misses more than
- * `misses` futures. A combination misses every future that one of its offers misses, so spare capacity in one role
+ * `maxMisses` futures. A combination misses every future that one of its offers misses, so spare capacity in one role
  * may save capacity in another. The futures in `alreadyMissed` count for every combination.
  */
 function* cheapestTogether(
   roles: readonly Offers[],
-  misses: number,
+  maxMisses: number,
   alreadyMissed: readonly Reserve[],
 ): Steps<Choice[] | undefined> {
-  if (new Set(alreadyMissed).size > misses) return undefined;
+  if (new Set(alreadyMissed).size > maxMisses) return undefined;
   const cheapestOffers = yield* mapInSteps(roles, (offers) => offers.at(0));
   if (cheapestOffers.includes(undefined)) return undefined;
   let best: { readonly chosen?: Choice[]; readonly cost: number } = { cost: Number.POSITIVE_INFINITY };
@@ -168,7 +168,7 @@ function* cheapestTogether(
       const offer = yield* offers.at(index, best.cost - minCostOfOtherRoles - 1e-6);
       if (offer === undefined) return;
       const missedTogether = new Set([...missed, ...offer.missed]);
-      if (missedTogether.size <= misses) yield* extend([...chosen, offer], missedTogether);
+      if (missedTogether.size <= maxMisses) yield* extend([...chosen, offer], missedTogether);
       // This offer misses nothing new, so a more expensive one cannot be better.
       if (missedTogether.size === missed.size) return;
     }

@@ -3,7 +3,12 @@
  * its machines are fit for production. A design "misses" a future if some resource is too small in that future.
  */
 
-import { allowedMisses, futureCount, holdingShareOf, missedFuturesOf } from '../../../answers/size/futures';
+import {
+  allowedMisses,
+  countMissedFutures,
+  futureCount,
+  holdingShareOf,
+} from '../../../answers/size/futures';
 import { remembered } from '../../../base/collections/remembered';
 import type { Steps } from '../../../base/steps';
 import { recommendedShare } from '../../../model/results/design-result';
@@ -75,7 +80,7 @@ export function isSound(wish: Wish, found: FoundDesign): boolean {
 export function* soundDesign(wish: Wish, cheapest: FoundDesign, search: Search): Steps<Attempt> {
   const { horizon, from } = wish.options;
   const cheapestIfSound = isSound(wish, cheapest) ? { found: cheapest, rejected: [] } : undefined;
-  const tidbMisses = missedFuturesOf(cheapest.cluster, horizon, 'tidb');
+  const tidbMisses = countMissedFutures(cheapest.cluster, horizon, 'tidb');
   // TiDB may cause only a part of the allowed misses. If it causes more in a new cluster, search for another design
   // even though the cheapest is sound.
   if (

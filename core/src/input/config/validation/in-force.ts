@@ -29,10 +29,10 @@ export interface EffectiveConfig {
  * NaN for a placeholder such as `<size>`, for a default that the server computes, and for a value that another rule
  * reports as unreadable or out of bounds.
  */
-export function numberOf({ config, stated: set }: EffectiveConfig, path: string): number {
+export function numberOf({ config, stated: statedEntries }: EffectiveConfig, path: string): number {
   const key = configKey(config.component, path);
   if (key === undefined) return Number.NaN;
-  const entry = set.get(path);
+  const entry = statedEntries.get(path);
   const amount = entry === undefined ? defaultAmount(key, config) : amountOf(entry, key, config);
   if (amount === undefined || (amount < 0 && isUnsigned(key))) return Number.NaN;
   const isRefusedAsOutOfRange =
@@ -48,16 +48,19 @@ export function defaultOf({ config }: EffectiveConfig, path: string): number {
 }
 
 function defaultAmount(key: ConfigKey, config: ConfigMap): number | undefined {
-  const defaultValue = key.fallback(config.version);
+  const defaultValue = key.defaultIn(config.version);
   if (typeof defaultValue === 'number') return defaultValue;
   return typeof defaultValue === 'string' ? amountOfText(defaultValue, key, config) : undefined;
 }
 
 /** Returns a setting as text: the file's value, or else the default. Returns undefined if the value is unreadable. */
-export function settingTextOf({ config, stated: set }: EffectiveConfig, path: string): string | undefined {
+export function settingTextOf(
+  { config, stated: statedEntries }: EffectiveConfig,
+  path: string,
+): string | undefined {
   const key = configKey(config.component, path);
-  const entry = set.get(path);
-  if (entry === undefined) return key?.fallback(config.version)?.toString();
+  const entry = statedEntries.get(path);
+  if (entry === undefined) return key?.defaultIn(config.version)?.toString();
   if (entry.value?.kind !== 'scalar' || isPlaceholder(entry.value)) return undefined;
   if (key !== undefined && faultOf(entry, key, config) !== undefined) return undefined;
   const scalar = decodeConfigScalar(entry.value, config);
@@ -71,9 +74,9 @@ export function flagOf(values: EffectiveConfig, path: string): boolean | undefin
 }
 
 /** Returns those of `keys` that the files set, in the same order. A key that ends with a dot means its whole section. */
-export function statedKeys({ stated: set }: EffectiveConfig, keys: readonly string[]): string[] {
+export function statedKeys({ stated: statedEntries }: EffectiveConfig, keys: readonly string[]): string[] {
   return keys.flatMap((key) => {
-    if (key.endsWith('.')) return [...set.keys()].filter((statedKey) => statedKey.startsWith(key));
-    return set.has(key) ? [key] : [];
+    if (key.endsWith('.')) return [...statedEntries.keys()].filter((statedKey) => statedKey.startsWith(key));
+    return statedEntries.has(key) ? [key] : [];
   });
 }

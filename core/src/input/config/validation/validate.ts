@@ -21,11 +21,11 @@ export function validationOf(checks: readonly ConfigCheck[]): Validation {
     for (const key of new Set(keys)) append(checkIndexesByKey, key, index);
   // A key that ends with a dot stands for its whole section.
   const sections = [...checkIndexesByKey.keys()].filter((key) => key.endsWith('.'));
-  const readersOf = (key: string) =>
+  const checksReading = (key: string) =>
     [key, ...sections.filter((section) => key.startsWith(section))].flatMap(
       (keyOrSection) => checkIndexesByKey.get(keyOrSection) ?? [],
     );
-  return { checks, checksReading: readersOf };
+  return { checks, checksReading };
 }
 
 /** A failed check with the reason for the failure. */
@@ -101,25 +101,25 @@ function downgradeIfGuessed(
 function refusalsWithOverlay(
   validation: Validation,
   values: EffectiveConfig,
-  { keys, sharedFailures: below }: Overlay,
+  { keys, sharedFailures }: Overlay,
 ): Refused[] {
   const recheckedFailures = refusals(validation, values, keys);
-  if (below.length === 0) return recheckedFailures;
+  if (sharedFailures.length === 0) return recheckedFailures;
   const recheckedIndexes = new Set(keys.flatMap(validation.checksReading));
   const checkIndexOf = ({ check }: Refused) => validation.checks.indexOf(check);
   return [
-    ...below.filter((refused) => !recheckedIndexes.has(checkIndexOf(refused))),
+    ...sharedFailures.filter((refused) => !recheckedIndexes.has(checkIndexOf(refused))),
     ...recheckedFailures,
   ].sort((a, b) => checkIndexOf(a) - checkIndexOf(b));
 }
 
 /** Returns the failures of the checks that read one of `changedKeys`, in the order of the checks. */
 export function refusals(
-  { checks, checksReading: readersOf }: Validation,
+  { checks, checksReading }: Validation,
   values: EffectiveConfig,
   changedKeys: readonly string[] = [...values.stated.keys()],
 ): Refused[] {
-  const checkIndexes = [...new Set(changedKeys.flatMap(readersOf))].sort((a, b) => a - b);
+  const checkIndexes = [...new Set(changedKeys.flatMap(checksReading))].sort((a, b) => a - b);
   const failures: Refused[] = [];
   for (const check of checkIndexes.flatMap((index) => checks[index] ?? [])) {
     if (!isInVersion(check, values.config.version)) continue;
@@ -143,11 +143,11 @@ function isInVersion({ since, until }: ConfigCheck, version: string): boolean {
  * replaces the key and the value. The copy's position in the file is wrong, but no check reads it.
  */
 function applyChange(values: EffectiveConfig, { key, value }: Change, { keys }: Refused): EffectiveConfig {
-  const set = new Map(values.stated);
-  const entryToCopy: ConfigEntry | undefined = set.get(keys[0] ?? '');
+  const stated = new Map(values.stated);
+  const entryToCopy: ConfigEntry | undefined = stated.get(keys[0] ?? '');
   const scalar = asScalar(entryToCopy?.value) ?? entryToCopy?.pair.key;
-  if (value === undefined) set.delete(key);
+  if (value === undefined) stated.delete(key);
   else if (entryToCopy !== undefined && scalar !== undefined)
-    set.set(key, { ...entryToCopy, key, value: { ...scalar, style: 'plain', text: String(value) } });
-  return { ...values, stated: set };
+    stated.set(key, { ...entryToCopy, key, value: { ...scalar, style: 'plain', text: String(value) } });
+  return { ...values, stated };
 }

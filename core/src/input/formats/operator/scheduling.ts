@@ -38,19 +38,23 @@ export function readScheduling(component: MapNode, clusterSpec: MapNode, labels:
   // TiDB Operator's own scheduler also keeps the Pods on different Nodes.
   const apart = selfSelectingTerms.length > 0 || scheduler === 'tidb-scheduler';
   // If no term selects these Pods, the anti-affinity does not keep them apart.
-  const stray = apart ? undefined : terms[0]?.map;
+  const ineffectiveTerm = apart ? undefined : terms[0]?.map;
   const isOnlyPreferred =
     scheduler !== 'tidb-scheduler' && selfSelectingTerms.every(({ isRequired }) => !isRequired);
   // Pods that only prefer to be apart may still share a Node.
-  const wish = isOnlyPreferred ? selfSelectingTerms[0]?.map : undefined;
+  const preferredTerm = isOnlyPreferred ? selfSelectingTerms[0]?.map : undefined;
   return {
     spread,
     apart,
     mustBeApart: selfSelectingTerms.some(({ isRequired }) => isRequired),
     // The topology keys, such as the host name, in which the Pods avoid each other.
     avoided: selfSelectingTerms.flatMap(({ map }) => topologyKeyOf(map) ?? []),
-    ...(wish === undefined ? {} : { preferredAntiAffinity: topologyKeyOf(wish)?.at ?? wish }),
-    ...(stray === undefined ? {} : { ineffectiveAntiAffinity: find(stray, 'labelSelector')?.key ?? stray }),
+    ...(preferredTerm === undefined
+      ? {}
+      : { preferredAntiAffinity: topologyKeyOf(preferredTerm)?.at ?? preferredTerm }),
+    ...(ineffectiveTerm === undefined
+      ? {}
+      : { ineffectiveAntiAffinity: find(ineffectiveTerm, 'labelSelector')?.key ?? ineffectiveTerm }),
     ...(zones === undefined ? {} : { zones }),
   };
 }

@@ -321,7 +321,7 @@ function checkCatalogue(root: MapNode | undefined, codes: Codes): Finding[] {
   return machines.flatMap((machine): Finding[] => {
     const name = scalarAt(machine, 'name');
     const at = name ?? firstToken(machine);
-    const missingKey = ['name', 'cpu', 'memory'].find((one) => find(machine, one) === undefined);
+    const missingKey = ['name', 'cpu', 'memory'].find((key) => find(machine, key) === undefined);
     if (missingKey !== undefined)
       return [schemaError(codes.value, at, messages.missing, { key: missingKey })];
     if (name === undefined) return [];

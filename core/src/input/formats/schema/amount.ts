@@ -118,9 +118,9 @@ function readInterval(map: MapNode, type: QuantityType, codes: Codes): QuantityR
   }
   const missingKeys = intervalKeys.filter((intervalKey) => find(map, intervalKey) === undefined);
   if (missingKeys.length > 0 && findings.length === 0) {
-    const at = entries(map)[0]?.key ?? map;
+    const errorNode = entries(map)[0]?.key ?? map;
     findings.push(
-      schemaError(codes.interval, at, messages.intervalMissing, { missing: missingKeys.join(', ') }),
+      schemaError(codes.interval, errorNode, messages.intervalMissing, { missing: missingKeys.join(', ') }),
     );
   }
   const values = intervalKeys.map((intervalKey) => readIntervalValue(map, intervalKey, type, codes));
@@ -161,8 +161,8 @@ function readIntervalValue(
 function wrongOrderError(map: MapNode, values: readonly Quantity[], codes: Codes): Finding {
   const [low, mid, high] = values.map((value) => printValue(value.mid, value.dimension, value.family));
   const faultyKey = (values[0]?.mid ?? 0) > (values[1]?.mid ?? 0) ? 'low' : 'high';
-  const at = find(map, faultyKey)?.value ?? map;
-  return schemaError(codes.interval, at, messages.intervalOrder, {
+  const errorNode = find(map, faultyKey)?.value ?? map;
+  return schemaError(codes.interval, errorNode, messages.intervalOrder, {
     low: `${low}`,
     mid: `${mid}`,
     high: `${high}`,

@@ -12,7 +12,7 @@ import type { TranslatedPolicy } from './by-regions';
 import { combineConstraints, type PolicyConstraint, readConstraints } from './constraint';
 import { type ConstraintText, type DictionaryEntry, readConstraintText } from './constraint-list';
 import type { DraftRule } from './draft';
-import { messages, policyFinding, writeFix } from './messages';
+import { messages, policyFinding, replaceTextFix } from './messages';
 import { constraintOptions, defaultPolicyFollowers, type OptionName, regionOptions } from './options';
 import type { PolicySettings } from './settings';
 
@@ -149,7 +149,7 @@ function checkCount({ key, count, isCountInKey }: DictionaryEntry): Finding[] {
   if (isCountInKey) {
     const fixed = key.text.replace(/:(\d+)$/, ': $1');
     const args = { text: key.text, example: fixed };
-    const fixes = [writeFix(key.at, fixed)];
+    const fixes = [replaceTextFix(key.at, fixed)];
     return [policyFinding(['bad-constraint', 'error'], key.at, messages.noSpace, { args, fixes })];
   }
   if (count !== undefined && count.value > 0) return [];
@@ -173,7 +173,7 @@ function checkSum(
   const at = countOption?.count.at ?? settings.texts.get(option)?.name.at;
   if (expectedSum === undefined || expectedSum === sum || at === undefined) return [];
   const args = { option, counter: countOptionName, sum, count: expectedSum };
-  const fixes = countOption === undefined ? [] : [writeFix(at, String(sum))];
+  const fixes = countOption === undefined ? [] : [replaceTextFix(at, String(sum))];
   return [policyFinding(['bad-count', 'error'], at, messages.sum, { args, fixes })];
 }
 

@@ -12,7 +12,7 @@ import type { PlacedWord } from '../../cluster/placement';
 import type { PolicyConstraint } from './constraint';
 import { splitWord } from './constraint-list';
 import type { DraftRule } from './draft';
-import { messages, policyFinding, writeFix } from './messages';
+import { messages, policyFinding, replaceTextFix } from './messages';
 import { defaultPolicyFollowers, schedules } from './options';
 import type { PolicySettings, TextOption } from './settings';
 
@@ -98,7 +98,7 @@ function checkPrimary(
   if (names.includes(primary.text)) return [];
   const suggestion = nearest(primary.text, names);
   const args = { primary: primary.text, regions: names.join(', ') };
-  const fixes = suggestion === undefined ? [] : [writeFix(primary.at, suggestion)];
+  const fixes = suggestion === undefined ? [] : [replaceTextFix(primary.at, suggestion)];
   return [
     policyFinding(['primary-not-in-regions', 'error'], primary.at, messages.primaryNotInRegions, {
       args,
@@ -113,7 +113,7 @@ function checkSchedule(schedule: TextOption | undefined): Finding[] {
   if (schedules.some((known) => known === text.toUpperCase())) return [];
   const suggestion = nearest(text, schedules);
   const at = schedule.literal.at;
-  const fixes = suggestion === undefined ? [] : [writeFix(at, suggestion)];
+  const fixes = suggestion === undefined ? [] : [replaceTextFix(at, suggestion)];
   return [policyFinding(['bad-schedule', 'error'], at, messages.schedule, { args: { text }, fixes })];
 }
 

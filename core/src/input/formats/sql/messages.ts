@@ -101,6 +101,6 @@ export function policyFinding(
 }
 
 /** Returns a fix that replaces the text at a place with `newText`. A safe fix may be applied without the user's review. */
-export function writeFix(at: Place, newText: string, safe = false): Fix {
+export function replaceTextFix(at: Place, newText: string, safe = false): Fix {
   return replacement(message(messages.rename, { near: newText }), safe, at, newText);
 }

@@ -22,7 +22,7 @@ import { readConstraintText } from './constraint-list';
 import { type DraftRule, mergeDraftRules } from './draft';
 import { labelWords, tiflashWords } from './label-words';
 import { asAscii, lookAlikeFindings } from './look-alikes';
-import { messages, policyFinding, writeFix } from './messages';
+import { messages, policyFinding, replaceTextFix } from './messages';
 import { type OptionName, optionNames } from './options';
 import { type PolicySettings, readPolicySettings } from './settings';
 import { type PolicyStatement, placementStatements } from './statements';
@@ -45,7 +45,7 @@ export interface SqlReadResult {
   readonly file: SqlFile;
   readonly findings: readonly Finding[];
   /** True if the file has any statement about policies or TiFlash replicas. */
-  readonly isOurs: boolean;
+  readonly hasPlacementStatements: boolean;
 }
 
 /** Reads an SQL file. Never throws. */
@@ -80,7 +80,7 @@ export function readSql(originalBlock: Block): SqlReadResult {
         policy === undefined ? [] : checkAttachment(policy, createdNames),
       ),
     ],
-    isOurs: hasPolicies || tiflash.clauses.length > 0,
+    hasPlacementStatements: hasPolicies || tiflash.clauses.length > 0,
   };
 }
 
@@ -254,12 +254,12 @@ function checkDroppedOptions(
  */
 function checkAttachment(policy: PlacedWord, createdNames: readonly string[]): Finding[] {
   if (createdNames.some((name) => name.toLowerCase() === policy.text.toLowerCase())) return [];
-  const near = createdNames.find(
+  const similarName = createdNames.find(
     (name) => isNearMatch(policy.text, name) && withoutDigits(policy.text) !== withoutDigits(name),
   );
-  if (near === undefined) return [];
-  const args = { name: policy.text, near };
-  const fixes = [writeFix(policy.at, near)];
+  if (similarName === undefined) return [];
+  const args = { name: policy.text, near: similarName };
+  const fixes = [replaceTextFix(policy.at, similarName)];
   return [policyFinding(['unknown-policy', 'warning'], policy.at, messages.unknownPolicy, { args, fixes })];
 }
 

@@ -5,7 +5,7 @@ import { nearest } from '../../../base/findings/nearest';
 import { message } from '../../../base/messages/message';
 import type { PlacedWord } from '../../cluster/placement';
 import type { Literal } from './literal';
-import { messages, policyFinding, writeFix } from './messages';
+import { messages, policyFinding, replaceTextFix } from './messages';
 import { maxPolicyFollowers, type OptionName, optionNames, policyOptions } from './options';
 import type { PolicyStatement, WrittenOption } from './statements';
 
@@ -79,7 +79,7 @@ function unknownOptionError(word: PlacedWord): Finding {
   const args = { text: word.text, near: suggestion ?? '', known: optionNames.join(', ') };
   if (suggestion === undefined)
     return policyFinding(['unknown-option', 'error'], word.at, messages.unknownOption, { args });
-  const fixes = [writeFix(word.at, suggestion)];
+  const fixes = [replaceTextFix(word.at, suggestion)];
   return policyFinding(['unknown-option', 'error'], word.at, messages.unknownOptionNear, { args, fixes });
 }
 
@@ -100,11 +100,11 @@ function wrongValueError({ name: { at }, value }: WrittenOption, name: OptionNam
   // place, including the quotes).
   if (wantsText) {
     const word = 'count' in value ? value.count : 'other' in value ? value.other : undefined;
-    const fixes = word === undefined ? [] : [writeFix(word.at, `"${word.text}"`)];
+    const fixes = word === undefined ? [] : [replaceTextFix(word.at, `"${word.text}"`)];
     return policyFinding(['bad-value', 'error'], word?.at ?? at, messages.needsText, { args, fixes });
   }
   const isQuotedNumber = 'whole' in value && /^\d+$/.test(value.text);
-  const fixes = isQuotedNumber ? [writeFix(value.whole, value.text, true)] : [];
+  const fixes = isQuotedNumber ? [replaceTextFix(value.whole, value.text, true)] : [];
   const place = 'whole' in value ? value.whole : 'other' in value ? value.other.at : at;
   return policyFinding(['bad-value', 'error'], place, messages.needsCount, { args, fixes });
 }

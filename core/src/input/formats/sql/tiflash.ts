@@ -8,7 +8,7 @@ import type { Block, Place } from '../../../base/text/tree/node';
 import type { PlacedWord } from '../../cluster/placement';
 import type { SetReplicas, SqlTableName, TiflashStatement } from '../../cluster/tiflash-statements';
 import { readLiteral } from './literal';
-import { messages, policyFinding, writeFix } from './messages';
+import { messages, policyFinding, replaceTextFix } from './messages';
 import { TokenReader } from './token-reader';
 import type { Token } from './tokens';
 
@@ -162,7 +162,7 @@ class TiflashReader extends TokenReader {
     const { text, at } = this.placedWord(token);
     const isUnquoted =
       mayBeLabel && token === this.tokens[this.tokenIndex] && /^(?:word|name)$/.test(token.kind);
-    const fixes = isUnquoted ? [writeFix(at, JSON.stringify(text))] : [];
+    const fixes = isUnquoted ? [replaceTextFix(at, JSON.stringify(text))] : [];
     this.findings.push(policyFinding(['bad-value', 'error'], at, messages.tiflashLabels, { fixes }));
   }
 

@@ -30,11 +30,11 @@ export function readJson({ lines, lineIndex, command }: PastePosition): OutputBl
     lines[lineIndex]?.text ?? '',
   )?.[1];
   if (firstLine === undefined) return undefined;
-  const unchanged = takeValue(firstLine, lines, lineIndex, (line) => line);
+  const asPasted = takeValue(firstLine, lines, lineIndex, (line) => line);
   // Valid JSON may have curly quotes inside a string, so they are replaced only after a syntax error.
   const { text, end, isComplete } =
-    unchanged.isComplete || unchanged.text.search(curlyQuotes) < 0
-      ? unchanged
+    asPasted.isComplete || asPasted.text.search(curlyQuotes) < 0
+      ? asPasted
       : takeValue(firstLine, lines, lineIndex, (line) => line.replace(curlyQuotes, '"'));
   const isDisplay = /^\{\s*"(?:cluster_meta|instances)"/.test(text) && text.includes('"cluster_meta"');
   const isKubectl = !isDisplay && isKubectlList(text);

@@ -107,7 +107,7 @@ function machineLabels(cells: Row, labelColumns: readonly string[], command: str
   );
   const pairs = labelColumns.flatMap((column) => {
     const key = [...requestedKeys, ...defaultLabelKeys].find(
-      (one) => one.split('/').at(-1)?.toLowerCase() === column,
+      (labelKey) => labelKey.split('/').at(-1)?.toLowerCase() === column,
     );
     const value = cells.get(column);
     return value ? [[key ?? column, value] as const] : [];

@@ -174,10 +174,10 @@ function baseName({ parts }: Index): string {
  * Returns whether `other` makes a foreign key's automatic index (the second argument) redundant by starting with the
  * same columns. If both indexes are automatic and equal, the later one stays.
  */
-function replaces(other: Index, { parts }: Index, isLater: boolean): boolean {
+function replaces(other: Index, { parts }: Index, isOtherLater: boolean): boolean {
   if (
     other.kind === 'search' ||
-    (other.kind === 'foreign' && other.parts.length === parts.length && !isLater)
+    (other.kind === 'foreign' && other.parts.length === parts.length && !isOtherLater)
   )
     return false;
   return parts.every(
@@ -226,15 +226,15 @@ export function summarizeKeys({
 }: Definition): Omit<ImportedTable, 'name'> {
   const primaryKey = indexes.find(({ kind }) => kind === 'primary');
   const isSharded = shardBits > 0 && primaryKey?.clustered !== true;
-  const primary = isSharded
+  const keyPattern = isSharded
     ? 'shard_row_id'
     : columns.patterns.find(({ name }) => name === primaryKey?.parts[0]?.column)?.pattern;
   // AUTO_RANDOM implies a clustered key. The value stays undefined if the statement does not decide it.
   const clustered =
-    isSharded || primaryKey === undefined ? false : primary === 'auto_random' || primaryKey.clustered;
+    isSharded || primaryKey === undefined ? false : keyPattern === 'auto_random' || primaryKey.clustered;
   return {
     indexes: indexes.length - (primaryKey === undefined ? 0 : 1),
-    ...(primary === undefined ? {} : { primary }),
+    ...(keyPattern === undefined ? {} : { primary: keyPattern }),
     ...(clustered === undefined ? {} : { clustered }),
     ...(partitions === undefined ? {} : { partitions: partitions.length }),
     ...(policy === undefined ? {} : { policy }),

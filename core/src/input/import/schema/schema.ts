@@ -55,8 +55,8 @@ export function schemaOf(allFiles: readonly SchemaFile[]): Schema {
     policies: new Map(),
     databases: new Map(),
     ranges: new Map(),
-    placed: [],
-    replicated: [],
+    unmatchedPolicies: [],
+    unmatchedReplicas: [],
   };
   const warnings: Message[] = [];
   const failures: { where: string; statement: Statement; reason: Message }[] = [];
@@ -81,7 +81,7 @@ export function schemaOf(allFiles: readonly SchemaFile[]): Schema {
     }
     for (const { tables = [] } of parts)
       for (const sizes of tables) session.addSizes(nameOfSizes(sizes), sizes);
-    const { differing: redefinedTables, unsized: droppedSizedTables } = session.close();
+    const { differing: redefinedTables, droppedWithSizes: droppedSizedTables } = session.close();
     if (redefinedTables.length > 0)
       warnings.push(message(messages.definedTwice, { path, names: abbreviatedList(redefinedTables) }));
     if (droppedSizedTables.length > 0)
@@ -99,7 +99,7 @@ export function schemaOf(allFiles: readonly SchemaFile[]): Schema {
   return {
     tables: entries.map(tableOf),
     policies: [...server.policies.values()],
-    placed: [...entries.flatMap(policiesOf), ...server.placed],
+    placed: [...entries.flatMap(policiesOf), ...server.unmatchedPolicies],
     replicated: [
       ...unmatchedReplicas,
       ...entries.flatMap(({ name, tiflash }) =>
@@ -129,9 +129,9 @@ export function schemaOf(allFiles: readonly SchemaFile[]): Schema {
  * Retries the TiFlash settings that matched no table when they were read, because a later file may have added the
  * table. Returns the settings that still match no table.
  */
-function applyPendingTiflash({ tables, replicated }: Server): TiflashAssignment[] {
+function applyPendingTiflash({ tables, unmatchedReplicas }: Server): TiflashAssignment[] {
   const tablesWithoutSetting = new Set([...tables.entries].filter(({ tiflash }) => tiflash === undefined));
-  return replicated.filter(({ database, table, replicas }) => {
+  return unmatchedReplicas.filter(({ database, table, replicas }) => {
     // A setting for a whole database affects only the tables that existed when it ran. A table that is known only
     // from its sizes counts as existing then. A table that a later file creates does not.
     const existedInDatabase = ({ name, definition }: Entry) =>
@@ -158,16 +158,16 @@ function isCompound({ changes }: Statement): boolean {
  */
 function sharedNameTest(files: readonly SchemaFile[]): (table: string) => boolean {
   const [firstDatabaseByTable, shared] = [new Map<string, string>(), new Set<string>()];
-  const note = ({ database, table }: SqlTableName) => {
+  const recordName = ({ database, table }: SqlTableName) => {
     if (database === undefined) return;
     const key = table.toLowerCase();
     if (!firstDatabaseByTable.has(key)) firstDatabaseByTable.set(key, database);
     else if (firstDatabaseByTable.get(key)?.toLowerCase() !== database.toLowerCase()) shared.add(key);
   };
   for (const { tables = [], script } of files.flatMap(({ parts }) => parts)) {
-    for (const sizes of tables) note(nameOfSizes(sizes));
+    for (const sizes of tables) recordName(nameOfSizes(sizes));
     for (const { changes } of script?.statements ?? [])
-      for (const change of changes) if (change.kind === 'createTable') note(change.name);
+      for (const change of changes) if (change.kind === 'createTable') recordName(change.name);
   }
   return (table) => shared.has(table);
 }

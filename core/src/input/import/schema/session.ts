@@ -37,9 +37,9 @@ export interface Server {
   /** The placement policies of the key ranges `global` and `meta`. */
   readonly ranges: Map<string, string | undefined>;
   /** The placement policies of tables that no file defines. */
-  readonly placed: PolicyAssignment[];
+  readonly unmatchedPolicies: PolicyAssignment[];
   /** The TiFlash replicas of tables that no file has defined so far. */
-  readonly replicated: TiflashAssignment[];
+  readonly unmatchedReplicas: TiflashAssignment[];
 }
 
 export interface CurrentFile {
@@ -142,9 +142,9 @@ export class Session {
   /**
    * Ends the file and returns two lists of table names:
    * - `differing`: this file and an earlier one define the table differently.
-   * - `unsized`: this file dropped the table although its sizes were known.
+   * - `droppedWithSizes`: this file dropped the table although its sizes were known.
    */
-  close(): { readonly differing: string[]; readonly unsized: string[] } {
+  close(): { readonly differing: string[]; readonly droppedWithSizes: string[] } {
     const differing: string[] = [];
     for (const [entry, first] of this.earlierDefinitions) {
       if (!haveSameKeys(entry.definition, first.definition)) differing.push(sqlTableName(entry.name));
@@ -153,7 +153,9 @@ export class Session {
     const droppedEntries = [...this.dropped, ...this.setAside.entries];
     return {
       differing,
-      unsized: droppedEntries.flatMap(({ name, sizes }) => (sizes === undefined ? [] : sqlTableName(name))),
+      droppedWithSizes: droppedEntries.flatMap(({ name, sizes }) =>
+        sizes === undefined ? [] : sqlTableName(name),
+      ),
     };
   }
 
@@ -176,7 +178,7 @@ export class Session {
       (this.temporary.find(name) ?? this.temporary.add({ name })).definition = knownDefinition;
       return reasons;
     }
-    const existingEntry = tables.find(name, this.isOfOtherScript);
+    const existingEntry = tables.find(name, this.isFromOtherScript);
     const setAsideEntry = existingEntry === undefined ? this.setAside.find(name) : undefined;
     if (setAsideEntry !== undefined) {
       this.setAside.remove(setAsideEntry);
@@ -210,7 +212,7 @@ export class Session {
     if (replicas !== undefined) {
       if (entry !== undefined) entry.tiflash = replicas;
       else if (this.server.tables.isAmbiguous(this.qualified(name))) return [this.notFound(name)];
-      else this.server.replicated.push({ ...this.qualified(name), replicas });
+      else this.server.unmatchedReplicas.push({ ...this.qualified(name), replicas });
       if (clauses.length === 1) return [];
     }
     const policyClause = clauses.find((clause) => clause.kind === 'policy');
@@ -227,7 +229,7 @@ export class Session {
     // policies refers to tables without defining them.
     if (policyClause === undefined || clauses.length > 1)
       return isOptional && entry === undefined ? [] : [this.notFound(name)];
-    this.server.placed.push({
+    this.server.unmatchedPolicies.push({
       name: this.qualified(name),
       partition: policyClause.partition,
       policy: policyClause.policy,
@@ -243,7 +245,7 @@ export class Session {
     database = this.file.database,
     replicas,
   }: ChangeOf<'replicateDatabase'>): void {
-    const { tables, replicated } = this.server;
+    const { tables, unmatchedReplicas } = this.server;
     const isThisDatabase = (other: string | undefined) => other?.toLowerCase() === database?.toLowerCase();
     const entries = [...tables.entries];
     const isOnlyDatabase = entries.every(
@@ -253,9 +255,9 @@ export class Session {
       ? entries
       : entries.filter(({ name }) => isThisDatabase(name.database));
     for (const entry of affectedEntries) entry.tiflash = replicas;
-    for (const [index, setting] of replicated.entries())
-      if (isThisDatabase(setting.database)) replicated[index] = { ...setting, replicas };
-    if (affectedEntries.length === 0) replicated.push({ database, replicas });
+    for (const [index, setting] of unmatchedReplicas.entries())
+      if (isThisDatabase(setting.database)) unmatchedReplicas[index] = { ...setting, replicas };
+    if (affectedEntries.length === 0) unmatchedReplicas.push({ database, replicas });
   }
 
   private rename({ name, to, isOptional }: ChangeOf<'renameTable'>): readonly Message[] {
@@ -273,7 +275,7 @@ export class Session {
       this.temporary.rename(entry, target);
       return [];
     }
-    const entryAtTarget = tables.find(target, (other) => other !== entry && this.isOfOtherScript(other));
+    const entryAtTarget = tables.find(target, (other) => other !== entry && this.isFromOtherScript(other));
     if (entryAtTarget !== undefined && entryAtTarget !== entry) {
       // The new name is taken. If the other entry has only sizes, it is the same table, measured after the migration.
       // Its sizes then move to the renamed table.
@@ -294,7 +296,7 @@ export class Session {
     const temporary = this.temporary.find(name);
     if (temporary !== undefined) this.temporary.remove(temporary);
     if (temporary !== undefined || change.isTemporary) return [];
-    const entry = this.server.tables.find(name, change.isOptional ? this.isOfOtherScript : undefined);
+    const entry = this.server.tables.find(name, change.isOptional ? this.isFromOtherScript : undefined);
     if (entry !== undefined) this.drop(entry, change.isOptional);
     const isAccepted =
       entry !== undefined ||
@@ -304,7 +306,7 @@ export class Session {
 
   private drop(entry: Entry, isOptional: boolean): void {
     this.server.tables.remove(entry);
-    if (isOptional && this.isOfOtherScript(entry)) this.setAside.add(entry);
+    if (isOptional && this.isFromOtherScript(entry)) this.setAside.add(entry);
     else this.dropped.push(entry);
   }
 
@@ -323,7 +325,7 @@ export class Session {
    * Returns whether a table comes from another script. Only such a table may match a name inexactly: within one
    * script, `orders` and `archive.orders` are different tables.
    */
-  private readonly isOfOtherScript = (entry: Entry) => entry.origin?.script !== this.file.origin.script;
+  private readonly isFromOtherScript = (entry: Entry) => entry.origin?.script !== this.file.origin.script;
 
   /** Returns the table of a name. A temporary table hides a permanent table of the same name. */
   private findTable(name: SqlTableName): Entry | undefined {

@@ -137,7 +137,10 @@ const quoteOrComment = String.raw`(?<![a-zI])'|'(?!(?:s|t|re|ve|ll|m|d) )|["\x60
  * a line break.
  */
 const boundaryPattern = (delimiters: readonly string[]) =>
-  new RegExp(`(${delimiters.map((one) => one.replace(/\W/g, '\\$&')).join('|')})|${quoteOrComment}|\\n`, 'g');
+  new RegExp(
+    `(${delimiters.map((delimiter) => delimiter.replace(/\W/g, '\\$&')).join('|')})|${quoteOrComment}|\\n`,
+    'g',
+  );
 const defaultBoundaries = boundaryPattern([';']);
 
 /**

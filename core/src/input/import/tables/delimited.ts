@@ -37,10 +37,10 @@ interface TableContext {
  * never dropped silently: each is read as a row, causes an error, or is named in a warning.
  */
 export function readDelimited(
-  { lines, lineIndex: at }: PastePosition,
+  { lines, lineIndex: headerIndex }: PastePosition,
   readerFor: ReaderFor,
 ): OutputBlock | undefined {
-  const layout = headerAt(lines, at);
+  const layout = headerAt(lines, headerIndex);
   const reader = layout && readerFor(layout.columns);
   if (layout === undefined || reader === undefined) return undefined;
   const { columns } = layout;
@@ -51,7 +51,7 @@ export function readDelimited(
   const strayLineNumbers: number[] = [];
   // Set if more rows follow after the output of another command: the line number of the first such row.
   let detachedRowsLine: number | undefined;
-  let end = at + 1;
+  let end = headerIndex + 1;
   for (let index = nextNonBlank(lines, end); index < lines.length; index = nextNonBlank(lines, end)) {
     if (isKnownHeader(index)) break;
     const record = rowAt(context, index);
@@ -83,7 +83,7 @@ export function readDelimited(
     if (!isInComment) addStray(strayLineNumbers, linesBeforeNextRow);
     end = nextRowIndex;
   }
-  if (rows.length === 0) return brokenBlock(lines, at, message(messages.badRow));
+  if (rows.length === 0) return brokenBlock(lines, headerIndex, message(messages.badRow));
   const block = {
     end,
     content: withStrayLines(reader({ columns, rows }), strayLineNumbers, detachedRowsLine),
@@ -91,13 +91,13 @@ export function readDelimited(
   return isFreeText(columns.at(-1)) ? block : warnIfUnterminated(lines, block);
 }
 
-function headerAt(lines: readonly Line[], at: number): Layout | undefined {
-  const text = lines[at]?.text ?? '';
+function headerAt(lines: readonly Line[], index: number): Layout | undefined {
+  const text = lines[index]?.text ?? '';
   const delimiter = text.length > maxHeaderLength ? undefined : headerStart.exec(text)?.[1];
   if (delimiter !== '\t' && delimiter !== ',' && delimiter !== ';') return undefined;
   // The list of columns in a SELECT looks like a header too. Accept such a line only if the next line has values.
   if (delimiter === ',' && /^\w+ *, |[^,], *$/.test(text)) {
-    const nextCells = splitCells(lines[nextNonBlank(lines, at + 1)]?.text ?? '', delimiter);
+    const nextCells = splitCells(lines[nextNonBlank(lines, index + 1)]?.text ?? '', delimiter);
     const isValue = (cell: string) => /^(?:[\d.E+]+|NULL|(?:NON)?CLUSTERED|CREATE .*)$|:\d+$/.test(cell);
     if (!nextCells.some(isValue)) return undefined;
   }

@@ -40,12 +40,13 @@ export function brokenBlock(lines: readonly Line[], lineIndex: number, problem: 
 
 /** Adds a warning if a block ends the text without a line break, because its last value may then be truncated. */
 export function warnIfUnterminated(lines: readonly Line[], block: OutputBlock): OutputBlock {
-  const { end, content: read } = block;
+  const { end, content } = block;
   const lastLine = lines.at(-1);
-  if (!read?.ok || end < lines.length || lastLine === undefined || lastLine.text.trim() === '') return block;
+  if (!content?.ok || end < lines.length || lastLine === undefined || lastLine.text.trim() === '')
+    return block;
   return {
     end,
-    content: importedResult(...read.result, {
+    content: importedResult(...content.result, {
       warnings: [message(messages.noFinalLineBreak, { line: lastLine.number })],
     }),
   };

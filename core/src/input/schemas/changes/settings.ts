@@ -61,7 +61,7 @@ export function classOfChange(
   version: string,
 ): SettingClass | undefined {
   const keyClass = settingClass(component, path);
-  const defaultValue = configKey(component, path)?.fallback(version)?.toString();
+  const defaultValue = configKey(component, path)?.defaultIn(version)?.toString();
   return keyClass && classInDirection(keyClass, written, defaultValue);
 }
 

@@ -49,7 +49,7 @@ const editableRows = (): ChangeRows<FieldClass> => [
 export function isDoubtfulField(section: string, name: string, values: ChangedValues): boolean {
   // Only TiCDC has such fields. Each takes its class and default from the TiCDC setting of the same name.
   const ticdcClass = section === 'cdc_servers' ? findChangeClass(changefeedRows(), name) : undefined;
-  const defaultValue = ticdcClass && configKey('ticdc', name)?.fallback(newestLts)?.toString();
+  const defaultValue = ticdcClass && configKey('ticdc', name)?.defaultIn(newestLts)?.toString();
   // `classInDirection` returns undefined if going from the old value to the new value may be unsafe.
   return ticdcClass !== undefined && classInDirection(ticdcClass, values, defaultValue) === undefined;
 }

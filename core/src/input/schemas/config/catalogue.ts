@@ -75,7 +75,7 @@ export interface ConfigKey {
   /** Returns the release that introduced an enum value, or undefined if the key always accepted it. */
   readonly wordSince: (word: string) => string | undefined;
   /** Returns the default value in a version. */
-  readonly fallback: (version: string) => ConfigDefault;
+  readonly defaultIn: (version: string) => ConfigDefault;
 }
 
 /** Returns all keys of a component, in no particular order. They are decoded at the first call. */
@@ -163,7 +163,7 @@ function unpacked(
     presence: (version) => presenceAt(version, details),
     deprecated: (version) => deprecatedAt(version, details),
     wordSince: (word) => details.v?.[word.toLowerCase()],
-    fallback: (version) => defaultAt(version, fallback),
+    defaultIn: (version) => defaultAt(version, fallback),
   };
 }
 

@@ -186,7 +186,9 @@ function bucketBudgets({ demand }: Description, month: number): SpaceBudget[] {
   const instances = instancesOf(cluster, 'tiflash-write');
   if (instances.length === 0) return [];
   const settingsOf = instanceSettings(cluster, 'tiflash');
-  const [bucket = 's3'] = instances.flatMap((one) => settingsOf(one).stated('storage.s3.bucket') || []);
+  const [bucket = 's3'] = instances.flatMap(
+    (instance) => settingsOf(instance).stated('storage.s3.bucket') || [],
+  );
   const parts = bucketParts(demand, month).filter(({ bytes }) => bytes.mid > 0);
   return [
     {

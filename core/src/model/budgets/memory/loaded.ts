@@ -47,14 +47,14 @@ function loadAdderOf(described: Description, loads: readonly MemoryLoad[], month
   const { sheet, growing, works } = demand;
   const work = works.find((one) => one.component === loads[0]?.component && one.resource === 'memory');
   const fractionsCache = new Map<number, ReadonlyMap<string, number>>();
-  const knownLoads = loads.flatMap(({ name, count: countFormula, factor, grows, copies }) => {
+  const knownLoads = loads.flatMap(({ name, countFormula, factor, growsWith, copies }) => {
     const countToday = countFormula === undefined ? undefined : sheet.value(countFormula);
     if (work === undefined || countFormula === undefined || countToday === undefined) return [];
     // With 1, the load is divided among the nodes in proportion to their copies. With 0, in proportion to their
     // queries.
-    const copied = copies === undefined ? 0 : 1;
-    const fractionById = cached(fractionsCache, copied, () =>
-      workFractionsByNode(placedFleetOf(described), demand, { ...work, shareByCopies: copied }, month),
+    const shareByCopies = copies === undefined ? 0 : 1;
+    const fractionById = cached(fractionsCache, shareByCopies, () =>
+      workFractionsByNode(placedFleetOf(described), demand, { ...work, shareByCopies }, month),
     );
     const source = tr('this node’s part of {count} in month {month}', { count: countFormula, month });
     // `factor` turns the count into a total over all nodes. The rounding removes floating-point noise, which would
@@ -63,7 +63,7 @@ function loadAdderOf(described: Description, loads: readonly MemoryLoad[], month
     const inputOf = (id: string) =>
       givenValue(
         lazyInterval(
-          (end: End) => multiplierOf(id) * amountAfterGrowth(countToday, growing[grows], month, end),
+          (end: End) => multiplierOf(id) * amountAfterGrowth(countToday, growing[growsWith], month, end),
         ),
         source,
       );

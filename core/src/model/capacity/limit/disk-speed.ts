@@ -30,12 +30,12 @@ export function speedNeedsOf(cluster: Description, month: number): SpeedNeed[] {
   const works = [...worksOnOrdinarySsd, ...demand.works.filter(({ resource }) => resource === 'disk-space')];
   const usages = judgedUsages(placedFleetOf(cluster), { ...demand, works }, { month, end: 'mid' });
   return worksOnOrdinarySsd.flatMap(({ resource, typicalCapacity: ordinarySpeed = 0, limit }) => {
-    const uses = usages.filter((one) => one.resource === resource).map(({ use }) => use);
+    const utilisations = usages.filter((one) => one.resource === resource).map(({ use }) => use);
     // The first entry is for the case that all nodes are up.
-    const [ordinaryUse] = uses;
+    const [ordinaryUse] = utilisations;
     const key = resource === 'iops' ? 'iops' : 'bandwidth';
     return ordinaryUse === undefined
       ? []
-      : { key, needed: (Math.max(...uses) * ordinarySpeed) / limit, ordinaryUse };
+      : { key, needed: (Math.max(...utilisations) * ordinarySpeed) / limit, ordinaryUse };
   });
 }

@@ -26,7 +26,7 @@ export interface Layout {
 export const bucketDomain: FailedDomain = { path: bucketPath, nodes: [], possibleNodes: [] };
 
 /** The kinds of domain that every cluster has, besides its location labels. */
-export const fixedKinds = ['machine', 'store', 'pd', 'tidb', 'tiflash', 'tiproxy'] as const;
+export const builtInDomainKinds = ['machine', 'store', 'pd', 'tidb', 'tiflash', 'tiproxy'] as const;
 
 const messages = {
   ambiguous: tr('Several things have the name “{value}”. Choose one: {known}.'),
@@ -63,7 +63,7 @@ export function resolveFailure(layout: Layout, expression: string): Result<reado
 
 function resolvePath(layout: Layout, path: string): Result<readonly FailedDomain[]> {
   const { nodes, levels } = layout;
-  const kinds = [...levels, ...unlistedKeys(layout), ...fixedKinds];
+  const kinds = [...levels, ...unlistedKeys(layout), ...builtInDomainKinds];
   // A path without `=` is a bare name, such as `us-east-1a`.
   const [pathOfName, ...otherPathsOfName] = path.includes('=') ? [] : pathsNamed(layout, path);
   // In a cluster without a bucket, `s3` may be the name of a host or a rack.
@@ -147,7 +147,7 @@ function isIn(node: Node, { kind, value }: Step): boolean {
 
 /**
  * Returns true if the node may be in the domain, because none of its known labels contradicts the path. Returns false
- * if the path has one of `fixedKinds`. Also returns false if the path ends in a host label and the node has an
+ * if the path has one of `builtInDomainKinds`. Also returns false if the path ends in a host label and the node has an
  * address, because the address shows that the node is on another machine.
  */
 function mayBeIn(node: Node, steps: readonly Step[]): boolean {
@@ -159,7 +159,7 @@ function mayBeIn(node: Node, steps: readonly Step[]): boolean {
 }
 
 function isFixedKind(kind: string): boolean {
-  return fixedKinds.some((fixed) => fixed === kind.toLowerCase());
+  return builtInDomainKinds.some((fixed) => fixed === kind.toLowerCase());
 }
 
 /** One thing that can fail, with the nodes that fail with it. */
@@ -179,7 +179,7 @@ export function listDomains(layout: Layout): DomainChoice[] {
   const labelDomains = [...keysByLevel, ...otherLabelKeys.map((key) => [key])].flatMap((keys) =>
     nodesByDomain(keys, nodes).map(({ path, nodes }) => ({ path, level: keys.at(-1) ?? '', nodes })),
   );
-  const fixedDomains = fixedKinds.flatMap((level) =>
+  const fixedDomains = builtInDomainKinds.flatMap((level) =>
     [...groupBy(nodes, (node) => valueFor(node, level))].flatMap(([value, nodes]) =>
       value === undefined ? [] : [{ path: `${level}=${value}`, level, nodes }],
     ),

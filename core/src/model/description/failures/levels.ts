@@ -3,7 +3,7 @@
 import { groupBy } from '../../../base/collections/maps';
 import { remembered, rememberedPair } from '../../../base/collections/remembered';
 import { isMachineLevel, rankOf } from '../../../input/cluster/level-names';
-import { processDomain } from '../../../input/cluster/location';
+import { domainNameOfProcess } from '../../../input/cluster/location';
 import { domainOf, type Node } from '../nodes';
 import { type FailedDomain, likelyDomainBySubnet } from './failed-domain';
 import type { NodesByRole } from './nodes-by-role';
@@ -66,7 +66,7 @@ function levelsOf(locationLabels: readonly string[], byRole: NodesByRole): reado
     .reverse()
     .find(({ level, domains }) => areMachines(domains, byRole) && !mayHaveUnlocatedNodes(level, domains));
   const levels = labelLevels.map((level) =>
-    level === machineLabelLevel ? withMachines(level, machines, byRole) : level,
+    level === machineLabelLevel ? asMachineLevel(level, machines, byRole) : level,
   );
   if (machineLabelLevel === undefined && machines.length > 0) {
     const ofPods = byRole.stores.some(({ address }) => address === undefined);
@@ -219,7 +219,7 @@ export function allSingleDomains(
     byRole[roleKey].map(({ role, id, name }, index): FailureDomain => {
       return {
         ...noMembers,
-        path: processDomain(role, id, name),
+        path: domainNameOfProcess(role, id, name),
         [roleKey]: [index],
         possibleMembers: noMembers,
       };
@@ -295,7 +295,7 @@ function areMachines(domains: readonly FailureDomain[], byRole: NodesByRole): bo
 }
 
 /** Turns a label's level into the machine level. Each machine is named by its label, or else by its address. */
-function withMachines(
+function asMachineLevel(
   level: FailureLevel,
   machines: readonly FailureDomain[],
   byRole: NodesByRole,

@@ -122,7 +122,7 @@ function scheduleOf(cluster: Cluster): Schedule {
   const mapsFor = (path: string) => (hasPdSetting(version, path) === false ? dumpedMaps : allMaps);
   const values = Object.entries(scheduleRows).flatMap(([field, [key, parse]]) => {
     const path = `schedule.${key}`;
-    const defaultValue = configKey('pd', path)?.fallback(version);
+    const defaultValue = configKey('pd', path)?.defaultIn(version);
     const read = (text: string | undefined) => (text === undefined ? undefined : parse(text));
     const value =
       read(settingOf(mapsFor(path), path)) ?? (defaultValue == null ? undefined : read(String(defaultValue)));

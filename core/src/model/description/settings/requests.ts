@@ -41,7 +41,7 @@ export function requestsOf(cluster: Cluster, plan: Plan | undefined): Requests {
   const inspectKey = 'raftstore.inspect-interval';
   const interval =
     settingOf(componentMaps(cluster, 'tikv'), inspectKey) ??
-    configKey('tikv', inspectKey)?.fallback(cluster.version.value);
+    configKey('tikv', inspectKey)?.defaultIn(cluster.version.value);
   // The plan's round trips between hosts, zones and cloud regions. At least 2 ms is assumed.
   const roundTripsMs = (['host', 'zone', 'region'] as const).flatMap(
     (level) => plan?.network[level]?.value.mid ?? [],
@@ -97,7 +97,7 @@ function pdTimersOf(cluster: Cluster): PdTimers {
     const ms = parseGoDuration(`${pdSetting(cluster, key)}${unit}`) ?? 0;
     return ms > 0 ? ms : defaultMs;
   };
-  const defaultLeaseSeconds = Number(configKey('pd', 'lease')?.fallback(cluster.version.value) ?? 3);
+  const defaultLeaseSeconds = Number(configKey('pd', 'lease')?.defaultIn(cluster.version.value) ?? 3);
   return {
     tickMs: msOf('tick-interval', 500),
     electionMs: msOf('election-interval', 3000),

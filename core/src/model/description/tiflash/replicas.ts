@@ -172,7 +172,7 @@ export function statementsInForce(cluster: Cluster, plan: Plan | undefined): Set
  * Returns the highest replica count of any table, even one that the plan does not list. It uses the dump of the rules
  * if there is one, and the statements otherwise.
  */
-export function mostStatedReplicas(cluster: Cluster, plan: Plan | undefined): number {
+export function maxStatedReplicas(cluster: Cluster, plan: Plan | undefined): number {
   const counts =
     dumpedTiflashReplicaCounts(cluster) ?? statementsInForce(cluster, plan).map(({ count }) => count);
   return counts.reduce((highest, count) => Math.max(highest, count), 0);

@@ -12,7 +12,7 @@ export function usualDowntimeMs({
 }: Pick<Unrendered<SimulateResult>, 'client' | 'scenario' | 'outage'>): number | undefined {
   // Only a scenario can have several interruptions. It has just one if its longest interruption equals the whole time
   // to recovery. `outage` is set if an interruption lasts a minute or more.
-  const isSingleInterruption =
+  const isSingleShortInterruption =
     (scenario === undefined || recoveredMs?.high === longestMs) && outage === undefined;
-  return isSingleInterruption ? recoveredMs?.mid : undefined;
+  return isSingleShortInterruption ? recoveredMs?.mid : undefined;
 }

@@ -17,12 +17,12 @@ export interface MemoryLoad {
   /** The name under which this load is an input of the per-process memory formulas. */
   readonly name: LoadName;
   /** The names of the formulas for the number of items and for their bytes. They are undefined if the load is unknown. */
-  readonly count: string | undefined;
+  readonly countFormula: string | undefined;
   readonly memoryFormula: string | undefined;
   /** The factor that turns the values of these two formulas into totals over all nodes. */
   readonly factor: number;
   /** The quantity with which the load grows. */
-  readonly grows: GrowingQuantity;
+  readonly growsWith: GrowingQuantity;
   /**
    * How many copies of each Region the total includes. If set, each node gets a share of the load in proportion to the
    * copies that it holds. Otherwise the load is divided evenly.
@@ -41,10 +41,10 @@ function memoryLoadsOf(subject: Subject): MemoryLoad[] {
     (component: Component, name: LoadName, count?: string, memory?: string): MemoryLoad => ({
       component,
       name,
-      count: isKnown ? count : undefined,
+      countFormula: isKnown ? count : undefined,
       memoryFormula: isKnown ? memory : undefined,
       factor: 1,
-      grows,
+      growsWith: grows,
     });
   const dataLoad = loadBuilder('data', workload.knowsData);
   const queryLoad = loadBuilder('queries', true);

@@ -42,18 +42,18 @@ export function memoryShortages(cluster: Cluster, plan: Plan | undefined, topic:
   const shortages = (isAnyMemoryKnown ? idleMemoryBudgets(cluster, plan) : [])
     .flatMap((budget) => budget.excesses.map((excess) => shortageOf(cluster, budget, excess)))
     .filter((one) => one.topic === topic && !(topic === 'processes' && isReportedElsewhere(cluster, one)));
-  return [...groupBy(shortages.sort(worstExcessFirst), ({ settingAt: typed }) => typed).values()];
+  return [...groupBy(shortages.sort(worstExcessFirst), ({ settingAt }) => settingAt).values()];
 }
 
 /** Finds the process and the setting behind an excess. */
 function shortageOf(cluster: Cluster, budget: MemoryBudget, excess: MemoryExcess): MemoryShortage {
   // `capped` is the process that exceeds its own memory limit, if any.
-  const { cause, capped, availableBytes: ofBytes, cacheBytes } = excess;
+  const { cause, capped, availableBytes, cacheBytes } = excess;
   const bytesOf = (one: BudgetedProcess) =>
     cause === 'caches' ? cacheBytesOf(one) : (one.needs.limitBytes ?? one.needs.bytes);
   const mainConsumer = capped ?? budget.processes.reduce((a, b) => (bytesOf(b) > bytesOf(a) ? b : a));
   const exceedsProcessLimit =
-    capped !== undefined || (budget.processes.length === 1 && mainConsumer.capBytes === ofBytes);
+    capped !== undefined || (budget.processes.length === 1 && mainConsumer.capBytes === availableBytes);
   const cacheSetting = scalarSetting(cluster, mainConsumer.instance, cacheKey);
   return cause === 'processes' || (exceedsProcessLimit && cacheSetting === undefined)
     ? {
@@ -87,9 +87,9 @@ function decidingSettingAt(cluster: Cluster, { instance, capBytes }: BudgetedPro
 /** Returns true if `k8s/resource-unit` (a tiny Pod) or `resources/usage-limit` (a rejected limit) reports the shortage. */
 function isReportedElsewhere(
   cluster: Cluster,
-  { mainConsumer: { instance, needs }, availableBytes: ofBytes }: MemoryShortage,
+  { mainConsumer: { instance, needs }, availableBytes }: MemoryShortage,
 ): boolean {
-  if (cluster.kubernetes !== undefined && ofBytes < minServerMemoryBytes) return true;
+  if (cluster.kubernetes !== undefined && availableBytes < minServerMemoryBytes) return true;
   const isLimitAboveMemory =
     (needs.limitBytes ?? 0) > (instance.resources.memoryBytes?.value ?? Number.POSITIVE_INFINITY);
   return (

@@ -31,13 +31,13 @@ export interface Layout {
  * The bounds on the number of sampled Regions. With 16 Regions per store, the repair time is within 4 % of a simulation
  * of all Regions. With 8 per store, it is 8 % too short.
  */
-const sampleLimits = { perStore: 16, least: 512, most: 8192 };
+const sampleLimits = { perStore: 16, min: 512, max: 8192 };
 
 /** Returns the size of the sample for a number of stores. It is a multiple of that number, so leaders can spread evenly. */
 export function sampleSize(stores: number): number {
   return Math.min(
-    sampleLimits.most,
-    stores * Math.max(sampleLimits.perStore, Math.ceil(sampleLimits.least / stores)) || sampleLimits.least,
+    sampleLimits.max,
+    stores * Math.max(sampleLimits.perStore, Math.ceil(sampleLimits.min / stores)) || sampleLimits.min,
   );
 }
 
@@ -68,7 +68,7 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
     }
     return { regions: picked, weight, classes: new Uint8Array(picked.length), isDumped: true };
   }
-  const emptyCluster = withTiflashStores(cluster);
+  const emptyCluster = emptyClusterOf(cluster);
   const generated: Region[] = [];
   const classes: number[] = [];
   let peerId = 0;
@@ -100,7 +100,7 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
  * Returns all TiKV and TiFlash stores, emptied, and the amount of data to place on them. The TiKV figures are the same
  * as in the sample of `survive`, so that the disks are equally full there and in a simulation.
  */
-function withTiflashStores(cluster: Description): EmptyStores {
+function emptyClusterOf(cluster: Description): EmptyStores {
   const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
   const [emptyTikv, emptyAll] = [emptyStores(cluster, tikv), emptyStores(cluster, cluster.stores)];
   const emptyTikvByStore = new Map(

@@ -81,7 +81,7 @@ export function failureScript(cluster: Description, request: OneFailure): Result
 
 /** Returns a step that fails `subject`, such as `zone=z3`, at time 0, or a problem such as an unknown name. */
 export function failureStep(layout: Layout, subject: string, how: FailureMode): Result<Failure> {
-  const certain = stepBy((text) => resolveFailure(layout, text), layout, subject, how);
+  const certain = buildFailureStep((text) => resolveFailure(layout, text), layout, subject, how);
   // `possibleNodes` have an unknown location, so they may be in the domain. If their subnets suggest their zones, build
   // the failure again under that guess, and attach it as `likely`.
   if (
@@ -93,7 +93,7 @@ export function failureStep(layout: Layout, subject: string, how: FailureMode): 
     const resolved = resolveFailure(layout, text);
     return resolved.ok ? { ok: true, result: resolved.result.map(asLikely) } : resolved;
   };
-  const guessed = stepBy(resolveLikely, layout, subject, how);
+  const guessed = buildFailureStep(resolveLikely, layout, subject, how);
   if (!guessed.ok) return certain;
   const { domains, named, cut, isDeaf } = guessed.result;
   return { ok: true, result: { ...certain.result, likely: { domains, named, cut, isDeaf } } };
@@ -102,7 +102,12 @@ export function failureStep(layout: Layout, subject: string, how: FailureMode): 
 type Resolver = (text: string) => Result<readonly FailedDomain[]>;
 
 /** Builds the failure, with `resolve` to turn names into failure domains. */
-function stepBy(resolve: Resolver, layout: Layout, subject: string, how: FailureMode): Result<Failure> {
+function buildFailureStep(
+  resolve: Resolver,
+  layout: Layout,
+  subject: string,
+  how: FailureMode,
+): Result<Failure> {
   const resolved = resolve(subject);
   if (!resolved.ok) return resolved;
   const step: Failure = {
@@ -113,11 +118,11 @@ function stepBy(resolve: Resolver, layout: Layout, subject: string, how: Failure
     domains: resolved.result,
     named: nodesIn(resolved.result),
   };
-  const wholeBucket = { ok: false, problem: message(messages.wholeBucket) } as const;
+  const partialBucketError = { ok: false, problem: message(messages.wholeBucket) } as const;
   const hasBucket = resolved.result.some(isBucket);
   const hasSides = how.kind === 'partition' && (how.from ?? how.to) !== undefined;
   // S3 cannot fail in part. Refuse a failure that leaves it responding, and a partition with explicit sides.
-  if (hasBucket && (!silences(step) || hasSides)) return wholeBucket;
+  if (hasBucket && (!silences(step) || hasSides)) return partialBucketError;
   // The nodes cannot tell why S3 does not respond, so every kind of failure of S3 counts as a crash.
   if (resolved.result.every(isBucket)) return { ok: true, result: { ...step, how: modes.crash } };
   if (
@@ -131,15 +136,15 @@ function stepBy(resolve: Resolver, layout: Layout, subject: string, how: Failure
   if (!from.ok) return from;
   const to = how.to === undefined ? undefined : resolve(how.to);
   if (to?.ok === false) return to;
-  if ([...from.result, ...(to?.result ?? [])].some(isBucket)) return wholeBucket;
+  if ([...from.result, ...(to?.result ?? [])].some(isBucket)) return partialBucketError;
   return partition(layout, step, from.result, to?.result ?? [restOf(layout, from.result)], how.oneWay);
 }
 
 /** Returns all nodes outside these domains, as one domain. */
 function restOf({ nodes }: Layout, domains: readonly FailedDomain[]): FailedDomain {
-  const perhaps = domains.flatMap((domain) => domain.possibleNodes);
-  const excluded = new Set([...nodesIn(domains), ...perhaps]);
-  return { path: '', nodes: nodes.filter((node) => !excluded.has(node)), possibleNodes: perhaps };
+  const unlocatedNodes = domains.flatMap((domain) => domain.possibleNodes);
+  const excluded = new Set([...nodesIn(domains), ...unlocatedNodes]);
+  return { path: '', nodes: nodes.filter((node) => !excluded.has(node)), possibleNodes: unlocatedNodes };
 }
 
 type Side = readonly FailedDomain[];
@@ -151,28 +156,35 @@ type Side = readonly FailedDomain[];
 function partition(
   { nodes }: Layout,
   step: Failure,
-  one: Side,
-  other: Side,
+  fromSide: Side,
+  toSide: Side,
   isOneWay: boolean,
 ): Result<Failure> {
-  const [from, to] = [new Set(nodesIn(one)), new Set(nodesIn(other))];
+  const [from, to] = [new Set(nodesIn(fromSide)), new Set(nodesIn(toSide))];
   const onBothSides = nodes.find((node) => from.has(node) && to.has(node));
   if (onBothSides !== undefined)
     return { ok: false, problem: message(messages.bothSides, { node: onBothSides.id }) };
-  const perhaps = new Set([...one, ...other].flatMap((domain) => domain.possibleNodes));
+  const unlocatedNodes = new Set([...fromSide, ...toSide].flatMap((domain) => domain.possibleNodes));
   const isOnNeitherSide = (node: Node) =>
-    ['tikv', 'pd', 'tidb'].includes(node.role) && !from.has(node) && !to.has(node) && !perhaps.has(node);
+    ['tikv', 'pd', 'tidb'].includes(node.role) &&
+    !from.has(node) &&
+    !to.has(node) &&
+    !unlocatedNodes.has(node);
   if (nodes.some(isOnNeitherSide))
-    return { ok: true, result: { ...step, domains: [...one, ...other], cut: { from, to } } };
+    return { ok: true, result: { ...step, domains: [...fromSide, ...toSide], cut: { from, to } } };
   // The cluster is split in two. Nothing is served without PD's timestamps, so the side with PD's majority continues,
   // provided that it has stores. The other side counts as failed. `isDeaf` means that the failed side still sends but
   // receives nothing.
   const pdMembers = nodes.filter(({ role }) => role === 'pd');
-  const firstSideContinues =
+  const fromSideContinues =
     pdMembers.filter((member) => from.has(member)).length >= majority(pdMembers.length) &&
     [...from].some(({ role }) => role === 'tikv');
   return {
     ok: true,
-    result: { ...step, domains: firstSideContinues ? other : one, isDeaf: firstSideContinues && isOneWay },
+    result: {
+      ...step,
+      domains: fromSideContinues ? toSide : fromSide,
+      isDeaf: fromSideContinues && isOneWay,
+    },
   };
 }

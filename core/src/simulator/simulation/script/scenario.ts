@@ -73,14 +73,15 @@ export function scenarioScript(
     start,
   );
   const resolver = new EventResolver(start, cluster, targets);
-  const isPlanned = writes || scenario.writes?.value === 'plan';
-  const noWrites = isPlanned ? noPlannedWrites(described) : undefined;
-  if (noWrites !== undefined) resolver.report('incomplete', scenario.writes?.at ?? scenario.place, noWrites);
+  const usesPlanWrites = writes || scenario.writes?.value === 'plan';
+  const planWritesProblem = usesPlanWrites ? noPlannedWrites(described) : undefined;
+  if (planWritesProblem !== undefined)
+    resolver.report('incomplete', scenario.writes?.at ?? scenario.place, planWritesProblem);
   // A script counts its times from the first event. If the plan's writes are simulated, the times are not shifted,
   // because those writes begin at time 0.
-  const firstMs = isPlanned ? 0 : (scenario.events[0]?.atMs ?? 0);
+  const firstMs = usesPlanWrites ? 0 : (scenario.events[0]?.atMs ?? 0);
   const untilMs =
-    scenario.untilMs?.value ?? (isPlanned && scenario.events.length === 0 ? defaultGrowthMs : undefined);
+    scenario.untilMs?.value ?? (usesPlanWrites && scenario.events.length === 0 ? defaultGrowthMs : undefined);
   const toScriptMs = (ms: number, place: Place) => {
     if (untilMs !== undefined && ms > untilMs) resolver.report('overlap', place, message(messages.late));
     return ms - firstMs;
@@ -103,15 +104,15 @@ export function scenarioScript(
   });
   const script: Script = {
     start,
-    cluster: { ...cluster, assumptions: resolver.settings.assumptions },
+    cluster: { ...cluster, assumptions: resolver.currentCluster.assumptions },
     steps,
     untilMs: untilMs === undefined ? undefined : Math.max(0, untilMs - firstMs),
     expectations: scenario.expectations.map(resolveExpectation),
     seed: scenario.seed,
     file: { path: scenario.path, firstMs },
-    ...((isPlanned || isAboutData(scenario)) && {
+    ...((usesPlanWrites || isAboutData(scenario)) && {
       writing: {
-        isPlanned,
+        isPlanned: usesPlanWrites,
         tables: new Set(steps.flatMap((step) => (step.kind === 'do' && step.data?.table) || [])),
       },
     }),
@@ -128,11 +129,11 @@ export function scenarioScript(
 
 /** Returns true if the events or the expectations need the data to be simulated, and not only the Regions. */
 function isAboutData({ events, expectations }: Scenario): boolean {
-  const isOfData = ({ action, config }: DoEvent) =>
+  const affectsData = ({ action, config }: DoEvent) =>
     ['write', 'delete', 'drop', 'split', 'recover'].includes(action) ||
     config.some(({ key }) => key === gcLifeKey);
   return (
-    events.some((event) => event.kind === 'do' && isOfData(event)) ||
+    events.some((event) => event.kind === 'do' && affectsData(event)) ||
     expectations.some(({ metric }) => writeMetrics.some(({ name }) => name === metric))
   );
 }
@@ -147,7 +148,7 @@ class EventResolver {
   private readonly failed = new Set<Node>();
   /** The failed nodes that do not respond at all, unlike those with a slow disk or behind a partition. */
   private readonly down = new Set<Node>();
-  private lacksBucket = false;
+  private isBucketDown = false;
   /** The names of the dropped tables. */
   private readonly dropped = new Set<string>();
 
@@ -157,7 +158,7 @@ class EventResolver {
      * The cluster with the settings and the version that the events so far have produced. It already has the nodes of
      * all targets.
      */
-    public settings: Description,
+    public currentCluster: Description,
     private readonly targets: ScenarioContext['targets'],
   ) {
     this.joined = new Set(start.nodes);
@@ -167,17 +168,17 @@ class EventResolver {
     if (event.kind === 'do') return this.operation(event);
     const { value: subject, at = event.place } = event.domains;
     if (event.kind === 'heal') return this.heal(subject, at);
-    const failure = failureStep(this.places, subject, event.how);
+    const failure = failureStep(this.currentLayout, subject, event.how);
     if (!failure.ok) return this.report('unknownName', at, failure.problem);
-    const { named, domains } = failure.result;
-    if (this.lacksBucket && domains.every(isBucket))
+    const { named: namedNodes, domains } = failure.result;
+    if (this.isBucketDown && domains.every(isBucket))
       this.report('overlap', at, message(messages.down, { subject }));
-    this.lacksBucket ||= domains.some(isBucket);
-    this.checkUp(named, subject, at);
-    for (const node of named) this.failed.add(node);
+    this.isBucketDown ||= domains.some(isBucket);
+    this.checkUp(namedNodes, subject, at);
+    for (const node of namedNodes) this.failed.add(node);
     // `silences` is true if the rest of the cluster receives nothing from the failed nodes.
     if (silences(failure.result) && event.how.kind !== 'partition')
-      for (const node of named) this.down.add(node);
+      for (const node of namedNodes) this.down.add(node);
     return failure.result;
   }
 
@@ -186,7 +187,7 @@ class EventResolver {
    * nodes.
    */
   nodesOf(text: string, at: Place): Node[] {
-    const { places: layout } = this;
+    const { currentLayout: layout } = this;
     const nodes: Node[] = [];
     for (const part of text.split(',').map((each) => each.trim())) {
       const node = layout.nodes.find(({ id, name }) => part === id || part === name);
@@ -207,8 +208,8 @@ class EventResolver {
   }
 
   /** The levels and the nodes so far, against which the names in an event are resolved. */
-  private get places(): Layout {
-    return { levels: this.settings.levels, nodes: [...this.joined] };
+  private get currentLayout(): Layout {
+    return { levels: this.currentCluster.levels, nodes: [...this.joined] };
   }
 
   private get members(): Node[] {
@@ -216,21 +217,21 @@ class EventResolver {
   }
 
   private namesBucket(part: string): boolean {
-    const found = resolveFailure(this.places, part);
+    const found = resolveFailure(this.currentLayout, part);
     return found.ok && found.result.some(isBucket);
   }
 
   private heal(subject: string, at: Place): Heal {
     const names = subject.split(',').map((part) => part.trim());
     const nodeNames = names.filter((part) => !this.namesBucket(part));
-    const hasBucket = nodeNames.length < names.length;
-    if (hasBucket && !this.lacksBucket)
+    const healsBucket = nodeNames.length < names.length;
+    if (healsBucket && !this.isBucketDown)
       this.report('notDown', at, message(messages.notDown, { subject: bucketPath }));
-    this.lacksBucket &&= !hasBucket;
+    this.isBucketDown &&= !healsBucket;
     const nodes = nodeNames.length === 0 ? [] : this.nodesOf(nodeNames.join(','), at);
     if (nodes.length > 0) for (const part of nodeNames) this.checkFailed(part, at);
     for (const set of [this.failed, this.down]) for (const node of nodes) set.delete(node);
-    return { kind: 'heal', atMs: 0, subject, nodes, hasBucket };
+    return { kind: 'heal', atMs: 0, subject, nodes, hasBucket: healsBucket };
   }
 
   /** Reports a `heal` of something that has not failed. */
@@ -259,7 +260,7 @@ class EventResolver {
     };
     const reportMissing = (key: string) =>
       this.report('incomplete', place, message(messages.needs, { action, key }));
-    const data = dataChangeOf(event, this.settings, this.dropped);
+    const data = dataChangeOf(event, this.currentCluster, this.dropped);
     if (data !== undefined) {
       if ('lacks' in data) return reportMissing(data.lacks);
       return 'problem' in data
@@ -285,7 +286,7 @@ class EventResolver {
 
   /** Returns a recovery of the stores among `named`. Other nodes of a domain are ignored. */
   private recover(base: Operation, named: readonly Node[], at: Place): Operation {
-    const nodes = this.settings.stores.flatMap(({ node }) => (named.includes(node) ? node : []));
+    const nodes = this.currentCluster.stores.flatMap(({ node }) => (named.includes(node) ? node : []));
     if (named.length > 0 && nodes.length === 0)
       this.report('unknownName', at, message(messages.noStore, { subject: base.subject }));
     if (nodes.every((node) => this.failed.has(node))) for (const node of nodes) this.scaledIn.add(node);
@@ -294,15 +295,15 @@ class EventResolver {
 
   private set(base: Operation, { config }: DoEvent): Operation {
     for (const { key, value, at } of config) {
-      const changed = withSetting(this.settings, key, value);
-      if (changed.ok) this.settings = changed.result;
+      const changed = withSetting(this.currentCluster, key, value);
+      if (changed.ok) this.currentCluster = changed.result;
       else this.report('badSetting', at, changed.problem);
     }
     const subject = config.map(({ key, value }) => `${key}: ${value}`).join(', ');
     return {
       ...base,
       subject,
-      settings: this.settings,
+      settings: this.currentCluster,
       limitsAll: config.some(({ key }) => storeLimitKey.test(key)),
     };
   }
@@ -313,7 +314,9 @@ class EventResolver {
     if (target === undefined) return undefined;
     const members = new Set(this.members);
     const targetIds = new Set(target.cluster.nodes.map(({ id }) => id));
-    const joins = this.settings.nodes.filter((node) => target.listed.has(node.id) && !members.has(node));
+    const joins = this.currentCluster.nodes.filter(
+      (node) => target.listed.has(node.id) && !members.has(node),
+    );
     const leaves = base.what === 'apply' ? [...members].filter(({ id }) => !targetIds.has(id)) : [];
     if (base.what === 'scaleOut' && joins.length === 0)
       return this.report('incomplete', at ?? place, message(messages.nothingNew, { file }));
@@ -329,14 +332,14 @@ class EventResolver {
       subject: file,
       joins,
       leaves,
-      nodes: base.what === 'apply' ? this.upgraded(target.cluster, remaining) : [],
+      nodes: base.what === 'apply' ? this.applyUpgrade(target.cluster, remaining) : [],
     };
   }
 
   /** Records the new version, and returns the nodes that must restart for it, in TiUP's order. */
-  private upgraded({ version, isVersionAssumed }: Description, nodes: readonly Node[]): Node[] {
-    if (isVersionAssumed || version === this.settings.version) return [];
-    this.settings = { ...this.settings, version };
+  private applyUpgrade({ version, isVersionAssumed }: Description, nodes: readonly Node[]): Node[] {
+    if (isVersionAssumed || version === this.currentCluster.version) return [];
+    this.currentCluster = { ...this.currentCluster, version };
     return ['tiflash', 'pd', 'tikv', 'tidb'].flatMap((role) => nodes.filter((node) => node.role === role));
   }
 }

@@ -21,7 +21,7 @@ type Setting = readonly [component: (typeof components)[number], key: string, va
 
 /** Another value than the default, of the key's type. */
 function otherValue(key: ConfigKey): Value | undefined {
-  const usual = key.fallback('v8.5.1');
+  const usual = key.defaultIn('v8.5.1');
   if (key.type === 'bool') return usual !== true;
   if (key.type === 'enum') return allowedWords(key, 'v8.5.1')?.find((word) => word !== usual);
   if (key.type === 'int') return Number(usual) + 1 || 1;

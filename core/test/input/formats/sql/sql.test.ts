@@ -103,7 +103,11 @@ describe('formats/sql', () => {
 
   it('handles 500,000 repeats of a quote, comment or bracket', () => {
     for (const text of ['"', '/* ', '`', "'\\", '(', 'a', '-', ' ']) {
-      const { isOurs } = readSql({ path: 'a.sql', text: text.repeat(500_000), start: 0 });
+      const { hasPlacementStatements: isOurs } = readSql({
+        path: 'a.sql',
+        text: text.repeat(500_000),
+        start: 0,
+      });
       assert.equal(isOurs, false);
     }
   });

@@ -26,11 +26,11 @@ const messages = {
 };
 
 /** Advises restoring PD's majority. Without it PD has no leader, so there are no timestamps, operators or changes. */
-export const adviseRestoringPdMajority: Adviser = ({ trouble, listNames: names }) => {
+export const adviseRestoringPdMajority: Adviser = ({ trouble, listNames }) => {
   const { pd, pdFailed } = trouble;
   if (pd === 'quorum') return [];
   if (pd === 'lost' && pdFailed.length > 0) {
-    const title = message(messages.pdMajority, { members: names(pdFailed) });
+    const title = message(messages.pdMajority, { members: listNames(pdFailed) });
     return [
       // `unless` is the warning that is shown with the step.
       { title, commands: [bringBack(pdFailed)], bringsBack: pdFailed, unless: message(messages.noChanges) },
@@ -40,17 +40,17 @@ export const adviseRestoringPdMajority: Adviser = ({ trouble, listNames: names }
 };
 
 /** Advises bringing back failed PD members while PD's majority is not lost. */
-export const adviseRestartingPdMembers: Adviser = ({ trouble, listNames: names }) => {
+export const adviseRestartingPdMembers: Adviser = ({ trouble, listNames }) => {
   const { pd, pdFailed } = trouble;
   if (pd === 'lost' || pdFailed.length === 0) return [];
-  const title = message(messages.pdSpare, { members: names(pdFailed) });
+  const title = message(messages.pdSpare, { members: listNames(pdFailed) });
   return [
     { title, commands: [bringBack(pdFailed)], bringsBack: pdFailed, unless: message(messages.otherPd) },
   ];
 };
 
 /** Advises bringing back unresponsive stores if some Regions have no quorum. Stores that restore a quorum come first. */
-export const adviseRestoringQuorums: Adviser = ({ trouble, listNames: names }) => {
+export const adviseRestoringQuorums: Adviser = ({ trouble, listNames }) => {
   if (trouble.noQuorumShare === 0) return [];
   const returnableStores = silentStores(trouble).flatMap(({ address, isRemoved }) =>
     isRemoved ? [] : address,
@@ -59,7 +59,7 @@ export const adviseRestoringQuorums: Adviser = ({ trouble, listNames: names }) =
   const neededForQuorum = returnableStores.filter((address) => !trouble.notForQuorum?.includes(address));
   const otherStores = returnableStores.filter((address) => !neededForQuorum.includes(address));
   const step = (title: Template, stores: readonly string[]) => ({
-    title: message(title, { stores: names(stores) }),
+    title: message(title, { stores: listNames(stores) }),
     commands: [bringBack(stores, forgottenStores(trouble))],
     bringsBack: stores,
   });
@@ -81,13 +81,13 @@ export const adviseRestoringQuorums: Adviser = ({ trouble, listNames: names }) =
  * Advises bringing back failed stores while every Region has a quorum. It skips a store that was scaled in by force
  * and so has lost its data (`isForgotten`), and a store whose copies PD has already rebuilt (`isEmptied`).
  */
-export const adviseRestartingStores: Adviser = ({ trouble, listNames: names }) => {
+export const adviseRestartingStores: Adviser = ({ trouble, listNames }) => {
   const returnableStores = failedStores(trouble).flatMap(({ address, isForgotten, isEmptied }) =>
     isForgotten === true || isEmptied === true ? [] : [address],
   );
   if (trouble.noQuorumShare > 0 || returnableStores.length === 0) return [];
   const step = { commands: [bringBack(returnableStores)], bringsBack: returnableStores };
-  const args = { stores: names(returnableStores) };
+  const args = { stores: listNames(returnableStores) };
   return trouble.missingCopyShare > 0
     ? [{ title: message(messages.copiesMissing, args), ...step, unless: message(messages.otherStores) }]
     : [{ title: message(messages.copiesRebuilt, args), ...step }];

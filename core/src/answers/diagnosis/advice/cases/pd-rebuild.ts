@@ -101,11 +101,11 @@ export const adviseRebuildingPd: Adviser = (context) => {
 };
 
 /** Returns the step with the commands for PD itself, without stopping and starting the other nodes. */
-function rebuildStep({ trouble, listNames: names }: AdviceContext): Advice {
+function rebuildStep({ trouble, listNames }: AdviceContext): Advice {
   const survivor = survivingPdMember(trouble);
   if (survivor !== undefined) {
     return {
-      title: message(messages.fromSurvivor, { members: names(trouble.pdFailed), survivor }),
+      title: message(messages.fromSurvivor, { members: listNames(trouble.pdFailed), survivor }),
       commands: [forceNewCluster(survivor), recoverPd('old-member'), restartPd([survivor])],
       unless: message(messages.fromSurvivorWarning, { survivor }),
     };

@@ -112,7 +112,7 @@ export const adviseRecovery: Adviser = (context) => {
  * only while most voters are up.
  */
 function lostSiteSteps(
-  { trouble, listNames: names }: AdviceContext,
+  { trouble, listNames }: AdviceContext,
   title: Template = messages.moveVoters,
 ): Advice[] {
   const { siteRules, isDrSiteLost } = trouble;
@@ -120,7 +120,7 @@ function lostSiteSteps(
     ...(siteRules === undefined ? [] : [saveBundles(siteRules.groups, siteRules.set)]),
     ...(isDrSiteLost ? [setPdSetting('replication-mode.replication-mode', 'majority')] : []),
   ];
-  const stores = names(silentStores(trouble).map(({ address }) => address));
+  const stores = listNames(silentStores(trouble).map(({ address }) => address));
   return commands.length === 0
     ? []
     : [{ title: message(title, { stores }), commands, unless: message(messages.policies) }];
@@ -130,28 +130,28 @@ function lostSiteSteps(
  * Returns the steps that replace dead nodes. The steps first remove the dead nodes by force, so that the scale-out
  * does not fail on a dead machine. After the recovery, PD no longer needs the dead stores.
  */
-function replacementSteps({ trouble, listNames: names }: AdviceContext): Advice[] {
+function replacementSteps({ trouble, listNames }: AdviceContext): Advice[] {
   const isPdRebuilt = trouble.pd === 'lost';
   const dead = trouble.deadNodes.filter(({ role }) => !isPdRebuilt || role !== 'pd');
   const members = isPdRebuilt ? droppedPdMembers(trouble) : [];
-  const unless = dead.length === 0 ? {} : { unless: message(messages.skipLiveNodes) };
+  const warningField = dead.length === 0 ? {} : { unless: message(messages.skipLiveNodes) };
   if (trouble.platform === 'tiup') {
     const nodes = idsOf([...members, ...dead]);
     const commands = [...actionIfAny(dead, dropNodes), addNodes('tikv', 'replacements.yaml')];
     return nodes.length === 0
       ? []
-      : [{ title: message(messages.replaceNodes, { nodes: names(nodes) }), commands, ...unless }];
+      : [{ title: message(messages.replaceNodes, { nodes: listNames(nodes) }), commands, ...warningField }];
   }
   // Leave out the PD Pods. A Pod that is still a member of PD cannot rejoin without data, and TiDB Operator's
   // failover replaces that Pod.
   const pods = dead.filter(({ role }) => role !== 'pd');
-  const title = message(messages.newPods, { nodes: names(idsOf(pods)) });
+  const title = message(messages.newPods, { nodes: listNames(idsOf(pods)) });
   return [
     ...(members.length > 0 && survivingPdMember(trouble) === undefined
       ? [{ title: message(messages.morePd), commands: [addNodes('pd')] }]
       : []),
     ...(pods.length === 0 || trouble.operator === 'v2'
       ? []
-      : [{ title, commands: [recreatePodsEmpty(pods)], ...unless }]),
+      : [{ title, commands: [recreatePodsEmpty(pods)], ...warningField }]),
   ];
 }

@@ -19,20 +19,20 @@ interface Remedy {
   readonly title: Template;
   readonly commands: (obstacle: TroubleObstacle, trouble: ClusterTrouble) => readonly Command[];
   /** The warning that is shown with the step: when to skip it, or what not to do. */
-  readonly unless: Template;
+  readonly warning: Template;
 }
 
 /** Returns an adviser that gives one step per obstacle, in the obstacles' order. It skips those without a remedy here. */
 function adviserFor(...remedyList: readonly Remedy[]): Adviser {
-  return ({ trouble, listNames: names }) =>
+  return ({ trouble, listNames }) =>
     trouble.obstacles.flatMap((obstacle) => {
       const remedy = remedyList.find(({ reason }) => reason === obstacle.reason);
       if (remedy === undefined) return [];
       const { stores, setting = '' } = obstacle;
       return {
-        title: message(remedy.title, { stores: names(stores), setting, name: setting }),
+        title: message(remedy.title, { stores: listNames(stores), setting, name: setting }),
         commands: remedy.commands(obstacle, trouble),
-        unless: message(remedy.unless),
+        unless: message(remedy.warning),
       };
     });
 }
@@ -45,7 +45,7 @@ export const adviseOnPartialFailures = adviserFor(
       'Repair the network. Until then, use only TiDB servers that reach all stores and the PD leader.',
     ),
     commands: () => [pdCommand('member leader show')],
-    unless: tr('Do not stop stores on both sides, or Regions lose their quorum.'),
+    warning: tr('Do not stop stores on both sides, or Regions lose their quorum.'),
   },
   {
     reason: 'hanging',
@@ -53,13 +53,13 @@ export const adviseOnPartialFailures = adviserFor(
       'Kill the hanging process of {stores}, or power off its machine. That wakes the Regions that still hibernate.',
     ),
     commands: () => [],
-    unless: tr('Evicting leaders does not work on a hanging store.'),
+    warning: tr('Evicting leaders does not work on a hanging store.'),
   },
   {
     reason: 'slow-leaders',
     title: tr('Evict the leaders from {stores}, then replace the slow disks one at a time.'),
     commands: ({ stores }) => stores.map((address) => evictLeaders({ address })),
-    unless: tr('Do not stop two of them at once.'),
+    warning: tr('Do not stop two of them at once.'),
   },
 );
 
@@ -70,31 +70,31 @@ const settingRemedies: readonly Remedy[] = [
     reason: 'halted',
     title: tr('Turn off halt-scheduling, so that PD can repair.'),
     commands: () => [setPdSetting('schedule.halt-scheduling', 'false')],
-    unless: skipIfIntended,
+    warning: skipIfIntended,
   },
   {
     reason: 'low-space-ratio',
     title: tr('Set low-space-ratio back to its default, so that {stores} can take more copies.'),
     commands: () => [setPdSetting('schedule.low-space-ratio', '0.8')],
-    unless: tr('Skip this if the rest of the disk is needed for something else.'),
+    warning: tr('Skip this if the rest of the disk is needed for something else.'),
   },
   {
     reason: 'rules-off',
     title: tr('Enable placement rules, so that PD places copies on TiFlash.'),
     commands: () => [setPdSetting('replication.enable-placement-rules', 'true')],
-    unless: skipIfIntended,
+    warning: skipIfIntended,
   },
   {
     reason: 'merge-within-tables',
     title: tr('Let PD merge Regions across tables, so that the empty Regions of dropped tables go away.'),
     commands: () => [setPdSetting('schedule.enable-cross-table-merge', 'true')],
-    unless: skipIfIntended,
+    warning: skipIfIntended,
   },
   {
     reason: 'limit-zero',
     title: tr('Set {setting} back to its default. At 0, PD does none of this work.'),
     commands: ({ setting = '' }, { version }) => backToDefault(setting, version),
-    unless: skipIfIntended,
+    warning: skipIfIntended,
   },
 ];
 
@@ -104,19 +104,19 @@ const adviseOnSchedulers = adviserFor(
     reason: 'leaders-held',
     title: tr('Remove {stores} from {name}. A restart or maintenance left it there.'),
     commands: ({ setting = '' }) => [removeScheduler(setting)],
-    unless: tr('Skip this while the store is being restarted, upgraded or emptied.'),
+    warning: tr('Skip this while the store is being restarted, upgraded or emptied.'),
   },
   {
     reason: 'scheduler-off',
     title: tr('Start {name} again. No other scheduler does its work.'),
     commands: ({ setting = '' }) => [addScheduler(setting)],
-    unless: tr('Skip this while a backup, a restore or maintenance needs it off.'),
+    warning: tr('Skip this while a backup, a restore or maintenance needs it off.'),
   },
   {
     reason: 'weight-zero',
     title: tr('Give {stores} a weight above 0, so that PD balances to it.'),
     commands: ({ setting = '' }) => [setStoreWeight(setting)],
-    unless: tr('Skip this if it is kept empty on purpose.'),
+    warning: tr('Skip this if it is kept empty on purpose.'),
   },
 );
 
@@ -127,7 +127,7 @@ const adviseOnSchedulers = adviserFor(
 export const adviseOnPdSettings: Adviser = (context) =>
   context.trouble.pd === 'lost'
     ? []
-    : [...settingRemedies.flatMap((one) => adviserFor(one)(context)), ...adviseOnSchedulers(context)];
+    : [...settingRemedies.flatMap((remedy) => adviserFor(remedy)(context)), ...adviseOnSchedulers(context)];
 
 /** Returns the command that resets a limit of 0, if its default is known. Source: `config.go` of tikv/pd, since v4.0. */
 function backToDefault(setting: string, version: string): Command[] {
@@ -149,7 +149,7 @@ export const adviseOnSlowStores = adviserFor({
     'Check the slow disk of {stores}. PD moves the leaders back once slow_score has been 1 for a while.',
   ),
   commands: () => [pdCommand('store')],
-  unless: tr('Do not remove evict-slow-store-scheduler, or queries wait for the slow disk.'),
+  warning: tr('Do not remove evict-slow-store-scheduler, or queries wait for the slow disk.'),
 });
 
 const largestTables =
@@ -165,7 +165,7 @@ export const adviseOnFullDisks = adviserFor({
     mysqlCommand(tidbAddress, largestTables),
     mysqlCommand(tidbAddress, `DROP TABLE \${DATABASE}.\${TABLE}`),
   ],
-  unless: tr(
+  warning: tr(
     'Do not delete data files or space_placeholder_file. GC frees the space after tidb_gc_life_time.',
   ),
 });
@@ -175,5 +175,5 @@ export const adviseOnPendingFailover = adviserFor({
   reason: 'failover-room',
   title: tr('Add a Kubernetes Node with room. TiDB Operator’s failover Pods for {stores} are Pending.'),
   commands: (_, trouble) => [showNodes(trouble)],
-  unless: tr('Do not delete the volumes of the failed Pods while their Nodes can return.'),
+  warning: tr('Do not delete the volumes of the failed Pods while their Nodes can return.'),
 });

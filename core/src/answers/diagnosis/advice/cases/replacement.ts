@@ -31,10 +31,10 @@ const messages = {
  * votes for a majority. Stores leave last, because PD refuses to have fewer than `max-replicas` stores (`RemoveStore`
  * of tikv/pd).
  */
-export const adviseReplacingNodes: Adviser = ({ trouble, listNames: names }) => {
-  const { pd, pdFailed, noQuorumShare: noQuorum, obstacles, deadNodes, platform } = trouble;
+export const adviseReplacingNodes: Adviser = ({ trouble, listNames }) => {
+  const { pd, pdFailed, noQuorumShare, obstacles, deadNodes, platform } = trouble;
   const failed = failedStores(trouble);
-  if (platform !== 'tiup' || pd !== 'quorum' || noQuorum > 0 || pdFailed.length + failed.length === 0)
+  if (platform !== 'tiup' || pd !== 'quorum' || noQuorumShare > 0 || pdFailed.length + failed.length === 0)
     return [];
   const otherAdviceAddsStore = addsStore(obstacles);
   // A store is *forgotten* if TiUP has removed it by force but PD still lists it. It is *emptied* if PD has rebuilt all
@@ -49,7 +49,7 @@ export const adviseReplacingNodes: Adviser = ({ trouble, listNames: names }) => 
     pdFailed.length + storesToReplace.length === 0 ? [] : deadNodes.filter((node) => !isStore(node));
   const needsScaleOut = serversToReplace.length > 0 || (storesToReplace.length > 0 && !otherAdviceAddsStore);
   const addresses = (stores: readonly TroubledStore[]) => stores.map(({ address }) => address);
-  const removalSteps = (stores: readonly TroubledStore[], title: Template, unless: Template): Advice[] => {
+  const removalSteps = (stores: readonly TroubledStore[], title: Template, warning: Template): Advice[] => {
     const storesKnownToTiup = stores.flatMap(({ address, isForgotten }) =>
       isForgotten ? [] : { id: address, role: 'tikv' as const },
     );
@@ -59,12 +59,21 @@ export const adviseReplacingNodes: Adviser = ({ trouble, listNames: names }) => 
     ];
     return stores.length === 0
       ? []
-      : [{ title: message(title, { nodes: names(addresses(stores)) }), commands, unless: message(unless) }];
+      : [
+          {
+            title: message(title, { nodes: listNames(addresses(stores)) }),
+            commands,
+            unless: message(warning),
+          },
+        ];
   };
   const addressesToPrune = addresses(failed.filter(({ isForgotten }) => !isForgotten));
   const scaleOutStep: Advice = {
     title: message(messages.replace, {
-      nodes: names([...idsOf(serversToReplace), ...(otherAdviceAddsStore ? [] : addresses(storesToReplace))]),
+      nodes: listNames([
+        ...idsOf(serversToReplace),
+        ...(otherAdviceAddsStore ? [] : addresses(storesToReplace)),
+      ]),
     }),
     commands: [...actionIfAny(serversToReplace, dropNodes), addNodes('tikv', 'replacements.yaml')],
     unless: message(addressesToPrune.length === 0 ? messages.deletesData : messages.endsWithError),
@@ -80,7 +89,9 @@ export const adviseReplacingNodes: Adviser = ({ trouble, listNames: names }) => 
     ),
     ...(addressesToPrune.length === 0
       ? []
-      : [{ title: message(messages.prune, { nodes: names(addressesToPrune) }), commands: [prune(true)] }]),
+      : [
+          { title: message(messages.prune, { nodes: listNames(addressesToPrune) }), commands: [prune(true)] },
+        ]),
   ];
   // `wideDomains` lists the zones or racks that have failed as a whole. They nearly always come back, so the steps
   // are then marked as only a fallback.

@@ -91,17 +91,17 @@ function lostStores(trouble: ClusterTrouble): StoreName[] {
 
 /** Fills in a step's title with the lost stores and a sentence on the lost data. */
 function titleOf(
-  { trouble, listNames: names }: AdviceContext,
+  { trouble, listNames }: AdviceContext,
   title: Template,
-  withoutCopies: Template,
+  lossIfNoCopyLeft: Template,
 ): Message {
   const loss =
     trouble.noCopyShare > 0
-      ? withoutCopies
+      ? lossIfNoCopyLeft
       : trouble.isDrSiteLost
         ? messages.lossUnderDrAutoSync
         : messages.lastWrites;
-  const stores = names(silentStores(trouble).map(({ address }) => address));
+  const stores = listNames(silentStores(trouble).map(({ address }) => address));
   return message(title, { stores, loss: message(loss) });
 }
 

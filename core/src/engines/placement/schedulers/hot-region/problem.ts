@@ -25,7 +25,7 @@ export interface Problem {
   /** The hot peers that may be moved, by store id. */
   readonly movable: ReadonlyMap<number, readonly HotPeer[]>;
   /** The load of each store's tenth-hottest peer in each dimension. A store with fewer hot peers has no entry. */
-  readonly tenth: ReadonlyMap<number, Loads>;
+  readonly tenthHottestLoads: ReadonlyMap<number, Loads>;
   /** The granularity of comparisons: loads within one step count as equal. */
   readonly step: { readonly loads: Loads; readonly hotPeers: number };
   /**
@@ -35,7 +35,7 @@ export interface Problem {
   readonly searchesReverts: boolean;
 }
 
-export type ProblemParts = Omit<Problem, 'movable' | 'tenth' | 'step'> & {
+export type ProblemParts = Omit<Problem, 'movable' | 'tenthHottestLoads' | 'step'> & {
   /** Regions that have a move pending. */
   readonly pendingRegions: ReadonlySet<number>;
   readonly nowMs?: number;
@@ -54,7 +54,7 @@ export function problemOf({ pendingRegions, nowMs, ...parts }: ProblemParts): Pr
   return {
     ...parts,
     movable: new Map(hotStores.map((detail) => [detail.store.id, hottest(detail).filter(mayMove)])),
-    tenth: new Map(
+    tenthHottestLoads: new Map(
       hotStores
         .filter(({ peers }) => peers.length >= tenthRank)
         .map(({ store, peers }) => [store.id, tenthOf(peers, priorities)]),

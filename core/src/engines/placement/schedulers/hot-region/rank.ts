@@ -115,7 +115,8 @@ function scoreOf(problem: Problem, solution: Solution, dimension: Dimension, rat
     return moved >= Math.min(minToEven, -minRate) && moved <= maxToEven ? 0 : -2;
   }
   const fuller = isTargetFuller ? solution.target : solution.source;
-  const tenthHottestLoad = problem.tenth.get(fuller.store.id)?.[dimension] ?? Number.POSITIVE_INFINITY;
+  const tenthHottestLoad =
+    problem.tenthHottestLoads.get(fuller.store.id)?.[dimension] ?? Number.POSITIVE_INFINITY;
   const bounds = boundsOf({
     high,
     low,

@@ -3,7 +3,7 @@
 import type { Described } from '../../../../base/findings/described';
 import { tr } from '../../../../base/messages/message';
 
-export const ruleDescribed: readonly Described[] = [
+export const placementRuleCodes: readonly Described[] = [
   {
     code: 'placement-rules/unknown-key',
     severity: 'warning',

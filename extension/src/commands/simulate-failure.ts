@@ -1,11 +1,11 @@
 import { type Uri, workspace } from 'vscode';
 import type { MenuAnswer, MenuParams } from '../../../server/src/protocol/failure-menu';
-import { runFromArguments } from '../../../server/src/protocol/read-failure';
+import { parseSimulationArguments } from '../../../server/src/protocol/read-failure';
 import { domainsRequest } from '../../../server/src/protocol/requests';
 import { runWith } from '../../webview/drawing/down';
 import { type SimulationServices, simulate } from '../simulate';
-import { pickFailure } from './pickFailure';
-import { runScenario, showNothingToSimulate } from './runScenario';
+import { pickFailure } from './pick-failure';
+import { runScenario, showNothingToSimulate } from './run-scenario';
 
 /**
  * Runs *Simulate Failure…*. It adds a part, such as a zone or a machine, to what is down in the displayed simulation.
@@ -18,7 +18,7 @@ export async function simulateFailure(
   fail?: unknown,
   cluster?: unknown,
 ): Promise<void> {
-  const requestedFailure = runFromArguments(fail, cluster);
+  const requestedFailure = parseSimulationArguments(fail, cluster);
   const displayedFailure = services.outcomes.extendableFailureOf(uri);
   if (requestedFailure !== undefined && displayedFailure === undefined)
     return simulate(services, uri, requestedFailure);

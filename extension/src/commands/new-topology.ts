@@ -25,7 +25,7 @@ import { detect } from '../detect';
 import { detectIn } from '../detect-in';
 import { uriArgument } from '../documents';
 import { createFile, exists, folderOf } from '../new-files';
-import { offerFirstCluster } from './errorMessages';
+import { offerFirstCluster } from './error-messages';
 import { pickChoice } from './pick';
 
 /** The target of the new files: a folder and, optionally, an empty document that becomes the topology. */

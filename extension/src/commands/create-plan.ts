@@ -1,7 +1,7 @@
 import { l10n, Range, Uri, WorkspaceEdit, window, workspace } from 'vscode';
 import { type NewPlanAnswer, newPlanRequest } from '../../../server/src/protocol/requests';
 import type { Session } from '../client';
-import { showNotWritten } from './errorMessages';
+import { showNotWritten } from './error-messages';
 
 /** Opens the plan of a topology, and first creates the plan if it is missing. */
 export async function createPlan(session: Session, uri: Uri): Promise<void> {

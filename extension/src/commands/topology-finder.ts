@@ -5,7 +5,7 @@ import { workspaceClusters } from '../cluster-view/workspace-clusters';
 import type { Detected } from '../detect';
 import { detectIn } from '../detect-in';
 import { isSupportedDocument, reopen, uriArgument } from '../documents';
-import { offerFirstCluster } from './errorMessages';
+import { offerFirstCluster } from './error-messages';
 import { escapeIcons } from './pick';
 
 /** How long the status bar shows the name of an automatically chosen topology. */
@@ -88,10 +88,10 @@ export class TopologyFinder implements Disposable {
   }
 
   /**
-   * Asks the user for a cluster. `orphan` is the current file, if it belongs to no topology. If there is no such file
+   * Asks the user for a cluster. `unmatchedFile` is the current file, if it belongs to no topology. If there is no such file
    * and only one topology exists, returns that topology without asking.
    */
-  private async ask(orphan?: TextDocument): Promise<Uri | undefined> {
+  private async ask(unmatchedFile?: TextDocument): Promise<Uri | undefined> {
     const progress = { location: ProgressLocation.Window, title: l10n.t('Looking for clusters…') };
     const clusters = await window.withProgress(progress, () => workspaceClusters(this.session));
     const items = [...new Set(clusters.map(({ uri }) => uri))].map((file) => {
@@ -108,11 +108,11 @@ export class TopologyFinder implements Disposable {
         l10n.t('This workspace has no TiDB cluster. Open its topology, or begin one.'),
       );
     const placeHolder =
-      orphan === undefined
+      unmatchedFile === undefined
         ? l10n.t('Which cluster?')
-        : l10n.t('{0} belongs to no topology. Which cluster?', workspace.asRelativePath(orphan.uri));
+        : l10n.t('{0} belongs to no topology. Which cluster?', workspace.asRelativePath(unmatchedFile.uri));
     const picked =
-      items.length === 1 && orphan === undefined
+      items.length === 1 && unmatchedFile === undefined
         ? items[0]
         : await window.showQuickPick(items, { placeHolder, matchOnDescription: true });
     if (picked !== undefined) await window.showTextDocument(picked.uri, { preview: false });

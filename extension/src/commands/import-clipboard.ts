@@ -60,15 +60,15 @@ async function createCluster(newFiles: readonly NewFile[], name = ''): Promise<U
   const files = hasOwnFolder
     ? newFiles.map((file) => ({ ...file, name: `${name}/${file.name}` }))
     : await withFreePaths(newFiles, isTaken);
-  let firstFileUri: Uri | undefined;
+  let mainFileUri: Uri | undefined;
   // Create the main file last, so that its neighbours already exist and it ends up as the active editor.
   for (const file of [...files].reverse()) {
     const document = await createFile(file, folder);
     if (document.isUntitled || file.name.endsWith('.yaml'))
       await window.showTextDocument(document, { preview: false });
-    firstFileUri = document.uri;
+    mainFileUri = document.uri;
   }
-  return firstFileUri;
+  return mainFileUri;
 }
 
 /**

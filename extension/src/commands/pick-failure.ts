@@ -10,7 +10,7 @@ import {
   type FailurePart,
   kindsFor,
 } from '../../../server/src/protocol/failure-menu';
-import { runFromArguments } from '../../../server/src/protocol/read-failure';
+import { parseSimulationArguments } from '../../../server/src/protocol/read-failure';
 import type { Shown } from '../../../server/src/protocol/requests';
 import { downIn, isDown, type Part, runWith } from '../../webview/drawing/down';
 import { escapeIcons } from './pick';
@@ -60,7 +60,7 @@ export async function pickFailure(
     return fail.length === 0 ? 'nothing' : { ...displayedRun, fail };
   }
   if (pickedRow?.leadsTo === undefined) {
-    const added = runFromArguments(pickedRow?.part?.path ?? pickedRow?.typed, cluster);
+    const added = parseSimulationArguments(pickedRow?.part?.path ?? pickedRow?.typed, cluster);
     return added && runWith(menu, displayedRun, added);
   }
   if (pickedRow.leadsTo === 'scenarios') return 'scenarios';
@@ -73,7 +73,7 @@ export async function pickFailure(
     placeHolder: words.how,
   });
   const paths = failed.map(({ path }) => path);
-  return kind && runFromArguments(paths, cluster, kind.how);
+  return kind && parseSimulationArguments(paths, cluster, kind.how);
 }
 
 /** Returns a row for each part, with a heading wherever a new group begins. */

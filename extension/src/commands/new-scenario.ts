@@ -1,7 +1,7 @@
 import { l10n, Uri, WorkspaceEdit, window, workspace } from 'vscode';
 import { type NewScenarioAnswer, newScenarioRequest } from '../../../server/src/protocol/requests';
 import type { Session } from '../client';
-import { showNotWritten } from './errorMessages';
+import { showNotWritten } from './error-messages';
 
 /** Runs *New Scenario…*, which fills an empty scenario file or creates one beside a topology. It never overwrites a file. */
 export async function newScenario(session: Session, uri: Uri): Promise<void> {
