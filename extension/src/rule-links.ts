@@ -29,3 +29,10 @@ export function toCommandLinks(markdown: string): string {
     return `](command:${commands.explainRule}?${args})`;
   });
 }
+
+/** Returns one list entry for each rule, in the order of the rules' first findings and with their messages. */
+export function ruleChoices(findings: readonly (readonly [code: string, message: string])[]) {
+  const messageByCode = new Map<string, string>();
+  for (const [code, message] of findings) if (!messageByCode.has(code)) messageByCode.set(code, message);
+  return [...messageByCode].map(([label, detail]) => ({ label, detail }));
+}

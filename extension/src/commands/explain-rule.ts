@@ -16,7 +16,7 @@ import {
   explainRequest,
 } from '../../../server/src/protocol/requests';
 import type { Session } from '../client';
-import { ruleCode, rulePagePath, rulePageScheme } from '../rule-links';
+import { ruleChoices, ruleCode, rulePagePath, rulePageScheme } from '../rule-links';
 
 /** Registers the provider that fetches the rule pages from the server as virtual documents. */
 export function registerRulePages(session: Session): Disposable {
@@ -52,11 +52,7 @@ async function pickCode(): Promise<string | undefined> {
     activeDiagnostics.length > 0
       ? activeDiagnostics
       : languages.getDiagnostics().flatMap(([, fileDiagnostics]) => fileDiagnostics.filter(isFromRegionwise));
-  // A Map keeps the last value of a key, so the list is reversed to keep the first finding of each code.
-  const firstByCode = new Map(
-    diagnostics.map((diagnostic) => [codeOf(diagnostic), diagnostic] as const).reverse(),
-  );
-  const items = [...firstByCode].reverse().map(([label, { message }]) => ({ label, detail: message }));
+  const items = ruleChoices(diagnostics.map((diagnostic) => [codeOf(diagnostic), diagnostic.message]));
   if (items.length === 0)
     return window.showInputBox({
       prompt: l10n.t('The open files have no findings. Type the code of a rule.'),
