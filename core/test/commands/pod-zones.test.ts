@@ -73,7 +73,7 @@ describe('the zones of Pods', () => {
       );
     });
 
-  const assumed = /zones in turn/;
+  const assumed = /zones round-robin/;
 
   it('says that the order is assumed only if it is', () => {
     const said = [sites, sites + hosts('aa'), hosts('aabbcc')].map((plan) => {

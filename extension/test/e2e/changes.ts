@@ -37,7 +37,7 @@ export async function changes(workbench: Workbench, editor: Editor, tally: Tally
   });
 
   await tally.step(
-    'a step leads to its line, a field names the cluster, and boxes can be ticked',
+    'a step links to its line, the typed cluster name appears in the commands, and boxes can be ticked',
     async () => {
       await workbench.followLink(workbench.webview().getByRole('button', { name: 'shop.yaml:24' }), 24);
       await workbench.webview().getByLabel('Cluster name').fill('shop');
@@ -51,7 +51,7 @@ export async function changes(workbench: Workbench, editor: Editor, tally: Tally
     },
   );
 
-  await tally.step('the ticks outlast a reload, and go into the Markdown', async () => {
+  await tally.step('ticked boxes survive a reload and appear in the Markdown', async () => {
     await workbench.runCommand('File: Focus on Files Explorer');
     await workbench.reload();
     await workbench.webview().getByRole('checkbox', { checked: true }).waitFor();
@@ -67,7 +67,7 @@ export async function changes(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.screenshot('change-markdown');
   });
 
-  await tally.step('the command offers the deployed versions, and shows a refusal', async () => {
+  await tally.step('Compare with the Deployed Version offers HEAD and shows a refusal', async () => {
     copy('two-zones.yaml', 'shop.yaml');
     await workbench.focusEditor();
     await workbench.runCommand('View: Revert and Close Editor');

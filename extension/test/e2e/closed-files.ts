@@ -27,7 +27,7 @@ export async function closedFiles(workbench: Workbench, editor: Editor, tally: T
     );
   };
 
-  await tally.step('the lens follows a dump outside the workspace that cannot be read', async () => {
+  await tally.step('the lens reports an unreadable dump outside the workspace', async () => {
     cpSync('samples/three-zones/topology.yaml', join(folder, 'far.yaml'));
     writeFileSync(plan, encoded('GBK'));
     await workbench.closeAll();

@@ -9,27 +9,30 @@ export async function clusterView(workbench: Workbench, editor: Editor, tally: T
   const { page } = workbench;
   const row = (words: RegExp) => page.locator('.sidebar .monaco-list-row', { hasText: words }).first();
 
-  await tally.step('the side bar judges a closed file, marks what is down, and fails a machine', async () => {
-    await workbench.closeAll();
-    writeFileSync(
-      join(editor.workspace, '../inherited/shop/second.scenario.yaml'),
-      'topology: topology.yaml\nevents: [{ at: 0 s, fail: machine=10.8.2.2 }]\n',
-    );
-    await workbench.clickUntil(
-      page.locator('.activitybar').getByRole('tab', { name: 'Regionwise' }),
-      row(/^10\.8\.2\.1\s*down/),
-    );
-    await row(/^shop\s*\w.* · v8\.5\.0/).waitFor();
-    const machine = row(/^10\.8\.3\.1/);
-    await row(/^10\.8\.2\.2\s*do not take down/).waitFor();
-    await workbench.repeatUntil(
-      async () => {
-        await machine.hover();
-        await machine.getByRole('button', { name: 'Fail' }).click();
-      },
-      row(/^10\.8\.3\.1\s*Simulated: down/),
-    );
-  });
+  await tally.step(
+    'the side bar shows a closed file’s verdict and down nodes, and fails a machine',
+    async () => {
+      await workbench.closeAll();
+      writeFileSync(
+        join(editor.workspace, '../inherited/shop/second.scenario.yaml'),
+        'topology: topology.yaml\nevents: [{ at: 0 s, fail: machine=10.8.2.2 }]\n',
+      );
+      await workbench.clickUntil(
+        page.locator('.activitybar').getByRole('tab', { name: 'Regionwise' }),
+        row(/^10\.8\.2\.1\s*down/),
+      );
+      await row(/^shop\s*\w.* · v8\.5\.0/).waitFor();
+      const machine = row(/^10\.8\.3\.1/);
+      await row(/^10\.8\.2\.2\s*do not take down/).waitFor();
+      await workbench.repeatUntil(
+        async () => {
+          await machine.hover();
+          await machine.getByRole('button', { name: 'Fail' }).click();
+        },
+        row(/^10\.8\.3\.1\s*Simulated: down/),
+      );
+    },
+  );
 
   await tally.step('the side bar says how many scenarios fail', async () => {
     await row(/^Scenarios\s*1 of 1 fails/).waitFor();

@@ -34,7 +34,7 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
     assert.deepEqual(readdirSync(folder), []);
   });
 
-  await tally.step('the answers are changed beside the designs: prices, and TiFlash', async () => {
+  await tally.step('the designs update when prices and TiFlash data are added', async () => {
     await field('Data in TiFlash').fill('5 TB');
     await workbench.webview().getByText('Enter at most 2 TB.').waitFor();
     await workbench.screenshot('design-5-refused');
@@ -58,7 +58,7 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
   });
 
   await tally.step(
-    'a plan without a topology has the cost of its objective, and overwrites nothing',
+    'a plan without a topology shows the cost of its objective, and Design overwrites no file',
     async () => {
       const before = read('topology.yaml');
       writeFileSync(

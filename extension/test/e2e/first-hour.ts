@@ -9,7 +9,7 @@ import type { Workbench } from './workbench';
 export async function testFirstHour(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const createdTopologyPath = join(editor.workspace, 'topology.yaml');
 
-  await tally.step('an empty topology.yaml invites to begin one', async () => {
+  await tally.step('an empty topology file offers a template', async () => {
     // Create both files first, because Quick Open caches the file list.
     writeFileSync(join(editor.workspace, 'tidb-topology.yaml'), '');
     writeFileSync(join(editor.workspace, 'dm-topology.yaml'), 'master_servers:\n  - host: 10.0.0.1\n');
@@ -27,7 +27,7 @@ export async function testFirstHour(workbench: Workbench, editor: Editor, tally:
     await workbench.closeAll();
   });
 
-  await tally.step('who knows the number of machines gets a topology and its plan', async () => {
+  await tally.step('a known number of machines gives a topology and its plan', async () => {
     await workbench.runCommand('Regionwise: New Topology…');
     await workbench.pick('Machines, with TiUP', () => workbench.screenshot('begin-where'));
     await workbench.pick('I know the number of machines');
@@ -54,7 +54,7 @@ export async function testFirstHour(workbench: Workbench, editor: Editor, tally:
     await workbench.closePanel();
   });
 
-  await tally.step('a file that only looks like a topology is said to be none', async () => {
+  await tally.step('a DM topology is reported as not being a TiDB topology', async () => {
     await workbench.openFile('dm-topology.yaml');
     assert.match(await workbench.languageStatus(), /Not read as a topology.*Data Migration/s);
     await workbench.screenshot('begin-not-read');

@@ -30,28 +30,31 @@ export async function firstMinute(workbench: Workbench, editor: Editor, tally: T
     await workbench.lenses(/Disk.*of\s2\sTB/);
   });
 
-  await tally.step('its overview has the verdict, and a zone’s failure a firm answer', async () => {
-    await workbench.runCommand('Regionwise: Show Report');
-    const report = workbench.webview();
-    await report.locator('.panel.open .verdict', { hasText: /✓\sSurvives/ }).waitFor();
-    await workbench.screenshot('first-overview');
-    const frame = await (await report.locator('main').elementHandle())?.ownerFrame();
-    assert.ok(frame);
-    assert.deepEqual(await audit(frame, everyRule), []);
-    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await workbench.clickUntil(
-      report.getByRole('button', { name: 'Copy the purchase request' }),
-      report.getByRole('button', { name: 'Copied' }),
-    );
-    assert.match(
-      await page.evaluate(() => navigator.clipboard.readText()),
-      /^# Purchase request: sample\n\n/,
-    );
-    await workbench.clickUntil(
-      report.locator('.panel.open').getByRole('button', { name: /^Fail .*z3$/, pressed: false }),
-      report.locator('.simulation .verdict', { hasText: /✓.*z3/ }).first(),
-    );
-    await workbench.save();
-    await workbench.closeAll();
-  });
+  await tally.step(
+    'the sample’s report shows the verdict and a definite result for a zone failure',
+    async () => {
+      await workbench.runCommand('Regionwise: Show Report');
+      const report = workbench.webview();
+      await report.locator('.panel.open .verdict', { hasText: /✓\sSurvives/ }).waitFor();
+      await workbench.screenshot('first-overview');
+      const frame = await (await report.locator('main').elementHandle())?.ownerFrame();
+      assert.ok(frame);
+      assert.deepEqual(await audit(frame, everyRule), []);
+      await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+      await workbench.clickUntil(
+        report.getByRole('button', { name: 'Copy the purchase request' }),
+        report.getByRole('button', { name: 'Copied' }),
+      );
+      assert.match(
+        await page.evaluate(() => navigator.clipboard.readText()),
+        /^# Purchase request: sample\n\n/,
+      );
+      await workbench.clickUntil(
+        report.locator('.panel.open').getByRole('button', { name: /^Fail .*z3$/, pressed: false }),
+        report.locator('.simulation .verdict', { hasText: /✓.*z3/ }).first(),
+      );
+      await workbench.save();
+      await workbench.closeAll();
+    },
+  );
 }

@@ -22,7 +22,7 @@ export async function following(workbench: Workbench, editor: Editor, tally: Tal
     await waitForReportText('sets no goal').finally(() => writeFileSync(path, plan));
   });
 
-  await tally.step('the report turns to the cluster of the active file, with all its findings', async () => {
+  await tally.step('the report switches to the active file’s cluster, with all its findings', async () => {
     await workbench.closeAll();
     await workbench.openFile('policies/topology.yaml');
     await workbench.runCommand('Regionwise: Show Report');
@@ -33,7 +33,7 @@ export async function following(workbench: Workbench, editor: Editor, tally: Tal
     assert.equal(await workbench.page.locator('.tab', { hasText: /report/ }).count(), 1);
   });
 
-  await tally.step('a broken plan fades the report and names its line, and the tab stays', async () => {
+  await tally.step('a broken plan dims the report, which names the line and keeps its tab', async () => {
     const capacity = report.getByRole('tab', { name: 'Capacity' });
     await workbench.clickUntil(capacity, capacity.and(report.locator('[aria-selected=true]')));
     // Mark the body, to check below that the page is updated in place and not reloaded.

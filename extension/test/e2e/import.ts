@@ -32,7 +32,7 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
   });
 
   await tally.step(
-    'what is missing is copied as a command, and its output is added to the cluster',
+    'the command for a missing dump can be copied, and its output is added to the cluster',
     async () => {
       await workbench.clickUntil(
         listItemWith('2379 store').getByRole('button', { name: 'Copy command' }),
@@ -59,7 +59,7 @@ export async function importClipboard(workbench: Workbench, editor: Editor, tall
   );
 
   await tally.step(
-    'the command adds to the open cluster too, and the report shows what is down',
+    'Import from Clipboard adds to the open cluster, and the report shows what is down',
     async () => {
       await copy('{ "max-replicas": 3, "location-labels": "", "isolation-level": "" }');
       await workbench.focusEditor();

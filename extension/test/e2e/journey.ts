@@ -23,7 +23,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.page.locator('.statusbar-item', { hasText: 'Restricted Mode' }).waitFor();
   });
 
-  await tally.step('another YAML file is left in peace', async () => {
+  await tally.step('an unrelated YAML file has no Show Report button', async () => {
     writeFileSync(join(editor.workspace, 'workflow.yaml'), 'on: push\njobs:\n  build:\n    runs-on: linux\n');
     await workbench.openFile('workflow.yaml');
     assert.equal(await workbench.page.locator('.editor-actions [aria-label^="Show Report"]').count(), 0);
@@ -94,7 +94,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.followLink(finding, line);
   });
 
-  await tally.step('a quick fix changes its own place and nothing else', async () => {
+  await tally.step('a quick fix changes only the text of its finding', async () => {
     await workbench.goTo(line, column + 1);
     await workbench.quickFix(/h2/);
     await workbench.save();
@@ -121,7 +121,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.lenses('Machine loss');
   });
 
-  await tally.step('a failure is picked, played, and drawn on the lines', async () => {
+  await tally.step('a picked failure is simulated, and the editor shows its outcomes', async () => {
     await workbench.closeAll();
     await workbench.openFile('three-zones/topology.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
@@ -166,7 +166,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
     assert.deepEqual(workbench.policyViolations, []);
   });
 
-  await tally.step('nothing went wrong in the server meanwhile', async () => {
+  await tally.step('the server’s log has no errors', async () => {
     assert.doesNotMatch(editor.log(), /\[error\]/i);
   });
 }

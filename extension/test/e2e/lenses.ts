@@ -9,7 +9,7 @@ import type { Workbench } from './workbench';
 export async function lenses(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
 
-  await tally.step('the worst news is on the first line, and in colour behind its section', async () => {
+  await tally.step('the worst verdict shows on the first line, and in colour at its section', async () => {
     const sample = (name: string) => readFileSync(`samples/three-zones/${name}`, 'utf8');
     const cache = 'server_configs:\n  tikv:\n    storage.block-cache.capacity: 28GB\n';
     const plan = `${sample('topology.plan.yaml').replace('2.4 TB', '6 TB')}prices: { node: 1 USD/h }\n`;

@@ -29,7 +29,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   });
 
   await tally.step(
-    'one headline and the drawing are in view without scrolling, and axe has no objection',
+    'the headline and the drawing are visible without scrolling, and axe finds no violations',
     async () => {
       const report = workbench.webview();
       for (const part of ['.panel.open .verdict', '.simulation .cards']) {
@@ -46,7 +46,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   );
 
   await tally.step(
-    'a machine may not go down beside the zone, and the palette adds it and brings it back',
+    'with a zone down, the hover warns against stopping a machine, and the palette fails and restores one',
     async () => {
       const lines = readFileSync(join(editor.workspace, 'three-zones/topology.yaml'), 'utf8').split('\n');
       await workbench.goTo(lines.findIndex((line) => line.includes('host: 10.1.1.1')) + 1, 14);
@@ -71,7 +71,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.screenshot('outcomes-edited');
   });
 
-  await tally.step('so do an undo and a switch of editors', async () => {
+  await tally.step('the outcomes stay at their lines after an undo and a switch of editors', async () => {
     await workbench.focusEditor();
     await page.keyboard.press('Control+Z');
     await workbench.openFile('six-stores/topology.yaml');
@@ -80,16 +80,19 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     assert.equal(await outcomeOnLine(workbench, '10.1.2.1'), '');
   });
 
-  await tally.step('without the report they go with a word', async () => {
-    await workbench.tab(/report · topology\.yaml/).click({ button: 'middle' });
-    await workbench.goTo(1, 1);
-    await workbench.type('#');
-    await toast('The topology changed').waitFor();
-    assert.equal(await outcomeOnLine(workbench, '10.1.3.1'), '');
-    await workbench.screenshot('outcomes-outdated');
-  });
+  await tally.step(
+    'with the report closed, an edit removes the outcomes and shows a notification',
+    async () => {
+      await workbench.tab(/report · topology\.yaml/).click({ button: 'middle' });
+      await workbench.goTo(1, 1);
+      await workbench.type('#');
+      await toast('The topology changed').waitFor();
+      assert.equal(await outcomeOnLine(workbench, '10.1.3.1'), '');
+      await workbench.screenshot('outcomes-outdated');
+    },
+  );
 
-  await tally.step('a click in the drawing adds to what is down, and a key brings it back', async () => {
+  await tally.step('a click in the drawing also fails a PD member, and Enter restores it', async () => {
     await workbench.runCommand('Regionwise: Show Report');
     const report = workbench.webview();
     const member = report.getByRole('button', { name: /^Fail PD 10\.1\.1\.1:2379/ });
@@ -106,7 +109,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await waitForLineMark(workbench, '10.1.3.1', /✕ down · 2 of 3 PD left/);
   });
 
-  await tally.step('what is down is saved beside the topology', async () => {
+  await tally.step('the simulated failure is saved as a scenario beside the topology', async () => {
     await workbench.save();
     const name = 'z3-down.scenario.yaml';
     const save = workbench.webview().getByRole('button', { name: 'Save as scenario' });
@@ -116,7 +119,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     rmSync(path);
   });
 
-  await tally.step('a manifest has them on the lines of its groups', async () => {
+  await tally.step('a manifest shows the outcomes on the lines of its Pod groups', async () => {
     await workbench.closeAll();
     await workbench.openFile('kubernetes/tidb-cluster.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');

@@ -11,7 +11,7 @@ export async function palette(workbench: Workbench, editor: Editor, tally: Tally
     workbench.webview().getByRole('heading', { name }).first().waitFor();
 
   await tally.step(
-    'several parts fail from the palette of a plan, and the report has the command too',
+    'Simulate Failure fails several parts from a plan, and also works from the report',
     async () => {
       await workbench.runCommand('Regionwise: Clear Simulation');
       await workbench.openFile('three-zones/topology.plan.yaml');
@@ -30,7 +30,7 @@ export async function palette(workbench: Workbench, editor: Editor, tally: Tally
   );
 
   await tally.step(
-    'without an editor they take the last cluster, and in a plan without one they ask',
+    'commands use the last cluster if no editor is open, and ask for one if a plan has no topology',
     async () => {
       await workbench.closeAll();
       await workbench.runCommand('Regionwise: Simulate Failure…');

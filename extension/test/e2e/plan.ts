@@ -35,7 +35,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     assert.deepEqual(await audit(frame, everyRule), []);
   });
 
-  await tally.step('what cannot be read outlasts a reload, and the plan is saved without it', async () => {
+  await tally.step('an invalid form value survives a reload, but is not saved in the plan', async () => {
     const unsaved = page.locator('.tab.dirty', { hasText: 'topology.plan.yaml' });
     await field('Growth').fill('0');
     await unsaved.waitFor();
@@ -59,7 +59,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.lenses(/Add\s\d+\sTiKV/);
   });
 
-  await tally.step('a hover says what a value comes to', async () => {
+  await tally.step('the hover of the data size shows the total of all copies', async () => {
     const line =
       readFileSync(planPath, 'utf8')
         .split('\n')
@@ -70,7 +70,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.page.keyboard.press('Escape');
   });
 
-  await tally.step('machines of the topology are offered', async () => {
+  await tally.step('completion in the plan offers the topology’s machines', async () => {
     const lines = readFileSync(planPath, 'utf8').split('\n');
     await workbench.goTo(lines.length, 1);
     await workbench.type('hosts:\n  10');

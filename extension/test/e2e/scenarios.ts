@@ -25,7 +25,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
   const row = (label: string) =>
     page.locator(`.test-explorer .monaco-list-row[aria-label*="${label}"]`).first();
 
-  await tally.step('a topology offers its scenarios, and the report a second run', async () => {
+  await tally.step('the report runs a topology’s scenario and compares it with a second run', async () => {
     await workbench.openFile('scenarios/topology.yaml');
     await workbench.showReport('Failures');
     await workbench.clickUntil(
@@ -52,7 +52,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     assert.equal(await workbench.webview().locator('.simulation').count(), 0);
   });
 
-  await tally.step('the lens of a scenario plays it, and a mark leads to its line', async () => {
+  await tally.step('a scenario’s lens runs it, and an event in the report links to its line', async () => {
     await workbench.closeAll();
     await workbench.openFile('scenarios/second-failure.scenario.yaml');
     await workbench.clickUntil(

@@ -14,7 +14,7 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
   const answered = (hasText: RegExp) =>
     workbench.webview().locator('main:not([data-stale]) [data-kept=""]:not(:has([aria-busy]))', { hasText });
 
-  await tally.step('What if answers a slider and a plus beside the editor', async () => {
+  await tally.step('What if updates when the data slider moves or TiKV nodes are added', async () => {
     cpSync('samples/three-zones/topology.yaml', join(editor.workspace, 'trial/stock.yaml'));
     cpSync('samples/three-zones/topology.plan.yaml', join(editor.workspace, 'trial/stock.plan.yaml'));
     await workbench.closeAll();
@@ -32,21 +32,15 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     assert.deepEqual(frame && (await audit(frame, everyRule)), []);
   });
 
-  await tally.step(
-    'Apply opens the change plan, whose Undo takes back both files and closes it',
-    async () => {
-      await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
-      await workbench.webview().getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
-      await workbench.screenshot('what-if-applied');
-      const frame = await (await button('Undo').elementHandle())?.ownerFrame();
-      assert.deepEqual(frame && (await audit(frame, everyRule)), []);
-      await workbench.clickUntil(
-        button('Undo'),
-        page.locator('body:not(:has(.tab:has-text("Change plan")))'),
-      );
-      await answered(/TiKV−9\+.*Storage: 2\.4 TB/s).waitFor();
-      await workbench.save();
-      assert.doesNotMatch(editor.log(), /\[error\]/i);
-    },
-  );
+  await tally.step('Apply opens the change plan, and Undo restores both files and closes it', async () => {
+    await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
+    await workbench.webview().getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
+    await workbench.screenshot('what-if-applied');
+    const frame = await (await button('Undo').elementHandle())?.ownerFrame();
+    assert.deepEqual(frame && (await audit(frame, everyRule)), []);
+    await workbench.clickUntil(button('Undo'), page.locator('body:not(:has(.tab:has-text("Change plan")))'));
+    await answered(/TiKV−9\+.*Storage: 2\.4 TB/s).waitFor();
+    await workbench.save();
+    assert.doesNotMatch(editor.log(), /\[error\]/i);
+  });
 }

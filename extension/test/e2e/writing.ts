@@ -33,7 +33,7 @@ export async function testWriting(workbench: Workbench, editor: Editor, tally: T
   const typosPath = join(editor.workspace, 'slips.yaml');
   const lastLine = twoStoreTopology.split('\n').length;
 
-  await tally.step('a dash offers whole stores, with ports that are free', async () => {
+  await tally.step('completion after a dash offers whole store entries with free ports', async () => {
     // Create both files first, because Quick Open caches the file list.
     writeFileSync(path, twoStoreTopology);
     writeFileSync(typosPath, topologyWithTypos);

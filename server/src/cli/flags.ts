@@ -90,7 +90,9 @@ export const stateFlag: Flag = {
 export const fixFlag: Flag = {
   name: 'fix',
   type: 'switch',
-  about: tr('make the safe fixes in the files, then check them again; standard input is printed, fixed'),
+  about: tr(
+    'make the safe fixes in the files, then check them again; for standard input, print the fixed text',
+  ),
 };
 
 export const dryRunFlag: Flag = {

@@ -23,7 +23,7 @@ export const messages = {
   changes: tr('{count} changes'),
   badName: tr('“{name}” cannot be a name here'),
   folderTooLarge: tr(
-    'The folder has more than {most} files that may name it, and not all were read: rename it where there are fewer.',
+    'More than {most} files in this folder may use this name, and not all were read. Rename it in a folder with fewer files.',
   ),
   lineElsewhere: tr('line {line} of {file}'),
   notFilledIn: tr('? Template is not filled in'),

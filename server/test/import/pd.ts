@@ -106,7 +106,7 @@ describe('import --pd', () => {
         [topology, names],
       );
       desk.write({ 'prod/state/members.json': '{"header": {"cluster_id": 1}}' });
-      assert.match((await importFrom(url, ['--update'])).err, /of another cluster/);
+      assert.match((await importFrom(url, ['--update'])).err, /belongs to a different cluster/);
     });
   });
 

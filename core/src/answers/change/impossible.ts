@@ -27,7 +27,7 @@ const refusals = {
   immutable: {
     reason: tr('TiUP refuses to change {subject} of a deployed cluster.'),
     instead: tr(
-      'Keep it. Set directories on single instances, which are then scaled in and out. Versions have tiup cluster upgrade.',
+      'Keep it. Set directories on single instances, which are then scaled in and out. To change a version, use `tiup cluster upgrade`.',
     ),
   },
   pdMode: {

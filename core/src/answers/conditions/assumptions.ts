@@ -24,7 +24,7 @@ const messages = {
   noTidb: tr('a TiDB server stays up, although the files list none'),
   ownNodes: tr('each Pod has a Node of its own'),
   bySubnet: tr('the zones follow the subnets'),
-  roundRobinZones: tr('the Pods stand in the zones in turn'),
+  roundRobinZones: tr('the Pods are spread over the zones round-robin'),
   load: tr('the remaining {scopes} can carry the load'),
 };
 

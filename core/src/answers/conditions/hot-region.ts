@@ -14,14 +14,14 @@ import type { Check, Trouble } from '../../model/results/verdict';
 import { isClustered } from '../../model/sizing/tables/bytes';
 
 const messages = {
-  beyond: tr('One Region of {table} gets {rows} inserts a second and takes {ceiling}. Use {cure}'),
+  beyond: tr('One Region of {table} gets {rows} inserts a second but can take only {ceiling}. Use {cure}'),
   failed: tr('One Region cannot take the inserts into {table}: use {cure}'),
   unknown: tr('One Region may not take the inserts into {table}: use {cure}'),
   later: tr('The inserts into {table} outgrow one Region in month {month}: use {cure}'),
   cpu: tr('The inserts into {table} use up the CPU of one store: use {cure}'),
   brief: { ...tr('{table} is hot: use {cure}'), short: tr('{table} has a hot Region') },
   ifInserts: tr(
-    'If the writes to {table} are inserts, one Region gets {rows} a second and takes {ceiling}, with {use} of its store’s CPU',
+    'If the writes to {table} are inserts, one Region gets {rows} a second and can take {ceiling}, with {use} of its store’s CPU',
   ),
   ask: {
     ...tr('Are the writes to {table} inserts? One Region may not take {rows} a second'),

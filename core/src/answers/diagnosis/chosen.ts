@@ -12,7 +12,7 @@ import { ruleName } from './messages/constraints';
 
 const messages = {
   chosen: tr(
-    'PD chooses {store} for Region {region}: of the stores that may take the peer none is further from the other copies, or as far and emptier.',
+    'PD chooses {store} for Region {region}: it is the emptiest of the eligible stores that are furthest from the other copies.',
   ),
   oneOf: tr('PD may choose {store} for Region {region}: it is one of {count} that are equally right.'),
   hasPeer: tr('{store} has a peer of Region {region} already.'),

@@ -64,9 +64,9 @@ const messages = {
   tidb: tr('Without {parts}, no TiDB server takes connections.'),
   tiproxy: tr('Without {parts}, no TiProxy takes connections.'),
   alsoQuorums: tr('{share} of the Regions have no quorum either.'),
-  itStarts: tr('Nothing is lost while it can start again.'),
-  oneStarts: tr('Nothing is lost while one of them can start again.'),
-  allStart: tr('Nothing is lost while they can start again.'),
+  itStarts: tr('Nothing is lost as long as it can start again.'),
+  oneStarts: tr('Nothing is lost as long as one of them can start again.'),
+  allStart: tr('Nothing is lost as long as they can start again.'),
   noCopy: tr('{share} of the data has no other copy. If the disks are gone, only a backup restores it.'),
 };
 

@@ -12,7 +12,7 @@ import { placementAssumptions } from './placement-assumptions';
 
 const messages = {
   classes: tr(
-    'Data under {names} is answered separately, each kind as if all data were under it. The levels above are for the other data.',
+    'Data under {names} is judged separately, as if each set of rules applied to all data. The levels above are for the other data.',
   ),
   learners: tr('Learners have no vote in a quorum, and lost data is not restored from them.'),
   witnesses: tr('A witness votes and holds no data.'),

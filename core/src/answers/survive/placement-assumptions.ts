@@ -14,7 +14,7 @@ const messages = {
   sample: tr(
     'Shares are counted over {count} sample Regions, placed by PD’s rules and balanced by its region scores: the error is at most ± {spread}. The range covers all such placements.',
   ),
-  byCounts: tr('Each store has as large a part of the sample as its count of Regions in the dump gives it.'),
+  byCounts: tr('Each store’s share of the sample follows its Region count in the dump.'),
   stuck: tr(
     'About {share} of the Regions have copies closer together than necessary. PD looks only at the copy that is nearest to the others, and does not improve such a Region. How many there are depends on how the cluster grew; the range covers any number.',
   ),

@@ -26,7 +26,7 @@ export const messages = {
   unknownFunction: tr('There is no function {name}; the functions are {functions}'),
   arity: tr('{name} takes {wanted}, not {got} values'),
   invalidExponent: tr('An exponent is a whole number from -64 to 64, as written'),
-  ambiguousPower: tr('Put parentheses round the value: it is not clear what the power is of'),
+  ambiguousPower: tr('Put parentheses around the value: it is unclear what the exponent applies to'),
   unknownName: tr('There is no formula or input named {name}'),
   unknownNameWithSuggestion: tr('There is no formula or input named {name}; did you mean {near}?'),
   mixedDimensions: tr('{left} and {right} cannot be combined by {operator}'),

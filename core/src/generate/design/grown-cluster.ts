@@ -45,7 +45,7 @@ const messages = {
   what: tr('More nodes for {path}'),
   errors: tr('{path} has errors. Fix them first: regionwise check {path}'),
   cannotAdd: tr('These files cannot take more nodes'),
-  stock: tr('It takes {count} machines {machine} in all, and {available} are available'),
+  stock: tr('It needs {count} machines of type {machine} in total, but only {available} are available'),
   site: tr('It needs nodes in {zone}, which is not among `sites`'),
   noPrice: tr(
     'The budget cannot be judged: no machine of `catalogue` is like today’s {role}, and `prices` has none for it',

@@ -16,7 +16,7 @@ import { messages as terminalMessages } from '../../input/import/terminal/messag
 
 const messages = {
   whichPod: tr(
-    'Several namespaces have a Pod {pods}, and its list names none. Its Node and state are left out. List the Pods with `kubectl get pods -o wide -A`.',
+    'Several namespaces have a Pod {pods}, and the Pod list shows no namespaces. The Pod’s Node and state are left out. List the Pods with `kubectl get pods -o wide -A`.',
   ),
 };
 

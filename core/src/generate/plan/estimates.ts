@@ -47,7 +47,7 @@ const messages = {
   noRows: tr('Type a number above 0, such as 30000.'),
   zone: tr('In which zone does the application run?'),
   trip: tr('How long is a round trip between two {level}s?'),
-  price: tr('What does a machine cost that has no price yet?'),
+  price: tr('What does each machine without a price cost?'),
 };
 
 /**

@@ -29,7 +29,7 @@ export const messages = {
     'Zones by subnet: machines without labels ({count}) are probably where the TiKV of their subnet are. `hosts` in the plan confirms it.',
   ),
   podsInTurn: tr(
-    'Pods are assumed to stand in the zones in turn, which Kubernetes does not promise. Give the zone of each under `hosts` in the plan: `kubectl get pods -o wide` shows their Nodes.',
+    'Pods are assumed to be spread over the zones round-robin, which Kubernetes does not promise. Give the zone of each under `hosts` in the plan: `kubectl get pods -o wide` shows their Nodes.',
   ),
   membersAlive: tr('PD members are assumed to be alive: no dump of `pd-ctl health` was given.'),
   membersDead: tr('These PD members are down in the dump, and stay down: {names}.'),

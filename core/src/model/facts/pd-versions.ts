@@ -41,7 +41,7 @@ export const pdChanges = {
   removesDeadSurplus: {
     since: ['v6.1.4', 'v6.5.1'],
     effect:
-      'Of two surplus peers an unhealthy one is removed, though a peer that a rule counts is unhealthy.',
+      'If there are two surplus peers, an unhealthy one is removed even while a needed peer is unhealthy.',
     source: 'schedule/checker/rule_checker.go: fixOrphanPeers, hasUnhealthyFit',
   },
   promotesSurplus: {
@@ -52,7 +52,7 @@ export const pdChanges = {
   keepsNeededSurplus: {
     since: ['v6.5.7', 'v7.1.4', 'v7.5.1'],
     effect:
-      'While a peer is unhealthy, a healthy surplus one is removed only if more are there than rules ask.',
+      'While a peer is unhealthy, a healthy surplus peer is removed only if the Region has more peers than its rules require.',
     source: 'schedule/checker/rule_checker.go: fixOrphanPeers, ExtraCount',
   },
 } as const satisfies Readonly<Record<string, PdChange>>;

@@ -29,7 +29,7 @@ export const assumptionTexts = {
   noStores: tr('The topology has no TiKV: {count} stores are assumed.'),
   assumedHardware: tr('{role} nodes are assumed to have {machine} each.'),
   diskClass: tr(
-    'No disk is given for TiKV: no count follows from its size. The totals take the next larger class.',
+    'TiKV’s disk size is not given, so it does not affect the node count. The totals assume the next larger disk class.',
   ),
   someDisks: tr(
     'The disks of {unknown} of {all} TiKV stores are not given: they are assumed to hold as much as the others.',
@@ -56,7 +56,7 @@ export const assumptionTexts = {
     'Writes are assumed to come six to a transaction. The range includes autocommit, where a write costs about twice as much. workload.autocommit narrows it.',
   ),
   latencyGuide: tr(
-    'For a p99 of 100 ms, TiDB Cloud’s sizing guide takes 3 times the TiDB and 4 times the TiKV nodes that the load fills, and twice as many for 300 ms. No measurement checks our p99, so test it under load.',
+    'TiDB Cloud’s sizing guide multiplies the nodes that the load would fill: by 3 (TiDB) and 4 (TiKV) for a p99 of 100 ms, and by 2 for 300 ms. No measurement checks our p99, so test it under load.',
   ),
   measuredCpu: tr('By its measured CPU, {role} needs {measured} cores; the model gave {modelled}.'),
   latency: tr(

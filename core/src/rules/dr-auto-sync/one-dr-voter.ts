@@ -13,7 +13,7 @@ export const oneDrVoter: Rule = {
     yield {
       at: mode.drReplicas.at,
       template: tr(
-        'dr-replicas is {count}: PD leaves sync, and with it RPO 0, as soon as a single DR store is down. Use 2 or more, with placement rules to match.',
+        'dr-replicas is {count}: as soon as a single DR store is down, PD stops synchronous replication, so RPO is no longer 0. Use 2 or more, with placement rules to match.',
       ),
       args: { count: mode.drReplicas.value },
       related: [related(mode.at, tr('The mode.'))],

@@ -43,7 +43,7 @@ export const unknownSite: Rule = {
 const messages = {
   unset: tr('dr-auto-sync does not say which {key} is `{name}`: that site has no store for PD. Set it.'),
   noStores: tr(
-    '{name} is {site}, but no TiKV has {key}={site}; there are {values}. PD compares them with case.',
+    '{name} is {site}, but no TiKV has {key}={site}; there are {values}. PD’s comparison is case-sensitive.',
   ),
   same: tr('primary and dr are both {site}: there is no other site to keep in sync.'),
   primary: tr('The primary.'),

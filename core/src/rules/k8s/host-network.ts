@@ -32,7 +32,7 @@ export const hostNetwork: Rule = {
       yield {
         at,
         template: tr(
-          '{name} and that of cluster {other} take the same ports of their Nodes: no Node has room for both. Give each cluster its own Nodes, or leave hostNetwork out.',
+          '{name} uses the same host ports as its counterpart in cluster {other}, so they cannot share a Node. Give each cluster its own Nodes, or leave hostNetwork out.',
         ),
         args: { name: set.name, other: other.name },
         related: [related(other.at, tr('The other one.'))],

@@ -13,7 +13,7 @@ export const podManagementPolicy: Rule = {
       yield {
         at,
         template: tr(
-          'With “OrderedReady” one Pod that does not get ready keeps all after it from starting; after a full outage that can be all of them. Use “Parallel”.',
+          'With “OrderedReady”, a Pod that is not ready blocks the start of all later Pods. After a full outage, that can be all of them. Use “Parallel”.',
         ),
         topic: 'k8s/pod-management-policy',
       };

@@ -7,7 +7,7 @@ import { podSettingValues } from './pod-sets';
 export const reclaimPolicy: Rule = {
   code: 'k8s/reclaim-policy',
   severity: 'information',
-  title: tr('Volumes that go with their claims'),
+  title: tr('Volumes are deleted with their claims'),
   onFragments: true,
   check: function* (cluster) {
     for (const at of podSettingValues(cluster, 'pvReclaimPolicy')) {

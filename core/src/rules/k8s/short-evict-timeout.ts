@@ -25,7 +25,7 @@ export const shortEvictTimeout: Rule = {
       yield {
         at: timeoutNode,
         template: tr(
-          'After {timeout} TiDB Operator restarts a TiKV with the leaders that it still has, and their Regions wait for an election. Give it 10 minutes or more, or leave the default of 1500.',
+          'After {timeout} TiDB Operator restarts a TiKV with the leaders that it still has, and their Regions wait for an election. Give it 10 minutes or more, or leave the default of 1500 minutes.',
         ),
         args: { timeout: timeoutNode.text },
         fixes: removalFix(set.pods, 'evictLeaderTimeout'),

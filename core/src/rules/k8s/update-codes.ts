@@ -18,11 +18,11 @@ export const updateCodes: readonly Described[] = [
   {
     code: 'k8s/storage-claims-appended',
     severity: 'warning',
-    title: tr('A volume more than the StatefulSet has'),
+    title: tr('More volumes than the StatefulSet has'),
   },
   { code: 'k8s/storage-claims-removed', severity: 'warning', title: tr('A volume with data is taken out') },
   { code: 'k8s/storage-claims-reordered', severity: 'warning', title: tr('Volumes that change places') },
-  { code: 'k8s/storage-shrunk', severity: 'warning', title: tr('A volume that is to shrink') },
+  { code: 'k8s/storage-shrunk', severity: 'warning', title: tr('A reduced volume size') },
   {
     code: 'k8s/data-subdir-changed',
     severity: 'warning',
@@ -33,13 +33,17 @@ export const updateCodes: readonly Described[] = [
     severity: 'warning',
     title: tr('A configuration that running Pods do not read'),
   },
-  { code: 'k8s/fixed-at-start', severity: 'warning', title: tr('An address that must stay') },
+  {
+    code: 'k8s/fixed-at-start',
+    severity: 'warning',
+    title: tr('An address that must not change after the first start'),
+  },
   { code: 'k8s/resize-and-scale', severity: 'warning', title: tr('Growing volumes and Pods at once') },
   { code: 'k8s/tiflash-scale-in', severity: 'information', title: tr('Fewer TiFlash than a table may want') },
   {
     code: 'k8s/storage-class-changed',
     severity: 'warning',
-    title: tr('Another storage class for volumes that are there'),
+    title: tr('A new storage class for existing volumes'),
   },
   { code: 'k8s/policy-moves-nothing', severity: 'information', title: tr('A policy that moves nothing') },
   { code: 'k8s/downgrade', severity: 'error', title: tr('A version older than the one that runs') },

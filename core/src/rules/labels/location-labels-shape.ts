@@ -29,9 +29,7 @@ const messages = {
   notAList: tr(
     'location-labels must be a list, coarse to fine: TiUP crashes on this, and PD does not start with it.',
   ),
-  itemNotString: tr(
-    'A location label must be a string, and {value} is none: TiUP refuses it. Put it in quotes.',
-  ),
+  itemNotString: tr('A location label must be a string, so TiUP refuses {value}. Put it in quotes.'),
   itemNotScalar: tr('A location label must be a name, not a list or a map: TiUP refuses it.'),
   write: tr('Write it as a list: {levels}'),
   quote: tr('Put {value} in quotes'),

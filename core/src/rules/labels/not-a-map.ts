@@ -78,6 +78,6 @@ const messages = {
   ),
   kindText: tr('text'),
   kindList: tr('a list'),
-  more: tr('No map either.'),
+  more: tr('This is not a map either.'),
   write: tr('Write the labels as maps ({count})'),
 };

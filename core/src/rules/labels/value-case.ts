@@ -65,7 +65,7 @@ const noValues: readonly string[] = [];
 
 const messages = {
   mixed: tr(
-    '{key} is {value} on {count} of its instances and {usual} on the others: one place where PD scores copies, two for isolation-level and placement rules. Write it one way.',
+    '{key} is {value} on {count} of its instances and {usual} on the others. PD treats them as one location when it spreads copies, but as two for isolation-level and placement rules. Use one spelling.',
   ),
   usual: tr('{usual} on {store}.'),
   more: tr('{value} on {store}, too.'),

@@ -40,7 +40,7 @@ const messages = {
   notString: tr(
     'The value {value} of label {key} is not a string here, and TiUP refuses it. Put it in quotes: "{value}".',
   ),
-  alsoNotString: tr('No string either.'),
+  alsoNotString: tr('This is not a string either.'),
   quote: tr('Put label values in quotes ({count})'),
 };
 

@@ -23,7 +23,7 @@ export const smallDisk: Rule = {
     yield {
       at: disk.at,
       template: tr(
-        '{disk} of disk for PD ({id}): its data, their log and its own logs may fill it, and PD stops. Give it 20 GB or more.',
+        'PD ({id}) has {disk} of disk. Its data, write-ahead log and log files may fill the disk, which stops PD. Give it 20 GB or more.',
       ),
       args: {
         disk: printBytes(disk.value, disk.value % 2 ** 30 === 0 ? 'binary' : 'decimal'),

@@ -33,7 +33,7 @@ export const ruleIsolationLost: Rule = {
 
 const messages = {
   noLocationLabels: tr(
-    'This rule has no location_labels, and PD’s own apply only to its own rule: several of {count} peers may be in one {level}, although there are {places}. Add "location_labels": [{labels}].',
+    'This rule has no location_labels, and PD’s location-labels apply only to the default rule: several of {count} peers may be in one {level}, although there are {places}. Add "location_labels": [{labels}].',
   ),
   levelOmitted: tr(
     'The location_labels of this rule ({has}) do not include {level}: several of {count} peers may be in one {level}, although there are {places}. Write [{labels}].',

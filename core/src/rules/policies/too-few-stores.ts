@@ -5,6 +5,6 @@ import type { Rule } from '../rule';
 export const policyTooFewStores: Rule = {
   code: 'policies/too-few-stores',
   severity: 'error',
-  title: tr('A policy for more replicas than stores fit'),
+  title: tr('A policy needs more replicas than there are matching stores'),
   check: (cluster, context) => tooFewStores(cluster, context, 'policies'),
 };

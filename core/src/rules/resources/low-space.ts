@@ -8,7 +8,7 @@ import { clusterSizingOf, dataFitsToday, relatedPlannedData } from './sized';
 export const lowSpace: Rule = {
   code: 'resources/low-space',
   severity: 'warning',
-  title: tr('The planned data fill the disks beyond PD’s line'),
+  title: tr('The planned data fills the disks beyond PD’s low-space-ratio'),
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
     // If a dump gives the used space, the rule `state/low-space` reports each full store instead.

@@ -21,7 +21,7 @@ export const storeTooLarge: Rule = {
     yield {
       at: first.head,
       template: tr(
-        '{store} has {disk} (stores like it: {count}): 4 TB are the most that is advised. To refill it takes at least {hours} h at PD’s default store limit.',
+        '{store} has {disk} (stores like it: {count}), but at most 4 TB is advised. Refilling it takes at least {hours} h at PD’s default store limit.',
       ),
       args: {
         store: first.id,

@@ -28,7 +28,7 @@ export const driftLabels: Rule = {
       yield {
         at: differing?.valueAt ?? instanceInFile.head,
         template: tr(
-          'PD knows {id} by {now}, the file says {written}: PD’s labels count until the store is restarted with the file’s.',
+          'PD has the labels {now} for {id}, but the file says {written}. PD’s labels apply until the store restarts with those of the file.',
         ),
         args: {
           id: instanceInFile.id,

@@ -19,7 +19,7 @@ const messages = {
 export const stateLowSpace: Rule = {
   code: 'state/low-space',
   severity: 'warning',
-  title: tr('A store is fuller than PD’s line'),
+  title: tr('A store is fuller than PD’s low-space-ratio'),
   check: function* (cluster) {
     const { instances, running, replication } = cluster;
     if (running === undefined) return;

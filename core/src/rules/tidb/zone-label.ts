@@ -69,7 +69,7 @@ const messages = {
     'The plan reads from {read}, but {server} has no label zone: it reads from leaders in any zone. Set `labels.zone`.',
   ),
   noLevel: tr(
-    'The plan reads from the closest replicas, but location-labels have no zone, the one key by which TiDB finds them: it does nothing.',
+    'The plan asks for reads from the closest replicas, but this has no effect: TiDB finds them by the label zone, which is not in location-labels.',
   ),
   labelUnused: tr(
     'TiDB has the label zone, but PD’s location-labels have no zone: closest-replicas does nothing.',

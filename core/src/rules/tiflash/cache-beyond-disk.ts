@@ -34,7 +34,7 @@ export const cacheBeyondDisk: Rule = {
       yield {
         at: capacity,
         template: tr(
-          'The cache of {store} may take {cache}, and its disk has {disk}: it is full before TiFlash drops anything. Leave some of the disk.',
+          'The cache of {store} may grow to {cache}, but its disk has only {disk}. The disk fills before TiFlash evicts anything. Make the cache smaller.',
         ),
         args: { store: instance.id, cache: printBytes(Number(capacity.text)), disk: printBytes(disk.value) },
         fixes: suggestedBytes > 0 ? valueFix(capacity, String(suggestedBytes)) : [],

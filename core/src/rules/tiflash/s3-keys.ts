@@ -28,7 +28,7 @@ export const s3Keys: Rule = {
       if (missingKeysText === '' || first.modeScalar === undefined) continue;
       yield {
         at: first.modeScalar,
-        template: tr('No {missing} for {stores}: a disaggregated TiFlash does not start without.'),
+        template: tr('Set {missing} for {stores}. Otherwise a disaggregated TiFlash does not start.'),
         args: { stores: listed(nodes.map(({ instance }) => instance.id)), missing: missingKeysText },
         related: relatedForFirstFew(others, ({ instance }) =>
           related(instance.head, tr('{store} too.'), { store: instance.id }),

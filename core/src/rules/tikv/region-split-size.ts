@@ -20,7 +20,7 @@ const thresholds: readonly {
     above: 10 * gib,
     severity: 'error',
     template: tr(
-      'Regions of {size} are beyond what TiKV was made for: 10 GiB are the most. A snapshot or a split of one stalls its store.',
+      'Regions of {size} exceed the 10 GiB that TiKV was designed for. A snapshot or a split of such a Region stalls its store.',
     ),
   },
   {

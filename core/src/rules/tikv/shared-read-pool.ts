@@ -22,7 +22,7 @@ const minDefaultThreads = 4;
 export const sharedReadPool: Rule = {
   code: 'tikv/shared-read-pool',
   severity: 'warning',
-  title: tr('TiKV of one machine, each with threads for all of it'),
+  title: tr('Several TiKV on one machine have more read threads than cores'),
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     let firstViolation: Violation | undefined;

@@ -16,7 +16,7 @@ export const titan: Rule = {
     yield {
       at: first.pair.key,
       template: tr(
-        'With Titan large values take up to twice their space, and PD balances by an estimate without that: leave more room on the disks, and watch each store’s use.',
+        'With Titan, large values take up to twice their size on disk, and PD ignores that when it balances. Leave more room on the disks, and watch each store’s usage.',
       ),
     };
   },

@@ -31,7 +31,7 @@ export const blankAddress: Rule = {
     yield {
       at: first.at,
       template: tr(
-        'Addresses are still to be filled in ({count}), {value} the first. What depends on them is not checked.',
+        'Addresses are still to be filled in ({count}), starting with {value}. Checks that depend on them are skipped.',
       ),
       args: { count: placeholders.length, value: first.value },
       related: relatedForFirstFew(others, ({ at }) => related(at, tr('Here too.'))),

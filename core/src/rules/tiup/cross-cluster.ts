@@ -28,7 +28,7 @@ const messages = {
     '{other} of the cluster {cluster} already uses {dir} on {host}: {field} of this {section} entry needs another one. TiUP refuses to deploy if it knows both clusters.',
   ),
   nested: tr(
-    '{dir} on {host}, {field} of this {section} entry, and {otherDir}, of {other} of the cluster {cluster}, are inside one another: removing one destroys the other. TiUP does not notice. Move one of them.',
+    'On {host}, {dir} ({field} of this {section} entry) and {otherDir} ({other} of the cluster {cluster}) are nested: removing one destroys the other. TiUP does not notice. Move one of them.',
   ),
   other: tr('It is used here'),
 } as const;

@@ -10,7 +10,7 @@ import { onTopology } from './instances';
 
 const messages = {
   duplicate: tr(
-    '“{name}” is already the name of {other}; names of {section} must differ, and TiUP refuses the file. Choose another one, or leave it out: TiUP makes one of address and port.',
+    '“{name}” is already the name of {other}; names of {section} must differ, and TiUP refuses the file. Choose another one, or leave it out: TiUP derives a name from the address and port.',
   ),
   rename: tr('Name it {name}'),
   remove: tr('Leave the name to TiUP'),

@@ -22,7 +22,7 @@ const defaultNgPort = 12020;
 export const hiddenPortConflict: Rule = {
   code: 'tiup/hidden-port-conflict',
   severity: 'error',
-  title: tr('A port that conflicts with one that TiUP does not compare'),
+  title: tr('A port conflict that TiUP does not detect'),
   onFragments: true,
   perPlace: ['host'],
   check: function* (cluster, context) {

@@ -33,7 +33,7 @@ export const loopbackHost: Rule = {
       yield {
         at: host,
         template: tr(
-          '{host} is every machine itself, but this cluster has others, {other} among them: they cannot reach this {section} entry. Write the address by which they do.',
+          '{host} is a loopback address, so other machines such as {other} cannot reach this {section} entry. Use an address that they can reach.',
         ),
         args: { host: host.text, other: hostOf(remoteInstance), section: instance.section.name },
         related: [

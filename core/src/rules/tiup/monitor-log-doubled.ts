@@ -12,7 +12,7 @@ import { topologySectionOf, writtenScalarAt } from './instances';
 export const monitorLogDoubled: Rule = {
   code: 'tiup/monitor-log-doubled',
   severity: 'hint',
-  title: tr('Logs of the exporters in a path within the path'),
+  title: tr('The exporters’ log path repeats the deploy directory'),
   check: function* (cluster, context) {
     const monitored = topologySectionOf(cluster, context, 'monitored');
     const deployDir =

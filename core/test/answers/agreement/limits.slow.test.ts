@@ -133,7 +133,7 @@ describe('the limits under load', () => {
     const open = conditionOf(resultOf(size(filesOf(loads['writes of unknown kind']))).outcome, 'hot-region');
     assert.match(
       open?.reason ?? '',
-      /events are inserts.* 8,000 a second and takes 5,000, with [\d.]+\s% of/,
+      /events are inserts.* 8,000 a second and can take 5,000, with [\d.]+\s% of/,
     );
     assert.deepEqual(open?.rests, ['formulas.insert_share']);
   });

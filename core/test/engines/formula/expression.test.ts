@@ -119,7 +119,7 @@ describe('expressions', () => {
     ['min(1)', '1', 'min takes 2+, not 1 values'],
     ['2^100', '100', 'An exponent is a whole number from -64 to 64, as written'],
     ['2^a', 'a', 'An exponent is a whole number from -64 to 64, as written'],
-    ['5 GB ^ 2', '5 GB', 'Put parentheses round the value: it is not clear what the power is of'],
+    ['5 GB ^ 2', '5 GB', 'Put parentheses around the value: it is unclear what the exponent applies to'],
     ['５ + 1', '５', ''],
   ];
   for (const [text, at, sentence] of refused) {

@@ -24,7 +24,7 @@ export const collect: Command = {
     },
     {
       line: 'regionwise collect topology.yaml | sh',
-      about: tr('fill the folder state'),
+      about: tr('save the dumps in the folder `state`'),
     },
   ],
   flags: [

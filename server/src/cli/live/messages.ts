@@ -37,19 +37,19 @@ export const messages = {
     'The cluster at {address} is not bootstrapped: no TiKV has joined it yet. Start TiKV first.',
   ),
   noPlan: tr('Cannot read {path} ({reason}). --update needs the plan of an earlier import.'),
-  otherCluster: tr('{path} is of another cluster than this PD. Import into a new folder.'),
+  otherCluster: tr('{path} belongs to a different cluster than this PD. Import into a new folder.'),
   updated: tr('Updated {path}'),
   repeatedRegions: tr(
-    '{address} sent the same Regions again. A proxy before PD may have changed the key in the request.',
+    '{address} sent the same Regions again. A proxy in front of PD may have changed the key in the request.',
   ),
   endlessPages: tr(
-    '{address} counted {count} Regions, but has sent more than {most}. If PD has just started, import again later. Otherwise check the proxy before it.',
+    '{address} counted {count} Regions, but has sent more than {most}. If PD has just started, import again later. Otherwise check the proxy in front of it.',
   ),
   tooManyRegions: tr(
     '{address} counts {count} Regions, and an import reads at most {most}. Import the output of `pd-ctl store` and `pd-ctl config show all` instead.',
   ),
   replyExceedsQuery: tr(
-    '{address} sent more points or series than the query can give, or points of other times. Check the address, and the proxy before Prometheus.',
+    '{address} sent more points or series than the query can give, or points of other times. Check the address, and the proxy in front of Prometheus.',
   ),
   problemWithPartialData: tr('{problem} {address} answered with only a part of its data ({reason}).'),
   missingRegions: tr(

@@ -20,7 +20,7 @@ import { computedDerivation, type FigureContext, figure, statedDerivation } from
 
 const titles = {
   needed: tr('Memory that is needed'),
-  atLeast: tr('Memory that is needed, without the shares of the unknown memory'),
+  atLeast: tr('Memory that is needed, excluding parts that depend on the unknown memory size'),
   tenants: tr('Processes of other clusters'),
   limits: tr('Limits of the processes together'),
   total: tr('Memory of the machine'),

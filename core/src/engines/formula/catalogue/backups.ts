@@ -16,7 +16,7 @@ export const backupInputs: readonly Input[] = [
   {
     name: 'snapshot_growth',
     unit: 'factor',
-    title: tr('Data at the horizon against today’s'),
+    title: tr('Data at the horizon, relative to today'),
   },
   {
     name: 'store_write_speed',
@@ -26,12 +26,12 @@ export const backupInputs: readonly Input[] = [
   {
     name: 'fullest_store_share',
     unit: 'share',
-    title: tr('Data of which the fullest store has a copy'),
+    title: tr('Share of the data on the fullest store'),
   },
   {
     name: 'leading_store_share',
     unit: 'share',
-    title: tr('Data that the store with the most leaders leads'),
+    title: tr('Share of the data led by the store with the most leaders'),
   },
 ];
 
@@ -67,7 +67,7 @@ export const backupFormulas: readonly Formula[] = [
     unit: 'B',
     expression: 'write_rate * load_factor * mean_load * log_backup_ratio * log_retention',
     title: tr('Log backup at the horizon'),
-    explanation: tr('All writes of the time that is kept, in one copy.'),
+    explanation: tr('One copy of all writes during the retention period.'),
     source: derivedSource,
   },
   {
@@ -99,7 +99,7 @@ export const backupFormulas: readonly Formula[] = [
     unit: 'B/s',
     expression: '20 MiB/s * min(tikv_node_cores / (2 cores), 8)',
     title: tr('What the backup threads of a store read'),
-    explanation: tr('A thread reads 20 MiB/s. Half of the cores run one, up to 8.'),
+    explanation: tr('A thread reads 20 MiB/s. There is one for every two cores, up to 8 threads.'),
     source: 'TiDB documentation: backup-and-restore-faq',
   },
   {

@@ -80,7 +80,7 @@ export const companionFormulas: readonly Formula[] = [
     expression: 'max(changed_rows / ticdc_node_rows, changefeed_traffic / ticdc_node_bytes) * 16 cores',
     title: tr('Cores that TiCDC needs'),
     explanation: tr(
-      'Nodes keep up the published rates, so these include the reserve. The changes must spread over the nodes.',
+      'The published rates are sustained rates, so no reserve is added. The changes must spread over the nodes.',
     ),
     source: derivedSource,
   },

@@ -109,7 +109,7 @@ export const physicalCpuFormulas: readonly Formula[] = [
     unit: 'share',
     expression: 'tidb_cores_needed / (tidb_servers * tidb_node_cores)',
     title: tr('Use of the TiDB servers'),
-    explanation: tr('Of the CPU use that is planned for, all of them up.'),
+    explanation: tr('As a share of the planned CPU use, with all servers up.'),
     source: derivedSource,
   },
   {
@@ -117,7 +117,7 @@ export const physicalCpuFormulas: readonly Formula[] = [
     unit: 'share',
     expression: 'tikv_cores_needed / (stores * tikv_node_cores)',
     title: tr('Use of TiKV’s cores'),
-    explanation: tr('Of the CPU use that is planned for, all stores up.'),
+    explanation: tr('As a share of the planned CPU use, with all stores up.'),
     source: derivedSource,
   },
   {

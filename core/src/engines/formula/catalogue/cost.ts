@@ -26,7 +26,7 @@ export const costFormulas: readonly Formula[] = [
     expression: 'object_bytes * s3_price',
     title: tr('Price of the data in S3'),
     explanation: tr(
-      'That of TiFlash with storage and compute apart. Requests are not in it: nobody has published their number.',
+      'The data of disaggregated TiFlash. S3 requests are not included, because no request counts are published.',
     ),
     source: derivedSource,
   },

@@ -11,7 +11,7 @@ export const failureFormulas: readonly Formula[] = [
     unit: '/year',
     expression: 'failures_of_all',
     title: tr('Expected failures'),
-    explanation: tr('Of all machines, disks and places together, as the plan rates one of each.'),
+    explanation: tr('The total for all machines, disks and failure domains, from the plan’s rate for each.'),
     source: derivedSource,
   },
   {
@@ -19,7 +19,7 @@ export const failureFormulas: readonly Formula[] = [
     unit: '/year',
     expression: 'failures_of_all * failures_of_all * repair_time',
     title: tr('Failures during the repair of another'),
-    explanation: tr('So often two are down at once, if they do not depend on one another.'),
+    explanation: tr('How often two are down at once, if failures are independent.'),
     source: derivedSource,
   },
 ];

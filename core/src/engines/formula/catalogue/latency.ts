@@ -85,7 +85,7 @@ export const latencyFormulas: readonly Formula[] = [
 (range_share + read_share > 0.01 ? range_time * scan_factor : point_time) * (1 + ${coefficients.readQueueing} * queue_length) * tail_factor`,
     title: tr('Latency of 99 % of the reads'),
     explanation: tr(
-      'A scan needs a timestamp first. A follower that is read asks its leader, so it saves traffic but no round trip.',
+      'A scan needs a timestamp first. A follower read still contacts the leader, so it saves traffic but no round trip.',
     ),
     source: latencyBreakdownSource,
   },

@@ -30,7 +30,7 @@ export const regionFormulas: readonly Formula[] = [
     expression: 'max(ceil(data / (region_size * region_fill) + extra_regions), table_regions, 1)',
     title: trAs('quantity', 'Regions'),
     explanation: tr(
-      'Data over the Region size, before compression. Small tables and partitions leave more, as far as PD does not merge them.',
+      'The uncompressed data size divided by the Region size. Small tables and partitions add Regions unless PD merges them.',
     ),
     source: 'TiKV: coprocessor.region-split-size (96 MiB, from v8.4.0 256 MiB); TiDB: split-table',
   },

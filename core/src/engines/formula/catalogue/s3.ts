@@ -60,7 +60,7 @@ export const s3Formulas: readonly Formula[] = [
     unit: 'factor',
     expression: 'write_node_rate / max(write_node_spare, 10 % * write_node_rate)',
     title: tr('Time to catch up, for each hour without S3'),
-    explanation: tr('The range ends at ten hours, where a node hardly keeps up with the writes.'),
+    explanation: tr('Capped at ten hours, which means that the node barely keeps up with the writes.'),
     source: derivedSource,
   },
   {

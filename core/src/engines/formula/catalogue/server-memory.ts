@@ -27,7 +27,7 @@ export const serverMemoryFormulas: readonly Formula[] = [
     unit: 'B',
     expression: 'tiflash_limit_share * memory_seen',
     title: tr('TiFlash’s memory limit'),
-    explanation: tr('TiFlash cancels queries there.'),
+    explanation: tr('At this limit, TiFlash cancels queries.'),
     source: 'TiFlash: profiles.default.max_memory_usage_for_all_queries',
   },
   {
@@ -105,7 +105,7 @@ export const serverMemoryFormulas: readonly Formula[] = [
     expression: { low: '0.03 %', mid: '0.15 %', high: '0.85 %' },
     title: tr('Part of TiFlash’s data that is in memory'),
     explanation: tr(
-      'Each segment caches its newest rows. Its authors expect less than 0.3 %, and have seen 0.85 %.',
+      'Each segment caches its newest rows. TiFlash’s authors expect less than 0.3 %, and have seen 0.85 %.',
     ),
     source: 'pingcap/tiflash#4223',
   },
@@ -147,7 +147,7 @@ export const serverMemoryFormulas: readonly Formula[] = [
     expression: { low: '512 MiB', mid: '1.2 GiB', high: '8 GiB' },
     title: tr('Buffers of TiCDC'),
     explanation: tr(
-      'The middle is the sorter and one changefeed with 1 GiB. Each further changefeed adds 1 GiB.',
+      'The middle estimate covers the sorter and one changefeed of 1 GiB. Each further changefeed adds 1 GiB.',
     ),
     source: 'TiCDC: memory-quota, sorter.cache-size-in-mb',
   },

@@ -35,7 +35,7 @@ export const statementCostFormulas: readonly Formula[] = [
     expression: `1 + ${coefficients.mixing} * min(write_share, 0.5)`,
     title: tr('Extra work of reads among writes'),
     explanation: tr(
-      'Mixed benchmarks cost more than their parts. In none of them more than half of the queries write.',
+      'Mixed benchmarks cost more than their parts. In all of them, at most half of the queries are writes.',
     ),
     source: fittedSource,
   },
@@ -62,7 +62,9 @@ export const statementCostFormulas: readonly Formula[] = [
     unit: 'factor',
     expression: '(1 - autocommit_share) * 8 / 6 + autocommit_share * keys_in_autocommit',
     title: tr('Rows and index entries of a write'),
-    explanation: tr('In a transaction, six writes have eight. BEGIN and COMMIT count as writes.'),
+    explanation: tr(
+      'A transaction of six writes changes eight rows and index entries. BEGIN and COMMIT count as writes.',
+    ),
     source: 'sysbench: oltp_write_only',
   },
   {
@@ -140,7 +142,7 @@ function costFormulasOf(role: 'tidb' | 'tikv', displayName: string): Formula[] {
       expression: `(1 - scans_of_reads) * ${role}_point_cost + scans_of_reads * ${role}_range_cost * scan_factor`,
       title: costTitle(tr('a read')),
       explanation: tr(
-        'Of unknown kind: ten point gets to four scans of a hundred rows. The plan’s statements replace it.',
+        'Reads of unknown kind count as ten point gets for every four scans of 100 rows. The plan’s statements replace this mix.',
       ),
       source: 'sysbench: oltp_read_only',
     },
@@ -150,7 +152,7 @@ function costFormulasOf(role: 'tidb' | 'tikv', displayName: string): Formula[] {
       expression: `(keys_per_write + ${role}_query_factor - 1) * ${role}_key_cost + commits_per_write * ${role}_commit_cost`,
       title: costTitle(tr('a write')),
       explanation: tr(
-        'Measured with three replicas. What a heavier statement adds counts once, not for each key.',
+        'Measured with three replicas. The extra work of a heavier statement counts once, not for each key.',
       ),
       source: derivedSource,
     },

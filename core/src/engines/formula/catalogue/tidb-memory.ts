@@ -13,7 +13,9 @@ export const tidbMemoryFormulas: readonly Formula[] = [
     unit: 'B',
     expression: '80 % * memory_seen',
     title: tr('TiDB’s memory limit'),
-    explanation: tr('TiDB cancels its largest statement there. A limit that is set by SQL is in no file.'),
+    explanation: tr(
+      'At this limit, TiDB cancels its largest statement. A limit set by SQL does not show in the files.',
+    ),
     source: 'TiDB: tidb_server_memory_limit',
   },
   {
@@ -21,7 +23,7 @@ export const tidbMemoryFormulas: readonly Formula[] = [
     unit: 'ms',
     expression: { low: '2 ms', mid: '10 ms', high: '50 ms' },
     title: tr('Time of a statement'),
-    explanation: tr('With its requests to TiKV. Statements that are planned anew each time take longer.'),
+    explanation: tr('It includes the requests to TiKV. Statements without a cached plan take longer.'),
     source: assumedSource,
   },
   {
@@ -70,8 +72,8 @@ export const tidbMemoryFormulas: readonly Formula[] = [
     name: 'tidb_query_share',
     unit: 'share',
     expression: '0 %',
-    title: tr('Part of TiDB’s limit that reports take'),
-    explanation: tr('Set it in the plan where many large joins, sorts or transactions run at once.'),
+    title: tr('Part of TiDB’s limit used by large queries'),
+    explanation: tr('Set it in the plan file if many large joins, sorts or transactions run at once.'),
     source: assumedSource,
   },
   {

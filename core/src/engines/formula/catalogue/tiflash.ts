@@ -50,7 +50,7 @@ export const tiflashFormulas: readonly Formula[] = [
     unit: 'factor',
     expression: { low: '0.28', mid: '1', high: '3.5' },
     title: tr('Error of the CPU time of analytic queries'),
-    explanation: tr('Whole reports differ by this much, so all queries of a plan share one error.'),
+    explanation: tr('Benchmark results differ by this factor. It applies equally to all queries of a plan.'),
     source: benchmarksSource,
   },
   {

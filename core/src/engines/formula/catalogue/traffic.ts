@@ -16,7 +16,7 @@ export const trafficInputs: readonly Input[] = [
   {
     name: 'crossing_writes',
     unit: 'share',
-    title: tr('Writes that go to a leader in any zone while reads stay near'),
+    title: tr('Writes that may cross zones although reads stay local'),
   },
   {
     name: 'log_work',
@@ -54,7 +54,7 @@ export const trafficFormulas: readonly Formula[] = [
     unit: 'B/s',
     expression: 'max(qps * write_share * write_bytes, new_data)',
     title: tr('Bytes written per second'),
-    explanation: tr('One copy, before compression. What the data grows by must be written.'),
+    explanation: tr('One copy, before compression. It is at least the growth of the data.'),
     source: derivedSource,
   },
   {
@@ -71,7 +71,7 @@ export const trafficFormulas: readonly Formula[] = [
     expression: { low: '1.8 kB', mid: '11.5 kB', high: '140 kB' },
     title: tr('Answer of a range scan'),
     explanation: tr(
-      'A scan returns less than it reads. Of the four by which the model of CPU is fitted, three return one column of 100 rows, 15 kB, and one returns a sum. The ends are answers of 10 and of 1,000 such rows.',
+      'A scan returns less than it reads. The CPU model is fitted to four scans: three return one column of 100 rows (15 kB), and one returns a sum. The low and high values are for 10 and 1,000 rows.',
     ),
     source: 'sysbench: oltp_read_only; TiDB documentation: tiproxy-performance-test',
   },
@@ -124,7 +124,7 @@ export const trafficFormulas: readonly Formula[] = [
       'crossing_share * (tidb_traffic * crossing_reads + write_rate * (replicas + crossing_writes))',
     title: tr('Traffic between zones'),
     explanation: tr(
-      'With equal zones, of three copies two are in another zone than the leader, and so are two leaders of three.',
+      'With three equal zones, two of three copies are outside the leader’s zone, and two of three leaders are outside the TiDB server’s zone.',
     ),
     source: derivedSource,
   },
@@ -132,7 +132,7 @@ export const trafficFormulas: readonly Formula[] = [
     name: 'scattered_share',
     unit: 'share',
     expression: { low: '25 %', mid: '50 %', high: '100 %' },
-    title: tr('Compaction against that of random keys'),
+    title: tr('Compaction relative to random keys'),
     explanation: tr(
       'Writes to neighbouring keys rewrite less. TPC-C had 5 bytes of compaction for each byte, inserts of 6 KiB had 14.',
     ),
@@ -231,7 +231,7 @@ export const trafficFormulas: readonly Formula[] = [
     name: 'cold_share',
     unit: 'share',
     expression: { low: '5 %', mid: '20 %', high: '100 %' },
-    title: tr('Reads that leave the hottest data'),
+    title: tr('Reads outside the hottest data'),
     explanation: tr('With random keys all of them; most applications read what is new again and again.'),
     source: assumedSource,
   },
@@ -242,7 +242,7 @@ export const trafficFormulas: readonly Formula[] = [
       'qps * (point_share + range_share + read_share) * cold_share * max(1 - block_caches / data, 0)',
     title: tr('Reads that miss the block caches'),
     explanation: tr(
-      'The caches of all stores hold so much of the data; a read of the rest takes a block from a disk.',
+      'The block caches hold a part of the data. Reading any other data fetches a block from disk.',
     ),
     source: derivedSource,
   },
@@ -251,7 +251,9 @@ export const trafficFormulas: readonly Formula[] = [
     unit: '/s',
     expression: 'disk_reads + write_rate * replicas * disk_work / 256 KiB',
     title: tr('Operations of TiKV’s disks'),
-    explanation: tr('A read each, and what is written in long pieces, of which clouds count 256 KiB as one.'),
+    explanation: tr(
+      'One operation for each read, and one for each 256 KiB of sequential I/O, as clouds count it.',
+    ),
     source: derivedSource,
   },
 ];

@@ -91,5 +91,5 @@ function enter(node: RaftNode, role: Role): void {
  */
 function assertRoleIsNot(node: RaftNode, forbiddenRole: Role): void {
   if (node.role === forbiddenRole)
-    throw new Error(`node ${node.id} cannot change its role so from ${Role[forbiddenRole]}`);
+    throw new Error(`node ${node.id}: invalid role change from ${Role[forbiddenRole]}`);
 }

@@ -14,7 +14,7 @@ const messages = {
     'TiDB Operator sets the replicas of {name} itself, from its TidbCluster, so the two undo each other’s work again and again. Remove the autoscaler, and change “replicas” in the TidbCluster.',
   ),
   stores: tr(
-    '{kind} {name} holds data: each step up or down moves Regions for hours and is itself load, and PD members must not change with it at all. Autoscaling of it is not supported. Scale TiDB instead, and this by hand.',
+    '{kind} {name} holds data and does not support autoscaling. Scaling stores moves Regions for hours, which adds load, and PD members must not change with the load. Autoscale TiDB instead, and scale this group by hand.',
   ),
   compute: tr(
     'Only Compute Nodes of TiFlash may be scaled by load, because they hold no data. Make sure that {name} has only those.',

@@ -4,7 +4,7 @@ import type { Described } from '../../../base/findings/described';
 import { tr } from '../../../base/messages/message';
 
 export const manifestCodes: readonly Described[] = [
-  { code: 'operator/api-version', severity: 'error', title: tr('No apiVersion, or another one') },
+  { code: 'operator/api-version', severity: 'error', title: tr('A missing or wrong apiVersion') },
   { code: 'operator/unknown-kind', severity: 'error', title: tr('A kind that TiDB Operator does not have') },
   { code: 'operator/missing-spec', severity: 'error', title: tr('A TidbCluster without a spec') },
   {
@@ -66,7 +66,7 @@ export const manifestCodes: readonly Described[] = [
     severity: 'error',
     title: tr('A setting of TiFlash that TiDB Operator reads itself'),
   },
-  { code: 'operator/schema-rule', severity: 'error', title: tr('A rule of the kind that is broken') },
+  { code: 'operator/schema-rule', severity: 'error', title: tr('A violation of a CRD validation rule') },
   { code: 'operator/volume-size', severity: 'error', title: tr('A volume without room') },
   {
     code: 'operator/managed-key',

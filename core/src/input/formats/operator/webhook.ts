@@ -18,10 +18,10 @@ import { componentOf, textOf, valuePlace } from './validate/component';
 const checkedComponents = ['pd', 'tikv', 'tidb'] as const;
 
 const emptyFieldMessage = tr(
-  '“{where}” is empty, so TiDB Operator’s webhook refuses a new cluster where it is on. Fill it in.',
+  '“{where}” is empty. If TiDB Operator’s webhook is enabled, it refuses to create the cluster. Fill it in.',
 );
 const deprecatedImageMessage = tr(
-  '“{where}” is deprecated, and TiDB Operator’s webhook refuses a new cluster with it where it is on. Use “baseImage” and “version”.',
+  '“{where}” is deprecated. If TiDB Operator’s webhook is enabled, it refuses to create the cluster. Use “baseImage” and “version”.',
 );
 const removedFieldMessage = tr(
   '“{where}” was set and is not any more, which TiDB Operator’s webhook refuses. Put it back.',

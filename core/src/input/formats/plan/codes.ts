@@ -12,8 +12,8 @@ export const planCodeDescriptions: readonly Described[] = [
   },
   { code: 'plan/bad-quantity', severity: 'error', title: tr('A quantity that is not valid or not possible') },
   { code: 'plan/wrong-dimension', severity: 'error', title: tr('A quantity of another kind') },
-  { code: 'plan/bad-interval', severity: 'error', title: tr('An interval that is none') },
+  { code: 'plan/bad-interval', severity: 'error', title: tr('An invalid interval') },
   { code: 'plan/bad-value', severity: 'error', title: tr('A value that is not among those allowed') },
-  { code: 'plan/unknown-formula', severity: 'error', title: tr('A formula that there is not') },
+  { code: 'plan/unknown-formula', severity: 'error', title: tr('An unknown formula') },
   { code: 'plan/bad-formula', severity: 'error', title: tr('A formula that cannot be computed') },
 ];

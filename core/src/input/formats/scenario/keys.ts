@@ -180,7 +180,7 @@ const eventKeys: readonly KeySpec[] = [
   {
     path: 'events[].do',
     type: { kind: 'word', words: scenarioOperations },
-    description: tr('What an operator does.'),
+    description: tr('The operation to perform.'),
     example: 'set',
   },
   {
@@ -205,7 +205,7 @@ const eventKeys: readonly KeySpec[] = [
   {
     path: 'events[].topology',
     type: { kind: 'text' },
-    description: tr('The file that is applied or scaled out by.'),
+    description: tr('The topology file for `apply` or `scaleOut`.'),
     example: 'scale-out.yaml',
   },
 ];
@@ -241,7 +241,7 @@ const expectationKeys: readonly KeySpec[] = [
   {
     path: 'expect[].percentile',
     type: { kind: 'quantity', dimension: 'count', min: '0', max: '100', interval: false },
-    description: tr('Of `rto`: over the Regions that lost their leader.'),
+    description: tr('The percentile of `rto`, over the Regions that lost their leader.'),
     example: '99',
   },
   {
@@ -259,7 +259,7 @@ const expectationKeys: readonly KeySpec[] = [
   {
     path: 'expect[].store',
     type: { kind: 'text' },
-    description: tr('The store that `usedShare` is of.'),
+    description: tr('The store to which `usedShare` refers.'),
     example: 'tikv-7',
   },
 ];

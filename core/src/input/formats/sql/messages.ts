@@ -29,14 +29,14 @@ export const messages = {
   ),
   tooManyFollowers: tr('FOLLOWERS is at most {most}: TiDB refuses {count}.'),
   mixed: tr(
-    '{option} does not go with {other}: TiDB refuses a policy that has both. Say where by regions, or by constraints.',
+    '{option} does not go with {other}: TiDB refuses a policy that has both. Use either regions or constraints.',
   ),
   other: tr('{other} is here.'),
   primaryMissing: tr(
-    'REGIONS needs PRIMARY_REGION, one of them where the leaders are: TiDB refuses the policy without.',
+    'REGIONS needs PRIMARY_REGION, the region that holds the leaders. TiDB refuses the policy without it.',
   ),
   regionsMissing: tr(
-    'PRIMARY_REGION needs REGIONS with {primary} among them: TiDB refuses the policy without.',
+    'PRIMARY_REGION needs REGIONS with {primary} among them. TiDB refuses the policy without it.',
   ),
   primaryNotInRegions: tr(
     'PRIMARY_REGION is {primary}, which is none of REGIONS ({regions}): TiDB refuses the policy.',
@@ -63,7 +63,7 @@ export const messages = {
     '{option} asks for {sum} replicas, but {counter} is {count}: TiDB refuses that. Write {counter}={sum}.',
   ),
   learnersMissing: tr(
-    'LEARNER_CONSTRAINTS as a list needs LEARNERS, how many there are: TiDB refuses the policy without.',
+    'If LEARNER_CONSTRAINTS is a list, LEARNERS must give the number of learners. TiDB refuses the policy without it.',
   ),
   followersAlone: tr(
     'With CONSTRAINTS as a dictionary, which counts the replicas, FOLLOWERS needs FOLLOWER_CONSTRAINTS: TiDB refuses it alone. Remove FOLLOWERS.',

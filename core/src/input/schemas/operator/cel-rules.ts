@@ -59,7 +59,7 @@ export const celRules = {
     expression: "has(self.volumes) && ('data' in self.volumes.map(v, v.name))",
     at: ['volumes'],
     template: tr(
-      'No volume is named “data”, so the API server refuses the manifest. Name the volume that holds the data so.',
+      'No volume is named “data”, so the API server refuses the manifest. Rename the data volume to “data”.',
     ),
   },
   immutable: {

@@ -6,9 +6,7 @@
 import { type Template, tr, trAs } from '../../../base/messages/message';
 
 const meanings: Readonly<Record<string, Template>> = {
-  global: tr(
-    'What all instances share where they say nothing of their own: user, directories, SSH, TLS, limits.',
-  ),
+  global: tr('Defaults for all instances: user, directories, SSH, TLS, limits.'),
   monitored: tr('The exporters that run on every machine: their ports and directories.'),
   server_configs: tr(
     'Configuration for all instances of a component; an instance’s own `config` outranks it key by key.',
@@ -26,11 +24,11 @@ const meanings: Readonly<Record<string, Template>> = {
     'TiFlash: columnar copies for analytics, coupled or, on S3, split into Write and Compute Nodes.',
   ),
   tiproxy_servers: tr('TiProxy: spreads connections over TiDB and moves them without breaking them.'),
-  tso_servers: tr('PD’s service for timestamps, apart from PD.'),
-  scheduling_servers: tr('PD’s service for scheduling, apart from PD.'),
-  resource_manager_servers: tr('PD’s service for resource control, apart from PD.'),
-  router_servers: tr('PD’s service that answers for Regions, apart from PD.'),
-  tidb_dashboard_servers: tr('TiDB Dashboard apart from PD.'),
+  tso_servers: tr('PD’s service for timestamps, run as a separate process.'),
+  scheduling_servers: tr('PD’s service for scheduling, run as a separate process.'),
+  resource_manager_servers: tr('PD’s service for resource control, run as a separate process.'),
+  router_servers: tr('PD’s service for Region lookups, run as a separate process.'),
+  tidb_dashboard_servers: tr('TiDB Dashboard, run separately from PD.'),
   // `trAs` lets this text be translated differently from the same English text elsewhere.
   cdc_servers: trAs('section', 'TiCDC: carries changes to other systems.'),
   kvcdc_servers: tr('TiKV-CDC: carries changes of RawKV to another cluster.'),

@@ -29,7 +29,7 @@ const messages = {
     'From {before} to {text}: TiKV splits Regions at 256 MiB since v8.4, not at 96, and PD goes on merging only those below 20 MiB. Set coprocessor.region-split-size to 96MiB to keep it, or max-merge-region-size to 54 with pd-ctl.',
   ),
   local: tr(
-    '{name} asks for more {what}, from {before} to {text}, and its volumes look local ({class}): each Pod can only return to its own Node, and stays Pending where that has not so much left. Look at the Nodes first.',
+    '{name} asks for more {what}, from {before} to {text}, and its volumes look local ({class}): each Pod can only return to its own Node, and stays Pending if that Node has too little left. Look at the Nodes first.',
   ),
 };
 

@@ -18,7 +18,7 @@ export const placementRuleCodes: readonly Described[] = [
     title: tr('A rule of another group than its bundle'),
   },
   { code: 'placement-rules/bad-role', severity: 'error', title: tr('A role that PD does not know') },
-  { code: 'placement-rules/bad-count', severity: 'error', title: tr('A number of peers that cannot be') },
+  { code: 'placement-rules/bad-count', severity: 'error', title: tr('An invalid number of peers') },
   {
     code: 'placement-rules/deletes-rule',
     severity: 'information',
@@ -27,7 +27,7 @@ export const placementRuleCodes: readonly Described[] = [
   {
     code: 'placement-rules/bad-constraint',
     severity: 'error',
-    title: tr('A constraint that cannot be met or is none'),
+    title: tr('An invalid or unsatisfiable constraint'),
   },
   {
     code: 'placement-rules/useless-values',

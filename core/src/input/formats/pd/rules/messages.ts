@@ -8,8 +8,10 @@ import type { Place } from '../../../../base/text/tree/node';
 export const messages = {
   unknownKey: tr('“{key}” is not a key of {where}: PD silently ignores it. The keys are {known}.'),
   unknownKeyNear: tr('“{key}” is not a key of {where}: PD silently ignores it. Did you mean “{near}”?'),
-  wrongType: tr('“{key}” is {wanted}, not {found}: PD refuses the whole file. Write it as in {example}.'),
-  notAnObject: tr('This is an object { … }, and PD refuses the whole file.'),
+  wrongType: tr(
+    '“{key}” must be {wanted}, not {found}: PD refuses the whole file. Write it as in {example}.',
+  ),
+  notAnObject: tr('This must be an object { … }: PD refuses the whole file.'),
   role: tr('No role “{role}”: PD knows voter, leader, follower and learner, in lowercase letters.'),
   noRole: tr('A rule needs `role`: voter, leader, follower or learner. PD refuses it without one.'),
   count: tr('count is {count}, and PD refuses a rule for no peer. Write 1 or more.'),
@@ -44,7 +46,7 @@ export const messages = {
   // This phrase and the next fill `{effect}` in `noValues`.
   matchesNone: tr('no store matches'),
   matchesAll: tr('every store matches'),
-  uselessValues: tr('“{op}” has no values: PD ignores these.'),
+  uselessValues: tr('“{op}” takes no values: PD ignores these.'),
   isolation: tr(
     'isolation_level is {level}, which is none of the location_labels ({labels}): PD isolates by {first}, the first of them. Name one of the list.',
   ),

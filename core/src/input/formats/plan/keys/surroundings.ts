@@ -168,7 +168,7 @@ export const priceKeySpecs: readonly KeySpec[] = [
       description:
         role === 'node'
           ? tr('Price of any node.')
-          : tr('Price of a {role} node; it goes before `node`.', { role }),
+          : tr('Price of a {role} node. It overrides `node`.', { role }),
       example: '1.2 USD/h',
     }),
   ),

@@ -101,7 +101,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
     path: 'workload.cdc',
     type: { ...quantityUpTo('rate', '1000000000'), words: ['all'] },
     description: tr(
-      'Changed rows a second that TiCDC reads, or `all` for one row for each write. They grow with the queries. `size` and `design` then count TiCDC nodes.',
+      'Row changes per second that TiCDC reads. `all` means one row per write. The rate grows with the queries. `size` and `design` then count TiCDC nodes.',
     ),
     example: '20000',
   },
