@@ -47,17 +47,19 @@ function removedVolumes(newPodSpec: MapNode, oldPodSpec: MapNode): Finding[] {
   });
 }
 
-/** Reports a change of the path at which the data volume is mounted. */
+/** Reports that the data moves to another path or to another volume. */
 function movedData(root: MapNode, newPodSpec: MapNode, oldPodSpec: MapNode): Finding[] {
   const [volume, oldVolume] = [dataVolume(newPodSpec), dataVolume(oldPodSpec)];
   if (volume === undefined || oldVolume === undefined) return [];
-  const hasSameName = textOf(volume, 'name') === textOf(oldVolume, 'name');
-  const mountPaths = [volume, oldVolume].map((map) => {
+  const isOldVolumeKept = itemsOf(newPodSpec, 'volumes').some(
+    ({ map }) => textOf(map, 'name') === textOf(oldVolume, 'name'),
+  );
+  const [location, oldLocation] = [volume, oldVolume].map((map) => {
     const mount = itemsOf(map, 'mounts').findLast((item) => textOf(item.map, 'type') === 'data')?.map;
-    return `${textOf(mount, 'mountPath') ?? ''}:${textOf(mount, 'subPath') ?? ''}`;
+    return `${textOf(map, 'name')}:${textOf(mount, 'mountPath') ?? ''}:${textOf(mount, 'subPath') ?? ''}`;
   });
-  // A renamed volume is skipped here, because `removedVolumes` reports it.
-  if (!hasSameName || mountPaths[0] === mountPaths[1]) return [];
+  // If the old volume is gone, `removedVolumes` reports that instead.
+  if (!isOldVolumeKept || location === oldLocation) return [];
   const place = find(volume, 'mounts')?.key ?? volume;
   const kind = textOf(root, 'kind') ?? '';
   const name = textOf(mapAt(root, 'metadata'), 'name') ?? '';
