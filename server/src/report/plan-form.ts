@@ -1,7 +1,4 @@
-/**
- * This module draws the editor's page *Size this cluster…*, a form that edits the plan. It has a row for each value,
- * and the verdict at the bottom.
- */
+/** Draws the editor's page *Size this cluster…*: a form that edits the plan, with the verdict at the bottom. */
 
 import { formatIn, type Language, tr } from '#core/base';
 import type { AnswerField } from '#core/generate';
@@ -104,8 +101,8 @@ export function planFormPage({ title, fields, highlightedKeys, verdict, language
 }
 
 /**
- * Returns the field for a key of the plan, or else for a parent or child of that key. A machine's `cpu` shares the
- * field of its `memory`.
+ * Returns the field for a key of the plan, or else for a parent or child of that key. One field holds both the cores
+ * and the memory of a machine, as in `16c 64G`, and its id is the key of the memory.
  */
 function fieldFor(key: string, fields: readonly AnswerField[]): AnswerField | undefined {
   const fieldKey = key.replace(/^(hardware\.\w+)\.cpu$/, '$1.memory');

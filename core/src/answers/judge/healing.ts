@@ -160,7 +160,7 @@ function repairByLocations(model: SurvivalModel, hit: Hit): Repair {
 /**
  * Returns the stores that cannot receive a copy: the failed stores, and some Offline stores (`leaving`).
  *
- * An Offline store is included only if it belongs to a rule that loses copies. PD replaces that rule's Offline peer
+ * An Offline store is listed only if it belongs to a rule that loses copies. PD replaces that rule's Offline peer
  * before its Down peer, and stops if it finds no store for it. Under other rules, an Offline store that cannot be
  * emptied simply keeps its copies. Source: tikv/pd pkg/schedule/checker/rule_checker.go, fixRulePeer.
  */
@@ -261,8 +261,8 @@ function sharesMachine(spreads: Spreads, shape: Shape, copies: number): boolean 
 }
 
 /**
- * Returns the most copies of a Region that can be on one particular machine. A shape has tags in place of names, so
- * `isOnMachine` identifies the machine by its tag.
+ * Returns the most copies of a Region that can be on one particular machine. A shape does not name its machines, but
+ * each has a `tag`, a short text by which `isOnMachine` recognises the wanted one.
  */
 function maxCopiesOnMachine(
   spreads: Spreads,

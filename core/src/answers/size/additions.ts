@@ -57,7 +57,8 @@ export function firstAdditions(
   today: string | undefined,
 ): Step[] {
   if (short === null) return [];
-  // Find the first month that needs more nodes, without calling `neededIn` for months well before the shortage.
+  // Find the first month that needs more nodes. `short.month` is only the search's first guess, so the condition rules
+  // out much earlier months before it calls `neededIn`.
   const month =
     fewest(
       (candidateMonth) => candidateMonth >= short.month - 1 && neededIn(candidateMonth) > present,

@@ -32,9 +32,9 @@ export function otherInstances(context: CursorContext): readonly Instance[] {
 }
 
 /** Returns the instances of one section, except the one at the cursor. */
-export function othersInSection(context: CursorContext, server: ServerSection): readonly EffectiveInstance[] {
+export function othersInSection(context: CursorContext, wanted: ServerSection): readonly EffectiveInstance[] {
   const { bySectionCache, effective } = indexOfOthers(context);
-  return cached(bySectionCache, server, () => effective.filter(({ section }) => section === server));
+  return cached(bySectionCache, wanted, () => effective.filter(({ section }) => section === wanted));
 }
 
 /** Returns the instances on one machine, except the one at the cursor. */

@@ -61,8 +61,8 @@ export function measuredCores({ plan, shapes, observedOn }: Subject): Override[]
 }
 
 /**
- * Returns overrides for the measured data. A measurement comes from a dump of PD (`isCounted`) or from the plan. The
- * textbook profile has its own model of disk use, which only a dump overrides.
+ * Returns overrides for the observed amounts of data. An amount is *counted* if it comes from a dump of PD, and
+ * *measured* if the plan states it. The textbook profile has its own model of disk use, which only a dump overrides.
  */
 export function measuredFormulas({ plan, measured, stores }: Subject, profile: Profile): Override[] {
   const { regions, peers, usedBytes, tiflashBytes } = measured;

@@ -64,8 +64,7 @@ function valueIn({ stores }: Domain, level: number): DomainValue {
 function* checkLevel(values: readonly DomainValue[]): Generator<Violation> {
   const byName = groupBy(values, ({ name }) => name);
   const byParent = groupBy(values, ({ parent }) => parent);
-  // A value is common if it occurs in at least two parents, and in more than half of them. The `- 1` leaves out the
-  // parent that has the suspected typo.
+  // A value is common if at least two parents have it, and at least half of all parents do.
   const commonValues = [...byName.values()].filter(
     (occurrences) => occurrences.length >= 2 && occurrences.length * 2 > byParent.size - 1,
   );

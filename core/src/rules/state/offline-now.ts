@@ -38,7 +38,9 @@ export const offlineNow: Rule = {
   },
 };
 
-/** Returns the cluster's current outage, or undefined. If all nodes are up, it skips the slow `describeCluster`. */
+/**
+ * Returns the cluster's current outage, or undefined. A quick test spares healthy clusters the slow `describeCluster`.
+ */
 export function outageIn(cluster: Cluster, plan: Plan | undefined): OutageNow | undefined {
   const { running, shown, instances } = cluster;
   if (running === undefined && !shown?.states.size) return undefined;

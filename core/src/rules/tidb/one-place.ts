@@ -51,7 +51,8 @@ function machineCount(stores: readonly Instance[]): number {
 function breaksObjective({ survive }: Cluster, context: RuleContext, { args }: Violation): boolean {
   if (survive === undefined || survive.unit === 'nothing') return false;
   if (survive.unit === 'process') return context.ofRole('tidb').length === 1;
-  // A violation without `level` is about a machine, whose loss every remaining objective covers.
+  // The objective is now a machine or a larger domain. A violation without `level` is about one machine, so it breaks
+  // any such objective.
   return args?.level === undefined || survive.value.toLowerCase() === String(args.level).toLowerCase();
 }
 

@@ -29,7 +29,7 @@ export interface Gap {
    * leader that hangs, and is infinite otherwise.
    */
   wokenEndMs: number;
-  /** When a gap like this one typically ends: the median for Regions that receive requests. */
+  /** When such a gap typically ends: the median for Regions that receive requests. Infinite if the quorum was lost. */
   medianEndMs: number;
   /** True if the Region kept its quorum throughout. */
   hasKeptQuorum: boolean;
@@ -43,7 +43,7 @@ export interface Gap {
 /** Regions whose elections follow the same distribution. */
 interface Group {
   readonly times: ElectionTimes;
-  /** The election times of Regions that requests wake from hibernation. Absent if they equal `times`. */
+  /** The election times if requests keep the Regions from hibernating. Absent if they equal `times`. */
   readonly wokenTimes?: ElectionTimes;
   readonly gaps: Gap[];
 }
@@ -99,8 +99,8 @@ export class Gaps {
         gap.hasKeptQuorum = false;
         continue;
       }
-      // `survivors` counts the voters that stayed up during the gap. It is capped at a minority, because in a
-      // partition all voters are up but no majority is connected.
+      // An election after the return of stores depends on how many voters stayed up during the open gap. That number is
+      // capped at a minority, because in a partition all voters are up but no majority is connected.
       const survivors = Math.min(openGap?.up ?? 0, majority(voters) - 1);
       // An election is either a failover, or follows the return of stores. It follows a return if the Region had no
       // quorum before, or if it has fewer than three voters and so needs all of them.

@@ -86,7 +86,7 @@ function endOfUnknownTable(lines: readonly Line[], from: number): number {
 function endOfRow(lines: readonly Line[], from: number, columns: readonly string[]): number {
   const isWholeRowAt = (index: number) => isWholeRow(lines[index]?.text.trimEnd() ?? '', columns);
   for (let index = from; index < lines.length; index++) {
-    // A cell never extends into a line that is a complete row.
+    // A complete row follows before this row has ended. So this row is broken, and only its first line counts.
     if (index > from && isWholeRowAt(index)) return from + 1;
     const next = lines[nextNonBlank(lines, index + 1)]?.text ?? '';
     const isClosed = lines[index]?.text.trimEnd().endsWith('|');

@@ -19,9 +19,11 @@ import { dumpedTiflashReplicaCounts, type TiflashSetting } from './replicas';
 export const defaultTiflashReplicas = 2;
 
 /**
- * Returns the lowest TiFlash replica count (`tiflash`) among the tables with several replicas and unknown location
- * labels. Returns the default count if no table has any replica. Returns undefined if a dump has TiFlash rules, or if
- * there are replicas but no table qualifies.
+ * Returns the fewest TiFlash replicas that a table with unknown location labels has. Such a table is the most likely to
+ * have all its replicas in one failure domain. Tables with a single replica are ignored.
+ *
+ * Returns the default count if no table has replicas. Returns undefined if nothing has to be assumed, for example
+ * because a dump has the TiFlash rules.
  */
 export function unlabelledReplicas(cluster: Cluster, tables: readonly TiflashSetting[]): number | undefined {
   if (dumpedTiflashReplicaCounts(cluster)?.length) return undefined;
@@ -34,8 +36,8 @@ export function unlabelledReplicas(cluster: Cluster, tables: readonly TiflashSet
 }
 
 /**
- * Returns the assumption that replicas are spread, if it matters: that is, if one failure domain has enough TiFlash
- * stores to hold all `replicas`.
+ * Returns the assumption that replicas are spread, if it matters. It matters if the TiFlash stores are in several known
+ * failure domains, and one domain has enough stores to hold all `replicas`.
  */
 export function spreadAssumption(
   replicas: number | undefined,
