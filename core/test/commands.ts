@@ -5,7 +5,7 @@ import { applyEdits } from '#core/base/text/edit/edit';
 import type { Range } from '#core/base/text/tree/lines';
 import { analyse } from '#core/check/analyse';
 import { check } from '#core/check/check';
-import type { FindingResult } from '#core/model/results/results';
+import type { FindingResult } from '#core/model/results/check-result';
 import { withDumps } from './dumps';
 import type { FixtureCommand } from './fixtures';
 

@@ -1,5 +1,5 @@
 /** Compares what a command printed with what a case expects. */
-import type { CheckResult, FindingResult } from '#core/model/results/results';
+import type { CheckResult, FindingResult } from '#core/model/results/check-result';
 import type { Outcome } from '../../server/test/cli/in-process';
 import { type FindingExpectation, type Interval, type Run, severities, type ValueExpectation } from './case';
 import { select } from './select';

@@ -8,7 +8,7 @@ import { render } from '../base/messages/message';
 import type { Range } from '../base/text/tree/lines';
 import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
-import type { CheckedFile, CheckResult, FindingResult, FixResult } from '../model/results/results';
+import type { CheckedFile, CheckResult, FindingResult, FixResult } from '../model/results/check-result';
 import { countBySeverity } from '../model/results/severity';
 import type { InputFile } from '../workspace/files';
 import { type Analysis, type AnalysisOptions, analyse } from './analyse';

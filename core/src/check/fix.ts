@@ -2,7 +2,7 @@
 
 import { render } from '../base/messages/message';
 import { composeChanges, type FileChange } from '../base/text/edit/checked-edits';
-import type { FixedResult } from '../model/results/results';
+import type { FixedResult } from '../model/results/check-result';
 import { changedFiles, type InputFile } from '../workspace/files';
 import { type AnalysisOptions, analyse } from './analyse';
 import { rangeOf } from './check';

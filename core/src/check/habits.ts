@@ -29,13 +29,13 @@ export function withHabitsJoined(findings: readonly Finding[]): Finding[] {
 
 /**
  * Returns a key that all findings of one habit share, or undefined if the finding must not be joined. The findings must
- * have the same message. `perPlace` names the message arguments that may differ, such as the instance.
+ * have the same message. `varyingArgs` names the message arguments that may differ, such as the instance.
  */
-const habitKeyOf = remembered(({ code, severity, message, related, upstreamPath, perPlace }: Finding) => {
+const habitKeyOf = remembered(({ code, severity, message, related, upstreamPath, varyingArgs }: Finding) => {
   // A finding with related places is about a pair, such as two equal names, and one fix does not suit all pairs. A rule
-  // can allow joining them anyway by setting `perPlace`.
-  if (related.length > 0 && perPlace === undefined) return undefined;
-  const sharedArguments = Object.entries(message.args).filter(([name]) => !perPlace?.includes(name));
+  // can allow joining them anyway by setting `varyingArgs`.
+  if (related.length > 0 && varyingArgs === undefined) return undefined;
+  const sharedArguments = Object.entries(message.args).filter(([name]) => !varyingArgs?.includes(name));
   return JSON.stringify([code, severity, upstreamPath, message.template.en, sharedArguments]);
 });
 

@@ -4,7 +4,7 @@ import type { Analysis } from '../check/analyse';
 import { toFixResult } from '../check/check';
 import type { Cluster } from '../input/cluster/cluster';
 import { describeCluster } from '../model/description/describe';
-import type { FixResult } from '../model/results/results';
+import type { FixResult } from '../model/results/check-result';
 import type { Need } from '../model/results/size-result';
 import { moreNodesFix } from '../rules/plan/more-nodes';
 

@@ -10,6 +10,14 @@ export { idsIn } from './results/absences';
 export { bucketPath, hasBucket, isBucket } from './results/bucket';
 export { type Budget, type BudgetPart, budgetMark } from './results/budget';
 export type { ChangedLine, ChangeResult, ChangeStep } from './results/change-result';
+export type {
+  CheckedFile,
+  CheckResult,
+  CheckSummary,
+  FindingResult,
+  FixedResult,
+  FixResult,
+} from './results/check-result';
 export type { CollectResult } from './results/collect-result';
 export {
   type Design,
@@ -39,18 +47,7 @@ export type {
   SeenNode,
 } from './results/report';
 export { resourceNames } from './results/resource';
-export type {
-  CheckedFile,
-  CheckResult,
-  CheckSummary,
-  FindingResult,
-  FixedResult,
-  FixResult,
-  LoneResult,
-  SimulateResult,
-  SurviveResult,
-  Warned,
-} from './results/results';
+export type { LoneResult, SimulateResult, SurviveResult, Warned } from './results/results';
 export { atLeast, countBySeverity, severities } from './results/severity';
 export type { SimulatedEvent } from './results/simulation/event';
 export { lastingErrors } from './results/simulation/lasting';

@@ -7,7 +7,7 @@
  * A finding that repeats at several places is reported once, but each of its occurrences is matched separately.
  */
 import { groupBy } from '../base/collections/maps';
-import type { BaselineEntry, CheckResult, FindingResult } from '../model/results/results';
+import type { BaselineEntry, CheckResult, FindingResult } from '../model/results/check-result';
 import { countBySeverity } from '../model/results/severity';
 
 const baselineSchema = 'regionwise/baseline/1';

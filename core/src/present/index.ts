@@ -19,7 +19,7 @@ export {
 export { simulateSummary } from './summaries/simulate';
 export { repairBlock } from './summaries/simulate/block-reason';
 export { eventSentence } from './summaries/simulate-sections';
-export { isHeadlineAboutNodeCount, printNodeHardware, roleTable, sizeSummary } from './summaries/size';
+export { isHeadlineAboutNodeCount, printNodeHardware, sizeSummary } from './summaries/size';
 export {
   budgetScope,
   budgetTitle,
@@ -32,6 +32,7 @@ export {
   tightestBudgetOf,
 } from './summaries/size-budgets';
 export { horizonMonthsOf, sizeLines } from './summaries/size-lines';
+export { roleTable } from './summaries/size-table';
 export { surviveSummary } from './summaries/survive';
 export { whySummary } from './summaries/why';
 export {

@@ -2,7 +2,7 @@
 
 import type { Severity } from '../base/findings/finding';
 import type { Range } from '../base/text/tree/lines';
-import type { CheckResult, FindingResult, FixResult } from '../model/results/results';
+import type { CheckResult, FindingResult, FixResult } from '../model/results/check-result';
 
 /** What SARIF needs to know about one of Regionwise's rules. */
 export interface SarifRule {

@@ -34,7 +34,7 @@ export interface Rule extends Described {
    * The names of the message arguments that only say where a fault is, such as a store's address. Findings that
    * differ only in these arguments are joined into one, so their fixes must work when all are applied together.
    */
-  readonly perPlace?: readonly string[];
+  readonly varyingArgs?: readonly string[];
   readonly check: (cluster: Cluster, context: RuleContext) => Iterable<Violation>;
 }
 

@@ -74,7 +74,10 @@ function runRule(rule: Rule, cluster: Cluster, context: RuleContext): Finding[] 
 const findingCache = new WeakMap<Violation, { readonly rule: Rule; readonly finding: Finding }>();
 
 /** Returns the finding that a violation of this rule becomes. */
-export function toFinding(rule: Pick<Rule, 'code' | 'severity' | 'perPlace'>, violation: Violation): Finding {
+export function toFinding(
+  rule: Pick<Rule, 'code' | 'severity' | 'varyingArgs'>,
+  violation: Violation,
+): Finding {
   return {
     code: rule.code,
     severity: violation.severity ?? rule.severity,
@@ -83,7 +86,7 @@ export function toFinding(rule: Pick<Rule, 'code' | 'severity' | 'perPlace'>, vi
     related: violation.related?.filter((entry) => entry !== undefined) ?? [],
     fixes: violation.fixes ?? [],
     ...(violation.upstreamPath === undefined ? {} : { upstreamPath: violation.upstreamPath }),
-    ...(rule.perPlace === undefined ? {} : { perPlace: rule.perPlace }),
+    ...(rule.varyingArgs === undefined ? {} : { varyingArgs: rule.varyingArgs }),
     ...(violation.topic === undefined ? {} : { topic: violation.topic }),
     ...(violation.tags === undefined ? {} : { tags: violation.tags }),
   };

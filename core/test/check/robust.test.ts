@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { analyse } from '#core/check/analyse';
 import { check, toCheckResult } from '#core/check/check';
-import type { CheckResult } from '#core/model/results/results';
+import type { CheckResult } from '#core/model/results/check-result';
 import { runs } from '../../../tools/mocha/runs';
 
 const texts = readdirSync('samples')

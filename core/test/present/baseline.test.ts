@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { fingerprint } from '#core/base/findings/fingerprint';
 import { message } from '#core/base/messages/message';
 import { parseFile } from '#core/base/text/parse';
-import type { CheckResult } from '#core/model/results/results';
+import type { CheckResult } from '#core/model/results/check-result';
 import { baselineOf, readBaseline, withoutBaselineFindings } from '#core/present/baseline';
 
 const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 1 } };

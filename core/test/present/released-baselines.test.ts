@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { check } from '#core/check/check';
 import { exampleFiles } from '#core/check/example-files';
-import type { CheckResult } from '#core/model/results/results';
+import type { CheckResult } from '#core/model/results/check-result';
 import { type Baseline, withoutBaselineFindings } from '#core/present/baseline';
 import { catalogue } from '#core/rules/catalogue';
 import { pagesOf } from '../examples/pages';

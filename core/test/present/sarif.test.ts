@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import type { CheckResult } from '#core/model/results/results';
+import type { CheckResult } from '#core/model/results/check-result';
 import { sarif } from '#core/present/sarif';
 
 const range = { start: { line: 3, character: 6 }, end: { line: 3, character: 9 } };

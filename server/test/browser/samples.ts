@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import type { CheckResult, SurviveResult } from '#core/model/results/results';
+import type { CheckResult } from '#core/model/results/check-result';
+import type { SurviveResult } from '#core/model/results/results';
 import type { InputFile } from '#core/workspace/files';
 import { isDumpName, neighboursOf } from '#core/workspace/neighbours';
 import { resolvePath } from '#core/workspace/paths';

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CheckResult } from '#core/model/results/results';
+import type { CheckResult } from '#core/model/results/check-result';
 import { Desk, topologyText } from './command';
 
 const known = topologyText(3, 3).replace('zone: "z3", host: h3-3', 'zone: "z3 ", host: h3-3');

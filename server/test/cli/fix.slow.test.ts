@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { execFileSync } from 'node:child_process';
 import { chmodSync, lstatSync, readdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CheckResult } from '#core/model/results/results';
+import type { CheckResult } from '#core/model/results/check-result';
 import { Desk, topologyText } from './command';
 
 /** Two faults with a safe fix: a full-width colon and a tab. */

@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CheckResult, SurviveResult } from '#core/model/results/results';
+import type { CheckResult } from '#core/model/results/check-result';
+import type { SurviveResult } from '#core/model/results/results';
 import { Desk, topologyText } from './command';
 
 /** The one warning of these tests: a zone that is a letter off. */

@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CheckResult, SurviveResult } from '#core/model/results/results';
+import type { CheckResult } from '#core/model/results/check-result';
+import type { SurviveResult } from '#core/model/results/results';
 import { commands } from '#server/cli/commands';
 import { Desk, topologyText } from './command';
 

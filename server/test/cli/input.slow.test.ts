@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { CheckResult } from '#core/model/results/results';
+import type { CheckResult } from '#core/model/results/check-result';
 import { Desk, type RunOptions, topologyText } from './command';
 
 const good = topologyText(3, 2);

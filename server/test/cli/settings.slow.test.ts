@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import type { CheckResult } from '#core/model/results/results';
+import type { CheckResult } from '#core/model/results/check-result';
 import { Desk, topologyText } from './command';
 
 /** One error, labels/value-pattern. */

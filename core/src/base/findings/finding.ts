@@ -48,7 +48,7 @@ export interface Finding {
    * The names of the message's arguments that may differ from place to place. Findings that differ only in these
    * arguments count as repeats of one finding.
    */
-  readonly perPlace?: readonly string[];
+  readonly varyingArgs?: readonly string[];
   /** A key for what the finding is about, usually its rule's code. The JSON result passes it on. */
   readonly topic?: string;
   /** The editor strikes through text that is `deprecated`, and fades text that is `unnecessary`. */

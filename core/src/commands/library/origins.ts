@@ -5,7 +5,7 @@
  */
 
 import { LineIndex, type Position, type Range } from '../../base/text/tree/lines';
-import type { CheckedFile, CheckResult } from '../../model/results/results';
+import type { CheckedFile, CheckResult } from '../../model/results/check-result';
 import type { InputFile } from '../../workspace/files';
 
 /** A file that exists only in memory, with the user's file that it was made from. */

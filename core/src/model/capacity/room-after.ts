@@ -70,7 +70,7 @@ export function roomAfter(
   if (!(copyBytes > 0) || stores.some(({ store }) => store.capacityBytes === 0)) return undefined;
   const { lowSpaceRatio } = cluster.view.config.schedule;
   // A group is a set of equal machines, so the formulas compute only one machine of each group. A `StoreOfGroup` is a
-  // store (`process`) on that machine. `group.machines[m][process.index]` is the corresponding node on machine `m`.
+  // store on that machine. Its `process` has an `index`, which selects the same store on each of `group.machines`.
   const { groups, rules } = fleetWithOtherBytes(cluster);
   const absent = new Set(outOfService(cluster));
   const remainingGroups = groupsWith(

@@ -3,8 +3,9 @@
 import type { Language } from '../../base/messages/message';
 import type { Words } from '../../base/messages/rendered';
 import type { DocumentKind } from '../../input/cluster/cluster';
+import type { CheckedFile, FixResult } from './check-result';
 import type { AnswerOutcome, Headline } from './outcome';
-import type { CheckedFile, FixResult, SimulateResult, SurviveResult } from './results';
+import type { SimulateResult, SurviveResult } from './results';
 import type { SizeResult } from './size-result';
 import type { TopologyNode } from './topology';
 

@@ -1,19 +1,15 @@
 /**
- * Defines the JSON of the `check`, `survive` and `simulate` commands. Within a schema version, keys may be added but
+ * Defines the JSON of the `survive` and `simulate` commands. Within a schema version, keys may be added but
  * never renamed. The type `Words` is text in the user's language.
  */
 
-import type { Severity } from '../../base/findings/finding';
 import type { Words } from '../../base/messages/rendered';
-import type { Range } from '../../base/text/tree/lines';
-import type { DocumentKind } from '../../input/cluster/cluster';
 import type { Absence } from './absences';
 import type { BreachResult } from './breach-result';
 import type { NextStep } from './next-step';
 import type { OperationResult } from './operation-result';
 import type { AnswerOutcome, OutageNowResult } from './outcome';
 import type { Overload } from './overload';
-import type { RelatedResult } from './related-result';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
 import type { Service } from './service';
@@ -23,87 +19,6 @@ import type { DrAutoSyncResult } from './simulation/replication-result';
 import type { SimulatedStore } from './simulation/store-result';
 import type { TiflashResult } from './simulation/tiflash-result';
 import type { WrittenResult } from './writes-result';
-
-export interface CheckResult {
-  readonly schema: 'regionwise/check/1';
-  readonly files: readonly CheckedFile[];
-  readonly summary: CheckSummary;
-  /** Warnings about facts that are missing from pasted command output. Absent if there are none. */
-  readonly warnings?: readonly string[];
-  /** The files on the command line that are of no known kind. They were not checked. */
-  readonly notUnderstood?: readonly string[];
-  /** With `--fix`: the findings that were fixed. `files` has the remaining ones. */
-  readonly fixed?: readonly FixedResult[];
-  /**
-   * Present with `--baseline`, a file of findings that the project has accepted. `known` counts the accepted findings,
-   * and `stale` lists the entries that no longer occur.
-   */
-  readonly baseline?: { readonly known: number; readonly stale: readonly BaselineEntry[] };
-}
-
-/** An accepted finding. `fingerprint` and `anchor` are the hashes that identify it. */
-export interface BaselineEntry {
-  /** The path relative to the baseline's folder, with `/` as the separator. */
-  readonly path: string;
-  readonly code: string;
-  readonly fingerprint: string;
-  /** Absent in older baselines. */
-  readonly anchor?: string;
-  /** The number of such findings in the file, at least 1. */
-  readonly count: number;
-}
-
-export interface FixedResult {
-  readonly path: string;
-  readonly code: string;
-  readonly title: string;
-  /** The range of the finding before the fix. */
-  readonly range: Range;
-}
-
-export interface CheckSummary {
-  readonly files: number;
-  readonly errors: number;
-  readonly warnings: number;
-  readonly information: number;
-  readonly hints: number;
-  /** The number of findings that comments, settings or the baseline suppress. */
-  readonly silenced: number;
-  /** The total time. The caller fills it in, because the core has no clock. */
-  readonly ms: number;
-}
-
-export interface CheckedFile {
-  readonly path: string;
-  readonly kind: DocumentKind;
-  readonly findings: readonly FindingResult[];
-  /** The milliseconds spent on reading this file and running the rules on its clusters. 0 if the caller has no clock. */
-  readonly ms: number;
-}
-
-export interface FindingResult {
-  readonly code: string;
-  readonly severity: Severity;
-  readonly message: string;
-  readonly range: Range;
-  readonly related: readonly RelatedResult[];
-  readonly fixes: readonly FixResult[];
-  /** A hash that is equal for the same fault on any line. See `findings/fingerprint.ts`. */
-  readonly fingerprint: string;
-  /** In `check`: a hash of the text that the finding points at, independent of its message. */
-  readonly anchor?: string;
-  /** The path of the value as TiDB Operator or the Kubernetes API server spells it. */
-  readonly upstreamPath?: string;
-  readonly topic?: string;
-  readonly tags?: readonly ('deprecated' | 'unnecessary')[];
-}
-
-export interface FixResult {
-  readonly title: string;
-  readonly safe: boolean;
-  /** Empty in the result of `check` if the new text has a secret. */
-  readonly edits: readonly { readonly path: string; readonly range: Range; readonly newText: string }[];
-}
 
 export interface ShareRange {
   readonly low: number;

@@ -1,5 +1,5 @@
 import type { Severity } from '../../base/findings/finding';
-import type { CheckedFile, CheckSummary } from './results';
+import type { CheckedFile, CheckSummary } from './check-result';
 
 /** The severities, worst first. */
 export const severities: readonly Severity[] = ['error', 'warning', 'information', 'hint'];

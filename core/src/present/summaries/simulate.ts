@@ -7,17 +7,15 @@ import { formatIn, type Language, render, type Template, tr, translate } from '.
 import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { markOf } from '../../model/results/outcome';
-import { busyShare } from '../../model/results/overload';
-import { resourceNames } from '../../model/results/resource';
-import type { LoadResult, SimulateResult } from '../../model/results/results';
+import type { SimulateResult } from '../../model/results/results';
 import { usualDowntimeMs } from '../../model/results/simulation/downtime';
 import { lastingErrors } from '../../model/results/simulation/lasting';
 import type { WritesResult } from '../../model/results/writes-result';
-import { scopeName } from '../../model/sizing/components';
 import type { Summary, SummaryFigure, Value } from '../summary';
 import { blockedRepair } from './blocked-repair';
 import { type SummaryOptions, summaryOf } from './parts';
 import { repairBlock, shareWithoutQuorumAtEnd } from './simulate/block-reason';
+import { fullestDiskNote, loadValue } from './simulate/load';
 import { tiflashValue } from './simulate/tiflash';
 import { expectationValues, simulateSections } from './simulate-sections';
 import { writeFigures } from './simulate-writes';
@@ -62,11 +60,7 @@ const messages = {
   refused: tr('refused'),
   moved: tr('moves {bytes}'),
   load: tr('Peak load'),
-  used: tr('{resource} {share}'),
-  loadOf: tr('{scope}, was {share}'),
   tiflash: tr('TiFlash'),
-  fullest: tr('The fullest disk is that of {address}, at {share}.'),
-  noLoad: tr('the plan lacks the QPS or the cores'),
   assumedData: tr(
     'The amount of data is assumed, so the time to move it is an estimate. Set workload.data in the plan.',
   ),
@@ -77,9 +71,6 @@ const messages = {
 /** The maximum number of notes on expectations. A collapsed section lists all expectations. */
 const maxExpectationNotes = 4;
 const maxFigures = 4;
-
-/** The smallest growth of a disk's fill, as a fraction, that is reported. */
-const minReportedGrowth = 0.005;
 
 /** These operations are left out of the "Operations" figure, because the figures about writes report them. */
 const dataOperations: readonly string[] = ['write', 'delete', 'drop', 'split'];
@@ -327,53 +318,6 @@ function operationsValue({ operations }: SimulateResult, language: Language): Va
   return {
     text: format(messages.doneAfter, { time: printDuration(endsMs) }),
     note: bytes > 0 ? format(messages.moved, { bytes: printBytes(bytes) }) : undefined,
-  };
-}
-
-function busiestOf(load: readonly LoadResult[]): LoadResult | undefined {
-  return load.reduce((most, next) => (most && most.peak >= next.peak ? most : next), load[0]);
-}
-
-/** Returns the busiest resource. A disk counts only if it is nearly full or gets fuller. */
-function peakLoad({ load }: SimulateResult): LoadResult | undefined {
-  return busiestOf(
-    load.filter(
-      ({ resource, before, peak }) =>
-        resource !== 'disk-space' || peak > Math.min(busyShare, before + minReportedGrowth),
-    ),
-  );
-}
-
-/**
- * Returns a note on the fullest disk, if that disk is nearly full or an operation moved data. Returns no note if a
- * figure already shows the disk.
- */
-function fullestDiskNote(result: SimulateResult, language: Language): Value[] {
-  const { load, stores, operations, writes } = result;
-  const addresses = new Set(stores.map(({ address }) => address));
-  const disk = busiestOf(
-    load.filter(({ scope, resource }) => resource === 'disk-space' && addresses.has(scope)),
-  );
-  if (disk === undefined || disk === peakLoad(result) || writes !== undefined) return [];
-  const text = formatIn(language)(messages.fullest, { address: disk.scope, share: printShare(disk.peak) });
-  if (disk.peak > busyShare) return [{ text, status: markOf(result, 'repair') }];
-  return operations.some(({ bytes }) => bytes > 0) ? [{ text }] : [];
-}
-
-function loadValue(result: SimulateResult, language: Language): Value {
-  const format = formatIn(language);
-  const share = (value: number) => render(printShare(value), language);
-  const busiest = peakLoad(result);
-  if (busiest === undefined) return { text: format(messages.unknown), note: format(messages.noLoad) };
-  const { scope, resource, before, peak } = busiest;
-  const name = format(resourceNames[resource]).trim();
-  return {
-    text: format(messages.used, { resource: name, share: share(peak) }),
-    status: peak > busyShare ? (markOf(result, 'load') ?? markOf(result, 'repair')) : undefined,
-    note:
-      share(before) === share(peak)
-        ? scopeName(scope)
-        : format(messages.loadOf, { scope: scopeName(scope), share: share(before) }),
   };
 }
 

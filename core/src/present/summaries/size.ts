@@ -1,60 +1,50 @@
 /** Builds the summary of the `size` command, with one row for each component. */
 
-import { costIn, priceAfterOrder } from '../../answers/size/bill';
+import { priceAfterOrder } from '../../answers/size/bill';
 import { monthName } from '../../answers/size/dates';
 import { isEnough, newLocationsText } from '../../answers/size/order';
-import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
+import { dueReplacement } from '../../answers/size/verdict/out-of-service';
 import { groupBy } from '../../base/collections/maps';
-import { sum } from '../../base/collections/sum';
 import {
   type Format,
   formatIn,
   type Language,
   message,
-  render,
   type Template,
   tr,
   trAs,
 } from '../../base/messages/message';
 import { listOf, punctuation } from '../../base/messages/punctuation';
-import { printBytes, printNumber, printShare } from '../../base/units/print';
+import { printBytes, printNumber } from '../../base/units/print';
 import { printLikelihood, recommendedShare } from '../../model/results/design-result';
 import type { NextStep } from '../../model/results/next-step';
-import { type AnswerOutcome, shortageMark } from '../../model/results/outcome';
-import { type Component, resourceNames } from '../../model/results/resource';
-import type { Figure, Need, NodeMachine, QuickSizeResult, SizeResult } from '../../model/results/size-result';
+import type { AnswerOutcome } from '../../model/results/outcome';
+import { resourceNames } from '../../model/results/resource';
+import type { Figure, Need, NodeMachine, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
-import type { Cell, Section, Summary, Table, Value } from '../summary';
-import { serviceCosts } from './design/bill';
+import type { Section, Summary, Value } from '../summary';
 import { durationRemark } from './durations';
 import { detailSection, leftColumn, rightColumn, type SummaryOptions, summaryOf } from './parts';
-import { budgetSection, budgetUseCell, componentName } from './size-budgets';
+import { budgetSection, componentName } from './size-budgets';
 import { headroomNotes } from './size-headroom';
 import { horizonMonthsOf, sizeLines } from './size-lines';
+import { needsTable } from './size-table';
 
 const messages = {
-  outOfService: tr('+{count} out'),
   sentence: tr('{due}.'),
   horizon: tr('for the next {months} months'),
   profile: tr('profile {profile}'),
   memoryFirst: tr('Add memory, lower the caches, or move a process.'),
   role: tr('Role'),
-  has: tr('Has'),
-  needs: tr('Needs'),
-  memory: tr('Memory'),
-  disk: tr('Disk'),
   nodes: tr('The nodes and their limits'),
   machine: tr('Each node'),
   limit: tr('Limited by'),
-  cost: tr('{currency} a month'),
   billed: tr('The bill is that of month {month}.'),
   ordered: tr('With the new nodes, the bill is {cost} {currency} a month.'),
   later: tr('Then add {nodes} by {when}.'),
   latest: tr('Then add {nodes} by {when}, and more later.'),
   some: tr('{more} {name}'),
-  safe: tr('{count} to be safe'),
   lasts: tr('These nodes are {share} likely to last {months} months.'),
-  total: tr('Total'),
   cores: tr('{cores} cores'),
   redundancy: tr('redundancy'),
   unknown: tr('not sized'),
@@ -211,94 +201,6 @@ function limitsOf({ curve, bottleneck }: SizeResult): { readonly sentence: strin
   const isSame = bottleneck.component === curve.component && bottleneck.resource === curve.resource;
   if (curve.month !== null && curve.month <= bottleneck.month) return isSame ? [curve] : [curve, bottleneck];
   return isSame ? [bottleneck] : [bottleneck, curve];
-}
-
-/** Returns one row for each role, without prices. CPU, memory and disk are today's use on the fullest node. */
-export function roleTable(result: QuickSizeResult, language: Language): Table & { components: Component[] } {
-  const { needs, uses, budgetsToday } = result;
-  const format = formatIn(language);
-  const components = [
-    ...new Set([...needs.map((need) => need.component), ...budgetsToday.flatMap((one) => one.components)]),
-  ];
-  const row = (component: Component): Cell[] => {
-    const need = needs.find((one) => one.component === component);
-    const cpu = uses.find((use) => use.component === component && use.resource === 'cpu');
-    return [
-      componentName(component, language),
-      ...(need === undefined ? ['', ''] : countCells(need, language)),
-      cpu === undefined
-        ? ''
-        : {
-            text: render(printShare(cpu.use, 'rough'), language),
-            status: cpu.month === 0 ? 'failed' : undefined,
-          },
-      budgetUseCell(result, 'memory', component, language),
-      budgetUseCell(result, 'disk', component, language),
-    ];
-  };
-  const columns = [
-    leftColumn(format(messages.role)),
-    rightColumn(format(messages.has)),
-    leftColumn(format(messages.needs)),
-    rightColumn('CPU'),
-    ...[messages.memory, messages.disk].map((heading) => leftColumn(format(heading))),
-  ];
-  return { columns, rows: components.map(row), components };
-}
-
-/** Returns the table of the roles, with their costs and the total. */
-function needsTable(result: SizeResult, language: Language): Table {
-  const { needs, costPerMonth: total, currency = 'USD' } = result;
-  const { columns, rows, components } = roleTable(result, language);
-  const format = formatIn(language);
-  const costCell = (text: string): Cell[] => (total === null ? [] : [text]);
-  const costOf = (component: Component) => costCell(printNumber(Math.round(costIn(result, component))));
-  const printTotal = (countOf: (need: Need) => number) => printNumber(sum(needs.map(countOf)));
-  return {
-    columns: [...columns, ...(total === null ? [] : [rightColumn(format(messages.cost, { currency }))])],
-    rows: [
-      ...components.map((component, index) => [...(rows[index] ?? []), ...costOf(component)]),
-      ...serviceCosts(result, format).map(({ name, cost }) => [name, '', '', '', '', '', cost]),
-      ...(total === null
-        ? []
-        : [
-            [
-              format(messages.total),
-              printTotal(({ present, outOfService }) => present - (outOfService?.count ?? 0)),
-              printTotal(({ count }) => count.mid),
-              '',
-              '',
-              '',
-              ...costCell(printNumber(total)),
-            ],
-          ]),
-    ],
-  };
-}
-
-/** Returns the cells of the columns *Has* and *Needs*. *Has* counts only the nodes that are in service. */
-function countCells(need: QuickSizeResult['needs'][number], language: Language): Cell[] {
-  // `count` is the needed number of nodes. `short` describes the shortage, and is null if there is none.
-  const { present, outOfService, count, safeCount = 0, because, short } = need;
-  // If the load is unknown, `count` only repeats the present number of nodes.
-  const isCountKnown = because !== null || short !== null || count.mid !== present;
-  const { low = count.mid, high = count.mid } = count;
-  const range = low === high ? undefined : `${printNumber(low)}–${printNumber(high)}`;
-  return [
-    outOfService === undefined
-      ? printNumber(present)
-      : {
-          text: printNumber(present - outOfService.count),
-          status: serviceStatus(outOfService) === 'ok' ? undefined : serviceStatus(outOfService),
-          note: formatIn(language)(messages.outOfService, { count: outOfService.count }),
-        },
-    {
-      text: isCountKnown ? printNumber(count.mid) : '?',
-      status: short === null ? undefined : shortageMark(short.month),
-      note:
-        safeCount > count.mid ? formatIn(language)(messages.safe, { count: printNumber(safeCount) }) : range,
-    },
-  ];
 }
 
 function nodeSection(needs: readonly Need[], language: Language): Section {

@@ -12,7 +12,7 @@ export const localVolume: Rule = {
   severity: 'information',
   title: tr('A volume that belongs to one Node'),
   onFragments: true,
-  perPlace: ['name'],
+  varyingArgs: ['name'],
   check: function* (cluster) {
     for (const set of podSetsOf(cluster, 'pd', 'tikv', 'tiflash')) {
       // Find the first storage class that looks local. Skip names that contain a template placeholder.

@@ -13,7 +13,7 @@ export const hostReused: Rule = {
   code: 'labels/host-reused',
   severity: 'warning',
   title: tr('Different machines have the same host label'),
-  perPlace: ['machines', 'value'],
+  varyingArgs: ['machines', 'value'],
   check: function* (_, context) {
     const { levels } = context.locations;
     const finest = levels.at(-1);

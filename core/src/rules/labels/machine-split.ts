@@ -16,7 +16,7 @@ export const machineSplit: Rule = {
   severity: 'error',
   onFragments: true,
   title: tr('Stores of one machine have different location labels'),
-  perPlace: ['store', 'value', 'other', 'expected', 'machine'],
+  varyingArgs: ['store', 'value', 'other', 'expected', 'machine'],
   check: function* (cluster, context) {
     const tiflash = context.ofRole('tiflash');
     const isTrialCluster = !cluster.fragment && onOneMachine([...context.tikv, ...tiflash]);

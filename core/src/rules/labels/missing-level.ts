@@ -18,7 +18,7 @@ export const missingLevel: Rule = {
   severity: 'error',
   onFragments: true,
   title: tr('A store lacks one of the location labels'),
-  perPlace: ['store'],
+  varyingArgs: ['store'],
   check: function* (cluster, context) {
     // Pods get their labels from their Nodes.
     if (onKubernetes(cluster)) return;

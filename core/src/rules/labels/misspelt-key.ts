@@ -11,7 +11,7 @@ export const misspeltLabel: Rule = {
   severity: 'warning',
   onFragments: true,
   title: tr('A misspelt label of TiFlash or TiDB'),
-  perPlace: ['instance'],
+  varyingArgs: ['instance'],
   check: function* (_, context) {
     const { levels } = context.locations;
     // TiDB uses only the label `zone`.

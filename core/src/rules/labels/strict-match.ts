@@ -19,7 +19,7 @@ export const strictMatch: Rule = {
   severity: 'error',
   title: tr('PD refuses a store because of strictly-match-label'),
   facts: ['locationLabels', 'storeLabels'],
-  perPlace: ['store'],
+  varyingArgs: ['store'],
   check: function* (cluster) {
     const { strictlyMatchLabel, locationLabels } = cluster.replication;
     if (!strictlyMatchLabel.value || !isTiUP(cluster)) return;

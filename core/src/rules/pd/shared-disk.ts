@@ -22,7 +22,7 @@ export const sharedDisk: Rule = {
   code: 'pd/shared-disk',
   severity: 'information',
   title: tr('PD on the disk of a busy neighbour'),
-  perPlace: ['other'],
+  varyingArgs: ['other'],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
     const user = textOf(context.topology().global, 'user');

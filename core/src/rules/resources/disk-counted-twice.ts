@@ -14,7 +14,7 @@ export const diskCountedTwice: Rule = {
   code: 'resources/disk-counted-twice',
   severity: 'warning',
   title: tr('Several TiKV tell PD of one disk'),
-  perPlace: ['store', 'other'],
+  varyingArgs: ['store', 'other'],
   check: function* (cluster, context) {
     const { plan } = context;
     if (!isTiUP(cluster) || plan === undefined) return;

@@ -15,7 +15,7 @@ const monthsAhead = 12;
 export const lowSpaceAhead: Rule = {
   code: 'resources/low-space-ahead',
   severity: 'information',
-  title: tr('The disks reach PD’s line within a year'),
+  title: tr('The disks reach PD’s low-space-ratio within a year'),
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
     if (sizing === undefined) return;

@@ -12,7 +12,7 @@ export const driftCapacity: Rule = {
   code: 'state/drift-capacity',
   severity: 'warning',
   title: tr('A store has another capacity than planned'),
-  perPlace: ['id'],
+  varyingArgs: ['id'],
   check: function* ({ instances, running }) {
     if (running === undefined) return;
     // `running.written` is the cluster without the dumps. Its instances have the same indexes as `instances`.

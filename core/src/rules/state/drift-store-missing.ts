@@ -5,7 +5,7 @@ export const driftStoreMissing: Rule = {
   code: 'state/drift-store-missing',
   severity: 'warning',
   title: tr('A store of the file that PD does not know'),
-  perPlace: ['id'],
+  varyingArgs: ['id'],
   check: function* (cluster) {
     const { running } = cluster;
     if (running?.state.stores === undefined) return;

@@ -14,7 +14,7 @@ export const zoneLabel: Rule = {
   code: 'tidb/zone-label',
   severity: 'warning',
   title: tr('A TiDB that does not know its zone'),
-  perPlace: ['server'],
+  varyingArgs: ['server'],
   check: function* (cluster, context) {
     const servers = context.ofRole('tidb');
     const zoneLabels = servers.flatMap((server) => configuredZoneLabel(server) ?? []);

@@ -14,7 +14,7 @@ export const cacheBeyondDisk: Rule = {
   code: 'tiflash/cache-beyond-disk',
   severity: 'warning',
   title: tr('A cache larger than its disk'),
-  perPlace: ['store'],
+  varyingArgs: ['store'],
   check: function* (cluster, context) {
     const reportedSettings = new Set<unknown>();
     for (const { instance, mode } of disaggregatedNodes(cluster, context)) {

@@ -9,7 +9,7 @@ export const computeNodeCache: Rule = {
   code: 'tiflash/cache',
   severity: 'warning',
   title: tr('A Compute Node without a local cache'),
-  perPlace: ['store'],
+  varyingArgs: ['store'],
   check: function* (cluster, context) {
     // Several nodes may share one YAML value of `flash.disaggregated_mode` (`modeScalar`). Report each value only
     // once.

@@ -14,7 +14,7 @@ export const misplacedLabels: Rule = {
   severity: 'warning',
   onFragments: true,
   title: tr('TiFlash labels under config'),
-  perPlace: ['store'],
+  varyingArgs: ['store'],
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     const reportedPlaces = new Set<Label['valueAt']>();

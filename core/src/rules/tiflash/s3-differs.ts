@@ -14,7 +14,7 @@ export const s3Differs: Rule = {
   code: 'tiflash/s3-differs',
   severity: 'error',
   title: tr('TiFlash nodes of one cluster with different places on S3'),
-  perPlace: ['store'],
+  varyingArgs: ['store'],
   check: function* (cluster, context) {
     const nodes = disaggregatedNodes(cluster, context);
     for (const key of ['endpoint', 'bucket', 'root']) {

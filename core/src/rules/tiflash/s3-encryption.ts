@@ -12,8 +12,8 @@ export const s3Encryption: Rule = {
   code: 'tiflash/s3-encryption',
   severity: 'error',
   title: tr('Encryption at rest with TiFlash on S3'),
-  // Join findings with the same message into one. `perPlace` lists the arguments that may differ: here, none.
-  perPlace: [],
+  // Join findings with the same message into one. `varyingArgs` lists the arguments that may differ: here, none.
+  varyingArgs: [],
   check: function* (cluster, context) {
     const reportedPairs = new Set<Found['pair']>();
     for (const { instance, modeScalar } of disaggregatedNodes(cluster, context)) {

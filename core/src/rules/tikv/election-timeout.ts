@@ -13,7 +13,7 @@ export const electionTimeout: Rule = {
   severity: 'warning',
   onFragments: true,
   title: tr('A store that waits minutes before it campaigns'),
-  perPlace: ['store'],
+  varyingArgs: ['store'],
   check: function* (cluster, context) {
     if (findSetting(cluster, context, 'tikv', minElectionTicksKey).length === 0) return;
     // Several stores may inherit the setting from the same key-value pair in the file. Check each pair only once.

@@ -16,7 +16,7 @@ export const logsOnDataDisk: Rule = {
   code: 'tikv/logs-on-data-disk',
   severity: 'hint',
   title: tr('Logs without a limit on the data disk'),
-  perPlace: ['store'],
+  varyingArgs: ['store'],
   check: function* (cluster, context) {
     if (logLimitKeys.some((key) => isLimited(cluster, context, key))) return;
     // Machines are usually alike, so report only the first TiKV that has this problem.

@@ -18,7 +18,7 @@ export const numaNode: Rule = {
   code: 'tikv/numa-node',
   severity: 'error',
   title: tr('TiKV of one machine crowd one NUMA node'),
-  perPlace: ['host'],
+  varyingArgs: ['host'],
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     // Skip the check if no store sets `numa_node`. The empty string is an unused cache key.

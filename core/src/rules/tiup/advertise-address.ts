@@ -18,7 +18,7 @@ export const advertiseAddress: Rule = {
   severity: 'error',
   title: tr('An advertised address of the wrong form'),
   onFragments: true,
-  perPlace: ['value'],
+  varyingArgs: ['value'],
   check: function* (cluster, context) {
     const tlsSetting = writtenScalarAt(topologySectionOf(cluster, context, 'global'), 'enable_tls');
     const expectedScheme = context.topology().global.enable_tls === true ? 'https' : 'http';

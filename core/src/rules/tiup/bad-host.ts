@@ -11,7 +11,7 @@ export const badHost: Rule = {
   severity: 'error',
   title: tr('A host that is not an address'),
   onFragments: true,
-  perPlace: ['host'],
+  varyingArgs: ['host'],
   check: onEachInstance(function* ({ node }) {
     const at = writtenScalarAt(node, 'host');
     const problem = at === undefined ? undefined : problemOf(at.text);

@@ -14,7 +14,7 @@ export const deployInData: Rule = {
   severity: 'warning',
   title: tr('An instance deployed inside another one’s data'),
   onFragments: true,
-  perPlace: ['other'],
+  varyingArgs: ['other'],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
     const user = textOf(context.topology().global, 'user');

@@ -50,7 +50,7 @@ export const dirOverlap: Rule = {
   code: 'tiup/dir-overlap',
   severity: 'error',
   title: tr('Data or log directories that overlap'),
-  perPlace: ['host', 'owner'],
+  varyingArgs: ['host', 'owner'],
   check: onTopology(function* (topology) {
     const user = textOf(topology.global, 'user');
     const deployDir = absDir(user, textOf(topology.monitored, 'deploy_dir'));

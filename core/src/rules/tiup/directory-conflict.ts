@@ -30,7 +30,7 @@ export const directoryConflict: Rule = {
   severity: 'error',
   title: tr('Two instances of one host share a directory'),
   onFragments: true,
-  perPlace: ['host', 'owner'],
+  varyingArgs: ['host', 'owner'],
   check: onTopology(dirConflicts, repeatedStorageDirs),
 };
 

@@ -24,7 +24,7 @@ export const hiddenPortConflict: Rule = {
   severity: 'error',
   title: tr('A port conflict that TiUP does not detect'),
   onFragments: true,
-  perPlace: ['host'],
+  varyingArgs: ['host'],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
     const prometheusByHost = prometheusOnDefaultNgPort(cluster, instances);

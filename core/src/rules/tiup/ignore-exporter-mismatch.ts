@@ -28,7 +28,7 @@ export const ignoreExporterMismatch: Rule = {
   severity: 'error',
   title: tr('Instances of one host disagree on ignore_exporter'),
   onFragments: true,
-  perPlace: ['host'],
+  varyingArgs: ['host'],
   check: onTopology(function* ({ instances }) {
     const firstByHost = new Map<string, EffectiveInstance>();
     for (const instance of instancesSharingHosts(instances)) {

@@ -18,7 +18,7 @@ export const loopbackHost: Rule = {
   severity: 'error',
   title: tr('A loopback address in a cluster of several machines'),
   // Join findings only if their messages are identical. (This lists the message arguments that may differ.)
-  perPlace: [],
+  varyingArgs: [],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
     const remoteInstance = instances.find(

@@ -25,7 +25,7 @@ export const platformMismatch: Rule = {
   severity: 'error',
   title: tr('Instances of one host with different os or arch'),
   onFragments: true,
-  perPlace: ['host'],
+  varyingArgs: ['host'],
   check: onTopology(function* ({ instances }) {
     const previousByHost = new Map<string, EffectiveInstance>();
     for (const instance of instancesSharingHosts(instances)) {

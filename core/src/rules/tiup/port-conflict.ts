@@ -60,7 +60,7 @@ export const portConflict: Rule = {
   severity: 'error',
   title: tr('Two processes of one machine take the same port'),
   onFragments: true,
-  perPlace: ['host', 'owner'],
+  varyingArgs: ['host', 'owner'],
   check: onTopology(function* (topology) {
     const firstUseByKey = new Map<string, UsedPort>();
     const freePortFix = freePortFixer(topology);

@@ -20,7 +20,7 @@ export const sharedDeployDir: Rule = {
   severity: 'error',
   title: tr('Two instances with one relative deploy directory'),
   onFragments: true,
-  perPlace: ['other'],
+  varyingArgs: ['other'],
   check: function* (cluster, context) {
     const user = textOf(context.topology().global, 'user');
     const firstByDir = new Map<string, EffectiveInstance>();

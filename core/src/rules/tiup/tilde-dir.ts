@@ -21,7 +21,7 @@ export const tildeDir: Rule = {
   code: 'tiup/tilde-dir',
   severity: 'warning',
   title: tr('A directory that begins with ~'),
-  perPlace: ['field', 'dir'],
+  varyingArgs: ['field', 'dir'],
   check: function* (cluster, context) {
     const user = String(context.topology().global.user);
     for (const sectionName of ['global', 'monitored'])

@@ -23,9 +23,7 @@ import { storeAfterHeartbeat } from './store-heartbeat';
 export class World {
   /** The Regions. The one with id `n` is at index `n - 1`. */
   readonly regions: Region[];
-  /**
-   * The number of real Regions that each simulated Region initially represents. This is the unit of all other weights.
-   */
+  /** The number of real Regions that each simulated Region initially represents. Other weights use this unit. */
   readonly weight: number;
   /** 1 for each store that is up. */
   readonly alive: Uint8Array;
@@ -35,10 +33,7 @@ export class World {
   balancingUnit = 1;
   /** The ids of the Regions that the balancers leave to the hot-region scheduler. */
   hotRegions: ReadonlySet<number> = new Set();
-  /**
-   * A correction to each store's used bytes: overhead, minus the data that has not arrived. PD sees it after
-   * `renewStores`.
-   */
+  /** Each store's overhead in bytes, minus the data that has not arrived. PD sees it after `renewStores`. */
   readonly extraBytes: Float64Array;
   readonly initialSizeMib: number;
   private readonly sizes: RegionScale[];
@@ -344,8 +339,7 @@ export class World {
 
   /** Returns a store's current figures: those of a dump or of the initial placement, plus the changes since. */
   figuresOf(storeIndex: number): StoreFigures {
-    const held = this.held[storeIndex];
-    const before = this.baseline[storeIndex];
+    const [held, before] = [this.held[storeIndex], this.baseline[storeIndex]];
     const described = this.cluster.stores[storeIndex];
     if (!held || !before || !described) return { leaders: 0, peers: 0, usedBytes: 0 };
     const scale = { regions: this.weight, bytes: this.diskBytesAt(storeIndex) };

@@ -9,7 +9,7 @@ export class Siblings {
   >();
 
   /**
-   * Returns the files that belong to the same cluster as any of `anchors`. The anchors are the analyses of the open
+   * Returns the files that belong to the same cluster as one of `anchors`. The anchors are the analyses of the open
    * document and, if it is a scenario, of its topologies. Slightly outdated analyses are fine, because a keystroke
    * rarely changes which cluster a file describes.
    */
