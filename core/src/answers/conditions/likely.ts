@@ -15,6 +15,7 @@ const messages = {
     short: tr('Probably survives a {level}'),
   },
   survives: tr('Probably survives the loss of {failure}'),
+  survivesBriefly: tr('Probably survives'),
   stops: { ...tr('Probably stops when {failure} is lost'), short: tr('Probably stops without {failure}') },
   overloaded: tr('Probably overloaded when {failure} is lost'),
   but: tr('{headline}, but {why}'),
@@ -67,7 +68,11 @@ export function likelyHeadlines({ breach, paths }: LikelyOutcome, level?: string
     level === undefined
       ? message(messages.survives, { failure })
       : message(messages.survivesAnyOne, { level });
-  return [...(breach ? [message(messages.but, { headline, why: breach.why })] : []), headline];
+  if (breach === undefined) return [headline];
+  const warnings = [headline, message(messages.survivesBriefly)].map((start) =>
+    message(messages.but, { headline: start, why: breach.why }),
+  );
+  return [...warnings, headline];
 }
 
 /** Returns the headline with the caveat that the zones are guessed from the subnets. */

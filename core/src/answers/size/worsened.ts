@@ -42,6 +42,7 @@ const messages = {
   sentence: tr('{order}.'),
   allUp: tr('Even if nothing fails, {why}.'),
   loss: tr('If {domain} fails, {why}.'),
+  likelyLoss: tr('If the zones follow the subnets and {domain} fails, {why}.'),
   unknownLoss: tr('It is not known whether the cluster survives the loss of one {level}: {why}.'),
   noAnswer: tr('Cannot tell what it survives'),
 };
@@ -141,7 +142,8 @@ function* lossFaults(cluster: Description, name: string): Steps<Fault[]> {
   const faults: Fault[] = [];
   for (const failureLevel of namedLevels.length > 0 ? namedLevels : judgedLevels(cluster)) {
     const level = levelWord(failureLevel.level);
-    for (const { domains, after } of yield* judgingLosses(models, failureLevel.domains))
+    for (const { domains, after } of yield* judgingLosses(models, failureLevel.domains)) {
+      faults.push(...likelyFaults(cluster, after, level));
       for (const { why, ...fault } of breachFaults(cluster, after)) {
         const domain = partName(domains[0].path, { withLevel: true });
         faults.push({
@@ -155,8 +157,32 @@ function* lossFaults(cluster: Description, name: string): Steps<Fault[]> {
           }),
         });
       }
+    }
   }
   return faults.sort((a, b) => b.amount - a.amount);
+}
+
+/**
+ * Returns the conditions that a loss breaks only if each machine is in the zone of its subnet. They rest on a guess, so
+ * they are never fatal.
+ */
+function likelyFaults(cluster: Description, after: AfterLoss, level: string): Fault[] {
+  const failuresIn = (state: AfterLoss) =>
+    breachesOf(cluster, state).filter(({ status }) => status === 'failed');
+  return (after.likely?.() ?? []).flatMap(({ after: guessed, paths: [path = ''] }) =>
+    failuresIn(guessed)
+      .filter(({ what }) => !failuresIn(after).some((certain) => certain.what === what))
+      .map(({ what, amount, why }) => ({
+        what,
+        // A part of its own keeps an older fault about the unknown zones from hiding this one.
+        part: 'zones by subnet',
+        level,
+        status: 'unknown',
+        amount,
+        isFatal: false,
+        why: message(messages.likelyLoss, { domain: partName(path, { withLevel: true }), why }),
+      })),
+  );
 }
 
 /** Returns the breaches as faults. `breachesOf` reports only the busiest resource, so each resource is also judged alone. */

@@ -8,6 +8,7 @@ import { whyCluster } from '#core/answers/why/why';
 import { render } from '#core/base/messages/message';
 import type { Result } from '#core/base/result';
 import { toEnd } from '#core/base/steps';
+import { change } from '#core/commands/change';
 import { sizeDescribed } from '#core/commands/size';
 import { confirmedZones } from '#core/generate/plan/chips';
 import { describeCluster } from '#core/model/description/describe';
@@ -37,10 +38,11 @@ monitoring_servers: ${hosts(40, [2])}
 tikv_servers:
 ${[1, 2, 3].map(store).join('\n')}
 `;
-  const workspace = openWorkspace([
+  const inputs = [
     { path: 'topology.yaml', text },
     { path: 'topology.plan.yaml', text: planText },
-  ]);
+  ];
+  const workspace = openWorkspace(inputs);
   const [cluster] = workspace.clusters;
   assert.ok(cluster);
   const plan = workspace.plans.get(cluster);
@@ -50,6 +52,7 @@ ${[1, 2, 3].map(store).join('\n')}
     cluster,
     plan,
     described,
+    inputs,
     confirmed: () => confirmedZones({ cluster, plan }, files)?.[0]?.after,
     simulate: (more: Partial<OneFailure> = {}) =>
       given(toEnd(simulating(described, { fail: 'zone=z2', seed: 1, language: 'en', ...more }))),
@@ -181,4 +184,27 @@ describe('zones by subnet', () => {
     assert.match(text, /cpu: 8.*# small/);
     assert.deepEqual(guessedMachines(open([1, 2, 3], text).described.nodes), []);
   });
+});
+
+describe('a warning with zones by subnet', () => {
+  it('stays in a headline that has to be shortened', () => {
+    const [ofSurvive] = headlines(open([1, 2, 3], usualPlan.replace('100 GB', '3.8 TB')));
+    assert.match(ofSurvive ?? '', /^\? Probably survives, but /);
+  });
+});
+
+describe('a change with zones by subnet', () => {
+  for (const [today, wanted, isRisky] of [
+    ['123', '122', true],
+    ['123', '323', true],
+    ['123', '132', false],
+    ['122', '123', false],
+    ['122', '322', false],
+  ] as const)
+    it(`names ${isRisky ? 'a' : 'no'} risk if PD moves from the subnets ${today} to ${wanted}`, () => {
+      const filesOf = (subnets: string) => open([...subnets].map(Number)).inputs;
+      const result = given(change({ today: filesOf(today), wanted: filesOf(wanted) }, { language: 'en' }));
+      assert.equal(/follow the subnets and zone z[23].* fails, PD/.test(result.risks.join()), isRisky);
+      assert.equal(result.outcome.status, isRisky ? 'warning' : 'ok');
+    });
 });
