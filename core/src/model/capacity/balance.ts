@@ -3,7 +3,7 @@
  * nearly full disks amounts in proportion to their size, so a small disk is always the fullest.
  */
 
-import { groupBy } from '../../base/collections/maps';
+import { cached, groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { lowSpaceFloorBytes, regionScoreV2 } from '../../engines/placement/score/region-v2';
 import { diskOf, foreignBytesOf } from './fleet';
@@ -35,6 +35,7 @@ const bisectionSteps = 50;
  * the same ratio of `bytes` to disk size (`diskWeight`).
  */
 export function balancedBytes(stores: readonly StoreWithBytes[], lowSpaceRatio: number): number[] {
+  if (curveCache.size > maxCachedCurves) curveCache.clear();
   const result = new Map<StoreWithBytes, number>();
   const storeSets = groupBy(
     stores,
@@ -42,25 +43,44 @@ export function balancedBytes(stores: readonly StoreWithBytes[], lowSpaceRatio: 
   );
   for (const storeSet of storeSets.values()) {
     if (new Set(storeSet.map(({ process: store }) => store.diskWeight)).size === 1) continue;
-    const curves = storeSet.map((store) => ({ store, curve: scoreCurve(store, lowSpaceRatio) }));
+    // Equal disks share one curve.
+    const disks = [...groupBy(storeSet, (store) => scoreCurveOf(store, lowSpaceRatio))].map(
+      ([curve, members]) => ({
+        curve,
+        members,
+        count: sum(members.map(({ group }) => group.count)),
+      }),
+    );
     const totalBytes = sum(storeSet.map(({ group, bytes }) => group.count * bytes));
     // Bisect, on a logarithmic scale, for the score at which the stores together hold all their bytes.
     let [low, high] = [1, 1e13];
     for (let step = 0; step < bisectionSteps; step++) {
       const score = Math.sqrt(low * high);
-      if (sum(curves.map(({ store, curve }) => store.group.count * bytesAt(curve, score))) < totalBytes)
-        low = score;
+      let heldBytes = 0;
+      for (const { count, curve } of disks) heldBytes += count * bytesAt(curve, score);
+      if (heldBytes < totalBytes) low = score;
       else high = score;
     }
-    for (const { store, curve } of curves) result.set(store, bytesAt(curve, high));
+    for (const { members, curve } of disks)
+      for (const store of members) result.set(store, bytesAt(curve, high));
   }
   return stores.map((store) => result.get(store) ?? store.bytes);
 }
 
-function scoreCurve({ group, process: store }: StoreOfGroup, lowSpaceRatio: number): ScoreCurve {
+/** The curves of recent disks. A growth chart balances the same few disks for each month and each failure. */
+const curveCache = new Map<string, ScoreCurve>();
+const maxCachedCurves = 256;
+
+function scoreCurveOf({ group, process: store }: StoreOfGroup, lowSpaceRatio: number): ScoreCurve {
   const capacityBytes = diskOf(group, store);
   // The space that other files leave to the store.
   const freeBytes = capacityBytes - foreignBytesOf(group, store);
+  return cached(curveCache, `${capacityBytes} ${freeBytes} ${lowSpaceRatio}`, () =>
+    scoreCurve(capacityBytes, freeBytes, lowSpaceRatio),
+  );
+}
+
+function scoreCurve(capacityBytes: number, freeBytes: number, lowSpaceRatio: number): ScoreCurve {
   const bytesUntilLowSpace = Math.max(0, freeBytes - lowSpaceFloorBytes(capacityBytes, lowSpaceRatio));
   // The first amount lies far beyond the disk's size, so that the curve also covers overfull stores.
   const amounts = [bytesUntilLowSpace + 100 * capacityBytes, bytesUntilLowSpace];
@@ -87,7 +107,8 @@ function scoreCurve({ group, process: store }: StoreOfGroup, lowSpaceRatio: numb
 /** Returns the bytes at which a store has this score. */
 function bytesAt(curve: ScoreCurve, score: number): number {
   const next = curve.findIndex((point) => point.score >= score);
-  const [from, to] = [curve[next - 1], curve.at(next)];
+  const from = next > 0 ? curve[next - 1] : undefined;
+  const to = curve.at(next);
   if (from === undefined || to === undefined) return to?.bytes ?? 0;
   return from.bytes + ((to.bytes - from.bytes) * (score - from.score)) / (to.score - from.score);
 }

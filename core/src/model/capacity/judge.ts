@@ -165,8 +165,8 @@ export function judgedUsages(
 export function placedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Shortfall[] {
   const afterRepairs = judgedFailures(fleet, demand).flatMap(({ domain, survivors, situation }) =>
     placedDisks(fleet, survivors, situation(), demand, outlook).map((usage) => ({
-      ...usage,
       failure: domain,
+      ...usage,
     })),
   );
   return [...judgedUsages(fleet, demand, outlook), ...afterRepairs];

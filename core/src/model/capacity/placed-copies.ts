@@ -47,7 +47,7 @@ export function placedCopies(
   // PD's score does not fill unequal disks in proportion to their size. Compute the bytes at which the scores are
   // equal, and divide the copies again with these bytes as the weights.
   const bytes = balancedBytes(
-    tikvStores.map((store) => ({ ...store, bytes: store.held * scoreInputs.copyBytes })),
+    tikvStores.map((store) => ({ bytes: store.held * scoreInputs.copyBytes, ...store })),
     scoreInputs.lowSpaceRatio,
   );
   const weights = new Map(tikvStores.map((store, index) => [store, Math.max(1, bytes[index] ?? 0)]));
