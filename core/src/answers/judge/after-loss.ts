@@ -20,6 +20,7 @@ import { tiflashAfter } from '../conditions/tiflash';
 import { failedCopyBounds } from './copies/rule-parts';
 import { copiesToBreakQuorum } from './copies/shares';
 import { loadWithout, nodesLost, regionDamageOf } from './damage';
+import { survivalClasses } from './data-classes';
 import type { SurvivalModel } from './model';
 import { lacksRoom, repairStop } from './repair-problem';
 
@@ -176,7 +177,9 @@ export function repairAfter(
   const affectedComponents = (['tikv', 'tiflash'] as const).filter((component) =>
     lostOrLeaving.some(({ role }) => role === component),
   );
-  const stoppingSetting = repairStop(cluster)?.setting;
+  const isStoppedByIsolation = affectedComponents.includes('tikv') && lacksIsolatedDomains(model);
+  const stoppingSetting =
+    repairStop(cluster)?.setting ?? (isStoppedByIsolation ? 'isolation-level' : undefined);
   if (stoppingSetting !== undefined && lostOrLeaving.some(holdsRegions))
     return { cause: 'repair-off', component: 'tikv', setting: stoppingSetting };
   const obstacles = affectedComponents.flatMap((component): RepairObstacle[] => {
@@ -191,6 +194,17 @@ export function repairAfter(
     return state === 'fills' ? [{ cause: 'fills-disk', component }] : [];
   });
   return obstacles.find(({ cause }) => cause === 'no-room') ?? obstacles[0];
+}
+
+/**
+ * Returns true if `isolation-level` leaves every rule short of copies, although it has further stores. PD then tries
+ * only to add the missing copy, and never replaces a lost one. Source: tikv/pd pkg/schedule/checker/rule_checker.go,
+ * fixRulePeer.
+ */
+function lacksIsolatedDomains({ cluster, ruleParts, labelsUnknown }: SurvivalModel): boolean {
+  const isShort = ruleParts.every(({ placed, copies, members }) => placed < Math.min(copies, members.size));
+  // Data under other rules may still be repaired, so the cluster must have only one class of data.
+  return isShort && ruleParts.length > 0 && !labelsUnknown && survivalClasses(cluster).length === 1;
 }
 
 /** Returns a resource that is overloaded without any further failure. `silent` are the nodes that are already down. */
