@@ -20,8 +20,8 @@ const elections: readonly Mutant[] = [
   mutant(
     'votes again for another candidate',
     'roles/election.ts',
-    '(vote === message.from || free || future)',
-    '(vote === message.from || node.lead === none || future)',
+    '(vote === message.from || isFreeToVote || isFuturePreVote)',
+    '(vote === message.from || node.lead === none || isFuturePreVote)',
   ),
   mutant(
     'forgets its vote',
@@ -38,8 +38,8 @@ const elections: readonly Mutant[] = [
   mutant(
     'compares logs by their length alone',
     'log/log.ts',
-    'lastTerm > own || (lastTerm === own && lastIndex >= this.lastIndex)',
-    'own >= 0 && lastTerm >= 0 && lastIndex >= this.lastIndex',
+    'lastTerm > ownLastTerm || (lastTerm === ownLastTerm && lastIndex >= this.lastIndex)',
+    'ownLastTerm >= 0 && lastTerm >= 0 && lastIndex >= this.lastIndex',
   ),
   mutant(
     'is elected by the incoming half alone',
@@ -86,15 +86,15 @@ const elections: readonly Mutant[] = [
   mutant(
     'counts pre-votes as votes',
     'roles/candidate.ts',
-    'case answer:\n',
+    'case responseType:\n',
     'case MessageType.PreVoteResp:\n    case MessageType.VoteResp:\n',
   ),
   mutant('votes inside the lease of a leader', 'step.ts', '&& inLease(node)) {', '&& node.term < 0) {'),
   mutant(
     'takes messages of older terms',
     'step.ts',
-    'if (term < node.term) return stepOld(node, message);',
-    'if (term < 0) return stepOld(node, message);',
+    'if (term < node.term) return handleOlderTerm(node, message);',
+    'if (term < 0) return handleOlderTerm(node, message);',
   ),
   mutant('has forgotten its vote after a restart', 'create.ts', 'node.vote = vote;', ''),
   mutant(
@@ -175,8 +175,8 @@ const replication: readonly Mutant[] = [
   mutant(
     'applies what is not committed',
     'log/log.ts',
-    'return Math.min(this.committed, this.offset - 1 + ahead);',
-    'return Math.min(this.lastIndex, this.offset - 1 + ahead);',
+    'return Math.min(this.committed, this.offset - 1 + maxUnpersisted);',
+    'return Math.min(this.lastIndex, this.offset - 1 + maxUnpersisted);',
   ),
   mutant(
     'joins entries to an append that they do not follow',
@@ -193,8 +193,8 @@ const replication: readonly Mutant[] = [
   mutant(
     'commits in one group of stores',
     'group-commit.ts',
-    'return { index: Math.min(match, quorum.match), byGroups: true };',
-    'return { index: match < 0 ? match : quorum.match, byGroups: true };',
+    'return { index: Math.min(match, quorumVoter.match), byGroups: true };',
+    'return { index: match < 0 ? match : quorumVoter.match, byGroups: true };',
   ),
 ];
 
@@ -264,7 +264,7 @@ const membership: readonly Mutant[] = [
   mutant(
     'does not wait for a membership change of its own',
     'propose.ts',
-    'leadership.pendingConfIndex = node.log.lastIndex + at + 1;',
+    'leadership.pendingConfIndex = node.log.lastIndex + batchIndex + 1;',
     '',
   ),
   mutant(
@@ -291,14 +291,14 @@ const snapshots: readonly Mutant[] = [
   mutant(
     'takes an old snapshot',
     'install.ts',
-    'if (index < log.committed || (index === log.committed && !wanted)) return false;',
+    'if (index < log.committed || (index === log.committed && !isRequested)) return false;',
     '',
   ),
   mutant(
     'drops its log for a snapshot that it does not need',
     'install.ts',
-    'if (!wanted && log.matches(index, term)) {',
-    'if (!wanted && index < 0) {',
+    'if (!isRequested && log.matches(index, term)) {',
+    'if (!isRequested && index < 0) {',
   ),
   mutant(
     'applies entries beside a snapshot',
@@ -364,8 +364,8 @@ const reads: readonly Mutant[] = [
   mutant(
     'counts the lease from twice its length',
     'tikv/lease-keeper.ts',
-    'renew(sentAt: number): void {\n    const bound = sentAt + this.max;',
-    'renew(sentAt: number): void {\n    const bound = sentAt + this.max * 2;',
+    'renew(sentAt: number): void {\n    const bound = sentAt + this.duration;',
+    'renew(sentAt: number): void {\n    const bound = sentAt + this.duration * 2;',
   ),
   mutant(
     'trusts the lease while it hands over',
@@ -376,14 +376,14 @@ const reads: readonly Mutant[] = [
   mutant(
     'renews the lease from the commit on',
     'tikv/lease-keeper.ts',
-    'renewed = proposal.at;',
-    'renewed = now;',
+    'renewFrom = proposal.proposedAt;',
+    'renewFrom = now;',
   ),
   mutant(
     'makes up for twice the ticks that it slept through',
     'tikv/peer.ts',
-    'for (; this.missingTicks > 0; this.missingTicks--) tick(node);',
-    'for (; this.missingTicks > 0; this.missingTicks -= 0.5) tick(node);',
+    'for (; this.deferredTicks > 0; this.deferredTicks--) tick(node);',
+    'for (; this.deferredTicks > 0; this.deferredTicks -= 0.5) tick(node);',
   ),
   mutant(
     'votes inside a lease that it has forgotten',

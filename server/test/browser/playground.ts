@@ -52,7 +52,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
   });
   await tally.step('an edit changes the verdict, and the tab and its folds stay open', async () => {
     await page.locator('#samples').selectOption('three-zones');
-    await verdict(page, /Survives the loss of any one zone .* of 9 TiKV/);
+    await verdict(page, /Survives the loss of any one zone .* 9 TiKV and 3 TiDB are enough/);
     await report(page).getByRole('tab', { name: 'Failures' }).click();
     await report(page).locator('summary:visible', { hasText: 'Terms' }).click();
     await verdict(page, /one zone ✓ stays up – waits for the zone/i);

@@ -25,7 +25,7 @@ export class LeaseKeeper {
     this.lease = new LeaderLease(duration);
   }
 
-  /** Records that the newest entry of the log was proposed at time `proposedAt`. */
+  /** Records that the newest entry of the log was proposed at time `at`. */
   recordProposal({ leadership, log, term }: RaftNode, at: number): void {
     if (leadership !== null) this.proposals.push({ index: log.lastIndex, term, proposedAt: at });
   }
