@@ -161,6 +161,13 @@ const planUnits = new Map<string, Fraction>([
   ...['B', 'byte', 'bytes'].map((name) => [name, [1n, 1n]] as const),
 ]);
 
+/** A plan also takes a unit in any case and without its `B`. Only `Gb` and the like are refused, as they may be bits. */
+function planUnit(unit: string): Fraction | undefined {
+  const [, letter, binary] = /^([kmgtp])(i?)b?$/i.exec(unit) ?? [];
+  if (letter === undefined) return planUnits.get(unit) ?? planUnits.get(unit.toLowerCase());
+  return /^[A-Z]b$/.test(unit) ? undefined : planUnits.get(`${letter.toUpperCase()}${binary ? 'iB' : 'B'}`);
+}
+
 const definitions: Readonly<Record<string, Definition>> = {
   kubernetes: {
     ours: parseKubernetesQuantity,
@@ -187,7 +194,7 @@ const definitions: Readonly<Record<string, Definition>> = {
         /^\s*([+-]?(?:\d[\d_]*(?:\.\d+)?|\.\d+)(?:[eE][+-]?\d+)?)\s*([a-zA-Z]*)\s*$/,
         text,
         (unit, number) =>
-          unit === '' && Number(number.replaceAll('_', '')) === 0 ? [1n, 1n] : planUnits.get(unit),
+          unit === '' && Number(number.replaceAll('_', '')) === 0 ? [1n, 1n] : planUnit(unit),
       ),
   },
   systemd: {

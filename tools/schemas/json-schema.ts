@@ -1,14 +1,5 @@
 /** The rows as a JSON Schema (draft-07), for editors and tools that do not run Regionwise. */
-import {
-  type Dimension,
-  type DimensionName,
-  dimensionless,
-  dimensions,
-  multipliers,
-  sameExponents,
-} from '#core/base/units/dimension';
-import { numberPattern } from '#core/base/units/exact';
-import { units } from '#core/base/units/unit';
+import { type DimensionName, dimensions } from '#core/base/units/dimension';
 import type { KeyNode, QuantityType, ValueType } from '#core/input/formats/schema/key-spec';
 
 export type Json = string | number | boolean | readonly Json[] | { readonly [key: string]: Json };
@@ -25,34 +16,11 @@ export function jsonSchema(tree: KeyNode, id: string, title: string): Json {
   };
 }
 
-/** A quantity of one dimension by its spelling; whether it is sensible, Regionwise alone tells. */
+/** A quantity has too many spellings for a pattern, so the schema only asks for a digit. Regionwise checks the rest. */
 function quantityOf(name: DimensionName): Json {
-  const { isUnitOptional: plain, example, allowsMultiplier: isCounted }: Dimension = dimensions[name];
-  const number = numberPattern.source + (isCounted ? `(?:\\s*[${Object.keys(multipliers).join('')}])?` : '');
-  const unit = unitPattern(name);
-  // Every step ends in a unit, so that digits cannot be split up in many ways.
-  const quantity =
-    name === 'duration' ? `(?:${number}\\s*${unit}\\s*)+` : `${number}\\s*${unit}${plain ? '?' : ''}`;
-  const text = { type: 'string', pattern: `^\\s*${quantity}\\s*$`, examples: [example] };
-  return { anyOf: [plain ? { type: 'number' } : { const: 0 }, text] };
-}
-
-/** Units of the same kind as each part of the canonical one: `USD/GB/month` takes any size and any time. */
-function unitPattern(name: DimensionName): string {
-  const parts = dimensions[name].canonical.split('/').map((part, index) => {
-    const own = units.get(part);
-    const exponents = own?.exponents ?? dimensionless;
-    const alike = [...units].filter(
-      ([, unit]) => sameExponents(unit.exponents, exponents) && (unit.bits !== true || name === 'byteRate'),
-    );
-    const choice = part === 'USD' ? '[A-Z]{3}' : `(?:${alike.map(([symbol]) => escaped(symbol)).join('|')})`;
-    return index === 0 && own === undefined ? `${choice}?` : choice;
-  });
-  return `(?:${parts.join('\\s*/\\s*')})`;
-}
-
-function escaped(symbol: string): string {
-  return symbol.replace(/[.*+?^${}()|[\]\\/]/g, '\\$&');
+  const { isUnitOptional, example } = dimensions[name];
+  const text = { type: 'string', pattern: '[0-9０-９]', examples: [example] };
+  return { anyOf: [isUnitOptional ? { type: 'number' } : { const: 0 }, text] };
 }
 
 function objectOf(node: KeyNode): { readonly [key: string]: Json } {

@@ -24,7 +24,9 @@ describe('the JSON Schemas', () => {
     ['rate', '40k'],
     ['rate', '1.5M/s'],
     ['rate', '4万'],
-    ['rate', '40m'],
+    ['rate', 'many'],
+    ['growth', '每月１０％'],
+    ['nodePrice', '$1,200/month'],
     ['count', '20亿'],
     ['bytes', '500M'],
   ] as const) {

@@ -22,7 +22,7 @@ export const horizonFlag: Flag = {
 
 /** Returns `--horizon` in months, rounded up, or undefined if the flag is absent. */
 export function readHorizonFlag(call: Call): number | Refusal | undefined {
-  const durationMs = readDurationFlag(call, 'horizon', messages.horizonExample);
+  const durationMs = readDurationFlag(call, 'horizon', messages.horizonExample, 'calendar');
   if (durationMs === undefined || isRefusal(durationMs)) return durationMs;
   // Subtract a tiny amount, so that a floating-point error does not add a month.
   const months = Math.ceil(durationMs / monthMs - 1e-9);
@@ -34,11 +34,12 @@ export function readDurationFlag(
   { flags, language }: Pick<Call, 'flags' | 'language'>,
   flag: string,
   example: Template = tr('45min or 6 h'),
+  context?: 'calendar',
 ): number | Refusal | undefined {
   const value = flags.text(flag);
   if (value === undefined) return undefined;
   // A quantity may be a range. `mid` is its middle value.
-  const parsed = parseQuantity(value, 'duration');
+  const parsed = parseQuantity(value, 'duration', context);
   if (parsed.ok && parsed.value.mid >= 0) return parsed.value.mid;
   const suggestion = parsed.ok ? undefined : parsed.problem.suggestions[0];
   return refuse(notATimeMessage(flag, value, suggestion, translate(example, language), language));

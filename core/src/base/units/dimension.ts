@@ -58,8 +58,12 @@ export const multipliers: Readonly<Record<string, bigint>> = {
   k: 1000n,
   K: 1000n,
   M: 1_000_000n,
+  million: 1_000_000n,
+  billion: 1_000_000_000n,
   千: 1000n,
   万: 10_000n,
+  百万: 1_000_000n,
+  千万: 10_000_000n,
   亿: 100_000_000n,
 };
 
@@ -126,7 +130,7 @@ export const dimensions = {
     exponents: powers({ seconds: -1 }),
     canonical: '/year',
     isUnitOptional: false,
-    units: ['%/year', '%/month', '%/day'],
+    units: ['%/year', '%/month', '%/week', '%/day'],
     example: '20 %/year',
   },
   frequency: {
@@ -140,6 +144,7 @@ export const dimensions = {
     exponents: powers({ usd: 1, seconds: -1 }),
     canonical: 'USD/h',
     isUnitOptional: false,
+    allowsMultiplier: true,
     units: ['USD/h', 'USD/month', 'USD/day', 'USD/year'],
     example: '1.2 USD/h',
   },

@@ -1,7 +1,8 @@
-/** Parses the quantities in plans, scenarios and formulas. */
+/** Parses every figure that a user types: in plans, scenarios, flags and forms. */
 import { type Dimension, type DimensionName, dimensions, multipliers, sameExponents } from './dimension';
-import { numberPattern, scaleExactly } from './exact';
+import { scaleExactly } from './exact';
 import { exactly, type Quantity } from './quantity';
+import { type FigureContext, numberAndUnit, standardSpelling } from './spelling';
 import { suggest } from './suggest';
 import { parseUnit, type Unit } from './unit';
 
@@ -10,6 +11,8 @@ export type QuantityProblemKind =
   | 'no-number'
   /** The number needs a unit and has none. */
   | 'no-unit'
+  /** A comma in the number may be a decimal point or a thousands separator. */
+  | 'unclear-comma'
   | 'unknown-unit'
   /** The unit has the wrong dimension, such as `500 GB` for a duration. */
   | 'wrong-dimension';
@@ -23,11 +26,19 @@ export interface QuantityProblem {
   readonly suggestions: readonly string[];
 }
 
+/** A figure that could be read. */
+export interface Figure<D extends DimensionName = DimensionName> {
+  readonly value: Quantity<D>;
+  /** The figure in its standard spelling, such as `3 TB` for `3T`. */
+  readonly spelling: string;
+  /** Set if the text has two meanings, as `40.000` has. `value` is the first. Neither spelling is ambiguous. */
+  readonly readings?: readonly [used: string, other: string];
+}
+
 export type ParsedQuantity<D extends DimensionName> =
-  | { readonly ok: true; readonly value: Quantity<D> }
+  | ({ readonly ok: true } & Figure<D>)
   | { readonly ok: false; readonly problem: QuantityProblem };
 
-const numberAndUnit = new RegExp(`^(${numberPattern.source})\\s*(.*)$`, 's');
 // The patterns of a compound duration such as `1h30m`. Its numbers cannot have exponents, because `1e1e1…` would
 // cause exponential backtracking.
 const partNumber = '[+-]?\\d[\\d_]*(?:\\.\\d+)?';
@@ -35,16 +46,40 @@ const durationPart = new RegExp(`(${partNumber})\\s*([a-zµμ]+)\\s*`, 'gi');
 const compoundDuration = new RegExp(`^(?:${partNumber}\\s*[a-zµμ]+\\s*){2,}$`, 'i');
 
 /**
- * Parses a quantity such as `500 GB`, `20 %/year`, `1h30m`, `40k` or `0`, and converts it to the canonical unit of
- * `dimension`, such as bytes. It never guesses: `500 G` gives a problem with the suggestions `500 GB` and `500 GiB`.
+ * Parses a quantity such as `500 GB`, `3T`, `10 %/month`, `1h30m`, `4万` or `€900/month`, and converts it to the
+ * canonical unit of `dimension`, such as bytes. `context` decides what a short unit means. It never guesses: `0,750 TB`
+ * gives a problem with the suggestions `0.750 TB` and `750 TB`.
  */
-export function parseQuantity<D extends DimensionName>(text: string, dimension: D): ParsedQuantity<D> {
-  const trimmed = text.trim();
-  const quantityOrFailure = tryParse(trimmed, dimension);
-  if (!('kind' in quantityOrFailure)) return { ok: true, value: quantityOrFailure };
-  const isValid = (candidate: string) => !('kind' in tryParse(candidate, dimension));
-  const suggestions = suggest(trimmed, dimension, isValid);
-  return { ok: false, problem: { ...quantityOrFailure, text: trimmed, suggestions } };
+export function parseQuantity<D extends DimensionName>(
+  text: string,
+  dimension: D,
+  context?: FigureContext,
+): ParsedQuantity<D> {
+  const spelling = standardSpelling(text, dimension, context);
+  const value = tryParse(spelling, dimension);
+  if ('kind' in value) {
+    const validSpelling = (candidate: string) => {
+      const standard = standardSpelling(candidate, dimension, context);
+      return 'kind' in tryParse(standard, dimension) ? undefined : standard;
+    };
+    const suggestions = suggest(spelling, dimension, context, validSpelling);
+    return { ok: false, problem: { ...value, text: text.trim(), suggestions } };
+  }
+  const readings = readingsOf(text, spelling, dimension);
+  return { ok: true, value, spelling, ...(readings && { readings }) };
+}
+
+/** Returns both meanings of a price in ¥, and of a count or a monthly price whose point may separate thousands. */
+function readingsOf(text: string, spelling: string, dimension: DimensionName): Figure['readings'] {
+  if (/[¥￥]/.test(text)) return [spelling, spelling.replace('CNY', 'JPY')];
+  const { allowsMultiplier }: Dimension = dimensions[dimension];
+  const match =
+    allowsMultiplier && /^([1-9]\d{0,2}\.\d{3})(|\/\w+| [A-Z]{3}\/(?:month|year))$/.exec(spelling);
+  const [, number, unit] = match || [];
+  if (number === undefined) return undefined;
+  // A decimal is unambiguous with fewer or more than three digits after its point.
+  const decimal = number.endsWith('0') ? `${Number(number)}` : `${number}0`;
+  return [`${decimal}${unit}`, `${number.replace('.', '')}${unit}`];
 }
 
 interface QuantityFailure {
@@ -60,26 +95,46 @@ function tryParse<D extends DimensionName>(text: string, dimension: D): Quantity
   const match = numberAndUnit.exec(text);
   if (match === null) return { kind: 'no-number', unit: text };
   const [, number = '', rest = ''] = match;
+  if (/^,\d/.test(rest)) return { kind: 'unclear-comma', unit: '' };
   const { times, unitText } = multiplierOf(rest, dimensions[dimension]);
   if (unitText === '' && !dimensions[dimension].isUnitOptional && Number(number.replaceAll('_', '')) !== 0) {
     return { kind: 'no-unit', unit: '' };
   }
-  const parsed = parseUnit(unitText || dimensions[dimension].canonical);
+  // Prices are never converted, so any currency is parsed as USD and then named in the result.
+  const currency = (dimensions[dimension].exponents.usd > 0 && /^[A-Z]{3}\b/.exec(unitText)?.[0]) || 'USD';
+  const parsed = parseUnit(unitText.replace(currency, 'USD') || dimensions[dimension].canonical);
   if ('unknown' in parsed) return { kind: 'unknown-unit', unit: parsed.unknown };
   if (!suitsDimension(parsed.unit, dimension)) return { kind: 'wrong-dimension', unit: unitText };
+  const amount = toCanonicalUnit(
+    number,
+    { ...parsed.unit, numerator: parsed.unit.numerator * times },
+    dimension,
+  );
   return {
     dimension,
-    ...exactly(
-      toCanonicalUnit(number, { ...parsed.unit, numerator: parsed.unit.numerator * times }, dimension),
-    ),
+    ...exactly(dimension === 'growth' ? compounded(amount, unitText) : amount),
     ...(parsed.unit.family === undefined ? {} : { family: parsed.unit.family }),
+    ...(currency !== 'USD' && { currency }),
   };
+}
+
+/**
+ * Returns the growth of a year for a share that compounds in the period of its unit. `sumOfYear` is the plain sum of
+ * the shares: for `10 %/month` it is 1.2, and the result is 1.1^12 − 1.
+ */
+function compounded(sumOfYear: number, unitText: string): number {
+  const period = parseUnit(unitText.slice(unitText.indexOf('/')));
+  const periodsOfYear = sumOfYear > 0 && 'unit' in period ? toCanonicalUnit('1', period.unit, 'growth') : 1;
+  return periodsOfYear === 1 ? sumOfYear : (1 + sumOfYear / periodsOfYear) ** periodsOfYear - 1;
 }
 
 /** Splits a multiplier off a unit: `k/s` gives 1000 and `/s`. Without a multiplier, `times` is 1. */
 function multiplierOf(text: string, { allowsMultiplier }: Dimension): { times: bigint; unitText: string } {
-  const times = allowsMultiplier && /^.\s*(?:\/|$)/.test(text) ? multipliers[text.charAt(0)] : undefined;
-  return times === undefined ? { times: 1n, unitText: text } : { times, unitText: text.slice(1).trim() };
+  const [word = ''] = text.split(/[\s/]/, 1);
+  const times = allowsMultiplier && Object.hasOwn(multipliers, word) ? multipliers[word] : undefined;
+  return times === undefined
+    ? { times: 1n, unitText: text }
+    : { times, unitText: text.slice(word.length).trim() };
 }
 
 /** Returns whether a unit suits a dimension. Bits are accepted only in rates, so that `Gb` is never taken for `GB`. */

@@ -1,89 +1,47 @@
 /** Suggests corrections for a quantity that could not be parsed. */
 import { nearestWords } from '../collections/nearest-words';
 import { type DimensionName, dimensions } from './dimension';
-import { numberPattern } from './exact';
+import { type FigureContext, numberAndUnit } from './spelling';
 
-/** Common wrong or ambiguous units, each with the units that it may mean. */
-const meanings: Readonly<Record<string, readonly string[]>> = {
-  k: ['kB', 'KiB'],
-  m: ['MB', 'MiB', 'min'],
-  g: ['GB', 'GiB'],
-  t: ['TB', 'TiB'],
-  p: ['PB', 'PiB'],
-  ki: ['KiB'],
-  mi: ['MiB'],
-  gi: ['GiB'],
-  ti: ['TiB'],
-  kb: ['kB', 'KiB', 'kbit'],
-  mb: ['MB', 'MiB', 'Mbit'],
-  gb: ['GB', 'GiB', 'Gbit'],
-  tb: ['TB', 'TiB', 'Tbit'],
-  kbit: ['kB'],
-  mbit: ['MB'],
-  gbit: ['GB'],
-  tbit: ['TB'],
-  gig: ['GB', 'GiB'],
-  kbps: ['kB/s', 'kbit/s'],
-  mbps: ['MB/s', 'Mbit/s'],
-  gbps: ['Gbit/s', 'GB/s'],
-  mibps: ['MiB/s'],
-  hr: ['h'],
-  hrs: ['h'],
-  mins: ['min'],
-  secs: ['s'],
-  mon: ['month'],
-  mo: ['month'],
-  w: ['weeks'],
-  yr: ['year'],
-  percent: ['%'],
-  pct: ['%'],
-  c: ['cores'],
-  vcpus: ['cores'],
-  cpu: ['cores'],
-  cpus: ['cores'],
-  $: ['USD'],
-  dollar: ['USD'],
-  dollars: ['USD'],
-};
-
-const leadingNumber = new RegExp(`^(${numberPattern.source})\\s*(.*)$`, 's');
-
-/** Returns up to three quantities that `text` may mean, likeliest first. Only those that `isValid` accepts are returned. */
+/**
+ * Returns up to three quantities that `text` may mean, likeliest first. `validSpelling` returns the standard spelling
+ * of a candidate, or undefined if the candidate is invalid.
+ */
 export function suggest(
   text: string,
   dimension: DimensionName,
-  isValid: (text: string) => boolean,
+  context: FigureContext | undefined,
+  validSpelling: (text: string) => string | undefined,
 ): string[] {
-  // Normalize the full-width characters of a Chinese input method, and remove thousands separators.
-  const normalized = text.normalize('NFKC').replace(/(\d),(?=\d{3}(?:\D|$))/g, '$1');
-  const match = leadingNumber.exec(normalized);
-  if (match === null) return [];
-  const [, number = '', unit = ''] = match;
-  const candidateUnits = [
-    // The normalization alone may have corrected the text.
-    ...(normalized === text ? [] : [unit]),
-    // Every combination of the meanings of the unit's parts: `g/hr` gives `GB/h` and `GiB/h`.
-    ...unit.split('/').reduce<string[]>(
-      (prefixes, part, index) => {
-        const partMeanings = meanings[part.trim().toLowerCase()] ?? [part.trim()];
-        const separator = index === 0 ? '' : '/';
-        return prefixes.flatMap((prefix) => partMeanings.map((meaning) => `${prefix}${separator}${meaning}`));
-      },
-      [''],
-    ),
-    unit.toLowerCase(),
-    // The unit may lack only its period, as in `20 %` for `20 %/year`.
-    ...dimensions[dimension].units.filter((known) => known.startsWith(`${unit}/`)),
-    ...similarUnits(unit, dimensions[dimension].units),
-  ];
-  const quantities = candidateUnits.map(
-    (candidate) => `${number}${/^[A-Za-zµ%]/.test(candidate) ? ' ' : ''}${candidate}`,
-  );
-  return [...new Set(quantities)].filter(isValid).slice(0, 3);
+  const [, number, unit = ''] = numberAndUnit.exec(text) ?? [];
+  if (number === undefined) return [];
+  const candidates = unit.startsWith(',')
+    ? [`${number.replace('.', '')}.${unit.slice(1)}`, text.replaceAll(',', '').replace(/^0+/, '')]
+    : likelyUnits(unit, dimension, context).map((candidate) => `${number} ${candidate}`);
+  return [...new Set(candidates.flatMap((candidate) => validSpelling(candidate) ?? []))].slice(0, 3);
 }
 
-/** Returns the known units that are spelled like `unit`, or the usual units if `unit` is empty. */
-function similarUnits(unit: string, knownUnits: readonly string[]): string[] {
-  if (unit !== '') return nearestWords(unit, knownUnits);
-  return ['GB', 'GiB'].every((size) => knownUnits.includes(size)) ? ['GB', 'GiB'] : knownUnits.slice(0, 2);
+/** Returns the units that a wrong or missing unit may stand for. */
+function likelyUnits(
+  unit: string,
+  dimension: DimensionName,
+  context: FigureContext | undefined,
+): readonly string[] {
+  const knownUnits: readonly string[] = dimensions[dimension].units;
+  if (unit === '') {
+    if (dimension === 'bytes') return context === 'memory' ? ['GiB'] : ['GB', 'GiB'];
+    return dimension === 'duration' && context === 'calendar' ? ['months', 'years'] : knownUnits.slice(0, 2);
+  }
+  // A unit such as `Gb`, `gig` or `mbps` may mean bytes or bits.
+  const [, letter, period = ''] = /^([kmgt])(?:b|bit|ig)?(\/.*|ps)?$/i.exec(unit) ?? [];
+  const sizes = ['B', 'bit', 'iB', ''].map(
+    (end) => `${letter?.toUpperCase()}${end}${period.replace('ps', '/s')}`,
+  );
+  // The unit may lack only its period, as in `900 EUR` for `900 EUR/month`.
+  const periods = context === 'calendar' ? ['month', 'day', 'year'] : ['s', 'day', 'h'];
+  return [
+    ...(letter === undefined ? [] : sizes),
+    ...periods.map((one) => `${unit}/${one}`),
+    ...nearestWords(unit, knownUnits),
+  ];
 }

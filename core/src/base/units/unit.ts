@@ -65,6 +65,7 @@ export const units: ReadonlyMap<string, Unit> = new Map([
   ...withNames(timeUnit(86_400n), 'd', 'day', 'days'),
   ...withNames(timeUnit(7n * 86_400n), 'week', 'weeks'),
   ...withNames(timeUnit(year / 12n), 'month', 'months'),
+  ...withNames(timeUnit(year / 4n), 'quarter', 'quarters'),
   ...withNames(timeUnit(year), 'year', 'years', 'y'),
   ...withNames(
     { exponents: { ...dimensionless, cores: 1 }, numerator: 1n, denominator: 1n },

@@ -11,6 +11,7 @@ export const planCodeDescriptions: readonly Described[] = [
     title: tr('A list, a map or a value where another kind is expected'),
   },
   { code: 'plan/bad-quantity', severity: 'error', title: tr('A quantity that is not valid or not possible') },
+  { code: 'plan/ambiguous-figure', severity: 'warning', title: tr('A figure with two meanings') },
   { code: 'plan/wrong-dimension', severity: 'error', title: tr('A quantity of another kind') },
   { code: 'plan/bad-interval', severity: 'error', title: tr('An invalid interval') },
   { code: 'plan/bad-value', severity: 'error', title: tr('A value that is not among those allowed') },

@@ -3,21 +3,22 @@
  * `Quantity` has `low`, `mid` and `high`. For a scalar they are equal.
  */
 
+import { remembered } from '../../../base/collections/remembered';
 import type { Finding } from '../../../base/findings/finding';
 import { fixTo } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { entries, find, resolve, scalarAt } from '../../../base/text/tree/walk';
 import { type DimensionName, dimensions } from '../../../base/units/dimension';
-import { parseQuantity, type QuantityProblem } from '../../../base/units/parse-quantity';
+import { type ParsedQuantity, parseQuantity, type QuantityProblem } from '../../../base/units/parse-quantity';
 import { printValue } from '../../../base/units/print';
 import type { Quantity } from '../../../base/units/quantity';
 import type { QuantityType } from './key-spec';
 import { type Codes, messages, schemaError } from './messages';
 
-/** The result of reading a quantity: its value, or the findings that say why it is invalid. */
+/** The result of reading a quantity: its value with any warnings, or the findings that say why it is invalid. */
 export type QuantityResult =
-  | { readonly ok: true; readonly value: Quantity }
+  | { readonly ok: true; readonly value: Quantity; readonly findings: readonly Finding[] }
   | { readonly ok: false; readonly findings: readonly Finding[] };
 
 const intervalKeys = ['low', 'mid', 'high'] as const;
@@ -36,36 +37,49 @@ export function readQuantityNode(
   return { ok: false, findings: [schemaError(codes.quantity, resolved, messages.notAQuantity, args)] };
 }
 
-/** Matches the currency in a price, such as `EUR` in `1.2 EUR/h`. */
-const currencyCode = /[A-Z]{3}(?=\s*\/)/;
+/**
+ * Parses a text as a value of `type`, without checking its bounds. If it has neither of the type's dimensions, a problem
+ * with suggestions is preferred.
+ */
+export function parseAs(
+  text: string,
+  { dimension, or, context }: QuantityType,
+): ParsedQuantity<DimensionName> {
+  const first = parseQuantity(text, dimension, context);
+  // A bare number lacks the unit of the first dimension. It is not taken for a share.
+  if (first.ok || or === undefined || first.problem.kind === 'no-unit') return first;
+  const second = parseQuantity(text, or, context);
+  return second.ok || (first.problem.suggestions.length === 0 && second.problem.suggestions.length > 0)
+    ? second
+    : first;
+}
 
 function readScalar(node: ScalarNode, type: QuantityType, codes: Codes): QuantityResult {
-  const currency = (type.anyCurrency && currencyCode.exec(node.text)?.[0]) ?? 'USD';
-  if (currency !== 'USD') {
-    // The parser knows only USD, so the price is parsed as USD and then gets its own currency back.
-    const parsedAsUsd = parseQuantity(node.text.replace(currency, 'USD'), type.dimension);
-    // Pass an empty `max` to turn the type's upper limit off, because that limit is in USD.
-    if (parsedAsUsd.ok)
-      return checkBounds(node, { ...parsedAsUsd.value, currency }, { ...type, max: '' }, codes);
-  }
-  const attempts = dimensionsOf(type).map((dimension) => parseQuantity(node.text, dimension));
-  const success = attempts.find((parsed) => parsed.ok);
-  const [failure] = attempts
-    .filter((parsed) => !parsed.ok)
-    .sort((a, b) => problemRank(a.problem) - problemRank(b.problem));
-  if (success?.ok) return checkBounds(node, success.value, type, codes);
-  if (failure === undefined || failure.ok) return { ok: false, findings: [] };
-  return { ok: false, findings: [problemFinding(node, failure.problem, type, codes)] };
+  const splitNumber = splitNumberError(node, type, codes);
+  if (splitNumber !== undefined) return { ok: false, findings: [splitNumber] };
+  const parsed = parseAs(node.text, type);
+  if (!parsed.ok) return { ok: false, findings: [problemFinding(node, parsed.problem, type, codes)] };
+  const { value, readings } = parsed;
+  const error = boundsError(node, value, type, codes);
+  if (error !== undefined) return { ok: false, findings: [error] };
+  if (readings === undefined) return { ok: true, value, findings: [] };
+  const [used, other] = readings;
+  const finding = schemaError(codes.ambiguous, node, messages.ambiguous, { text: node.text, used, other });
+  const fixes = [other, used].map((text) => fixTo(node, text));
+  return { ok: true, value, findings: [{ ...finding, severity: 'warning', fixes }] };
 }
 
-/** Returns the dimensions that a type accepts. `type.or` is a second one, as for a growth in percent or in bytes. */
-function dimensionsOf(type: QuantityType): readonly DimensionName[] {
-  return type.or === undefined ? [type.dimension] : [type.dimension, type.or];
-}
-
-/** Returns a sort key that puts a problem with suggested spellings first. */
-function problemRank(problem: QuantityProblem): number {
-  return problem.suggestions.length > 0 ? 0 : 1;
+/** Reports a number that a comma cuts off. YAML reads `{ qps: 20,000 }` as `qps: 20` and a key named `000`. */
+function splitNumberError(node: ScalarNode, type: QuantityType, codes: Codes): Finding | undefined {
+  const { block, from, to } = node;
+  if (node.style !== 'plain' || block.text[to] !== ',') return undefined;
+  const rest = /^\d((?:,\d[^,:{}\n]*?)+)(?=\s*(?:,\D|[}\n]))/.exec(block.text.slice(to - 1, to + 60))?.[1];
+  if (rest === undefined) return undefined;
+  const [text, at] = [node.text + rest, { block, from, to: to + rest.length }];
+  const parsed = parseAs(text, type);
+  const spellings = parsed.ok ? [parsed.spelling] : parsed.problem.suggestions;
+  const finding = schemaError(codes.quantity, at, messages.splitNumber, { text });
+  return { ...finding, fixes: spellings.map((spelling) => fixTo(at, spelling)) };
 }
 
 function problemFinding(
@@ -86,26 +100,39 @@ function problemFinding(
   return { ...finding, fixes: problem.suggestions.map((text) => fixTo(node, text)) };
 }
 
-/** Checks a value against the type's limits. A limit is ignored if it is empty or of another dimension than the value. */
-function checkBounds(node: ScalarNode, value: Quantity, type: QuantityType, codes: Codes): QuantityResult {
-  const min = parseQuantity(type.min, value.dimension);
-  const max = parseQuantity(type.max, value.dimension);
-  if (min.ok && value.mid < min.value.mid) {
-    const template = value.mid < 0 && min.value.mid >= 0 ? messages.negative : messages.tooSmall;
-    return {
-      ok: false,
-      findings: [schemaError(codes.quantity, node, template, { text: node.text, least: type.min })],
-    };
+/** The parsed limits of each type. They are of the type's first dimension. */
+const boundsOf = remembered(({ min, max, dimension }: QuantityType) =>
+  [min, max].map((limit) => {
+    const parsed = parseQuantity(limit, dimension);
+    return parsed.ok ? parsed.value.mid : undefined;
+  }),
+);
+
+/** Checks a value against the type's limits. */
+function boundsError(
+  node: ScalarNode,
+  value: Quantity,
+  type: QuantityType,
+  codes: Codes,
+): Finding | undefined {
+  const { text } = node;
+  const { dimension, currency, mid } = value;
+  if (currency !== undefined && !type.anyCurrency)
+    return schemaError(codes.quantity, node, messages.onlyUsd, { text });
+  // Of the limits, only a minimum of 0 holds in another dimension or currency too.
+  const [min = -Infinity, max = Infinity] =
+    dimension === type.dimension && currency === undefined ? boundsOf(type) : type.min === '0' ? [0] : [];
+  if (mid < min) {
+    const template = mid < 0 && min >= 0 ? messages.negative : messages.tooSmall;
+    return schemaError(codes.quantity, node, template, { text, least: type.min });
   }
-  if (max.ok && value.mid > max.value.mid) {
-    // A share such as `70` was probably meant as `70 %`.
-    const asPercentage =
-      value.dimension === 'share' && value.mid <= 100 ? parseQuantity(`${node.text} %`, 'share') : undefined;
-    const fixes = asPercentage?.ok ? [fixTo(node, `${node.text} %`)] : [];
-    const finding = schemaError(codes.quantity, node, messages.tooLarge, { text: node.text, most: type.max });
-    return { ok: false, findings: [{ ...finding, fixes }] };
-  }
-  return { ok: true, value };
+  if (dimension === 'share' && type.or === 'share' && mid > 1)
+    return schemaError(codes.quantity, node, messages.tooLarge, { text, most: '100 %' });
+  if (mid <= max) return undefined;
+  // A share such as `70` was probably meant as `70 %`.
+  const isPercentage = dimension === 'share' && mid <= 100 && parseQuantity(`${text} %`, 'share').ok;
+  const finding = schemaError(codes.quantity, node, messages.tooLarge, { text, most: type.max });
+  return { ...finding, fixes: isPercentage ? [fixTo(node, `${text} %`)] : [] };
 }
 
 function readInterval(map: MapNode, type: QuantityType, codes: Codes): QuantityResult {
@@ -137,7 +164,8 @@ function readInterval(map: MapNode, type: QuantityType, codes: Codes): QuantityR
   // Each of the three was read from a scalar, so its `.mid` is simply its value.
   if (low.mid > mid.mid || mid.mid > high.mid)
     return { ok: false, findings: [wrongOrderError(map, [low, mid, high], codes)] };
-  return { ok: true, value: { ...mid, low: low.mid, high: high.mid } };
+  const warnings = values.flatMap((value) => value?.findings ?? []);
+  return { ok: true, value: { ...mid, low: low.mid, high: high.mid }, findings: warnings };
 }
 
 /** Reads `low`, `mid` or `high` of an interval. Returns undefined if the key is missing. */

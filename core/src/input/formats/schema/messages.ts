@@ -13,6 +13,7 @@ export interface Codes {
   readonly unknownKey: string;
   readonly type: string;
   readonly quantity: string;
+  readonly ambiguous: string;
   readonly dimension: string;
   readonly interval: string;
   readonly value: string;
@@ -23,6 +24,8 @@ export function codesOf(file: 'plan' | 'scenario' | 'settings'): Codes {
     unknownKey: `${file}/unknown-key`,
     type: `${file}/wrong-type`,
     quantity: `${file}/bad-quantity`,
+    // Only plans have counts and prices, which are the figures that can have two meanings.
+    ambiguous: 'plan/ambiguous-figure',
     dimension: `${file}/wrong-dimension`,
     interval: `${file}/bad-interval`,
     value: `${file}/bad-value`,
@@ -57,6 +60,10 @@ export const messages = {
     plain: tr('“{text}” has no unit; write it as in {example}'),
     near: tr('“{text}” has no unit; did you mean {near}?'),
   },
+  'unclear-comma': {
+    plain: tr('The comma in “{text}” is unclear; write it as in {example}'),
+    near: tr('The comma in “{text}” is unclear; did you mean {near}?'),
+  },
   'unknown-unit': {
     plain: tr('“{unit}” is not a unit here; write it as in {example}'),
     near: tr('“{unit}” is not a unit; did you mean {near}?'),
@@ -65,6 +72,9 @@ export const messages = {
     plain: tr('“{text}” is another kind of quantity; expected a value such as {example}'),
     near: tr('“{text}” is another kind of quantity; did you mean {near}?'),
   },
+  ambiguous: tr('“{text}” is read as {used}, but may mean {other}. Write one of these'),
+  splitNumber: tr('Inside braces, YAML ends the value at the comma of “{text}”. Write it without a comma'),
+  onlyUsd: tr('“{text}” is not in USD. Only the keys of `prices` take other currencies'),
   notAQuantity: tr('Expected a quantity, such as {example}'),
   negative: tr('“{text}” is negative; the least is {least}'),
   tooSmall: tr('“{text}” is less than is possible; the least is {least}'),

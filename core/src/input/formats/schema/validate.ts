@@ -4,12 +4,12 @@
  */
 import type { Finding } from '../../../base/findings/finding';
 import { fixTo } from '../../../base/findings/finding';
-import { nearest } from '../../../base/findings/nearest';
-import type { MapNode, Pair, ScalarNode, YamlNode } from '../../../base/text/tree/node';
+import type { MapNode, Pair, Place, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { asMap, entries, resolve } from '../../../base/text/tree/walk';
 import { dimensions } from '../../../base/units/dimension';
 import { parseQuantity } from '../../../base/units/parse-quantity';
 import { readQuantityNode } from './amount';
+import { intendedWord } from './intended-word';
 import { childOf, type KeyNode, type ValueType } from './key-spec';
 import { type Codes, messages, schemaError } from './messages';
 
@@ -25,18 +25,25 @@ export function validate(root: YamlNode | undefined, tree: KeyNode, codes: Codes
 
 /** Validates the keys and values of a map. `where` is the map's name in messages. */
 function validateMap(map: MapNode, keyNode: KeyNode, codes: Codes, where: string): Finding[] {
-  return entries(map).flatMap((pair) => {
+  const findings = entries(map).flatMap((pair) => {
     const child = childOf(keyNode, pair.key.text);
     if (child === undefined) return [unknownKeyError(map, pair, keyNode, codes, where)];
     return validateValue(pair, pair.value, child, codes);
   });
+  // In `{ qps: 20,000 }`, YAML sees a key `000`. The error of the number covers it, so it needs none of its own.
+  const covers = ({ at }: Finding, key: Place) =>
+    at.block === key.block && at.from < key.from && key.to <= at.to;
+  const valueErrors = findings.filter(({ code }) => code === codes.quantity);
+  return findings.filter(
+    ({ code, at }) => code !== codes.unknownKey || !valueErrors.some((one) => covers(one, at)),
+  );
 }
 
 function unknownKeyError(map: MapNode, pair: Pair, keyNode: KeyNode, codes: Codes, where: string): Finding {
   const key = pair.key.text;
   const usedKeys = new Set(entries(map).map((other) => other.key.text));
   const unusedKeys = [...keyNode.children.keys()].filter((name) => !usedKeys.has(name));
-  const suggestion = nearest(key, unusedKeys);
+  const suggestion = intendedWord(key, unusedKeys);
   const known = [...keyNode.children.keys()].join(', ');
   if (suggestion === undefined)
     return schemaError(codes.unknownKey, pair.key, messages.unknownKey.plain, { key, where, known });
@@ -68,8 +75,7 @@ function validateValue(pair: Pair, value: YamlNode | undefined, keyNode: KeyNode
       return [];
     case 'quantity': {
       if (resolved.kind === 'scalar' && type.words?.includes(resolved.text)) return [];
-      const amount = readQuantityNode(resolved, type, codes);
-      return amount.ok ? [] : [...amount.findings];
+      return [...readQuantityNode(resolved, type, codes).findings];
     }
     case 'map':
       if (resolved.kind === 'map') return validateMap(resolved, keyNode, codes, key);
@@ -133,7 +139,7 @@ function validateScalar(
 
 function badWordError(scalar: ScalarNode, words: readonly string[], codes: Codes): Finding {
   const { text } = scalar;
-  const suggestion = nearest(text, words);
+  const suggestion = intendedWord(text, words);
   const known = words.join(', ');
   if (suggestion === undefined)
     return schemaError(codes.value, scalar, messages.badWord.plain, { text, known });

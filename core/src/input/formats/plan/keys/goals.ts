@@ -83,8 +83,8 @@ export const observedKeySpecs: readonly KeySpec[] = [
   },
   {
     path: 'observed.storeUsed',
-    type: bytesUpTo('10 PB'),
-    description: tr('Used bytes of one TiKV store, the mean over the stores.'),
+    type: { ...bytesUpTo('10 PB'), or: 'share' },
+    description: tr('What one TiKV store uses, as the mean over the stores: bytes, or a share of its disk.'),
     example: '610 GiB',
   },
   {
@@ -96,7 +96,7 @@ export const observedKeySpecs: readonly KeySpec[] = [
   ...utilizationKeys,
   ...memoryRoles.map((role) => ({
     path: `observed.${role}Memory`,
-    type: { ...bytesUpTo('1 PB'), interval: false },
+    type: { ...bytesUpTo('1 PB'), context: 'memory' as const, interval: false },
     description: tr(
       'Resident memory of the {name} process that uses most. The sizing says whether that is normal.',
       { name: roleName(role) },

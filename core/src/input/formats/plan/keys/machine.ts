@@ -16,7 +16,7 @@ export function machineKeysAt(path: string): KeySpec[] {
     },
     {
       path: `${path}.memory`,
-      type: { ...bytesUpTo('256 TiB'), min: '1 MB', interval: false },
+      type: { ...bytesUpTo('256 TiB'), min: '1 MB', context: 'memory', interval: false },
       description: tr('Memory of the machine.'),
       example: '64 GiB',
     },

@@ -105,7 +105,7 @@ export const networkKeySpecs: readonly KeySpec[] = [
   },
   {
     path: 'network.bandwidth',
-    type: byteRateType,
+    type: { ...byteRateType, context: 'network' },
     description: tr('Bandwidth of a machine.'),
     example: '10 Gbit/s',
   },
@@ -174,7 +174,7 @@ export const priceKeySpecs: readonly KeySpec[] = [
   ),
   {
     path: 'prices.s3',
-    type: { ...quantityUpTo('storagePrice', '10 USD/GB/month'), anyCurrency: true },
+    type: { ...quantityUpTo('storagePrice', '10 USD/GB/month'), context: 'calendar', anyCurrency: true },
     description: tr('Price of object storage.'),
     example: '0.023 USD/GB/month',
   },

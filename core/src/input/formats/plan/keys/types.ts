@@ -11,6 +11,17 @@ export const bytesUpTo = (max = '1 EB') => quantityUpTo('bytes', max);
 export const durationUpTo = (max: string) => quantityUpTo('duration', max);
 export const countUpTo = (max: string) => quantityUpTo('count', max);
 export const shareType = quantityUpTo('share', '100 %');
-export const frequencyType = quantityUpTo('frequency', '10000/year');
-export const nodePriceType = quantityUpTo('nodePrice', '10000 USD/h');
+export const frequencyType: QuantityType = {
+  ...quantityUpTo('frequency', '10000/year'),
+  context: 'calendar',
+};
+export const nodePriceType: QuantityType = {
+  ...quantityUpTo('nodePrice', '10000 USD/h'),
+  context: 'calendar',
+};
+export const growthType: QuantityType = {
+  ...quantityUpTo('growth', '5 %/day'),
+  min: '0 %/year',
+  context: 'calendar',
+};
 export const byteRateType = quantityUpTo('byteRate', '100 TB/s');

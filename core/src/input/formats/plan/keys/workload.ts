@@ -3,7 +3,7 @@
 import { costsPerQuery } from '../../../../base/facts/query-costs';
 import { tr } from '../../../../base/messages/message';
 import type { KeySpec } from '../../schema/key-spec';
-import { bytesUpTo, countUpTo, durationUpTo, quantityUpTo, shareType } from './types';
+import { bytesUpTo, countUpTo, durationUpTo, growthType, quantityUpTo, shareType } from './types';
 
 const dataAndQueryKeys: readonly KeySpec[] = [
   {
@@ -52,16 +52,10 @@ const dataAndQueryKeys: readonly KeySpec[] = [
   },
   {
     path: 'workload.growth',
-    type: {
-      kind: 'quantity',
-      dimension: 'growth',
-      or: 'byteRate',
-      min: '0 %/year',
-      max: '100000 %/year',
-      // Accepts `{low, mid, high}` as well as a single value.
-      interval: true,
-    },
-    description: tr('Growth of the data: a share a year, compounded, or bytes a day.'),
+    type: { ...growthType, or: 'byteRate' },
+    description: tr(
+      'Growth of the data: a share that compounds in its own period, or bytes a day of one copy before compression.',
+    ),
     example: '20 %/year',
   },
   {
@@ -72,14 +66,8 @@ const dataAndQueryKeys: readonly KeySpec[] = [
   },
   {
     path: 'workload.qpsGrowth',
-    type: {
-      kind: 'quantity',
-      dimension: 'growth',
-      min: '0 %/year',
-      max: '100000 %/year',
-      interval: true,
-    },
-    description: tr('Growth of the queries: a share a year, compounded.'),
+    type: growthType,
+    description: tr('Growth of the queries: a share that compounds in its own period.'),
     fallback: '0 %/year',
     example: '30 %/year',
   },
@@ -197,6 +185,12 @@ const tableKeys: readonly KeySpec[] = [
     type: { kind: 'text' },
     description: tr('Name of the table.'),
     example: 'orders',
+  },
+  {
+    path: 'workload.tables[].size',
+    type: bytesUpTo(),
+    description: tr('In place of `rows` and `row`: the table with its indexes, one copy before compression.'),
+    example: '2 TB',
   },
   {
     path: 'workload.tables[].rows',

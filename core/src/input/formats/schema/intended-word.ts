@@ -1,0 +1,46 @@
+/** Finds the key, flag or value that a user meant by another usual word, such as `memory` for `ram`. */
+
+import { nearest } from '../../../base/findings/nearest';
+import { rankOf } from '../../cluster/level-names';
+
+/**
+ * Groups of words that mean the same, in lower case and without separators. A word may be in several groups: `storage`
+ * is the disk of a machine, and the data of a workload.
+ */
+const synonyms: readonly (readonly string[])[] = [
+  ['cpu', 'cpus', 'core', 'cores', 'vcpu', 'vcpus', 'cpucores', 'processors'],
+  ['memory', 'ram', 'mem', 'memorysize'],
+  ['disk', 'size', 'storage', 'disksize', 'datadisk', 'diskspace', 'ssd', 'nvme', 'volume', 'capacity'],
+  ['data', 'size', 'storage', 'datasize', 'datavolume', 'dbsize', 'databasesize', 'totalsize', 'totaldata'],
+  ['innodbsize', 'mysql', 'mysqlsize'],
+  ['sizeondisk', 'storeused', 'used', 'diskused', 'diskusage', 'storesize'],
+  ['qps', 'peakqps', 'qpspeak', 'maxqps', 'queries', 'queriespersecond', 'throughput'],
+  ['growth', 'growthrate', 'datagrowth', 'yearlygrowth', 'annualgrowth'],
+  ['reads', 'readratio', 'readshare'],
+  ['connections', 'conns', 'maxconnections', 'sessions'],
+  ['rows', 'rowcount'],
+  ['row', 'rowsize', 'avgrowsize', 'avgrowlength'],
+  ['bandwidth', 'throughput', 'speed'],
+  ['p99', 'latency'],
+  ['rto', 'downtime'],
+  ['survive', 'tolerate', 'faulttolerance'],
+  ['objectives', 'goals', 'slo', 'sla', 'requirements'],
+  ['hardware', 'machines', 'resources', 'specs'],
+  ['prices', 'price', 'cost', 'costs', 'pricing'],
+  ['none', 'nothing'],
+  ['kubernetes', 'k8s', 'operator'],
+  ['production', 'prod'],
+];
+
+/** Returns the candidate that means the same as `word`, or else one that is spelled like it. */
+export function intendedWord(word: string, candidates: readonly string[]): string | undefined {
+  const plain = (text: string) => text.toLowerCase().replace(/[-_ ]/g, '');
+  const sameMeaning = [plain(word), ...synonyms.filter((group) => group.includes(plain(word))).flat()];
+  // Names of failure levels, such as `az` and `zone`, mean the same if they have the same rank.
+  const rank = rankOf(word.replace(/^availability[-_ ]?/i, ''));
+  return (
+    sameMeaning.flatMap((synonym) => candidates.filter((candidate) => plain(candidate) === synonym))[0] ??
+    candidates.find((candidate) => rank !== undefined && rankOf(candidate) === rank) ??
+    nearest(word, candidates)
+  );
+}
