@@ -114,8 +114,8 @@ export function design(
     'design',
     [files],
     options,
-    ({ data, qps, survive, catalogue, environment, from, onStep, ...validOptions }) => {
-      const flags = { data, qps, survive, catalogue, environment };
+    ({ data, growth, qps, survive, catalogue, environment, from, onStep, ...validOptions }) => {
+      const flags = { data, growth, qps, survive, catalogue, environment };
       const answer = toEnd(
         designing(files[0], { ...validOptions, flags, from: from && linkFiles(from) }),
         onStep,

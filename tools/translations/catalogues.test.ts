@@ -11,10 +11,10 @@ const isHan = /\p{Script=Han}/u;
 /** These files read what people type in Chinese, or what an earlier release wrote. They print no Chinese. */
 const readersOfChinese = [
   'core/src/base/units/dimension.ts',
+  'core/src/base/units/spelling.ts',
   'core/src/generate/import/addition.ts',
   'core/src/generate/import/update.ts',
   'core/src/generate/plan/hardware.ts',
-  'core/src/generate/plan/prices.ts',
   'core/src/input/import/schema/size-sums.ts',
   'core/src/model/results/width.ts',
   'server/src/report/markup.ts',

@@ -3,6 +3,7 @@
  * never gets a tick.
  */
 
+import { withUnread } from '../answers/conditions/unread';
 import { type Language, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
 import type { Cluster } from '../input/cluster/cluster';
@@ -30,13 +31,20 @@ const messages = {
  */
 const refusedCodes = /^(?:yaml|tiup|operator)\//;
 
-/** Returns the outcome with a `files` condition added if the cluster's files have errors or cannot be read. */
+/**
+ * Returns the outcome with a `files` condition added if the cluster's files have errors or cannot be read. Conditions
+ * that depend on an unread value of the plan become unknown.
+ */
 export function errorsFirst(
-  outcome: AnswerOutcome,
+  plainOutcome: AnswerOutcome,
   cluster: Cluster,
   workspace: Workspace,
   language: Language,
 ): AnswerOutcome {
+  const plan = workspace.plans.get(cluster);
+  const outcome = plan?.unread.length
+    ? rendered<AnswerOutcome>(withUnread(plainOutcome, plan), language)
+    : plainOutcome;
   const errors = clusterErrors(cluster, workspace);
   const args = {
     count: errors.length,

@@ -9,10 +9,12 @@ import type { Phase, RefusalKind } from '../answers/change/runbook';
 import { withDriftedNodes, withoutDrift } from '../answers/change/running/drift';
 import { withUnfinishedUpgrade } from '../answers/change/running/store-versions';
 import type { Side, Sides } from '../answers/change/sides';
+import { withUnread } from '../answers/conditions/unread';
 import { atLeast, newestLts, parseVersion } from '../base/facts/versions';
 import { firstSyntaxError } from '../base/findings/broken-text';
 import { withoutSecrets } from '../base/findings/without-secrets';
 import { type Language, type Message, message, render, tr } from '../base/messages/message';
+import { rendered } from '../base/messages/rendered';
 import type { Result } from '../base/result';
 import { refused } from '../base/result';
 import { toEnd } from '../base/steps';
@@ -27,6 +29,7 @@ import { withMonitors } from '../input/formats/operator/monitors';
 import type { Plan } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
 import type { ChangeResult } from '../model/results/change-result';
+import type { AnswerOutcome } from '../model/results/outcome';
 import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
 import type { InputFile } from '../workspace/files';
@@ -108,6 +111,8 @@ export function* changing(
     lineOf: lineFinder(wanted.workspace),
   });
   if (!runbook.ok) return runbook;
+  // The data that the change moves is that of today's plan, so an unread value there counts too.
+  const outcome = rendered<AnswerOutcome>(withUnread(runbook.result.outcome, today.plan), language);
   const warnings = [
     ...new Set(
       [today, wanted]
@@ -120,7 +125,7 @@ export function* changing(
     result: {
       ...runbook.result,
       outcome: runbook.result.ok
-        ? errorsFirst(runbook.result.outcome, wanted.cluster, wanted.workspace, language)
+        ? errorsFirst(outcome, wanted.cluster, wanted.workspace, language)
         : runbook.result.outcome,
       ...(warnings.length === 0 ? {} : { warnings }),
     },

@@ -3,6 +3,7 @@
  * verdict's `topic` names the part of the report with the details.
  */
 
+import { unreadForCounts } from '../answers/conditions/unread';
 import { judgedOutcome } from '../answers/objectives/judgement';
 import { judgingObjectives, type NamedObjectiveJudgement } from '../answers/objectives/objectives';
 import { quickSize } from '../answers/size/quick-size';
@@ -110,7 +111,8 @@ export function capacityVerdict(
 ): Headline | undefined {
   const outcome = sizeVerdict(size, language);
   const { knowsData, knowsQueries } = demand.subject.workload;
-  if (knowsData || knowsQueries || outcome.status !== 'unknown') return outcome;
+  if (knowsData || knowsQueries || unreadForCounts(demand.subject.plan) || outcome.status !== 'unknown')
+    return outcome;
   const headline = outcome.conditions.find(({ status }) => status === 'warning')?.reason;
   return headline === undefined ? undefined : { status: 'warning', headline };
 }

@@ -134,7 +134,9 @@ function* clusterReport(
     };
   // An error that stops the deployment replaces the headline of `size`. In that case, do not offer to add nodes.
   const keepsSizeHeadline =
-    size?.ok && withFileErrors(size.result).outcome.headline.includes(size.result.outcome.headline);
+    size?.ok &&
+    !size.result.unread &&
+    withFileErrors(size.result).outcome.headline.includes(size.result.outcome.headline);
   const order = keepsSizeHeadline ? orderFix(cluster, analysis, size.result.needs)?.fix : undefined;
   const noSpareWarning = described && noSpareStore(described);
   return {

@@ -9,7 +9,6 @@ export { costMessage } from './design/attempt';
 export { relativeCostsNote } from './design/catalogue';
 export { startFromDesign } from './design/counted-start';
 export { costingObjectives, type Designed, designing } from './design/design';
-export { sizeFlags } from './design/wish';
 export { askWorkload } from './design/wizard';
 export { addToImport } from './import/addition';
 export { type EarlierImport, importedPaths } from './import/earlier';

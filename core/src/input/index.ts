@@ -18,6 +18,7 @@ export { type JudgedObjective, judgedObjectives } from './formats/plan/plan';
 export { scenarioTopologyCodes } from './formats/scenario/codes';
 export { scenarioTree } from './formats/scenario/keys';
 export type { Scenario } from './formats/scenario/scenario';
+export { intendedWord } from './formats/schema/intended-word';
 export { isSettings } from './formats/settings/read';
 export { mayBeOurs } from './formats/sniff';
 export { adviceForUnreadableFile } from './import/instead';

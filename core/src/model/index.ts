@@ -57,3 +57,4 @@ export { type TopologyInstance, type TopologyNode, topologyOf } from './results/
 export { isWorse, trouble, verdictOf } from './results/verdict';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';
 export { componentNames, scopeName } from './sizing/components';
+export { dataAmount } from './sizing/data-unit';

@@ -8,6 +8,7 @@ import { LineIndex } from '../base/text/tree/lines';
 import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, holdsClusters, isIn } from '../input/cluster/described-in';
+import { planCodes } from '../input/formats/plan/reader';
 import { isSameObject } from './overlays';
 import { planPath } from './plans';
 import { readSuppressions } from './suppress';
@@ -46,7 +47,7 @@ export function unreadTopologyProblem({ files }: Workspace): Message | undefined
 
 /**
  * Returns messages about what an answer omits: patches of the cluster's manifest, unusable plans and dumps, parts of
- * files with errors, and settings that PD rejects.
+ * files with errors, the other meaning of an ambiguous figure, and settings that PD rejects.
  */
 export function unreadParts(cluster: Cluster, workspace: Workspace): Message[] {
   const { files, findings, clusters } = workspace;
@@ -68,6 +69,11 @@ export function unreadParts(cluster: Cluster, workspace: Workspace): Message[] {
       .filter((file) => paths.has(file.path) || file.dump?.contents !== undefined)
       .filter((file) => !unusedFiles.some((unused) => unused.file === file))
       .flatMap((file) => errorMessagesOf(file, findings)),
+    ...files
+      .filter(({ path }) => paths.has(path))
+      .flatMap(({ read }) =>
+        read.findings.flatMap((finding) => (finding.code === planCodes.ambiguous ? finding.message : [])),
+      ),
     ...cluster.replication.refused.map((setting) => message(messages.refused, { ...setting })),
   ];
 }

@@ -11,15 +11,9 @@ import {
   window,
   workspace,
 } from 'vscode';
-import { type WizardAnswer, withFreePaths } from '../../../server/src/protocol/design';
-import {
-  commands,
-  type NewFile,
-  type NewTopologyParams,
-  newTopologyRequest,
-} from '../../../server/src/protocol/requests';
+import { type DesignParams, newClusterWish, withFreePaths } from '../../../server/src/protocol/design';
+import { commands, type NewFile } from '../../../server/src/protocol/requests';
 import { chooseDesign } from '../../webview/design-panel';
-import { askAll } from '../ask-question';
 import type { Session } from '../client';
 import { detect } from '../detect';
 import { detectIn } from '../detect-in';
@@ -35,7 +29,7 @@ interface Destination {
 }
 
 /**
- * Runs *New Topology…*, which asks a few questions, shows the designs and writes the chosen one. It never overwrites
+ * Runs *New Topology…*, which shows a form beside the designs and writes the chosen one. It never overwrites
  * a file.
  */
 export async function newTopology(session: Session, argument: unknown): Promise<void> {
@@ -45,11 +39,7 @@ export async function newTopology(session: Session, argument: unknown): Promise<
     detect(openDocument.getText(), fileNameOf(openDocument.uri)) === 'empty'
       ? openDocument
       : undefined;
-  const folder = folderOf(openDocument);
-  const entries = folder === undefined ? [] : await workspace.fs.readDirectory(folder);
-  const name = savedName(emptyDocument);
-  const params = { taken: entries.map(([entry]) => entry), ...(name === undefined ? {} : { name }) };
-  await runWizard(session, params, { folder, emptyDocument });
+  await showDesigns(session, newClusterWish, { folder: folderOf(openDocument), emptyDocument });
 }
 
 /**
@@ -61,9 +51,9 @@ export async function design(session: Session, argument: unknown): Promise<void>
   const isPlan = openDocument !== undefined && (argument !== undefined || detectIn(openDocument) === 'plan');
   const plan = isPlan ? openDocument : await pickPlan();
   if (plan !== undefined)
-    await runWizard(
+    await showDesigns(
       session,
-      { plan: plan.uri.toString() },
+      { uri: plan.uri.toString() },
       { folder: folderOf(plan), emptyDocument: undefined },
     );
 }
@@ -80,21 +70,9 @@ async function pickPlan(): Promise<TextDocument | undefined> {
   return picked && workspace.openTextDocument(picked.uri);
 }
 
-/**
- * Asks the user the questions that the server sends. The server then returns either finished files, or a wish for which
- * the user chooses a design.
- */
-async function runWizard(
-  session: Session,
-  params: Partial<NewTopologyParams>,
-  destination: Destination,
-): Promise<void> {
-  const result = await askAll<Exclude<WizardAnswer, { question: unknown }>>((answers) =>
-    session.request<WizardAnswer>(newTopologyRequest, { ...params, design: true, answers }),
-  );
-  if (result === undefined) return;
-  if ('files' in result) return void (await writeFiles(result.files, destination));
-  const chosenDesign = await chooseDesign(session, result.wish);
+/** Shows the form and the designs for a plan, and writes the design that the user chooses. */
+async function showDesigns(session: Session, wish: DesignParams, destination: Destination): Promise<void> {
+  const chosenDesign = await chooseDesign(session, wish);
   const topology =
     chosenDesign && (await writeFiles(await renameToFreePaths(chosenDesign.files, destination), destination));
   if (chosenDesign === undefined || topology === undefined) return;

@@ -19,16 +19,16 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
     workbench.webview().locator('#result:not([inert]):has(.write:enabled)', { hasText });
   const field = (name: string) => workbench.webview().getByRole('textbox', { name });
 
-  await tally.step('five answers in an empty folder lead to designs', async () => {
+  await tally.step('the form opens at once in an empty folder, and leads to designs', async () => {
     mkdirSync(folder);
     await workbench.page.goto(editor.url.replace(editor.workspace, folder));
     await workbench.page.locator('.explorer-folders-view').waitFor();
     await workbench.runCommand('Regionwise: New Topology…');
-    await workbench.pick('Machines, with TiUP');
-    await workbench.pick('2 TB', () => workbench.screenshot('design-1-data'));
-    await workbench.pick('40k', () => workbench.screenshot('design-2-qps'));
-    await workbench.pick('20 % a year', () => workbench.screenshot('design-3-growth'));
-    await workbench.pick('Any one zone', () => workbench.screenshot('design-4-survive'));
+    await workbench.webview().getByText('Fill in “Data”').waitFor();
+    await workbench.screenshot('design-1-empty');
+    await field('Peak QPS').fill('40k');
+    await field('Data growth').fill('20％');
+    await field('Data').first().fill('2T');
     await result('5 replicas').waitFor();
     await workbench.screenshot('design-5-page');
     assert.deepEqual(readdirSync(folder), []);
@@ -70,10 +70,10 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
       await workbench.screenshot('design-7-lenses');
       await workbench.clickUntil(
         workbench.page.locator('.codelens-decoration a', { hasText: 'Design…' }),
-        workbench.page.locator('.quick-input-title', { hasText: 'Where will TiDB run?' }),
+        workbench.tab('Designs'),
       );
-      await workbench.pick('Kubernetes');
-      await result('5 replicas').waitFor();
+      await workbench.webview().getByRole('combobox', { name: 'Platform' }).selectOption('kubernetes');
+      await result(/5 replicas.*Pod/s).waitFor();
       assert.equal(await field('Data').first().inputValue(), '8 TB');
       await workbench.screenshot('design-8-kubernetes');
       await workbench.clickUntil(

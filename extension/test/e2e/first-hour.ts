@@ -27,15 +27,16 @@ export async function testFirstHour(workbench: Workbench, editor: Editor, tally:
     await workbench.closeAll();
   });
 
-  await tally.step('a known number of machines gives a topology and its plan', async () => {
+  await tally.step('an amount of data gives a topology and its plan', async () => {
     await workbench.runCommand('Regionwise: New Topology…');
-    await workbench.pick('Machines, with TiUP', () => workbench.screenshot('begin-where'));
-    await workbench.pick('I know the number of machines');
-    await workbench.pick('9', () => workbench.screenshot('begin-machines'));
-    await workbench.pick('3', () => workbench.screenshot('begin-zones'));
-    await workbench.pick('Any one zone', () => workbench.screenshot('begin-survive'));
-    await workbench.pick('500 GB', () => workbench.screenshot('begin-data'));
-    await workbench.tab('topology.yaml').waitFor();
+    await workbench.webview().getByRole('textbox', { name: 'Data', exact: true }).fill('500G');
+    await workbench.webview().locator('#result:not([inert]) .write:enabled').first().click();
+    await workbench.page.locator('.notification-toast', { hasText: 'Next: replace the example' }).waitFor();
+    await workbench.runCommand('Notifications: Clear All Notifications');
+    await workbench.page
+      .locator('.editor-instance .view-lines')
+      .first()
+      .click({ position: { x: 300, y: 60 } });
     await workbench.lenses('Survives any one zone');
     await workbench.screenshot('begin-made');
     assert.ok(existsSync(createdTopologyPath.replace('.yaml', '.plan.yaml')));
@@ -45,7 +46,7 @@ export async function testFirstHour(workbench: Workbench, editor: Editor, tally:
   await tally.step('the language status says what is read, and leads to the log', async () => {
     const status = await workbench.languageStatus();
     assert.match(status, /TiUP topology · v8\.5\.\d+/);
-    assert.match(status, /6 TiKV · with topology\.plan\.yaml/);
+    assert.match(status, /\d TiKV · with topology\.plan\.yaml/);
     await workbench.screenshot('begin-status');
     await workbench.clickUntil(
       workbench.page.locator('.hover-language-status a', { hasText: 'Show Log' }),

@@ -37,7 +37,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
 
   await tally.step('an invalid form value survives a reload, but is not saved in the plan', async () => {
     const unsaved = page.locator('.tab.dirty', { hasText: 'topology.plan.yaml' });
-    await field('Growth').fill('0');
+    await field('Data growth').fill('0');
     await unsaved.waitFor();
     await field('Peak QPS').fill('lots');
     await waitForFooter(/“Peak QPS” cannot be read/);

@@ -1,7 +1,8 @@
 /** This module splits the arguments of a command into flags and operands, and validates the values of the flags. */
 
 import { parseArgs } from 'node:util';
-import { message, nearest } from '#core/base';
+import { message } from '#core/base';
+import { intendedWord } from '#core/input';
 import { type Flag, type FlagValues, type Refusal, refuse } from './command';
 import { cliMessages } from './messages';
 
@@ -46,7 +47,7 @@ function tokenize(flags: readonly Flag[], argv: readonly string[]) {
 
 function refuseUnknownFlag(command: string, flag: string, flags: readonly Flag[]): Refusal {
   const visibleNames = flags.filter(({ hidden }) => hidden !== true).map(({ name }) => name);
-  const similarName = nearest(flag.replace(/^-+/, ''), visibleNames);
+  const similarName = intendedWord(flag.replace(/^-+/, ''), visibleNames);
   if (similarName === undefined) return refuse(message(cliMessages.unknownFlag, { flag, command }));
   return refuse(message(cliMessages.unknownFlagNear, { flag, near: `--${similarName}` }));
 }
@@ -68,9 +69,13 @@ function refuseInvalidValue(
     return refuse(message(cliMessages.missingValue, { flag: typedName, values: expected }));
   }
   if (flag.values !== undefined && !flag.values.includes(value)) {
-    return refuse(
-      message(cliMessages.wrongValue, { flag: typedName, value, values: flag.values.join(', ') }),
-    );
+    const problem = message(cliMessages.wrongValue, {
+      flag: typedName,
+      value,
+      values: flag.values.join(', '),
+    });
+    const near = intendedWord(value, flag.values);
+    return refuse(near === undefined ? problem : message(cliMessages.withSuggestion, { problem, near }));
   }
   if (flag.type === 'number' && !/^[1-9]\d{0,8}$/.test(value)) {
     return refuse(message(cliMessages.wrongNumber, { flag: typedName, value }));

@@ -9,6 +9,7 @@ export const cliMessages = {
   unknownCommandNear: tr('unknown command "{command}". Did you mean {near}?'),
   missingValue: tr('{flag} needs a value: {values}'),
   surplusValue: tr('{flag} takes no value, got "{value}"'),
+  withSuggestion: tr('{problem}. Did you mean {near}?'),
   wrongValue: tr('{flag} is one of {values}, not "{value}"'),
   wrongNumber: tr('{flag} is a whole number from 1, not "{value}"'),
   wrongVersion: tr('{flag} is a version like v8.5.0, not "{value}"'),

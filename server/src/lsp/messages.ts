@@ -50,7 +50,7 @@ export const messages = {
   notFound: tr('{name} was not found.'),
   needsKey: tr('This simulation needs {key}. Set it in the plan.'),
   unknownHow: tr('“{how}” is no kind of failure. Use one of {known}.'),
-  newTopology: tr('New Topology… (a few questions make a cluster)'),
+  newTopology: tr('New Topology… (design a cluster for a workload)'),
   design: tr('Design…'),
   whichDesign: tr('Which design should be written?'),
   openPlan: tr('Open a plan first.'),

@@ -23,6 +23,9 @@ export interface DesignParams extends WorkDone {
   readonly partialResultToken?: string | number;
 }
 
+/** The parameters with which *New Topology…* opens its form. The user has yet to enter the workload. */
+export const newClusterWish: DesignParams = { plan: 'workload: {}\nobjectives:\n  survive: zone\n' };
+
 /**
  * The answer of `regionwise/newTopology` if its `design` option is set: the next question, the finished files, or the
  * parameters (`wish`) to send to `regionwise/design`.

@@ -40,6 +40,11 @@ const maxAssumptions = 3;
 export function purchaseRequest(size: SizeResult, chips: readonly Chip[], language: Language): string {
   const format = formatIn(language);
   const { cluster, outcome, answer, notes = [], costPerMonth, currency = 'USD' } = size;
+  const head = [
+    `# ${inlineMarkdown(format(messages.title, { cluster }))}`,
+    `**${inlineMarkdown(formatOutcome(outcome))}**`,
+  ];
+  if (size.unread !== undefined) return `${head.join('\n\n')}\n`;
   const costAfterOrder = priceAfterOrder(size);
   // The cost is also unknown if nodes must be added and their price is missing.
   const priceText =
@@ -55,8 +60,7 @@ export function purchaseRequest(size: SizeResult, chips: readonly Chip[], langua
   // `isEnough` returns undefined if the load is unknown. Nothing was sized then, so there are no assumptions.
   const assumptions = isEnough(size.needs) === undefined ? [] : assumptionLines(size, chips, language);
   const paragraphs = [
-    `# ${inlineMarkdown(format(messages.title, { cluster }))}`,
-    `**${inlineMarkdown(formatOutcome(outcome))}**`,
+    ...head,
     ...(size.additions.length === 0 ? [] : [orderTable(size, language)]),
     ...[...(answer === outcome.headline ? [] : [answer]), ...facts, priceText].map(inlineMarkdown),
     ...(assumptions.length === 0 ? [] : [`## ${format(messages.assumptions)}`, assumptions.join('\n')]),

@@ -15,7 +15,6 @@ export async function designs(
 ): Promise<void> {
   mkdirSync(screenshots, { recursive: true });
   const screenshot = (name: string) => page.screenshot({ path: `${screenshots}/playground-${name}.png` });
-  const dialog = page.getByRole('dialog');
   const shown = page.frameLocator('#designs iframe');
   const result = (text: string | RegExp) =>
     shown.locator('#result:not([inert]):has(.write:enabled)', { hasText: text });
@@ -28,8 +27,9 @@ export async function designs(
 
   await tally.step('a workload leads to designs, the recommended one first', async () => {
     await page.getByRole('button', { name: 'New cluster…' }).click();
-    for (const name of ['TiUP', '2 TB', '40k', '20 % a year', 'Any one zone'])
-      await dialog.getByRole('button', { name }).click();
+    await shown.getByRole('status').getByText('Fill in “Data”').waitFor();
+    await shown.getByRole('textbox', { name: 'Peak QPS' }).fill('40k');
+    await data.fill('2 TB');
     await result('5 replicas').waitFor();
     await screenshot('design-page');
     assert.match((await shown.locator('.design h3').first().textContent()) ?? '', /^Recommended/);
@@ -89,7 +89,9 @@ export async function designs(
         'workload: { data: 1 TB, zone: a }\nobjectives: { survive: zone }\nsites: [{ zone: a }, { zone: b }, { zone: c }]\n',
       );
     await page.getByRole('button', { name: 'Design…' }).click();
-    await dialog.getByRole('button', { name: /Kubernetes/ }).click();
+    await result('Write').waitFor();
+    await shown.getByRole('combobox', { name: 'Platform' }).selectOption('kubernetes');
+    await result('Pod').waitFor();
     await shown.getByRole('button', { name: 'Write' }).first().click();
     await page.locator('.editor:visible', { hasText: 'TidbCluster' }).waitFor();
     await page.getByRole('tab', { name: 'leaders.sh' }).waitFor();

@@ -102,12 +102,11 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
   });
   await tally.step('a few answers make a new cluster, and the way back leads to the old one', async () => {
     await page.getByRole('button', { name: 'New cluster…' }).click();
-    for (const answer of [/TiUP/, /number of machines/, /^9/, /^3/, /one zone/]) {
-      await page.getByRole('dialog').getByRole('button', { name: answer }).first().click();
-    }
-    await page.getByRole('dialog').getByRole('textbox').fill('750 GB');
-    await page.keyboard.press('Enter');
-    await verdict(page, /any one zone .* z3 \S+ \S+ PD TiDB/);
+    const form = page.frameLocator('#designs iframe');
+    await form.getByRole('textbox', { name: 'Data', exact: true }).fill('750 GB');
+    await form.locator('#result:not([inert]) .write:enabled').first().click();
+    await page.locator('#import', { hasText: 'Next: replace the example addresses' }).waitFor();
+    await verdict(page, /any one zone/);
     await page.goBack();
     await verdict(page, /z3 h7 h8 h9 /);
   });

@@ -255,7 +255,7 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
       inputs: { 'workload.qps': '7k', 'workload.growth': 'fast' },
     };
     const { html, edit, refused } = await client.request<PlanForm>(method, params);
-    assert.match(html, /data-focus="input-workload.qps".*value="10 GB".*“Growth” cannot be read/s);
+    assert.match(html, /data-focus="input-workload.qps".*value="10 GB".*“Data growth” cannot be read/s);
     assert.match(JSON.stringify(edit), /data: 10 GB, qps: 7k }/);
     assert.deepEqual(refused, ['workload.growth']);
     assert.match((await client.request<PlanForm>(method, { uri })).html, /data-part="status"><p>/);

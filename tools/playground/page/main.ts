@@ -2,15 +2,13 @@ import { hoverTooltips, LSPClient, renameKeymap, serverCompletion } from '@codem
 import { keymap } from '@codemirror/view';
 import type { Language } from '#core/base/messages/message';
 import { Actions } from '../../../extension/webview/acts/actions';
-import type { DesignAnswer, WizardAnswer } from '../../../server/src/protocol/design';
+import { type DesignAnswer, newClusterWish } from '../../../server/src/protocol/design';
 import { type ImportAnswer, type ImportParams, importRequest } from '../../../server/src/protocol/import';
 import {
   type InitializationOptions,
   type NewPlanAnswer,
   type NewPlanParams,
-  type NewTopologyParams,
   newPlanRequest,
-  newTopologyRequest,
   type StatusParams,
   statusNotification,
 } from '../../../server/src/protocol/requests';
@@ -25,7 +23,6 @@ import { FailureMenu } from './failure-menu';
 import { findings } from './findings';
 import { FormDialog } from './form-dialog';
 import { translate, type Word, words } from './messages';
-import { QuestionDialog } from './question-dialog';
 import type { Sample, TextFile } from './sample';
 import { startServer } from './server';
 
@@ -75,7 +72,6 @@ const editors = new Editors(client, byId('tabs'), byId('editors'), {
   onShow: () => showPane('source'),
   onPaste: (text) => void importPasted(text),
 });
-const dialog = new QuestionDialog();
 const change = new ChangeDialog(client, editors, say, dataOf('frame-script'));
 const form = new FormDialog(client, editors, dataOf('frame-script'), () => say('failed'));
 const answers: Answers = new Answers(
@@ -93,18 +89,6 @@ const designs = new Designs(client, say, dataOf('frame-script'), async ({ files,
   await openNew(files);
   showImport(next, []);
 });
-
-/** Asks what a new cluster is to be like. `plan` is the URI of a plan that has the workload. */
-async function newCluster(plan?: string): Promise<void> {
-  const last = await dialog.askAll<Exclude<WizardAnswer, { question: unknown }>>((answers) =>
-    client.request<NewTopologyParams, WizardAnswer>(newTopologyRequest, {
-      answers,
-      design: true,
-      ...(plan !== undefined && { plan }),
-    }),
-  );
-  if (last !== undefined) await ('files' in last ? openNew(last.files) : designs.show(last.wish));
-}
 
 /** Where there is room for one pane only, the other is hidden. */
 function showPane(pane: 'source' | 'answers'): void {
@@ -182,7 +166,7 @@ byId('paste').addEventListener('click', async () => {
   await turnTo({ name: 'my-cluster', files: [{ name: 'topology.yaml', text: '' }] });
   editors.reveal(editors.mainUri, { line: 0, character: 0 });
 });
-byId('begin').addEventListener('click', () => void newCluster());
+byId('begin').addEventListener('click', () => void designs.show(newClusterWish));
 window.addEventListener('popstate', async () => {
   await openAddress();
   answers.turn();
@@ -210,7 +194,9 @@ addPlan.addEventListener('click', async () => {
   if (plan?.text === undefined) return;
   editors.add({ name: plan.uri.slice(plan.uri.lastIndexOf('/') + 1), text: plan.text });
 });
-design.addEventListener('click', () => void newCluster(editors.planUri));
+design.addEventListener('click', () => {
+  if (editors.planUri !== undefined) void designs.show({ uri: editors.planUri });
+});
 
 async function start(): Promise<void> {
   speak();

@@ -25,7 +25,6 @@ export const words = {
   changePlan: { en: 'Change plan', 'zh-cn': '变更计划' },
   planning: { en: 'Planning the change…', 'zh-cn': '正在生成变更计划…' },
   close: { en: 'Close', 'zh-cn': '关闭' },
-  back: { en: 'Back', 'zh-cn': '上一步' },
   cancel: { en: 'Cancel', 'zh-cn': '取消' },
   copyLink: { en: 'Copy link', 'zh-cn': '复制链接' },
   copied: { en: 'Link copied', 'zh-cn': '已复制链接' },

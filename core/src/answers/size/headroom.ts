@@ -17,6 +17,7 @@ import type { End } from '../../model/sizing/growing';
 import { lazyInterval } from '../../model/sizing/intervals';
 import { withData, withQps } from '../../model/sizing/scaled';
 import type { Subject } from '../../model/sizing/subject';
+import { unreadForCounts } from '../conditions/unread';
 
 /** The starting values of the search if the plan lacks the quantity. The result does not depend on them. */
 const [startDataBytes, startQps] = [1e12, 10_000];
@@ -28,6 +29,7 @@ const [startDataBytes, startQps] = [1e12, 10_000];
 export const headroomOf = remembered((cluster: Description): Headroom => {
   const { subject, sheet } = cluster.demand;
   const { plan, shapes, workload } = subject;
+  if (unreadForCounts(plan) !== undefined) return { data: null, qps: null };
   const knowsDisks = shapes.tikv.count > 0 && !componentsWithUnknownDisks(subject).includes('tikv');
   const canScaleData = knowsDisks && (plan !== undefined || workload.knowsData);
   // A measured CPU use can be scaled only if the load at which it was measured is known and above zero.

@@ -5,8 +5,9 @@ import { replaceScalar } from '../../base/text/edit/edit';
 import type { Edit, YamlNode } from '../../base/text/tree/node';
 import { asMap, asSequence, find, resolve } from '../../base/text/tree/walk';
 import { numberPattern } from '../../base/units/exact';
+import { parseQuantity } from '../../base/units/parse-quantity';
 import type { Instance } from '../../input/cluster/cluster';
-import type { Observed, Plan } from '../../input/formats/plan/plan';
+import type { Observed } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
 import { componentOf, instancesOf, roleOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';
@@ -18,11 +19,12 @@ import { coresOf } from '../../model/sizing/core-pools';
  * new node is represented by the existing instance that it is modelled on.
  */
 export function rescaleObserved(
-  { demand }: Description,
+  description: Description,
   changed: readonly (readonly Instance[])[],
   sign: 1 | -1,
 ): Edit[] {
-  const { cluster, plan } = demand.subject;
+  const { demand } = description;
+  const { cluster } = demand.subject;
   const queryingTiflash = instancesOf(cluster, 'tiflash-compute').length > 0 ? 'tiflash-compute' : 'tiflash';
   const componentByKey = [
     ['storeUsed', 'tikv'],
@@ -42,26 +44,42 @@ export function rescaleObserved(
       sign * sum(changed.map((nodes) => capacityOf(nodes.filter((node) => componentOf(node) === component))));
     return capacityAdded === 0
       ? []
-      : scaleObserved(plan, key, capacityBefore / (capacityBefore + capacityAdded));
+      : scaleObserved(description, key, capacityBefore / (capacityBefore + capacityAdded));
   });
 }
 
-/** Returns edits that multiply a measurement and both ends of its range. Empty if the plan lacks the measurement. */
-export function scaleObserved(plan: Plan | undefined, key: keyof Observed, factor: number): readonly Edit[] {
-  return scaleNumbers(find(asMap(find(plan?.root, 'observed')?.value), key)?.value, factor);
+/**
+ * Returns edits that multiply a measurement and both ends of its range. Empty if the plan lacks the measurement. A used
+ * share of the disks is rewritten in bytes, because it would mean another amount on other disks.
+ */
+export function scaleObserved({ demand }: Description, key: keyof Observed, factor: number): readonly Edit[] {
+  const { plan, measured, stores } = demand.subject;
+  const stated = plan?.observed[key]?.value;
+  if (stated === undefined) return [];
+  const usedBytes = key === 'storeUsed' && stated.dimension === 'share' && measured.usedBytes?.value.mid;
+  const spell = (text: string) => {
+    const figure = parseQuantity(text, stated.dimension);
+    if (!figure.ok) return text;
+    return usedBytes ? `${((figure.value.mid / stated.mid) * usedBytes) / stores / 1e9} GB` : figure.spelling;
+  };
+  return scaleNumbers(find(asMap(find(plan?.root, 'observed')?.value), key)?.value, factor, spell);
 }
 
 /**
  * Returns edits that scale each number in a YAML value. Numbers are rounded down to four digits, so that rounding
- * never takes a cluster over a limit.
+ * never takes a cluster over a limit. `spell` gives a figure the spelling in which it is scaled.
  */
-function scaleNumbers(source: YamlNode | undefined, factor: number): readonly Edit[] {
+function scaleNumbers(
+  source: YamlNode | undefined,
+  factor: number,
+  spell: (text: string) => string,
+): readonly Edit[] {
   const node = resolve(source);
   if (node?.kind !== 'scalar') {
     const children = asSequence(node)?.items ?? asMap(node)?.pairs.map(({ value }) => value) ?? [];
-    return children.flatMap((child) => scaleNumbers(child, factor));
+    return children.flatMap((child) => scaleNumbers(child, factor, spell));
   }
-  const text = node.text.replace(new RegExp(numberPattern.source), (digits) => {
+  const text = spell(node.text).replace(new RegExp(numberPattern.source), (digits) => {
     const value = Number(digits.replace(/[_,]/g, '')) * factor;
     // The place value of the fourth significant digit, such as 10 for 12345.
     const lastDigitUnit = 10 ** (Math.floor(Math.log10(value)) - 3);

@@ -11,7 +11,9 @@ import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { hotDataInputs } from '../../model/capacity/hot-data';
 import type { Description } from '../../model/description/describe';
 import type { QuickSizeResult } from '../../model/results/size-result';
+import { dataUnitOf } from '../../model/sizing/data-unit';
 import { fillSheet } from '../../model/sizing/sheet';
+import { unreadForCounts, withUnread } from '../conditions/unread';
 import { withOutageFirst } from '../judge/outage-first';
 import { firstAdditions } from './additions';
 import { countersOf, defaultHorizon as horizon } from './count-nodes';
@@ -46,13 +48,16 @@ export function quickSize(
     .sort((a, b) => a.month - b.month);
   // Passing `undefined` for the objectives means that all of them are judged.
   const { outcome, uses } = judgeOrders(described, orders, horizon, undefined, additions);
-  const { profile } = demand.subject;
+  const { profile, plan } = demand.subject;
+  const unread = unreadForCounts(plan);
   const comparedProfile = otherProfile(profile);
   const context = figureContextOf(described, language);
   const mainSheet = demand.sheet.with(hotDataInputs(described)).withoutRanges();
   const comparedSheet = fillSheet(demand.subject, comparedProfile).sheet.withoutRanges();
   const result: Unrendered<QuickSizeResult> = {
-    outcome: withLasting(outcome, described, orders, horizon),
+    outcome: withUnread(withLasting(outcome, described, orders, horizon), plan),
+    ...(unread && { unread }),
+    dataUnit: dataUnitOf(demand.subject),
     profile,
     uses,
     needs: orders.map(({ component, present, because, short, outOfService, count: { mid } }) => ({
@@ -72,7 +77,7 @@ export function quickSize(
         ? figureOf(context, comparedSheet, row, `@${comparedProfile}`)
         : []),
     ]),
-    curve: limitCurve(described, counters, orders, { ...options, horizon }),
+    curve: unread ? null : limitCurve(described, counters, orders, { ...options, horizon }),
   };
   return { ok: true, result: rendered(withOutageFirst(result, described), language) };
 }

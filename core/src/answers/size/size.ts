@@ -21,10 +21,12 @@ import { formatOutcome } from '../../model/results/outcome';
 import type { SizeResult } from '../../model/results/size-result';
 import { sources } from '../../model/sizing/assumptions';
 import { billedMonthInputs } from '../../model/sizing/billed-month';
+import { dataUnitOf } from '../../model/sizing/data-unit';
 import type { Demand } from '../../model/sizing/demand';
 import { demandOf } from '../../model/sizing/demand';
 import { givenValue } from '../../model/sizing/given';
 import { speedNotes } from '../conditions/disk-speed';
+import { unreadForCounts, unreadHeadlines, withUnread } from '../conditions/unread';
 import { withOutageFirst } from '../judge/outage-first';
 import { judgedOutcome } from '../objectives/judgement';
 import { judgeLatency } from '../objectives/latency';
@@ -145,9 +147,10 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     ...speedNotes(described, diskSpeedMonths(needs, horizon)),
   ];
   const bill = billOf(described, horizon);
+  const unread = unreadForCounts(subject.plan);
   const result: Unrendered<SizeResult> = {
     schema: 'regionwise/size/1',
-    outcome: withLasting(outcome, described, orders, horizon),
+    outcome: withUnread(withLasting(outcome, described, orders, horizon), subject.plan),
     cluster: cluster.name,
     path: cluster.path,
     profile,
@@ -178,6 +181,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
     memoryUse: observedMemory(described).map(({ at: _, availableBytes: __, isRisk: ___, ...use }) => use),
+    dataUnit: dataUnitOf(subject),
     headroom: headroomOf(described),
     durations: durationsOf(described, horizon),
     figures: [],
@@ -186,6 +190,15 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     curve: limitCurve(described, counters, needs, { horizon, today }),
     ...(notes.length === 0 ? {} : { notes }),
     assumptions: withoutRepeats(assumptions),
+    ...(unread && {
+      unread,
+      answer: unreadHeadlines(unread)[0],
+      additions: [],
+      measureNext: [],
+      lasts: null,
+      bottleneck: null,
+      curve: null,
+    }),
   };
   // The figures are already in `language`, and rendering all their derivations again would be slow.
   return {

@@ -46,7 +46,7 @@ const durationPart = new RegExp(`(${partNumber})\\s*([a-zµμ]+)\\s*`, 'gi');
 const compoundDuration = new RegExp(`^(?:${partNumber}\\s*[a-zµμ]+\\s*){2,}$`, 'i');
 
 /**
- * Parses a quantity such as `500 GB`, `3T`, `10 %/month`, `1h30m`, `4万` or `€900/month`, and converts it to the
+ * Parses a quantity such as `500 GB`, `3T`, `10 %/month`, `1h30m`, `40k` or `€900/month`, and converts it to the
  * canonical unit of `dimension`, such as bytes. `context` decides what a short unit means. It never guesses: `0,750 TB`
  * gives a problem with the suggestions `0.750 TB` and `750 TB`.
  */

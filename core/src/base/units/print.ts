@@ -74,7 +74,7 @@ export function printUse(bytes: number, totalBytes: number): Message {
 }
 
 /** Returns the largest unit in which the size, once rounded, is at least 1. */
-function byteUnitOf(bytes: number, family: ByteFamily): { symbol: string; size: number } {
+export function byteUnitOf(bytes: number, family: ByteFamily): { symbol: string; size: number } {
   const { base, symbols } = byteUnits[family];
   let power = 0;
   while (power < symbols.length - 1 && Math.abs(bytes) / base ** (power + 1) >= 0.9995) power++;

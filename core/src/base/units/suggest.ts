@@ -34,13 +34,14 @@ function likelyUnits(
   }
   // A unit such as `Gb`, `gig` or `mbps` may mean bytes or bits.
   const [, letter, period = ''] = /^([kmgt])(?:b|bit|ig)?(\/.*|ps)?$/i.exec(unit) ?? [];
-  const sizes = ['B', 'bit', 'iB', ''].map(
+  const sizes = ['B', 'bit', 'iB'].map(
     (end) => `${letter?.toUpperCase()}${end}${period.replace('ps', '/s')}`,
   );
   // The unit may lack only its period, as in `900 EUR` for `900 EUR/month`.
   const periods = context === 'calendar' ? ['month', 'day', 'year'] : ['s', 'day', 'h'];
   return [
     ...(letter === undefined ? [] : sizes),
+    ...(unit === 'm' ? ['M'] : []),
     ...periods.map((one) => `${unit}/${one}`),
     ...nearestWords(unit, knownUnits),
   ];

@@ -1,6 +1,7 @@
 /** Declares the public options of the library. They are separate from the internal options, so that those can change. */
 
 import type { Language } from '../../base/messages/message';
+import type { PlanFlags } from '../../generate/plan/flags';
 import type { DesignResult } from '../../model/results/design-result';
 import type { SimulateResult } from '../../model/results/results';
 import type { InputFile } from '../../workspace/files';
@@ -88,6 +89,8 @@ export interface GrowthOptions extends PlayOptions {
 export type SimulateOptions = FailureOptions | ScenarioOptions | GrowthOptions;
 
 export interface SizeOptions extends ClusterOptions {
+  /** The workload flags of the command, such as `{ data: '2 TB', growth: '30 %' }`. They override the plan. */
+  readonly flags?: Omit<PlanFlags, 'catalogue' | 'environment'> | undefined;
   /** Whole months to look ahead, at most 240. Default: 12. */
   readonly horizon?: number | undefined;
   /** Today's date, such as `2027-06-30`. Without it, the result has no dates. */
@@ -109,6 +112,8 @@ export interface WhyOptions extends ClusterOptions {
 export interface DesignOptions extends Pick<CommonOptions, 'language'>, ProgressOptions<DesignResult> {
   /** The amount of data, such as `8 TB`. It overrides the plan's `workload.data`. */
   readonly data?: string | undefined;
+  /** The growth of the data, such as `30 %/year`. It overrides `workload.growth`. */
+  readonly growth?: string | undefined;
   /** The queries per second, such as `40k`. It overrides `workload.qps`. */
   readonly qps?: string | undefined;
   /** The failure to survive: `host`, `zone` or `region`. It overrides `objectives.survive`. */

@@ -8,6 +8,7 @@ import { languages } from '../../base/messages/catalogues';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { commaList } from '../../base/messages/punctuation';
 import { platforms } from '../../generate/new/wishes';
+import { sizeFlags } from '../../generate/plan/flags';
 import { failureWords } from '../../simulator/simulation/script/failure';
 
 const messages = {
@@ -62,6 +63,17 @@ const clusterVersion = optionType(
   (value) => isText(value) && (value === 'nightly' || parseVersion(value) !== undefined),
 );
 
+const workloadFlagNames = [...sizeFlags, 'growth', 'qps', 'qps-growth', 'survive'];
+const workloadFlags = optionType(
+  tr('an object with strings for some of {words}', { words: commaList(workloadFlagNames) }),
+  (value) =>
+    typeof value === 'object' &&
+    value !== null &&
+    Object.entries(value).every(
+      ([name, typed]) => workloadFlagNames.includes(name) && (typed === undefined || isText(typed)),
+    ),
+);
+
 const commonOptions = { language: oneOf(languages), clusterVersion };
 const clusterOptions = { ...commonOptions, cluster: text, clusterName: text };
 const simulationOptions = {
@@ -85,12 +97,13 @@ const optionsByCall = {
   },
   failure: { ...simulationOptions, fail: text, how: oneOf(failureWords), healsMs: milliseconds },
   scenario: { ...simulationOptions, scenario: text },
-  size: { ...clusterOptions, horizon, today },
+  size: { ...clusterOptions, horizon, today, flags: workloadFlags },
   why: { ...clusterOptions, store: text, region: text, fail: text },
   design: {
     language: commonOptions.language,
     onStep: callback,
     data: text,
+    growth: text,
     qps: text,
     survive: text,
     catalogue: text,

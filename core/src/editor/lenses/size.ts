@@ -3,18 +3,19 @@
  * is the content of one lens. A problem is a figure with the status `warning` or `failed`.
  */
 
+import { unreadForCounts, unreadHeadlines } from '../../answers/conditions/unread';
 import { defaultHorizon } from '../../answers/size/count-nodes';
 import { isDoubtful, safeCountsOf } from '../../answers/size/lasting';
 import { sizingForLenses } from '../../answers/size/listed';
 import type { Role } from '../../base/facts/roles';
-import { formatIn, type Language, tr } from '../../base/messages/message';
+import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { absolute } from '../../base/text/tree/place';
 import type { Cluster, Instance, Section } from '../../input/cluster/cluster';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
-import { statusMarks } from '../../model/results/outcome';
+import { headlineOf, statusMarks } from '../../model/results/outcome';
 import { componentOf } from '../../model/sizing/components';
 import { knowsLoad } from '../../model/sizing/demand';
 import { diskFigures, memoryFigures } from './budgets';
@@ -102,6 +103,12 @@ export function nodesIn({ instances, sections }: Cluster, section: Section): Ins
 }
 
 function rowsOf(context: LensContext, section: Section, nodes: readonly Instance[]): SizeRow[] {
+  const unread = unreadForCounts(context.described.demand.subject.plan);
+  if (unread !== undefined) {
+    const { headline, short = headline } = headlineOf('unknown', ...unreadHeadlines(unread));
+    const figures = withMarks([{ status: 'unknown', titles: [render(short, context.language)] }]);
+    return section.role === 'pd' || section.role === 'monitoring' ? [] : [{ section, figures }];
+  }
   const isOnS3 = nodes.some(({ tiflashMode = 'coupled' }) => tiflashMode !== 'coupled');
   const figures = isOnS3 ? s3Figures(context, nodes) : figuresOf(context, section.role, nodes);
   const worst = figures.find(({ status }) => status === 'failed') ?? figures.find(isFailedOrWarning);

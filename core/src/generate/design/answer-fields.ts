@@ -5,26 +5,27 @@
  */
 
 import { syntaxFindings } from '../../base/findings/syntax';
-import { type Language, message, type Template, tr } from '../../base/messages/message';
+import { type Language, tr } from '../../base/messages/message';
+import { refused } from '../../base/result';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { parseFile } from '../../base/text/parse';
-import { asMap, asScalar, asSequence, entries, find } from '../../base/text/tree/walk';
+import { asMap, asSequence, entries, find } from '../../base/text/tree/walk';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import { unstatedSurvival } from '../../input/cluster/survive-objective';
-import { quantityText } from '../../input/formats/plan/edit';
-import type { PlanEntry } from '../../input/formats/plan/entries';
-import { otherSizeKeys } from '../../input/formats/plan/other-sizes';
+import { dataPerByteOf, sizeKinds } from '../../input/formats/plan/other-sizes';
 import type { Plan } from '../../input/formats/plan/plan';
 import { firstPlanError, readPlan } from '../../input/formats/plan/read';
+import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { InputFile } from '../../workspace/files';
 import { readPlatform } from '../new/answers';
 import { choice } from '../new/question';
 import { type Platform, platforms } from '../new/wishes';
 import { type AnswerField, type FieldDefinition, toField } from '../plan/field';
-import { acceptWithEntries, acceptWithKey, type KeyQuestion, typedNumber, typedSize } from '../plan/question';
+import { acceptWithEntries, acceptWithKey, type KeyQuestion } from '../plan/question';
 import { amountTable, copiedTables, replicasFor, tiflashReplicas, tiflashWords } from '../plan/tiflash-data';
-import { dataQuestion, growthText, platformQuestion } from '../plan/workload';
-import { type PlanChanges, planLines } from './plan-lines';
+import { dataQuestion, platformQuestion } from '../plan/workload';
+import { surviveField, workloadFields } from '../plan/workload-fields';
+import { changesOf, type PlanChanges, planLines } from './plan-lines';
 
 export interface AnsweredPlan {
   readonly fields: readonly AnswerField[];
@@ -36,18 +37,8 @@ const messages = {
   platform: tr('Platform'),
   tiup: tr('TiUP'),
   kubernetes: tr('Kubernetes'),
-  data: tr('Data'),
-  oneCopy: tr('One copy with indexes'),
   otherSize: tr('Empty: estimated from the plan'),
   noData: tr('Enter an amount, such as 500 GB.'),
-  qps: tr('QPS at the peak'),
-  growth: tr('Growth of the data'),
-  qpsGrowth: tr('Growth of the QPS'),
-  survive: tr('Survive the loss of'),
-  none: tr('Nothing'),
-  host: tr('Any one machine'),
-  zone: tr('Any one zone'),
-  region: tr('Any one region'),
   flashHint: tr('For analytics, such as 500 GB'),
   prices: tr('Prices in USD'),
   pricesHint: tr('AWS machines at list prices'),
@@ -71,22 +62,21 @@ export function answerPlan(
   const fields = rows.map((row): AnswerField => {
     const answer = answers[row.id]?.trim() ?? row.suggested;
     const parsedAnswer = row.entries(answer);
-    const fieldChanges = changesOf(parsedAnswer.ok && answer !== row.suggested ? parsedAnswer.result : []);
+    const fieldChanges = changesOf(
+      parsedAnswer.ok && (answer !== row.suggested || row.isDerived) ? parsedAnswer.result : [],
+    );
     const problem = parsedAnswer.ok
       ? firstPlanError(`${planLines(undefined, fieldChanges).join('\n')}\n`)
       : parsedAnswer.problem;
     changes = { ...changes, ...fieldChanges };
-    return toField(row, problem, language);
+    // The form is too narrow for a row of buttons. A joined field shares its problem with the field before it.
+    const kind = row.kind === 'buttons' && { kind: 'choice' as const };
+    return toField({ ...row, ...kind, suggested: answer }, row.isJoined ? undefined : problem, language);
   });
   const chosenPlatform = readPlatform(answers.platform ?? platform);
   return chosenPlatform.ok && fields.every(({ problem }) => problem === undefined)
     ? { fields, options: { platform: chosenPlatform.result, changes } }
     : { fields };
-}
-
-/** Converts plan entries to changes. An entry without a value removes its key. */
-function changesOf(planEntries: readonly PlanEntry[]): PlanChanges {
-  return Object.fromEntries(planEntries.map(({ path, yaml }) => [path.join('.'), yaml || undefined]));
 }
 
 /** Returns the definitions of the fields, in the order of the form. Each suggests the plan's present value. */
@@ -95,16 +85,11 @@ function rowsOf(
   platform: Platform,
   answers: Readonly<Record<string, string>>,
 ): FieldDefinition[] {
-  const quantityRow = (key: string, title: Template, toYaml = typedNumber): KeyQuestion => ({
-    id: `workload.${key}`,
-    title,
-    choices: [],
-    suggested: asScalar(inWorkload(plan, key))?.text ?? '',
-    entries: (answer) => acceptWithKey(`workload.${key}`, answer && toYaml(answer)),
-  });
-  const dataField = dataRow(plan);
-  const level = (plan.objectives.survive ?? unstatedSurvival.machines).value;
-  const levelChoices = (['none', 'host', 'zone', 'region'] as const).map((key) => choice(key, messages[key]));
+  const workloadRows = workloadFields(plan, answers, sizeKinds);
+  const answerTo = (id: string) => answers[id] ?? workloadRows.find((row) => row.id === id)?.suggested ?? '';
+  const total = parseQuantity(answerTo(dataQuestion.id), 'bytes');
+  const kind = sizeKinds.find((one) => one === answerTo('dataKind')) ?? 'data';
+  const survive = surviveField(plan, ['none', 'host', 'zone', 'region']);
   const prices: FieldDefinition = {
     id: 'prices',
     kind: 'switch',
@@ -124,55 +109,22 @@ function rowsOf(
       choices: platforms.map((key) => choice(key, messages[key])),
       suggested: platform,
     },
-    dataField,
-    quantityRow('qps', messages.qps),
-    quantityRow('growth', messages.growth, growthText),
-    quantityRow('qpsGrowth', messages.qpsGrowth, growthText),
-    {
-      id: 'objectives.survive',
-      title: messages.survive,
-      choices: levelChoices.some(({ value }) => value === level)
-        ? levelChoices
-        : [...levelChoices, choice(level)],
-      suggested: level,
-      entries: (answer) => acceptWithKey('objectives.survive', quantityText(answer)),
-    },
+    ...workloadRows.map((row) => (row.id === dataQuestion.id ? requiringData(row, plan) : row)),
+    { ...survive, suggested: survive.suggested || unstatedSurvival.machines.value },
     plan.workload.tables.length > 0
       ? tiflashTablesRow(plan)
-      : tiflashAmountRow(answers[dataField.id] ?? dataField.suggested),
+      : tiflashAmountRow(total.ok ? total.value.mid * dataPerByteOf(kind) : Infinity),
   ];
 }
 
-/**
- * Returns the question for the amount of data. The answer may stay empty if the plan gives the size in another way:
- * by its tables, or by another key (`dataFrom`).
- */
-function dataRow(plan: Plan): KeyQuestion {
-  const { dataFrom, tables } = plan.workload;
-  const hasOtherSize = dataFrom !== undefined || tables.some(({ rows, row }) => rows && row);
-  const otherSizeRemovals = otherSizeKeys.map((key) => ({ path: ['workload', key], yaml: '' }));
-  return {
-    id: dataQuestion.id,
-    title: messages.data,
-    hint: hasOtherSize ? messages.otherSize : messages.oneCopy,
-    choices: [],
-    suggested: asScalar(inWorkload(plan, 'data'))?.text ?? '',
-    entries: (answer) => {
-      if (answer === '')
-        return hasOtherSize
-          ? acceptWithKey(dataQuestion.id, '')
-          : { ok: false, problem: message(messages.noData) };
-      const parsedAnswer = dataQuestion.entries(answer);
-      return parsedAnswer.ok ? acceptWithEntries(...otherSizeRemovals, ...parsedAnswer.result) : parsedAnswer;
-    },
-  };
+/** Returns the field for the data, which may stay empty only if the plan's tables give the size. */
+function requiringData(row: FieldDefinition, plan: Plan): FieldDefinition {
+  if (plan.workload.tables.some(tableBytes)) return { ...row, hint: messages.otherSize };
+  return { ...row, entries: (answer) => (answer === '' ? refused(messages.noData) : row.entries(answer)) };
 }
 
-/**
- * Returns the TiFlash question for a plan without tables: how much of the data TiFlash copies. `totalData` is the
- * answer in the field for the data.
- */
-function tiflashAmountRow(totalData: string): KeyQuestion {
+/** Returns the TiFlash question for a plan without tables: how much of the `totalBytes` of data TiFlash copies. */
+function tiflashAmountRow(totalBytes: number): KeyQuestion {
   return {
     id: 'tiflash',
     title: tiflashWords.data,
@@ -181,12 +133,7 @@ function tiflashAmountRow(totalData: string): KeyQuestion {
     suggested: '',
     entries: (answer) => {
       if (/^0?$/.test(answer)) return acceptWithEntries();
-      const totalBytes = parseQuantity(typedSize(totalData), 'bytes');
-      const table = amountTable(
-        answer,
-        totalBytes.ok ? totalBytes.value.mid : Infinity,
-        `${tiflashReplicas}`,
-      );
+      const table = amountTable(answer, totalBytes, `${tiflashReplicas}`);
       if (!table.ok) return table;
       return acceptWithKey(
         'workload.tables',

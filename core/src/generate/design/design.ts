@@ -25,7 +25,9 @@ import { trouble, verdictOf } from '../../model/results/verdict';
 import { sources } from '../../model/sizing/assumptions';
 import { givenValue } from '../../model/sizing/given';
 import { isDisaggregated } from '../../model/sizing/subject';
+import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { InputFile } from '../../workspace/files';
+import { sizeFlags } from '../plan/flags';
 import { alternativesOf } from './alternatives';
 import type { Attempt, FoundDesign, Search } from './attempt';
 import { billAssumptions, trafficNotes } from './bill/assumptions';
@@ -44,7 +46,7 @@ import { catalogueNotes, priceSourcesOf } from './price-notes';
 import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './recommend/grades';
 import { isSound, lastingDesign, nearestDesign, soundDesign } from './recommend/recommend';
 import { smallLayouts } from './small-layouts';
-import { type DesignOptions, readWish, sizeFlags, survivedLevelOf, type Wish, withPlanChanges } from './wish';
+import { type DesignOptions, readWish, survivedLevelOf, type Wish, withPlanChanges } from './wish';
 
 const messages = {
   noData: tr(
@@ -101,7 +103,7 @@ function readTask(plan: InputFile | undefined, options: DesignOptions): Result<T
   );
   if (!wishResult.ok) return wishResult;
   const { workload } = wishResult.result.plan;
-  if (workload.data === undefined && !workload.tables.some(({ rows, row }) => rows && row))
+  if (workload.data === undefined && !workload.tables.some(tableBytes))
     return { ok: false, problem: message(messages.noData) };
   if (todaysCluster !== undefined) {
     const flag = sizeFlags.find((flagName) => options.flags?.[flagName] !== undefined);

@@ -14,6 +14,7 @@ import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { asMap, find } from '../../base/text/tree/walk';
 import { printBytes } from '../../base/units/print';
+import { intendedWord } from '../../input/formats/schema/intended-word';
 import type { NodeMachine } from '../../model/results/size-result';
 import { evenShare } from '../new/layout';
 import { acceptOrRefuse, type Refused } from './accept';
@@ -39,6 +40,7 @@ import { nodesPerMachineOf } from './sharing';
 import { hasPrices, isForTests, survivedLevelOf, type Wish } from './wish';
 
 const messages = {
+  otherWord: tr('`design` has no level “{level}”. Did you mean {near}?'),
   level: tr(
     '`design` lays out a new cluster that survives the loss of a host, a zone, a region or, with TiUP, a rack. It cannot for “{level}”.',
   ),
@@ -99,7 +101,9 @@ const maxRefusals = 24;
 export function newClusterProblem(wish: Wish): Message | undefined {
   const { plan, problemAt } = wish;
   if (spreadLevel(wish) === undefined) {
-    const problem = message(messages.level, { level: survivedLevelOf(wish) });
+    const level = survivedLevelOf(wish);
+    const near = intendedWord(level, ['host', 'rack', 'zone', 'region', 'none']) ?? level;
+    const problem = message(near === level ? messages.level : messages.otherWord, { level, near });
     return wish.options.flags?.survive
       ? problem
       : problemAt(({ objectives }) => objectives.survive?.at, problem);

@@ -4,9 +4,15 @@ import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { stringText } from '../../base/text/edit/render';
 import type { MapNode, Pair } from '../../base/text/tree/node';
 import { asMap, asScalar, entries } from '../../base/text/tree/walk';
+import type { PlanEntry } from '../../input/formats/plan/entries';
 
 /** The YAML of the new values, keyed by `section` or `section.key`. Undefined removes a key. */
 export type PlanChanges = Readonly<Record<string, string | undefined>>;
+
+/** Converts plan entries to changes. An entry without a value removes its key. */
+export function changesOf(planEntries: readonly PlanEntry[]): PlanChanges {
+  return Object.fromEntries(planEntries.map(({ path, yaml }) => [path.join('.'), yaml || undefined]));
+}
 
 /**
  * Returns the lines of the changed plan. A section is a top-level key, and each key inside it gets one line. Comments

@@ -8,7 +8,6 @@ import type { Finding } from '../../base/findings/finding';
 import { syntaxFindings } from '../../base/findings/syntax';
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
-import { doubleQuoted } from '../../base/text/edit/render';
 import { parseFile } from '../../base/text/parse';
 import { LineIndex } from '../../base/text/tree/lines';
 import type { Place } from '../../base/text/tree/node';
@@ -17,6 +16,7 @@ import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive
 import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
 import { currencyOf, pricesOf } from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
+import { planCodes } from '../../input/formats/plan/reader';
 import { readParsed } from '../../input/formats/read';
 import { levelWord } from '../../model/results/names';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
@@ -24,29 +24,15 @@ import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { InputFile } from '../../workspace/files';
 import type { Platform } from '../new/wishes';
 import { awsPlanPrices } from '../plan/aws-prices';
+import { flagEntries, type PlanFlags } from '../plan/flags';
 import { awsCatalogue, awsTestMachines } from './aws-catalogue';
 import { genericCatalogue, genericTestMachines } from './catalogue';
-import { type PlanChanges, planLines } from './plan-lines';
+import { changesOf, type PlanChanges, planLines } from './plan-lines';
 import type { Odds, Reserve } from './recommend/future-loads';
-
-/** The flags that override a key of the plan. */
-const planFlags = {
-  data: 'workload.data',
-  'innodb-size': 'workload.innodbSize',
-  'export-size': 'workload.exportSize',
-  'size-on-disk': 'workload.sizeOnDisk',
-  qps: 'workload.qps',
-  survive: 'objectives.survive',
-  catalogue: 'catalogue',
-  environment: 'environment',
-} as const;
-
-/** The flags that give the amount of data. */
-export const sizeFlags = ['data', 'innodb-size', 'export-size', 'size-on-disk'] as const;
 
 export interface DesignOptions {
   readonly language: Language;
-  readonly flags?: Readonly<Partial<Record<keyof typeof planFlags, string | undefined>>>;
+  readonly flags?: PlanFlags;
   /** The keys that an editor's form changes in the plan. `answerPlan` has checked them. */
   readonly changes?: PlanChanges;
   /** Default: `tiup`. */
@@ -98,7 +84,6 @@ export interface Wish {
 const messages = {
   located: tr('{where}: {problem}'),
   topology: tr('{path} is not a plan. To add nodes to this cluster: regionwise design PLAN --from {path}'),
-  twoSizes: tr('--{size} and --{second} both give the amount of data. Leave out one of them.'),
   rto: tr(
     'A cluster that survives no failure cannot recover in time. Remove objectives.rto, or set objectives.survive to host.',
   ),
@@ -122,27 +107,12 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
   if (error !== undefined) return { ok: false, problem: problemAt(() => error.at, error.message) };
   if (currencyOf(original.plan) !== 'USD')
     return { ok: false, problem: problemAt((plan) => pricesOf(plan)[0]?.at, message(messages.currency)) };
-  const [sizeFlag, secondSizeFlag] = sizeFlags.filter((flag) => options.flags?.[flag] !== undefined);
-  if (sizeFlag !== undefined && secondSizeFlag !== undefined)
-    return { ok: false, problem: message(messages.twoSizes, { size: sizeFlag, second: secondSizeFlag }) };
-  const changes: Record<string, string | undefined> = { ...options.changes };
-  // A size flag replaces the plan's amount of data, so the other keys for that amount are removed.
-  for (const flag of sizeFlags)
-    if (sizeFlag !== undefined && flag !== sizeFlag) changes[planFlags[flag]] = undefined;
-  for (const [flag, text] of Object.entries(options.flags ?? {})) {
-    const key = Object.entries(planFlags).find(([name]) => name === flag)?.[1];
-    if (text === undefined || key === undefined) continue;
-    // Accept `nothing`, which is the word that the `new` command uses for `none`.
-    const value = flag === 'survive' && text === 'nothing' ? 'none' : text.trim();
-    changes[key] = /^\w[\w ./%]*$/.test(value) ? value : doubleQuoted(value);
-    const flagError = reread(original.plan, changes).findings.find(isError);
-    if (flagError !== undefined)
-      return {
-        ok: false,
-        problem: message(messages.located, { where: `--${flag}`, problem: flagError.message }),
-      };
-  }
-  const { plan } = reread(original.plan, changes);
+  const entries = flagEntries(options.flags ?? {});
+  if (!entries.ok) return entries;
+  const { plan, findings } = reread(original.plan, { ...options.changes, ...changesOf(entries.result) });
+  // A valid flag may still contradict the plan, as a catalogue without prices contradicts a budget.
+  const contradiction = entries.result.length > 0 ? findings.find(isError) : undefined;
+  if (contradiction !== undefined) return { ok: false, problem: contradiction.message };
   const machines = plan.catalogue.length > 0 ? plan.catalogue : builtInMachines(plan);
   const { horizon = defaultHorizon, platform = 'tiup' } = options;
   const baseWish = { plan, machines, options: { ...options, horizon, platform }, problemAt };
@@ -222,6 +192,7 @@ function reread({ root, path, catalogue }: Plan, changes: PlanChanges) {
   return keepsCatalogue ? { ...read, plan: { ...read.plan, catalogue } } : read;
 }
 
-function isError({ severity }: Finding): boolean {
-  return severity === 'error';
+/** Returns true for an error, and for a figure with two meanings, which could make a design a thousand times too small. */
+function isError({ severity, code }: Finding): boolean {
+  return severity === 'error' || code === planCodes.ambiguous;
 }

@@ -1,7 +1,8 @@
-/** Asks the questions that lead from a workload to a plan for `design`. */
+/** Asks the questions that lead from a workload to a plan for `design`, in editors that cannot show a form. */
 
 import { tr } from '../../base/messages/message';
 import { quantityText } from '../../input/formats/plan/edit';
+import { typedEntry } from '../../input/formats/plan/typed';
 import { readPlatform } from '../new/answers';
 import { beginCluster, type NewFiles, type StarterOptions } from '../new/begin';
 import { choice, type Question } from '../new/question';
@@ -9,7 +10,7 @@ import { questions } from '../new/questions';
 import type { Platform } from '../new/wishes';
 import { askInTurn } from '../plan/ask';
 import { acceptWithEntries, acceptWithKey, type KeyQuestion, unknownAnswer } from '../plan/question';
-import { dataQuestion, growthQuestion, growthText, platformQuestion, qpsQuestion } from '../plan/workload';
+import { dataQuestion, growthQuestion, platformQuestion, qpsQuestion } from '../plan/workload';
 
 export type WizardStep =
   | { readonly question: Question }
@@ -39,9 +40,7 @@ const workloadQuestions: readonly KeyQuestion[] = [
     ...growthQuestion,
     title: tr('How fast do the data and the QPS grow?'),
     entries: (answer) =>
-      acceptWithEntries(
-        ...['growth', 'qpsGrowth'].map((key) => ({ path: ['workload', key], yaml: growthText(answer) })),
-      ),
+      acceptWithEntries(...['growth', 'qpsGrowth'].map((key) => typedEntry(['workload', key], answer, ' %'))),
   },
   {
     id: 'objectives.survive',

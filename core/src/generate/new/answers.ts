@@ -4,6 +4,7 @@ import { type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { refused } from '../../base/result';
 import { parseQuantity } from '../../base/units/parse-quantity';
+import { problemMessage } from '../../input/formats/schema/amount';
 import { isValidNameFor } from '../../workspace/names';
 import {
   type CountOrNames,
@@ -71,7 +72,10 @@ interface NameKind {
 
 /** Parses either a count or a list of names. A single word without a letter, a dot or a colon is read as a count. */
 function readNames(text: string, { maxCount, isName, invalidName }: NameKind): Result<CountOrNames> {
-  const names = text.split(/[\s,;，；、]+/).filter((name) => name !== '');
+  const names = text
+    .normalize('NFKC')
+    .split(/[\s,;，；、]+/)
+    .filter((name) => name !== '');
   const [first = ''] = names;
   if (names.length < 2 && !/[A-Za-z.:]/.test(first)) {
     const count = /^\d{1,4}$/.test(first) ? Number(first) : 0;
@@ -103,14 +107,17 @@ export function readSurvival(text: string, machines: CountOrNames, zones: CountO
   return { ok: true, result: level === 'nothing' && machines.count >= defaultCopies ? 'machine' : level };
 }
 
-/** Checks an amount of data, and returns it as written, for the plan. */
+/** Checks an amount of data, and returns it in its standard spelling, for the plan. */
 export function readData(text: string): Result<string> {
   const read = parseQuantity(text, 'bytes');
   const isAmount = read.ok && read.value.mid > 0 && read.value.mid <= 1e18;
-  return isAmount ? { ok: true, result: text.trim() } : refusedData(text);
+  return isAmount ? { ok: true, result: read.spelling } : refusedData(text);
 }
 
-/** Returns the refusal for a text that is not an amount of data. */
+/** Returns the refusal for a text that is not an amount of data, with what it may mean. */
 export function refusedData(text: string): Result<never> {
-  return refused(messages.data, { text });
+  const read = parseQuantity(text, 'bytes');
+  return read.ok || read.problem.suggestions.length === 0
+    ? refused(messages.data, { text })
+    : { ok: false, problem: problemMessage(read.problem, 'bytes') };
 }

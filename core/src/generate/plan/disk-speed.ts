@@ -2,6 +2,7 @@
 
 import { message, tr } from '../../base/messages/message';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
+import { parseQuantity } from '../../base/units/parse-quantity';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { type PlanEntry, planNodeAt } from '../../input/formats/plan/entries';
 import { type Hardware, type Plan, speedAlone } from '../../input/formats/plan/plan';
@@ -94,8 +95,12 @@ function speedEntries({ path, hardware }: DiskSection, speed: Speed, plan: Plan 
 
 /** Parses an answer such as `20000 IOPS, 500 MB/s`, in either order. */
 function readSpeed(answer: string): Speed | undefined {
-  const [, iops] = /(?<![\d.-])([1-9]\d*(?:,\d{3})*(?:\.\d+)?k?)\s*iops/i.exec(answer) ?? [];
-  const [, amount, unit = ''] = /(?<![\d.-])(\d+(?:\.\d+)?)\s*([MG]i?)B\/s/.exec(answer) ?? [];
-  if (iops === undefined || !Number(amount)) return undefined;
-  return { iops: iops.replaceAll(',', '').toLowerCase(), bandwidth: `${amount} ${unit}B/s` };
+  // The two figures are divided by a comma or a space that follows a unit.
+  const parts = answer.normalize('NFKC').split(/(?<=\p{L})[\s,;]+(?:and )?(?=\d)/u);
+  const [iops, bandwidth] = (['rate', 'byteRate'] as const).map((dimension) =>
+    parts
+      .map((part) => parseQuantity(part, dimension))
+      .find((figure) => figure.ok && figure.value.mid > 0 && !figure.readings),
+  );
+  return iops?.ok && bandwidth?.ok ? { iops: iops.spelling, bandwidth: bandwidth.spelling } : undefined;
 }

@@ -6,20 +6,14 @@
 import { unpricedMachineCount } from '../../answers/size/machines';
 import { roleName } from '../../base/facts/roles';
 import { filled, message, type Template, tr } from '../../base/messages/message';
+import { parseQuantity } from '../../base/units/parse-quantity';
 import { printNumber } from '../../base/units/print';
 import { instanceLocations } from '../../input/cluster/location';
 import type { Description } from '../../model/description/describe';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
 import { widestLevel } from '../../model/sizing/round-trips';
 import { type Choice, choice } from '../new/question';
-import {
-  acceptWithEntries,
-  acceptWithKey,
-  optionalQuestion,
-  type PlanQuestion,
-  typedNumber,
-  typedSize,
-} from './question';
+import { acceptTyped, acceptWithEntries, optionalQuestion, type PlanQuestion } from './question';
 
 const messages = {
   reads: tr('Which share of the queries are reads?'),
@@ -70,14 +64,9 @@ export function estimateQuestions(cluster: Description): PlanQuestion[] {
     ...queryQuestions(cluster),
     ...cpuQuestions(cluster),
     ...latencyQuestions(cluster),
-  ].map(({ example, ...question }) => {
-    // A `B` in the example, as in `300 GB`, means that the answer is a size.
-    const toYaml = example?.includes('B') ? typedSize : typedNumber;
-    return optionalQuestion(
-      { entries: (answer) => acceptWithKey(question.id, toYaml(answer)), ...question },
-      example,
-    );
-  });
+  ].map(({ example, ...question }) =>
+    optionalQuestion({ entries: (answer) => acceptTyped(question.id, answer), ...question }, example),
+  );
 }
 
 function dataQuestions({ demand: { subject } }: Description): EstimateQuestion[] {
@@ -93,7 +82,7 @@ function dataQuestions({ demand: { subject } }: Description): EstimateQuestion[]
       example: '45 %',
       isOpen: isDiskUseEstimated && !planOverrides('compression_ratio'),
       entries: (answer) => {
-        const ratio = readRatio(answer);
+        const ratio = readNumber(answer, 'share');
         return ratio > 0 && ratio <= 1
           ? acceptWithEntries({ path: ['formulas', 'compression_ratio'], yaml: String(ratio) })
           : { ok: false, problem: message(messages.noRatio) };
@@ -129,8 +118,11 @@ function dataQuestions({ demand: { subject } }: Description): EstimateQuestion[]
       example: '30 %',
       isOpen: workload.tables.length > 0 && !planOverrides('insert_share'),
       entries: (answer) =>
-        readRatio(answer) <= 1
-          ? acceptWithEntries({ path: ['formulas', 'insert_share'], yaml: String(readRatio(answer)) })
+        readNumber(answer, 'share') <= 1
+          ? acceptWithEntries({
+              path: ['formulas', 'insert_share'],
+              yaml: String(readNumber(answer, 'share')),
+            })
           : { ok: false, problem: message(messages.noShare) },
     },
     {
@@ -139,8 +131,11 @@ function dataQuestions({ demand: { subject } }: Description): EstimateQuestion[]
       example: '30000',
       isOpen: workload.tables.length > 0 && !planOverrides('hot_region_rows'),
       entries: (answer) =>
-        /^[1-9]\d*$/.test(answer)
-          ? acceptWithEntries({ path: ['formulas', 'hot_region_rows'], yaml: `${answer}/1 s` })
+        readNumber(answer, 'rate') > 0
+          ? acceptWithEntries({
+              path: ['formulas', 'hot_region_rows'],
+              yaml: `${readNumber(answer, 'rate')}/1 s`,
+            })
           : { ok: false, problem: message(messages.noRows) },
     },
     {
@@ -152,10 +147,10 @@ function dataQuestions({ demand: { subject } }: Description): EstimateQuestion[]
   ];
 }
 
-/** Parses `45 %` or `0.45` as a fraction. Returns NaN for any other text. */
-function readRatio(answer: string): number {
-  const [, digits, percent] = /^(\d*\.?\d+)\s*(%?)$/.exec(answer) ?? [];
-  return Number(percent ? `${digits}e-2` : digits);
+/** Returns the value of a typed figure, or NaN if it is invalid, negative or ambiguous. */
+function readNumber(answer: string, dimension: 'share' | 'rate'): number {
+  const figure = parseQuantity(answer, dimension);
+  return figure.ok && !figure.readings && figure.value.mid >= 0 ? figure.value.mid : Number.NaN;
 }
 
 function queryQuestions({ demand: { subject, sheet }, nodes }: Description): EstimateQuestion[] {

@@ -16,6 +16,7 @@ import { dataDirOf, likelyMounts } from '../../input/cluster/data-dir';
 import type { Sourced } from '../../input/cluster/source';
 import { type PlanEntry, planNodeAt } from '../../input/formats/plan/entries';
 import type { Plan } from '../../input/formats/plan/plan';
+import { typedEntry } from '../../input/formats/plan/typed';
 import { machineOf } from '../../model/sizing/components';
 import { choice } from '../new/question';
 import { type FieldDefinition, textField } from './field';
@@ -24,8 +25,6 @@ import {
   optionalQuestion,
   type PlannedCluster,
   type PlanQuestion,
-  typedNumber,
-  typedSize,
   unknownAnswer,
   unknownChoice,
 } from './question';
@@ -216,7 +215,7 @@ function diskQuestion({ role, name, diskUsers }: ComponentHardware, plan: Plan |
           sizeEntries(
             host === undefined ? ['hardware', role] : ['hosts', host],
             stores,
-            typedSize(answer),
+            typedEntry(['hardware', role, 'disk'], answer).yaml,
             plan,
           ),
         ),
@@ -273,7 +272,7 @@ function machineQuestion(component: ComponentHardware, plan: Plan | undefined): 
       const values = readShape(answer);
       if (values === undefined) return { ok: false, problem: message(messages.noShape) };
       return acceptWithEntries(
-        ...targets.flatMap((path) => values.map(([key, yaml]) => ({ path: [...path, key], yaml }))),
+        ...targets.flatMap((path) => values.map(([key, typed]) => typedEntry([...path, key], typed))),
       );
     },
   };
@@ -290,7 +289,7 @@ function coresQuestion(component: ComponentHardware, plan: Plan | undefined): Pl
     title: filled(isPod ? messages.podCores : messages.cores, { name: component.name }),
     isOpen: open.length > 0 && open.every((processes) => processes.some((one) => statedSize(one, 'memory'))),
     entries: (answer: string) =>
-      acceptWithEntries(...targets.map((path) => ({ path: [...path, 'cpu'], yaml: typedNumber(answer) }))),
+      acceptWithEntries(...targets.map((path) => typedEntry([...path, 'cpu'], answer))),
   };
   return optionalQuestion(question, '16');
 }
@@ -345,11 +344,14 @@ function statedSize({ host, resources }: Instance, resource: 'cpu' | 'memory'): 
   return host === undefined ? ofPod : ofMachine;
 }
 
-/** Parses `16c 64G`, `16 cores, 64 GiB` or either half into keys of the plan. */
-function readShape(answer: string): [key: string, yaml: string][] | undefined {
+/** Splits `16c 64G`, `16 cores, 64 GiB` or either half into keys of the plan. */
+function readShape(answer: string): [key: string, typed: string][] | undefined {
   const [, cpu, memory] =
-    /^(?:([\d.]+)\s*(?:cores?|v?cpus?|c|核)[\s,，/]*)?([\d.]+\s*[mgt](?:i?b|i)?)?$/i.exec(answer) ?? [];
-  const values = Object.entries({ cpu, memory: memory && typedSize(memory, 'iB') });
+    /^(?:([\d.]+)\s*(?:cores?|v?cpus?|c|核)[\s,，/]*)?(\d[\d.,]*\s*[mgt](?:i?b|i)?)?$/i.exec(
+      answer.normalize('NFKC'),
+    ) ?? [];
+  // A machine that is sold with 64 GB has 64 GiB, which is what `64 G` means for memory.
+  const values = Object.entries({ cpu, memory: memory?.replace(/b$/i, '') });
   const typedValues = values.filter((pair): pair is [string, string] => pair[1] !== undefined);
   return typedValues.length === 0 ? undefined : typedValues;
 }

@@ -4,11 +4,11 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { awsOrigins, awsRegion } from '../../base/facts/aws';
 import { advisedShapes, sizedRoles } from '../../base/facts/hardware';
-import { filled, message, tr, verbatim } from '../../base/messages/message';
+import { filled, tr, verbatim } from '../../base/messages/message';
 import { mapAt, entries as pairsOf } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { instanceLocations } from '../../input/cluster/location';
-import { quantityText } from '../../input/formats/plan/edit';
+import { typedEntry } from '../../input/formats/plan/typed';
 import { machineOf } from '../../model/sizing/components';
 import { choice } from '../new/question';
 import { awsMachineFor, awsPlanPrices } from './aws-prices';
@@ -23,7 +23,6 @@ const messages = {
   list: tr('On demand in {region}, as of {date}: {instances}, with gp3 for the disks of known size.'),
   node: tr('each machine'),
   anyCurrency: tr('In any currency. An amount without /h or /year is that of a month.'),
-  noPrice: tr('Type an amount with the code of its currency, such as 900 EUR.'),
 };
 
 type PriceSource = 'none' | 'aws' | 'own';
@@ -57,9 +56,11 @@ export function priceFields(
   const entries = () => {
     const prices = new Map(awsPrices?.prices);
     for (const key of customKeys) {
-      const typed = (answers[key] ?? customPriceInPlan(key)).normalize('NFKC').trim();
-      const yaml = typed === customPriceInPlan(key) || typed === '' ? typed : readPrice(typed);
-      if (yaml === undefined) return { ok: false, problem: message(messages.noPrice) } as const;
+      const typed = (answers[key] ?? customPriceInPlan(key)).trim();
+      const yaml =
+        typed === '' || (typed === customPriceInPlan(key) && typed.startsWith('{'))
+          ? typed
+          : typedEntry(key.split('.'), typed, '/month').yaml;
       if (yaml !== '') prices.set(key, yaml);
     }
     const obsoleteRemovals = removals(...statedKeys.filter((key) => !prices.has(key)));
@@ -92,23 +93,6 @@ export function priceFields(
       entries,
     })),
   ];
-}
-
-/** The currency codes by symbol. ¥ is left out, because two currencies use it. */
-const currencyBySymbol: Readonly<Record<string, string>> = {
-  $: 'USD',
-  '€': 'EUR',
-  '£': 'GBP',
-  元: 'CNY',
-  RMB: 'CNY',
-};
-
-/** Converts `900 EUR`, `€900`, `6,500元` and `1.2 usd/h` to YAML. Returns undefined for any other text. */
-function readPrice(typed: string): string | undefined {
-  const text = typed.replace(/(?<=\d),(?=\d{3}\b)/g, '').replace(/^([^\d\s]+)\s*([\d.]+)/, '$2 $1');
-  const [, amount, unit = '', per = '/month'] = /^([\d.]+)\s*([a-z]{3}|[$€£元])\s*(\/.+)?$/i.exec(text) ?? [];
-  const currency = currencyBySymbol[unit.toUpperCase()] ?? unit.toUpperCase();
-  return amount && quantityText(`${amount} ${currency}${per}`);
 }
 
 /** Returns the plan's price keys with the list prices of AWS as values, and the names of the EC2 instance types used. */

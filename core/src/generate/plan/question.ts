@@ -3,9 +3,9 @@
 import { filled, type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Cluster } from '../../input/cluster/cluster';
-import { quantityText } from '../../input/formats/plan/edit';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import type { Plan } from '../../input/formats/plan/plan';
+import { typedEntry } from '../../input/formats/plan/typed';
 import { type Choice, choice, type QuestionDefinition } from '../new/question';
 
 /** A plan, and its cluster with the plan's values applied. */
@@ -51,19 +51,9 @@ export function acceptWithKey(key: string, yaml: string): Result<readonly PlanEn
   return acceptWithEntries({ path: key.split('.'), yaml });
 }
 
-/**
- * Converts a typed size or rate to YAML, and completes its unit: `3T` becomes `3 TB`, and `500Gi` becomes `500 GiB`.
- * `defaultSuffix` is appended to a one-letter unit. Pass `iB` for memory, which is sold in GiB.
- */
-export function typedSize(answer: string, defaultSuffix: 'B' | 'iB' = 'B'): string {
-  const withFullUnit = (_: string, amount: string, letter: string, letterI?: string, letterB?: string) =>
-    `${amount} ${letter.toUpperCase()}${letterI ? 'iB' : letterB ? 'B' : defaultSuffix}`;
-  return typedNumber(answer.replace(/([\d.]+)\s*([mgtp])(i)?(b)?(?=\s*(?:\/|$))/i, withFullUnit));
-}
-
-/** Converts a typed number to YAML, and drops its thousands separators. */
-export function typedNumber(answer: string): string {
-  return quantityText(answer.replace(/(?<=\d),(?=\d{3}(?!\d))/g, ''));
+/** Returns the result of an answer that sets one key to a typed value. `typedEntry` explains `impliedUnit`. */
+export function acceptTyped(key: string, answer: string, impliedUnit?: string): Result<readonly PlanEntry[]> {
+  return acceptWithEntries(typedEntry(key.split('.'), answer, impliedUnit));
 }
 
 /**

@@ -2,9 +2,10 @@
 
 import { filled, tr } from '../../base/messages/message';
 import type { Table } from '../../input/formats/plan/plan';
+import { typedEntry } from '../../input/formats/plan/typed';
 import type { Description } from '../../model/description/describe';
 import { hasTiFlashTables } from '../../model/sizing/subject';
-import { acceptWithEntries, optionalQuestion, type PlanQuestion, typedNumber } from './question';
+import { acceptWithEntries, optionalQuestion, type PlanQuestion } from './question';
 import { amountEntries, tiflashKey, tiflashReplicas } from './tiflash-data';
 
 const messages = {
@@ -59,11 +60,15 @@ function missingFieldQuestions(
   const titles = { tiflash: messages.replicas, rows: messages.rows, row: messages.row };
   return tables.flatMap((table, index) =>
     fields
-      .filter((field) => table[field] === undefined)
+      .filter(
+        (field) =>
+          table[field] === undefined &&
+          !(table.size && (field === 'rows' || (field === 'row' && table.rows))),
+      )
       .map((field) => {
         const title = filled(titles[field], { table: table.name?.value ?? `#${index + 1}` });
         const entries = (answer: string) =>
-          acceptWithEntries({ path: ['workload', 'tables', index, field], yaml: typedNumber(answer) });
+          acceptWithEntries(typedEntry(['workload', 'tables', index, field], answer));
         return optionalQuestion({ id: `${index}.${field}`, title, isOpen: true, entries }, examples[field]);
       }),
   );

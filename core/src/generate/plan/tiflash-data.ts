@@ -14,7 +14,7 @@ import { describeCluster } from '../../model/description/describe';
 import type { Subject } from '../../model/sizing/subject';
 import { refusedData } from '../new/answers';
 import { type FieldDefinition, removals } from './field';
-import { type Answers, acceptWithEntries, type PlannedCluster, typedSize } from './question';
+import { type Answers, acceptWithEntries, type PlannedCluster } from './question';
 
 export const tiflashWords = {
   data: tr('Data in TiFlash'),
@@ -54,7 +54,7 @@ export function amountTable(
   totalBytes: number,
   replicas: string,
 ): Result<[string, string][]> {
-  const amount = parseQuantity(typedSize(answer), 'bytes');
+  const amount = parseQuantity(answer, 'bytes');
   const bytes = amount.ok ? amount.value.mid : 0;
   if (bytes <= 0) return refusedData(answer);
   if (bytes > totalBytes)
@@ -122,7 +122,7 @@ export function tiflashFields({ cluster, plan }: PlannedCluster, answers: Answer
   const amount = first?.rows ? printBytes(first.rows.value.mid * placeholderTable.rowBytes) : '';
   const replicas = `${first?.tiflash?.value ?? defaultReplicas}`;
   const entries = () => {
-    const typed = (answers[tiflashKey] ?? amount).normalize('NFKC').trim();
+    const typed = (answers[tiflashKey] ?? amount).trim();
     if (typed === '') return acceptWithEntries(...removals('workload.tables'));
     const { subject } = describeCluster(cluster, plan).demand;
     return amountEntries(subject, typed, quantityText(answers.tiflashReplicas?.trim() || replicas));

@@ -1,20 +1,18 @@
 /**
- * Defines the questions about the platform, the data and the queries. The *New Topology…* wizard asks them too. A
+ * Defines the questions about the platform, the data and the queries. Editors without forms ask them too. A
  * question's `entries` returns the plan keys and values to write for an answer.
  */
 
 import { tr } from '../../base/messages/message';
-import { readData, readPlatform, refusedData } from '../new/answers';
+import { readData, readPlatform } from '../new/answers';
 import { choice } from '../new/question';
 import { questions } from '../new/questions';
 import {
   type Answers,
-  acceptWithKey,
+  acceptTyped,
   type KeyQuestion,
   type PlannedCluster,
   type PlanQuestion,
-  typedNumber,
-  typedSize,
   unknownAnswer,
   unknownChoice,
 } from './question';
@@ -33,8 +31,8 @@ export const dataQuestion: KeyQuestion = {
   id: 'workload.data',
   ...questions.data({}),
   entries: (answer) => {
-    const size = typedSize(answer);
-    return readData(size).ok ? acceptWithKey('workload.data', size) : refusedData(answer);
+    const size = readData(answer);
+    return size.ok ? acceptTyped('workload.data', answer) : size;
   },
 };
 
@@ -47,7 +45,7 @@ export const qpsQuestion: KeyQuestion = {
   ],
   suggested: '10k',
   hint: tr('Choose, or type another number: 25k'),
-  entries: (answer) => acceptWithKey('workload.qps', typedNumber(answer)),
+  entries: (answer) => acceptTyped('workload.qps', answer),
 };
 
 export const growthQuestion: KeyQuestion = {
@@ -59,13 +57,8 @@ export const growthQuestion: KeyQuestion = {
   ],
   suggested: '20 %/year',
   hint: tr('Choose, or type another share a year: 30 %'),
-  entries: (answer) => acceptWithKey('workload.growth', growthText(answer)),
+  entries: (answer) => acceptTyped('workload.growth', answer, ' %'),
 };
-
-/** Returns a growth rate as YAML. A bare number or percentage is per year. */
-export function growthText(answer: string): string {
-  return typedSize(answer.replace(/^([\d.]+)\s*%?$/, '$1 %/year'));
-}
 
 /**
  * Returns the questions on data, QPS and growth. A question is open (`isOpen`) if the files do not answer it yet. The

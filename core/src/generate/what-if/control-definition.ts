@@ -42,6 +42,8 @@ export interface ControlDefinition {
   readonly steps: () => readonly number[];
   /** Formats a value for display. */
   readonly print: (value: number) => Message;
+  /** Formats a limit with two significant digits, if `print` converts the value to another unit. */
+  readonly printRoughly?: (value: number) => Message;
   /** The reason why no value can be written. */
   readonly refusal?: Message | undefined;
   /** Returns the changes to the files that set a value. */

@@ -56,7 +56,7 @@ export function controlsOf(draft: Draft, language: Language): WhatIfControl[] {
     const start = steps.findIndex(({ value }) => value >= (present ?? defaultValue ?? 0));
     const maxCarried = key === 'data' || key === 'qps' ? headroom()[key]?.most.mid : undefined;
     const limitPosition = maxCarried === undefined ? undefined : positionOf(maxCarried, steps);
-    const roundedMax = Number(maxCarried?.toPrecision(2));
+    const { printRoughly = (value) => print(Number(value.toPrecision(2))) } = control;
     return {
       key,
       label: translate(label, language),
@@ -67,7 +67,7 @@ export function controlsOf(draft: Draft, language: Language): WhatIfControl[] {
       ...(limitPosition !== undefined && {
         limit: {
           at: limitPosition,
-          text: render(message(limitText, { most: print(roundedMax) }), language),
+          text: render(message(limitText, { most: printRoughly(maxCarried ?? 0) }), language),
         },
       }),
       ...(refusal && { refusal: render(refusal, language) }),

@@ -4,6 +4,7 @@
  * scaled in proportion.
  */
 
+import { scaleObserved } from '../../answers/size/observed';
 import { type Message, message, type Template, tr, verbatim } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
@@ -112,8 +113,11 @@ function sizeControl(
         shrinks && message(messages.shrinks),
         distinctSizes.length > 0 && (plan?.prices.nodes.size ?? 0) > 0 && message(messages.priceUnchanged),
       ];
+      // A measured share of today's disks becomes bytes, so that larger disks do not seem to hold more data.
+      const isUseRelative = resource === 'disk' && plan?.observed.storeUsed?.value.dimension === 'share';
+      const useEdits = isUseRelative ? scaleObserved(describeCluster(cluster, plan), 'storeUsed', 1) : [];
       return acceptedEdits({
-        edits: [...limitChanges.edits, ...planChanges.edits],
+        edits: [...useEdits, ...limitChanges.edits, ...planChanges.edits],
         entries: planChanges.entries,
         notes: notes.filter((note) => note !== false),
       });

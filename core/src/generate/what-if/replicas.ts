@@ -62,7 +62,11 @@ export function replicasControl({ cluster, plan }: Draft): ControlDefinition {
       const { copies, stores } = demand.subject;
       const addedCopies = (classes[0]?.share ?? 1) * (Math.min(count, stores) - Math.min(voters, stores));
       // The measured disk use in the plan grows in proportion to the copies.
-      const scaledMeasurements = scaleMeasurements(plan, ['storeUsed'], (copies + addedCopies) / copies);
+      const scaledMeasurements = scaleMeasurements(
+        { cluster, plan },
+        ['storeUsed'],
+        (copies + addedCopies) / copies,
+      );
       return acceptedEdits({
         edits: [...setReplicas(cluster, count), ...scaledMeasurements.edits],
         notes: [

@@ -7,10 +7,10 @@ import { scaleObserved } from '../../answers/size/observed';
 import { type Message, message, tr, trAs, verbatim } from '../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { type Interval, isExact } from '../../base/units/quantity';
-import type { Observed, Plan } from '../../input/formats/plan/plan';
+import type { Observed } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { sources } from '../../model/sizing/assumptions';
-import { familiesOf } from '../../model/sizing/families';
+import { dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
 import { dataAfter } from '../../model/sizing/growing';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import { acceptedEdits, type ControlDefinition, type ControlEdits } from './control-definition';
@@ -20,6 +20,9 @@ import { gigabytes, roundNumbers, sizeYaml } from './sizes';
 
 const labels = {
   data: tr('Data'),
+  sizeOnDisk: tr('On TiKV'),
+  innodbSize: tr('In MySQL'),
+  exportSize: tr('As an export'),
   qps: trAs('peak', 'QPS'),
   growth: tr('Growth'),
 };
@@ -40,43 +43,56 @@ const messages = {
 
 const secondsOfDay = 86_400;
 
-/** Returns the control for the data, in bytes. A size that is estimated from other facts is marked as an estimate. */
-export function dataControl({ cluster, plan }: Draft): ControlDefinition {
-  const { workload, measured } = describeCluster(cluster, plan).demand.subject;
-  const dataAmount = workload.given.get('data');
-  const unitFamily = familiesOf(cluster, plan).data;
-  const print = (bytes: number) => printBytes(bytes, unitFamily);
+/**
+ * Returns the control for the data. Its values are logical bytes, but it shows and writes the kind of size that the
+ * plan states. A size that is estimated from other facts is marked as an estimate.
+ */
+export function dataControl(draft: Draft): ControlDefinition {
+  const { cluster, plan } = draft;
+  const { subject } = describeCluster(cluster, plan).demand;
+  const { workload, measured } = subject;
+  const data = workload.given.get('data');
+  const unit = dataUnitOf(subject);
+  const { kind, factor, family } = unit;
+  const print = (bytes: number) => printInDataUnit(bytes, unit);
   // Round the present value to whole bytes, as the control's steps are. A size such as `1.2 TiB` is not a whole number
   // of bytes.
-  const present = dataAmount && Math.round(dataAmount.value.mid);
-  const isStatedInPlan = plan?.workload.data !== undefined && dataAmount?.source === sources.plan;
-  const isEstimate = dataAmount !== undefined && !isStatedInPlan && dataAmount.source !== sources.counted;
+  const present = data && Math.round(data.value.mid);
+  const statedRange =
+    plan?.workload.data !== undefined && data?.source === sources.plan ? data.value : undefined;
+  const isEstimate = data !== undefined && kind === 'data' && !statedRange && data.source !== sources.counted;
+  // If the measurements alone give the data, scaling them is enough.
+  const isOnlyMeasured = kind !== 'data' && !plan?.workload.data && plan?.workload.tables.length === 0;
   return {
     key: 'data',
-    label: labels.data,
+    label: labels[kind],
     present,
     presentText: isEstimate
-      ? message(messages.about, { value: print(dataAmount.value.mid) })
-      : rangeText(dataAmount?.value, print),
-    defaultValue: gigabytes(1000, unitFamily),
+      ? message(messages.about, { value: print(data.value.mid) })
+      : rangeText(statedRange, print),
+    defaultValue: gigabytes(1000, family),
     steps: () =>
-      stepsAround(present ? present / 1e9 : undefined, 100, 200_000).map((size) =>
-        gigabytes(size, unitFamily),
+      stepsAround(present ? (present * factor) / 1e9 : undefined, 100, 200_000).map((size) =>
+        Math.round(gigabytes(size, family) / factor),
       ),
     print: (bytes) => message(verbatim(print(bytes))),
+    printRoughly: (bytes) => message(verbatim(printInDataUnit(bytes, unit, 2))),
     // `isCounted` means that the used space comes from PD's dump and not from the plan.
     refusal: overriddenByDump(measured.usedBytes?.isCounted ? placeInStoresDump(cluster) : undefined),
     write: (bytes) => {
       const scaledMeasurements = scaleMeasurements(
-        plan,
+        draft,
         ['storeUsed', 'regions'],
         present ? bytes / present : 1,
       );
+      const entry = plan?.workload.dataFrom
+        ? { path: ['workload', kind], yaml: sizeYaml(bytes * factor, family) }
+        : { path: ['workload', 'data'], yaml: sizeYaml(bytes) };
       return acceptedEdits({
-        entries: [{ path: ['workload', 'data'], yaml: sizeYaml(bytes) }],
+        entries: isOnlyMeasured ? [] : [entry],
         edits: scaledMeasurements.edits,
         notes: [
-          ...rangeNote('data', isStatedInPlan ? dataAmount?.value : undefined),
+          ...rangeNote('data', statedRange),
           ...scaledMeasurements.notes,
           ...(hasTiFlashTables(plan) ? [message(messages.tables)] : []),
         ],
@@ -86,8 +102,8 @@ export function dataControl({ cluster, plan }: Draft): ControlDefinition {
 }
 
 /** Returns the control for the peak QPS. */
-export function qpsControl({ plan }: Draft): ControlDefinition {
-  const { workload, observed } = plan ?? {};
+export function qpsControl(draft: Draft): ControlDefinition {
+  const { workload, observed } = draft.plan ?? {};
   const qpsInterval = (workload?.qps ?? observed?.qps)?.value;
   const present = qpsInterval?.mid;
   // Without `observed.qps`, the CPU is assumed to have been measured at the planned QPS. Raising that QPS would then
@@ -102,7 +118,7 @@ export function qpsControl({ plan }: Draft): ControlDefinition {
     steps: () => stepsAround(present, 500, 1_000_000).filter(Number.isInteger),
     print: (qps) => message(verbatim(printNumber(qps))),
     write: (qps) => {
-      const scaledMeasurements = scaleMeasurements(plan, ['ingest'], present ? qps / present : 1);
+      const scaledMeasurements = scaleMeasurements(draft, ['ingest'], present ? qps / present : 1);
       const cpuNote = present
         ? message(messages.measuredAt, { qps: printNumber(present) })
         : message(messages.unmeasured);
@@ -130,10 +146,12 @@ const growthPercents = [0, 5, 10, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90, 100, 1
  */
 export function growthControl({ cluster, plan }: Draft): ControlDefinition {
   const growth = plan?.workload.growth;
-  const data = describeCluster(cluster, plan).demand.subject.workload.given.get('data')?.value.mid;
+  const { subject } = describeCluster(cluster, plan).demand;
+  const data = subject.workload.given.get('data')?.value.mid;
   const byteRate = growth?.value.dimension === 'byteRate' ? growth.value : undefined;
   const firstYearShare = growth && data ? dataAfter(data, 12, growth, 'mid') / data - 1 : undefined;
-  const printDaily = (rate: number) => printBytes(rate * secondsOfDay, byteRate?.family);
+  const printDaily = (rate: number) =>
+    printBytes(rate * secondsOfDay * dataUnitOf(subject).factor, byteRate?.family);
   const shareRange = rangeText(growth?.value, (share) => printShare(share, 'exact'));
   return {
     key: 'growth',
@@ -158,14 +176,14 @@ export function growthControl({ cluster, plan }: Draft): ControlDefinition {
 
 /** Returns the edits that multiply the given keys of `observed` by `factor`, and a note that names these keys. */
 export function scaleMeasurements(
-  plan: Plan | undefined,
+  { cluster, plan }: Pick<Draft, 'cluster' | 'plan'>,
   keys: readonly (keyof Observed)[],
   factor: number,
 ): Required<Pick<ControlEdits, 'edits' | 'notes'>> {
   const statedKeys = factor === 1 ? [] : keys.filter((key) => plan?.observed[key] !== undefined);
   const names = statedKeys.map((key) => `observed.${key}`).join(', ');
   return {
-    edits: statedKeys.flatMap((key) => scaleObserved(plan, key, factor)),
+    edits: statedKeys.flatMap((key) => scaleObserved(describeCluster(cluster, plan), key, factor)),
     notes: statedKeys.length === 0 ? [] : [message(messages.scaled, { keys: names })],
   };
 }

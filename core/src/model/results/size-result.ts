@@ -5,8 +5,11 @@
 
 import type { Words } from '../../base/messages/rendered';
 import type { Interval } from '../../base/units/quantity';
+import type { ByteFamily } from '../../base/units/unit';
 import type { Profile } from '../../engines/formula/catalogue';
 import type { Derivation } from '../../engines/formula/derivation';
+import type { SizeKind } from '../../input/formats/plan/other-sizes';
+import type { UnreadValue } from '../../input/formats/plan/plan';
 import type { Budget, MemoryUse } from './budget';
 import type { Component, DecidingLimit, Resource } from './resource';
 import type { Warned } from './results';
@@ -50,6 +53,9 @@ export interface SizeResult extends Warned {
   /** What fills the memory and the disks of the present nodes today. */
   readonly budgetsToday: readonly Budget[];
   readonly headroom: Headroom;
+  readonly dataUnit: DataUnit;
+  /** A value of the plan that the counts depend on, and that could not be read. The counts then mean nothing. */
+  readonly unread?: UnreadValue;
   /** One entry for each role whose measured memory use is in the plan. */
   readonly memoryUse: readonly MemoryUse[];
   /** The durations of backup, restore and import on the present nodes. Empty if the amount of data is unknown. */
@@ -73,7 +79,10 @@ export interface SizeResult extends Warned {
 /** The part of a `SizeResult` that the report's charts need. `figures` may be limited to storage and hot data. */
 export interface QuickSizeResult
   extends Warned,
-    Pick<SizeResult, 'profile' | 'uses' | 'budgets' | 'budgetsToday' | 'figures' | 'curve'> {
+    Pick<
+      SizeResult,
+      'profile' | 'uses' | 'budgets' | 'budgetsToday' | 'figures' | 'curve' | 'dataUnit' | 'unread'
+    > {
   /** The nodes that are needed, by component. `byMonth` includes at least the month of the horizon. */
   readonly needs: readonly (Pick<
     Need,
@@ -92,6 +101,14 @@ export interface Headroom {
   readonly data: HeadroomLimit | null;
   /** The limit on `workload.qps`, at today's data. Null if neither the cores nor their use are known. */
   readonly qps: HeadroomLimit | null;
+}
+
+/** The way in which the user stated the amount of data. Texts use it, while the numbers of a result are logical bytes. */
+export interface DataUnit {
+  readonly kind: SizeKind;
+  /** The bytes of this kind for each byte of `workload.data`. */
+  readonly factor: number;
+  readonly family: ByteFamily;
 }
 
 /** An upper limit on data or QPS, and the resource that sets it. */

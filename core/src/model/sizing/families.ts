@@ -32,5 +32,6 @@ export function familiesOf(cluster: Cluster, plan: Plan | undefined): Families {
   const [memory = isInTopology('memoryBytes') ? 'binary' : 'decimal'] = machines.flatMap(
     (machine) => machine.memory?.value.family ?? [],
   );
-  return { data: plan?.workload.data?.value.family ?? disk, disk, memory };
+  const statedSize = plan?.workload.data ?? plan?.workload.tables[0]?.size ?? plan?.observed.storeUsed;
+  return { data: statedSize?.value.family ?? disk, disk, memory };
 }

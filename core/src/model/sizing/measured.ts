@@ -7,6 +7,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { peerRoles, type RunningRegions, type RunningStore } from '../../input/cluster/running';
 import type { Plan } from '../../input/formats/plan/plan';
 import { componentOf } from './components';
+import { diskBytesReader } from './disk-parts';
 import { scaled } from './intervals';
 
 export interface Measurement {
@@ -42,11 +43,18 @@ export function measuredOf(
 ): Measured {
   const fromDump = countedByPd(cluster, copies);
   const { regions, storeUsed } = plan?.observed ?? {};
+  const usedFactor = storeUsed?.value.dimension === 'share' ? totalDiskBytes(cluster) : stores;
   return {
     ...(regions === undefined ? {} : { regions: observed(regions.value, 1) }),
-    ...(storeUsed === undefined ? {} : { usedBytes: observed(storeUsed.value, stores) }),
+    ...(storeUsed && usedFactor ? { usedBytes: observed(storeUsed.value, usedFactor) } : {}),
     ...fromDump,
   };
+}
+
+/** Returns the size of all disks of TiKV, or undefined if one of them is unknown. */
+export function totalDiskBytes(cluster: Cluster): number | undefined {
+  const sizes = cluster.instances.filter(({ role }) => role === 'tikv').map(diskBytesReader(cluster));
+  return sizes.every((size) => size !== undefined) ? sum(sizes) : undefined;
 }
 
 /**

@@ -8,6 +8,7 @@ import { punctuation } from '../../base/messages/punctuation';
 import { printNumber, printShare } from '../../base/units/print';
 import type { Derivation } from '../../engines/formula/derivation';
 import type { Figure, QuickSizeResult } from '../../model/results/size-result';
+import { dataAmount } from '../../model/sizing/data-unit';
 import type { SummaryFigure } from '../summary';
 import {
   budgetAtHorizon,
@@ -20,6 +21,8 @@ import {
 const messages = {
   storage: tr('Storage'),
   product: tr('{data} × {replicas} replicas × {factor} = {stored} today'),
+  stored: tr('{stored} on TiKV today, in {replicas} replicas'),
+  converted: tr('{data} take {stored} on TiKV today, in {replicas} replicas'),
   usualFactor: tr(
     'the usual factor of {factor} gives {bytes}: it adds a reserve and ignores compression to {share}',
   ),
@@ -69,6 +72,7 @@ function storageLine(result: QuickSizeResult, language: Language): SummaryFigure
     isTextbook ? 'provisioned@physical' : 'provisioned@textbook',
   ].map((name) => figureNamed(result, `storage.${name}`));
   if (!data?.value || !replicated || !provisioned || !provisionedByOtherProfile) return undefined;
+  const { kind } = result.dataUnit;
   const factorOf = ({ value }: Figure) => printNumber(value / replicated.value);
   const compression = findInDerivation(
     (isTextbook ? provisionedByOtherProfile : provisioned).derivation,
@@ -91,12 +95,15 @@ function storageLine(result: QuickSizeResult, language: Language): SummaryFigure
       : ifGiven;
   return {
     label: format(messages.storage),
-    text: format(messages.product, {
-      data: textWithoutRange(data),
-      replicas: printNumber(replicated.value / data.value),
-      factor: factorOf(provisioned),
-      stored: textWithoutRange(provisioned),
-    }),
+    text: format(
+      kind === 'data' ? messages.product : kind === 'sizeOnDisk' ? messages.stored : messages.converted,
+      {
+        data: kind === 'data' ? textWithoutRange(data) : dataAmount(data.value, result.dataUnit),
+        replicas: printNumber(replicated.value / data.value),
+        factor: factorOf(provisioned),
+        stored: textWithoutRange(provisioned),
+      },
+    ),
     note: template && format(template, comparison),
   };
 }

@@ -35,6 +35,8 @@ export function roleTable(result: QuickSizeResult, language: Language): Table & 
   const row = (component: Component): Cell[] => {
     const need = needs.find((one) => one.component === component);
     const cpu = uses.find((use) => use.component === component && use.resource === 'cpu');
+    if (result.unread)
+      return [componentName(component, language), need ? printNumber(need.present) : '', '?', '', '', ''];
     return [
       componentName(component, language),
       ...(need === undefined ? ['', ''] : countCells(need, language)),

@@ -24,7 +24,14 @@ import type { Figure, Need, NodeMachine, SizeResult } from '../../model/results/
 import { componentNames } from '../../model/sizing/components';
 import type { Section, Summary, Value } from '../summary';
 import { durationRemark } from './durations';
-import { detailSection, leftColumn, rightColumn, type SummaryOptions, summaryOf } from './parts';
+import {
+  commandForSameCluster,
+  detailSection,
+  leftColumn,
+  rightColumn,
+  type SummaryOptions,
+  summaryOf,
+} from './parts';
 import { budgetSection, componentName } from './size-budgets';
 import { headroomNotes } from './size-headroom';
 import { horizonMonthsOf, sizeLines } from './size-lines';
@@ -35,6 +42,7 @@ const messages = {
   horizon: tr('for the next {months} months'),
   profile: tr('profile {profile}'),
   memoryFirst: tr('Add memory, lower the caches, or move a process.'),
+  stateWorkload: tr('Give the data, the peak QPS and the growth to see how many machines are needed.'),
   role: tr('Role'),
   nodes: tr('The nodes and their limits'),
   machine: tr('Each node'),
@@ -66,11 +74,15 @@ const messages = {
   meaning: tr('Meaning'),
 };
 
+const workloadKeys = ['workload.data', 'workload.qps'];
+
 /** Returns what the cluster has and needs, with the cost if the plan has prices. */
 export function sizeSummary(result: SizeResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
   const { cluster, profile, outcome, latency } = result;
+  if (result.unread !== undefined)
+    return summaryOf({ ...result, assumptions: [] }, options, { subject: [cluster] });
   const months = horizonMonthsOf(result);
   const sentenceSection = (
     id: string,
@@ -84,7 +96,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   const saturation = result.figures.find(({ name }) => name === 'tikv.diskSaturation');
   const notes: Value[] = [
     ...limitsOf(result).map(({ sentence }) => ({ text: sentence })),
-    ...headroomNotes(result.headroom, language),
+    ...headroomNotes(result, language),
     ...(result.notes ?? []).map((text) => ({ text, status: 'warning' as const })),
     ...result.memoryUse.map(({ sentence, details }) => ({
       text: [sentence, ...details].join(punctuation(language).sentence),
@@ -94,7 +106,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ...(asksForBackups(result) ? durationRemark(result.durations, language) : []).map((text) => ({ text })),
     ...(saturation ? [{ text: saturation.title + punctuation(language).colon + saturation.text }] : []),
   ];
-  return summaryOf(result, options, {
+  const summary = summaryOf(result, options, {
     subject: [
       cluster,
       // Show the horizon only if there is growth. With a tick, the headline already names the months.
@@ -121,6 +133,19 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
       figureSection(result.figures, language),
     ],
   });
+  // Without a workload, the way to state one is shown even if another step is more urgent.
+  const hasLoad = result.needs.some(({ because }) => because !== null && because !== 'failures');
+  const missingKeys = outcome.conditions.find(({ what }) => what === 'nodes')?.rests ?? [];
+  if (hasLoad || result.now !== undefined || !workloadKeys.every((key) => missingKeys.includes(key)))
+    return summary;
+  const command = commandForSameCluster(
+    result,
+    options,
+    'size',
+    ...'--data 2TB --qps 20k --growth 30%'.split(' '),
+  );
+  const step = { title: format(messages.stateWorkload), commands: [command], keys: workloadKeys };
+  return { ...summary, next: [...summary.next, step] };
 }
 
 /**
@@ -238,10 +263,7 @@ function printAsBought(bytes: number): string {
 }
 
 /** Returns the most urgent next step. The sizing has already checked the counts and locations of new nodes. */
-function nextSteps(
-  { needs, additions, measureNext, outcome, answer }: SizeResult,
-  language: Language,
-): NextStep[] {
+function nextSteps({ needs, additions, measureNext, outcome }: SizeResult, language: Language): NextStep[] {
   const format = formatIn(language);
   const orders = needs
     .filter(({ short }) => short !== null)
@@ -257,8 +279,6 @@ function nextSteps(
         return format(messages.orMore, { ...args, all: args.count + outOfServiceCount });
       return format(domains === '' ? messages.add : messages.addAt, args);
     });
-  const lacksLoad =
-    outcome.status === 'unknown' && needs.every(({ because }) => because === null || because === 'failures');
   const replacementSentence = dueReplacement(needs.filter(({ short }) => short === null))?.sentence;
   const titles = [
     ...orders,
@@ -268,8 +288,6 @@ function nextSteps(
   if (memory?.status === 'failed' && !needs.some(({ short, because }) => short && because === 'memory'))
     return [{ title: format(messages.memoryFirst), commands: [] }];
   if (orders.length > 0) return [{ title: titles.join(punctuation(language).sentence), commands: [] }];
-  if (lacksLoad && measureNext.length === 0)
-    return [{ title: answer, commands: [], keys: ['workload.data', 'workload.qps'] }];
   return measureNext.slice(0, 1).map(({ sentence, key }) => ({ title: sentence, commands: [], keys: [key] }));
 }
 

@@ -1,11 +1,13 @@
 /** Reports the keys of a plan that are idle, meaning that they change no answer. */
 
+import { fixTo } from '../../base/findings/finding';
 import { type Template, tr } from '../../base/messages/message';
 import type { MapNode, Pair, YamlNode } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { Plan } from '../../input/formats/plan/plan';
+import { intendedLevel } from '../../input/formats/schema/intended-word';
 import { describeCluster } from '../../model/description/describe';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { requestedCompanions } from '../../model/sizing/companions';
@@ -19,12 +21,21 @@ import { idlePairs } from './idle-pairs';
 import { type IdleKey, reasons } from './idle-reasons';
 import { levelNamed } from './voters';
 
+const otherWord = tr('This cluster has no level “{level}”. Did you mean {near}?');
+
 export const idleKey: Rule = {
   code: 'plan/idle-key',
   severity: 'information',
   title: tr('A key of the plan that changes no answer'),
   check: function* (cluster, context) {
-    if (context.plan === undefined) return;
+    // A key may seem idle only because another one could not be read, and must then not be offered for removal.
+    if (context.plan === undefined || context.plan.unread.length > 0) return;
+    const { survive } = context.plan.objectives;
+    const near = intendedLevel(survive, cluster);
+    if (near !== undefined && survive?.at !== undefined) {
+      const { at, value: level } = survive;
+      yield { at, severity: 'warning', template: otherWord, args: { level, near }, fixes: [fixTo(at, near)] };
+    }
     const facts = factsOf(cluster, context.plan, context);
     const reportedPairs = new Set<Pair>();
     // The candidates are keys that would be idle if the plan had them. A key may be listed with several reasons, and
@@ -46,6 +57,7 @@ export const idleKey: Rule = {
       // An unknown level in `objectives.survive` is a warning: the answers then cover a failure that the user did not
       // ask about.
       const isUnknownSurvivalLevel = reason === reasons.survive;
+      if (isUnknownSurvivalLevel && near !== undefined) continue;
       yield {
         at: isUnknownSurvivalLevel ? (asScalar(pair.value) ?? pair.key) : pair.key,
         severity: isUnknownSurvivalLevel ? 'warning' : 'information',

@@ -1,6 +1,7 @@
 import { usableBytes } from '../../answers/size/usable';
 import { tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 import { clusterSizingOf, dataFitsToday, relatedPlannedData } from './sized';
@@ -14,15 +15,23 @@ export const lowSpace: Rule = {
     // If a dump gives the used space, the rule `state/low-space` reports each full store instead.
     const isUsageFromDump = sizing?.subject.measured.usedBytes?.isCounted === true;
     if (sizing === undefined || isUsageFromDump || dataFitsToday(sizing)) return;
-    const { description, sheet, print, maxDiskFill } = sizing;
+    const { description, sheet, subject, maxDiskFill } = sizing;
+    const unit = dataUnitOf(subject);
+    const print = (bytes: number) => printInDataUnit(bytes, unit);
     const data = sheet.value('data');
     const maxData = usableBytes(description, sheet, maxDiskFill);
     if (data === undefined || maxData === undefined) return;
     yield {
       at: sectionKey(cluster, 'tikv'),
-      template: tr(
-        'The planned {data} do not fit: these stores hold {fits} of data ({low}–{high} by how well they compress) before PD counts them as {share} full and places nothing more. Add stores or disks.',
-      ),
+      // A size on disk is compressed already, so its limit has no range.
+      template:
+        unit.kind === 'sizeOnDisk'
+          ? tr(
+              'The {data} on TiKV do not fit: these stores hold {fits} before PD counts them as {share} full and places nothing more. Add stores or disks.',
+            )
+          : tr(
+              'The planned {data} do not fit: these stores hold {fits} of data ({low}–{high} by how well they compress) before PD counts them as {share} full and places nothing more. Add stores or disks.',
+            ),
       args: {
         data: print(data.mid),
         fits: print(maxData.mid),

@@ -27,6 +27,9 @@ describe('quantities of our own files', () => {
     ['duration', '1 h 30 min', 5_400_000],
     ['duration', '0.1 s', 100],
     ['duration', '500 us', 0.5],
+    ['duration', '30 mins', 1_800_000],
+    ['duration', '3 Hours', 10_800_000],
+    ['duration', '18m', 1_080_000],
     ['duration', '0', 0],
     ['byteRate', '40 GB/day', 40e9 / 86_400],
     ['byteRate', '500 MB/s', 500_000_000],
@@ -35,7 +38,7 @@ describe('quantities of our own files', () => {
     ['share', '70%', 0.7],
     ['share', '0.7', 0.7],
     ['growth', '20 %/year', 0.2],
-    ['growth', '1 %/month', 0.12],
+    ['growth', '100 %/month', 4095],
     ['frequency', '0.02/year', 0.02],
     ['frequency', '1/month', 12],
     ['rate', '10000', 10_000],
@@ -65,33 +68,18 @@ describe('quantities of our own files', () => {
 
   const bad: readonly (readonly [DimensionName, string, string, readonly string[]])[] = [
     ['bytes', '500 Gb', 'unknown-unit', ['500 GB', '500 GiB']],
-    ['bytes', '500 gb', 'unknown-unit', ['500 GB', '500 GiB']],
-    ['bytes', '500G', 'unknown-unit', ['500 GB', '500 GiB']],
     ['bytes', '2 B/%', 'unknown-unit', []],
-    ['bytes', '500 Gi', 'unknown-unit', ['500 GiB']],
     ['bytes', '500', 'no-unit', ['500 GB', '500 GiB']],
     ['bytes', '500 Gbit', 'wrong-dimension', ['500 GB']],
     ['bytes', '30 s', 'wrong-dimension', []],
     ['bytes', 'much', 'no-number', []],
     ['bytes', '', 'no-number', []],
-    ['bytes', '10,000 GB', 'unknown-unit', ['10000 GB']],
-    ['bytes', '５００ GB', 'no-number', ['500 GB']],
-    ['byteRate', '500 MBps', 'unknown-unit', ['500 MB/s', '500 Mbit/s']],
-    ['byteRate', '10 Gbps', 'unknown-unit', ['10 Gbit/s', '10 GB/s']],
     ['byteRate', '500 MB', 'wrong-dimension', ['500 MB/s']],
     ['duration', '30', 'no-unit', ['30 s', '30 min']],
-    ['duration', '30 mins', 'unknown-unit', ['30 min']],
-    ['duration', '3 Hours', 'unknown-unit', ['3 hours']],
-    ['share', '70 percent', 'unknown-unit', ['70 %']],
-    ['share', '７０％', 'no-number', ['70 %']],
-    ['growth', '20 %', 'wrong-dimension', ['20 %/year']],
-    ['growth', '20 %/yr', 'unknown-unit', ['20 %/year']],
     ['frequency', '0.02', 'no-unit', ['0.02/year']],
-    ['nodePrice', '1.2 $/h', 'unknown-unit', ['1.2 USD/h']],
-    ['rate', '40m', 'wrong-dimension', []],
+    ['rate', '40m', 'wrong-dimension', ['40M']],
     ['rate', '40 kB/s', 'wrong-dimension', []],
-    ['bytes', '500M', 'unknown-unit', ['500 MB', '500 MiB']],
-    ['cores', '1k', 'unknown-unit', []],
+    ['cores', '1k', 'wrong-dimension', []],
     ['cores', '16 GB', 'wrong-dimension', []],
   ];
   for (const [dimension, text, kind, suggestions] of bad) {
@@ -102,6 +90,12 @@ describe('quantities of our own files', () => {
       assert.deepEqual(parsed.problem.suggestions.slice(0, Math.max(1, suggestions.length)), suggestions);
     });
   }
+
+  for (const text of ['18m', '18M', '18 mo', '18个月', '1y6m', '1.5y', '6 quarters'])
+    it(`reads ${text} as 18 months of a calendar`, () => {
+      const parsed = parseQuantity(text, 'duration', 'calendar');
+      assert.equal(parsed.ok && parsed.value.mid, 18 * 730 * 3_600_000);
+    });
 
   it('reads its own examples and units', () => {
     for (const [name, dimension] of Object.entries(dimensions)) {

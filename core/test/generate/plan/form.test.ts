@@ -48,7 +48,7 @@ describe('the form for sizing', () => {
     ],
     [
       '',
-      { 'workload.qps': '40,000', 'workload.growth': '5G/day' },
+      { 'workload.qps': '40,000', 'workload.growth': '5G/day', dataKind: 'data' },
       'workload:\n  qps: 40000\n  growth: 5 GB/day\n',
     ],
     ['', { 'objectives.survive': 'zone' }, 'objectives:\n  survive: zone\n'],
@@ -87,7 +87,7 @@ describe('the form for sizing', () => {
 
   const refused: [plan: string, answers: Answers, problem: RegExp][] = [
     ['', { 'workload.data': '3 TX' }, /“3 TX” is not an amount/],
-    ['workload: { data: 1 TB }', { 'workload.data': '500', dataKind: 'sizeOnDisk' }, /not an amount/],
+    ['workload: { data: 1 TB }', { 'workload.data': '500', dataKind: 'sizeOnDisk' }, /no unit/],
     ['', { 'workload.qps': '5k\nobjectives: { survive: host }' }, /./],
     ['', { [machine]: '16 64' }, /such as 16c 64G/],
     ['', { [disk]: '0T' }, /0 TB/],
@@ -95,7 +95,7 @@ describe('the form for sizing', () => {
     ['', { [tiflash]: '1T' }, /whole cluster first/],
     ['workload: { data: 1 TB }', { [tiflash]: '2T' }, /at most 1 TB/],
     ['', { 'workload.analytics.0.perHour': '600' }, /both/],
-    ['', { prices: 'own', 'prices.node': '900' }, /currency/],
+    ['', { prices: 'own', 'prices.node': '900' }, /900 USD/],
     ['prices: { pd: 1 USD/h }', { 'prices.node': '900 EUR' }, /one currency/],
   ];
   for (const [plan, answers, problem] of refused)

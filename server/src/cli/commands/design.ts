@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { limits, message, render, toEnd, tr } from '#core/base';
-import { designing, platforms, sizeFlags } from '#core/generate';
+import { designing, platforms } from '#core/generate';
 import { builtInCatalogues, environments } from '#core/input';
 import type { DesignResult } from '#core/model';
 import { designNames, designSummary } from '#core/present';
@@ -17,6 +17,7 @@ import { cliMessages } from '../messages';
 import { AnswerPrinter } from '../output/print-answer';
 import { Progress } from '../progress';
 import { horizonFlag, readHorizonFlag } from '../time-flag';
+import { readWorkloadFlags, workloadFlags } from '../workload-flags';
 
 const messages = {
   onePlan: tr('`design` reads one plan file, not {paths}. Give today’s topology with --from.'),
@@ -30,42 +31,7 @@ const recommendedName = 'least-regret';
 
 /** The flags that state the requirements for the design. */
 const wishFlags: readonly Flag[] = [
-  {
-    name: 'data',
-    type: 'text',
-    placeholder: 'SIZE',
-    about: tr('how much data it will hold, one copy with indexes (workload.data)'),
-  },
-  {
-    name: 'innodb-size',
-    type: 'text',
-    placeholder: 'SIZE',
-    about: tr('in place of --data: data and indexes in MySQL (workload.innodbSize)'),
-  },
-  {
-    name: 'export-size',
-    type: 'text',
-    placeholder: 'SIZE',
-    about: tr('in place of --data: an uncompressed export (workload.exportSize)'),
-  },
-  {
-    name: 'size-on-disk',
-    type: 'text',
-    placeholder: 'SIZE',
-    about: tr('in place of --data: TiKV’s total, with 3 replicas (workload.sizeOnDisk)'),
-  },
-  {
-    name: 'qps',
-    type: 'text',
-    placeholder: 'N',
-    about: tr('the peak QPS, such as 40k (workload.qps)'),
-  },
-  {
-    name: 'survive',
-    type: 'text',
-    placeholder: 'LEVEL',
-    about: tr('the loss that it must survive: host, rack, zone or region (default: host)'),
-  },
+  ...workloadFlags,
   {
     name: 'environment',
     type: 'text',
@@ -172,9 +138,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const steps = designing(planInput.files[0], {
     language,
     flags: {
-      ...Object.fromEntries(sizeFlags.map((flag) => [flag, flags.text(flag)])),
-      qps: flags.text('qps'),
-      survive: flags.text('survive'),
+      ...readWorkloadFlags(flags),
       catalogue: flags.text('catalogue'),
       environment: flags.text('environment'),
     },

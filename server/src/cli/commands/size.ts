@@ -13,6 +13,7 @@ import { derivationText } from '../output/derivation-text';
 import { printAnswer } from '../output/print-answer';
 import { printWarnings } from '../output/warnings';
 import { horizonFlag, readHorizonFlag } from '../time-flag';
+import { readWorkloadFlags, workloadFlags } from '../workload-flags';
 
 const messages = {
   noFigure: tr('no figure "{name}"{near}'),
@@ -30,6 +31,10 @@ export const size: Command = {
       about: tr('with topology.plan.yaml next to it'),
     },
     {
+      line: 'regionwise size topology.yaml --data 2TB --qps 20k --growth 30%',
+      about: tr('without a plan'),
+    },
+    {
       line: 'regionwise size topology.yaml --horizon 3y',
       about: tr('for three years of growth'),
     },
@@ -44,6 +49,7 @@ export const size: Command = {
   ],
   flags: [
     formatFlag('text', 'json', 'markdown'),
+    ...workloadFlags,
     horizonFlag,
     {
       name: 'explain',
@@ -77,6 +83,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     ...versionOption,
     horizon,
     cluster: flags.text('cluster'),
+    flags: readWorkloadFlags(flags),
   };
   // A figure is a named number of the sizing result, such as `storage.provisioned`.
   const figureName = flags.text('explain');

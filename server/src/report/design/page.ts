@@ -34,6 +34,7 @@ const messages = {
   answers: tr('Your answers'),
   searching: tr('Searching for designs…'),
   searchingMore: tr('Searching for other designs…'),
+  emptyField: tr('Fill in “{label}” to see the designs.'),
   invalidField: tr('Correct “{label}” to see the designs.'),
 };
 
@@ -108,7 +109,9 @@ export function liveDesignPage(
   const invalidField = fields.find(({ problem }) => problem !== undefined);
   const isSearchFinished = designed !== undefined && designed.files.length === designed.result.designs.length;
   const status = invalidField
-    ? format(messages.invalidField, { label: invalidField.title })
+    ? format(invalidField.suggested === '' ? messages.emptyField : messages.invalidField, {
+        label: invalidField.title,
+      })
     : isSearchFinished
       ? designed.result.outcome.headline
       : format(designed ? messages.searchingMore : messages.searching);

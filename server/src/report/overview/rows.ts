@@ -5,9 +5,9 @@ import {
   formatIn,
   joinList,
   type Language,
-  printBytes,
   printNumber,
   punctuation,
+  render,
   type Template,
   tr,
   trAs,
@@ -16,6 +16,7 @@ import {
 import {
   type ClusterReport,
   componentNames,
+  dataAmount,
   type Headline,
   isWorse,
   type SizeResult,
@@ -101,7 +102,10 @@ export function answerRows(cluster: ClusterReport, outcomes: TabHeadlines, view:
   const repeatsSurvivalFailure =
     hasFaultyFiles && survive.outcome.status === 'failed' && size && !isHeadlineAboutNodeCount(size.outcome);
   const lacksWorkload =
-    size && isEnough(size.needs) === undefined && (capacity.status === 'unknown' || repeatsSurvivalFailure);
+    size &&
+    !size.unread &&
+    isEnough(size.needs) === undefined &&
+    (capacity.status === 'unknown' || repeatsSurvivalFailure);
   // Returns a row without an answer, with a button that asks the user for the missing values.
   const questionRow = (label: Template, text: Template, button: Template, keys?: readonly string[]) =>
     html`<div class="answer-row">${cells(translate(label, language), text, language)}${actionButton({ kind: 'ask', ...(keys && { keys }) }, translate(button, language), view)}</div>`;
@@ -150,18 +154,21 @@ function worstOf<Answer extends Headline>(first: Answer, others: readonly Answer
  */
 function headroomHeadline(
   cluster: ClusterReport,
-  { outcome, additions, headroom: { data, qps } }: SizeResult,
+  { outcome, additions, dataUnit, headroom: { data, qps } }: SizeResult,
   language: Language,
 ): Headline {
   const format = formatIn(language);
-  const amountsText = (bytes?: number | null, queries?: number | null) =>
+  const amountsText = (bytes?: number | null, queries?: number | null, digits?: number) =>
     joinList(
-      [...(bytes ? [printBytes(bytes)] : []), ...(queries ? [`${printNumber(queries)} QPS`] : [])],
+      [
+        ...(bytes ? [render(dataAmount(bytes, dataUnit, digits), language)] : []),
+        ...(queries ? [`${printNumber(queries)} QPS`] : []),
+      ],
       language,
     );
   const rounded = (value = 0) => Number(value.toPrecision(2));
   const [maxText, todayText] = [
-    amountsText(rounded(data?.most.mid), rounded(qps?.most.mid)),
+    amountsText(data?.most.mid, rounded(qps?.most.mid), 2),
     amountsText(data?.today, qps?.today),
   ];
   // Each maximum is set by one limiting component. The maxima cannot explain why any other component needs more nodes.

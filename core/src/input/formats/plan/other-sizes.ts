@@ -11,6 +11,10 @@ import type { Interval } from '../../../base/units/quantity';
 export const otherSizeKeys = ['innodbSize', 'exportSize', 'sizeOnDisk'] as const;
 export type OtherSizeKey = (typeof otherSizeKeys)[number];
 
+/** The keys of `workload` that give the amount of data. Each is one kind of size. */
+export const sizeKinds = ['data', ...otherSizeKeys] as const;
+export type SizeKind = (typeof sizeKinds)[number];
+
 /** The space amplification of RocksDB's leveled compaction with dynamic levels (RocksDB wiki). */
 const spaceAmplification = 1.11;
 
@@ -64,6 +68,11 @@ export const otherSizes: Readonly<Record<OtherSizeKey, SizeConversion>> = {
     ),
   },
 };
+
+/** Returns the middle estimate of the logical bytes for each byte of a kind of size. */
+export function dataPerByteOf(kind: SizeKind): number {
+  return kind === 'data' ? 1 : otherSizes[kind].factor.mid;
+}
 
 /** Returns the bytes that one replica takes on disk, given the logical size that was estimated from `sizeOnDisk`. */
 export function replicaOnDisk({ low, mid, high }: Interval): Interval {

@@ -54,6 +54,17 @@ export interface Plan {
   readonly profile?: Sourced<Profile>;
   /** The sizing formulas that the plan overrides. */
   readonly formulas: readonly PlannedFormula[];
+  readonly unread: readonly UnreadValue[];
+}
+
+/** A value that the plan states, but that is invalid or has two meanings. */
+export interface UnreadValue {
+  /** The path of its key, such as `workload.data`. A misspelt key is named by the key that was probably meant. */
+  readonly key: string;
+  /** The line, counted from 1. */
+  readonly line: number;
+  /** True if the value is used with one of its two meanings. */
+  readonly isAmbiguous: boolean;
 }
 
 export interface Workload {
@@ -112,6 +123,8 @@ export interface Statements {
 export interface Table {
   readonly place: Place;
   readonly name?: Sourced<string>;
+  /** The size of one copy with its indexes, before compression. It outranks the product of `rows` and `row`. */
+  readonly size?: Planned<'bytes'>;
   readonly rows?: Planned<'count'>;
   /** The mean size of a row. */
   readonly row?: Planned<'bytes'>;
@@ -133,8 +146,8 @@ type ObservedMemory = { readonly [Role in MemoryRole as `${Role}Memory`]?: Plann
 
 export interface Observed extends ObservedMemory {
   readonly regions?: Planned<'count'>;
-  /** The mean used bytes of one TiKV store. */
-  readonly storeUsed?: Planned<'bytes'>;
+  /** The mean use of one TiKV store, in bytes or as a share of its disk. */
+  readonly storeUsed?: Planned<'bytes'> | Planned<'share'>;
   /** The logical bytes per second that the application writes. */
   readonly ingest?: Planned<'byteRate'>;
   /** The queries per second while the CPU use was measured. */

@@ -42,6 +42,7 @@ import type {
 } from './plan';
 import { type AnalyticQuery, memoryRoles } from './plan';
 import { planCodes, TypedMapReader } from './reader';
+import { unreadValues } from './unread';
 
 export interface PlanFile {
   readonly plan: Plan;
@@ -54,6 +55,11 @@ export function readPlan(parsed: ParsedFile): PlanFile {
   const place = firstDocumentPlace(parsed);
   const reader = new TypedMapReader(root, planTree);
   const formulas = readFormulas(reader.nested('formulas').map);
+  const valueFindings = validate(parsed.documents[0]?.root, planTree, planCodes, 'plan');
+  const formulaFindings = checkFormulas(formulas);
+  const unread = unreadValues(parsed, [...valueFindings, ...formulaFindings]);
+  // A bill without one of its prices would be too low, so one unread price leaves the whole cost unknown.
+  const lacksPrice = unread.some(({ key, isAmbiguous }) => key.startsWith('prices.') && !isAmbiguous);
   const plan = present<Plan>({
     path: parsed.path,
     place,
@@ -78,18 +84,19 @@ export function readPlan(parsed: ParsedFile): PlanFile {
       asSequence(find(root, 'sharing')?.value)?.items.flatMap((item) => asScalar(item)?.text ?? []) ?? [],
     network: readNetwork(reader.nested('network')),
     failures: readFailures(reader.nested('failures')),
-    prices: readPrices(reader.nested('prices')),
+    prices: lacksPrice ? { nodes: new Map() } : readPrices(reader.nested('prices')),
     computeNodes: reader.nested('schedule').items('computeNodes', readScheduledNodes),
     profile: reader.word('profile', profiles),
     formulas,
+    unread,
   });
   const findings = [
-    ...validate(parsed.documents[0]?.root, planTree, planCodes, 'plan'),
+    ...valueFindings,
     ...checkStatements(plan, planCodes),
     ...checkAnalytics(plan, planCodes),
     ...checkCatalogue(root, planCodes),
     ...checkContradictions(plan, planCodes),
-    ...checkFormulas(formulas),
+    ...formulaFindings,
   ];
   return { plan, findings };
 }
@@ -162,6 +169,7 @@ function readTable(reader: TypedMapReader, place: MapNode): Table {
   return present<Table>({
     place,
     name: reader.text('name'),
+    size: reader.quantity('size', 'bytes'),
     rows: reader.quantity('rows', 'count'),
     row: reader.quantity('row', 'bytes'),
     primary: reader.text('primary'),
@@ -175,7 +183,7 @@ function readTable(reader: TypedMapReader, place: MapNode): Table {
 function readObserved(reader: TypedMapReader): Plan['observed'] {
   return present<Plan['observed']>({
     regions: reader.quantity('regions', 'count'),
-    storeUsed: reader.quantity('storeUsed', 'bytes'),
+    storeUsed: reader.quantity('storeUsed', 'bytes') ?? reader.quantity('storeUsed', 'share'),
     ingest: reader.quantity('ingest', 'byteRate'),
     qps: reader.quantity('qps', 'rate'),
     tidbCpu: reader.quantity('tidbCpu', 'share'),
@@ -333,8 +341,8 @@ function checkCatalogue(root: MapNode | undefined, codes: Codes): Finding[] {
   });
 }
 
-/** Returns the first error that the reader finds in the text of a plan. */
+/** Returns the first error in the text of a plan. An ambiguous figure counts too, so that a form asks what is meant. */
 export function firstPlanError(text: string): Message | undefined {
   const { findings } = readPlan(parseFile('topology.plan.yaml', text));
-  return findings.find(({ severity }) => severity === 'error')?.message;
+  return findings.find(({ severity, code }) => severity === 'error' || code === planCodes.ambiguous)?.message;
 }

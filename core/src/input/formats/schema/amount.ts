@@ -7,6 +7,7 @@ import { remembered } from '../../../base/collections/remembered';
 import type { Finding } from '../../../base/findings/finding';
 import { fixTo } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
+import { type Message, message } from '../../../base/messages/message';
 import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { entries, find, resolve, scalarAt } from '../../../base/text/tree/walk';
 import { type DimensionName, dimensions } from '../../../base/units/dimension';
@@ -82,22 +83,32 @@ function splitNumberError(node: ScalarNode, type: QuantityType, codes: Codes): F
   return { ...finding, fixes: spellings.map((spelling) => fixTo(at, spelling)) };
 }
 
+/** Says why a text is no quantity of a dimension, and what it may mean. */
+export function problemMessage(
+  { kind, text, unit, suggestions }: QuantityProblem,
+  dimension: DimensionName,
+): Message {
+  const near = suggestions.map((suggestion) => `“${suggestion}”`).join(', ');
+  return message(messages[kind][near === '' ? 'plain' : 'near'], {
+    text,
+    unit,
+    example: dimensions[dimension].example,
+    near,
+  });
+}
+
 function problemFinding(
   node: ScalarNode,
   problem: QuantityProblem,
   type: QuantityType,
   codes: Codes,
 ): Finding {
-  const args = {
-    text: problem.text,
-    unit: problem.unit,
-    example: dimensions[type.dimension].example,
-    near: problem.suggestions.map((text) => `“${text}”`).join(', '),
-  };
   const code = problem.kind === 'wrong-dimension' ? codes.dimension : codes.quantity;
-  const template = messages[problem.kind][problem.suggestions.length > 0 ? 'near' : 'plain'];
-  const finding = schemaError(code, node, template, args);
-  return { ...finding, fixes: problem.suggestions.map((text) => fixTo(node, text)) };
+  const { template, args } = problemMessage(problem, type.dimension);
+  return {
+    ...schemaError(code, node, template, args),
+    fixes: problem.suggestions.map((text) => fixTo(node, text)),
+  };
 }
 
 /** The parsed limits of each type. They are of the type's first dimension. */

@@ -1,7 +1,9 @@
 /** Finds the key, flag or value that a user meant by another usual word, such as `memory` for `ram`. */
 
 import { nearest } from '../../../base/findings/nearest';
-import { rankOf } from '../../cluster/level-names';
+import type { Cluster } from '../../cluster/cluster';
+import { fullLevelName, rankOf } from '../../cluster/level-names';
+import type { SurviveLevel } from '../../cluster/survive-objective';
 
 /**
  * Groups of words that mean the same, in lower case and without separators. A word may be in several groups: `storage`
@@ -43,4 +45,18 @@ export function intendedWord(word: string, candidates: readonly string[]): strin
     candidates.find((candidate) => rank !== undefined && rankOf(candidate) === rank) ??
     nearest(word, candidates)
   );
+}
+
+/** Returns the level of a cluster that `objectives.survive` probably means, if the cluster has none of that name. */
+export function intendedLevel(
+  survive: SurviveLevel | undefined,
+  { replication, instances }: Cluster,
+): string | undefined {
+  if (survive?.unit !== 'domain') return undefined;
+  const levels = replication.locationLabels.value;
+  const name = fullLevelName(survive.value, levels).toLowerCase();
+  const isNamed = (key: string) => key.toLowerCase() === name;
+  const exists =
+    levels.some(isNamed) || instances.some(({ labels }) => labels.some(({ key }) => isNamed(key)));
+  return exists ? undefined : intendedWord(name, [...levels, 'host', 'none']);
 }

@@ -10,6 +10,9 @@ import { sumIntervals, times } from '../intervals';
  */
 export const indexEntryBytes: Interval = { low: 28, mid: 45, high: 80 };
 
+/** The size of a row if no table gives one. */
+export const typicalRowBytes: Interval = { low: 200, mid: 1000, high: 4000 };
+
 /** The properties of a table's key that decide where its rows are stored. */
 export interface TableKey {
   readonly primary?: { readonly value: string };
@@ -41,6 +44,25 @@ export function indexedRowBytes(table: Table): Interval | undefined {
  * give it.
  */
 export function tableBytes(table: Table): Interval | undefined {
+  if (table.size !== undefined) return table.size.value;
   const row = indexedRowBytes(table);
   return table.rows === undefined || row === undefined ? undefined : times(table.rows.value, row);
+}
+
+/**
+ * Returns the table with the `rows` and `row` that give its `size`. A table with neither keeps an unknown size of a
+ * row, and its rows are counted as typical ones.
+ */
+export function withRowsOfSize(table: Table): Table {
+  const { size, rows, row } = table;
+  if (size === undefined) return table;
+  const indexBytes = indexCount(table) * indexEntryBytes.mid;
+  const bytesPerRow = rows?.value.mid ? size.value.mid / rows.value.mid : 0;
+  if (bytesPerRow > indexBytes)
+    return {
+      ...table,
+      row: { ...size, value: { dimension: 'bytes', ...exactly(bytesPerRow - indexBytes) } },
+    };
+  const count = times(size.value, exactly(1 / ((row?.value.mid || typicalRowBytes.mid) + indexBytes)));
+  return { ...table, rows: { ...size, value: { dimension: 'count', ...count } } };
 }

@@ -8,7 +8,7 @@ import type { Table } from '../../../input/formats/plan/plan';
 import { assumptionTexts, sources } from '../assumptions';
 import { givenValue, type Inputs } from '../given';
 import { sumIntervals, times } from '../intervals';
-import { indexedRowBytes, isClustered, tableBytes } from './bytes';
+import { indexedRowBytes, isClustered, tableBytes, typicalRowBytes } from './bytes';
 import { hotTables } from './hot-table';
 import type { SizedTable } from './regions';
 
@@ -62,7 +62,7 @@ function meanOverRows(
     return bytes === undefined ? [] : [{ rows: table.rows?.value.mid ?? 1, bytes }];
   });
   const totalRows = sum(sized.map(({ rows }) => rows));
-  if (totalRows <= 0) return givenValue({ low: 200, mid: 1000, high: 4000 }, sources.assumption);
+  if (totalRows <= 0) return givenValue(typicalRowBytes, sources.assumption);
   return givenValue(
     sumIntervals(sized.map(({ rows, bytes }) => times(bytes, exactly(rows / totalRows)))),
     sources.plan,

@@ -2,7 +2,7 @@
 
 import { sum } from '../../../base/collections/sum';
 import type { Table } from '../../../input/formats/plan/plan';
-import { indexCount, indexEntryBytes, tableBytes } from './bytes';
+import { indexCount, indexEntryBytes, tableBytes, typicalRowBytes, withRowsOfSize } from './bytes';
 
 export interface RegionLimits {
   readonly regionBytes: number;
@@ -53,7 +53,7 @@ export function sizedTables(
   const rangeCountOf = (table: Table) => (table.partitions?.value ?? 1) * (1 + indexCount(table));
   const unsizedRanges = sum(tables.filter((_, index) => sizes[index] === undefined).map(rangeCountOf));
   const bytesPerUnsizedRange = Math.max(0, totalBytes - knownBytes) / Math.max(1, unsizedRanges);
-  return tables.map((table, index) => {
+  return tables.map(withRowsOfSize).map((table, index) => {
     const part = (
       entriesPerRow: number,
       entryBytes: number | undefined,
@@ -62,7 +62,9 @@ export function sizedTables(
       const ranges = entriesPerRow * (table.partitions?.value ?? 1);
       const keys = table.rows === undefined ? undefined : entriesPerRow * table.rows.value.mid * scale;
       const bytes =
-        sizes[index] === undefined ? bytesPerUnsizedRange * ranges : (keys ?? 0) * (entryBytes ?? 0);
+        sizes[index] === undefined
+          ? bytesPerUnsizedRange * ranges
+          : (keys ?? 0) * (entryBytes ?? typicalRowBytes.mid);
       return { bytes, entryBytes, keys, regions: regionsOf(ranges, bytes, keys ?? 0, partLimits) };
     };
     // TiFlash has a placement rule for the rows of each partition. PD does not merge across the boundary of a rule,

@@ -1,0 +1,105 @@
+/** Makes each condition unknown that depends on a value which the plan states, but which could not be read. */
+
+import { type Message, message, tr, verbatim } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
+import type { Plan, UnreadValue } from '../../input/formats/plan/plan';
+import { type AnswerOutcome, type Condition, headlineOf } from '../../model/results/outcome';
+
+const messages = {
+  unread: {
+    ...tr('Cannot tell: {key} on line {line} of the plan cannot be read'),
+    short: tr('Cannot read line {line} of the plan'),
+  },
+  unreadLine: {
+    ...tr('Cannot tell: line {line} of the plan cannot be read'),
+    short: tr('Cannot read line {line} of the plan'),
+  },
+  ambiguous: {
+    ...tr('Cannot tell: the figure on line {line} of the plan has two meanings'),
+    short: tr('Line {line} of the plan is ambiguous'),
+  },
+};
+
+/** These conditions also cover quorums. If they fail together with a quorum, they fail whatever the figures are. */
+const combined = ['require', 'expect', 'objectives.survive'];
+const service = ['quorums', 'pd', 'tidb', 'tiproxy', 'tiflash'];
+const counts = ['nodes', 'machines', 'lasts', 'states', 'memory', 'least-machines'];
+const limits = ['hot-region', 'disk-speed', 'tidb-cpu', 'network', 'pd-load', 'objectives.p99'];
+const load = [...counts, ...limits, ...combined, 'load', 'writes', 'room'];
+const capacity = [...load, 'disks', 'repair', 'operations', 'objectives.restore', 'objectives.headroom'];
+
+/**
+ * The conditions that depend on each key. The first matching row counts. A row with a third entry applies only to an
+ * answer that has one of those conditions: growth does not matter to an answer about today.
+ */
+const dependents: readonly (readonly [
+  key: RegExp,
+  conditions: readonly string[],
+  onlyWith?: readonly string[],
+])[] = [
+  [/^workload\.(?:growth|qpsGrowth)\b/, capacity, ['nodes', 'writes']],
+  [/^(?:hardware|hosts|observed)\..*memory$|^workload\.(?:hotData|tableCount)\b|^proxy/i, counts],
+  [/^(?:hardware|hosts|observed|workload)\..*(?:cpu|qps|connections)$/i, load],
+  [/^hosts\..*\.labels\b|^sites\b|^objectives(?:\.survive)?$/, [...capacity, ...service]],
+  [/^(?:workload|observed|hardware|hosts|formulas|profile|schedule)\b/, capacity],
+  [/^network\.bandwidth\b|^objectives\.headroom\b/, capacity],
+  [/^network\b/, ['objectives.p99', 'objectives.rto']],
+  [/^objectives\.restore\b/, ['nodes']],
+  // An unread objective has no condition yet. It gets one in the answers that would have judged it.
+  [/^objectives\.p99\b/, [], ['nodes']],
+  [/^objectives\.rpo\b/, [], ['nodes', 'requests']],
+  [/^objectives\.rto\b/, [], ['requests']],
+];
+
+const rowOf = ({ key }: UnreadValue) => dependents.find(([pattern]) => pattern.test(key));
+
+/** Returns the wordings of the headline for an unread value, longest first. */
+export function unreadHeadlines({ key, line, isAmbiguous }: UnreadValue): [Message, ...Message[]] {
+  const args = { key, line };
+  return isAmbiguous
+    ? [message(messages.ambiguous, args)]
+    : [message(messages.unread, args), message(messages.unreadLine, args)];
+}
+
+/** Returns the first unread value on which the numbers of nodes depend. */
+export function unreadForCounts(plan: Plan | undefined): UnreadValue | undefined {
+  return plan?.unread.find((value) => rowOf(value)?.[1].includes('nodes'));
+}
+
+/**
+ * Returns the verdict with `unknown` for each condition that depends on an unread value. The headline names the line
+ * of that value, unless another condition fails.
+ */
+export function withUnread(
+  outcome: Unrendered<AnswerOutcome>,
+  plan: Plan | undefined,
+): Unrendered<AnswerOutcome> {
+  // The values are applied from the last to the first, so that the first one gives the headline.
+  return (plan?.unread ?? []).reduceRight(withUnreadValue, outcome);
+}
+
+function withUnreadValue(outcome: Unrendered<AnswerOutcome>, value: UnreadValue): Unrendered<AnswerOutcome> {
+  const [, names, onlyWith] = rowOf(value) ?? [];
+  const has = (name: string) => outcome.conditions.some(({ what }) => what === name);
+  if (names === undefined || !(onlyWith ?? names).some(has)) return outcome;
+  const headlines = unreadHeadlines(value);
+  const unknown = { status: 'unknown', rests: [value.key], reason: headlines[0] } as const;
+  const failsService = outcome.conditions.some(
+    ({ what, status }) => status === 'failed' && service.includes(what),
+  );
+  const depends = ({ what, status }: Unrendered<Condition>) =>
+    names.includes(what) &&
+    !(status === 'failed' && failsService && [...combined, ...service].includes(what));
+  const conditions = [
+    ...outcome.conditions.map((condition) => (depends(condition) ? { ...condition, ...unknown } : condition)),
+    ...(names.length === 0 && !has(value.key) ? [{ what: value.key, ...unknown }] : []),
+  ];
+  const failure = conditions.find(({ status }) => status === 'failed');
+  if (failure === undefined) return { ...headlineOf('unknown', ...headlines), conditions };
+  // The old headline may be that of a condition which is now unknown.
+  const mayBeOutdated = outcome.conditions.some(
+    (condition) => condition.status === 'failed' && depends(condition),
+  );
+  const reason = message(verbatim('{reason}'), { reason: failure.reason ?? outcome.headline });
+  return { ...(mayBeOutdated ? headlineOf('failed', reason) : outcome), conditions };
+}

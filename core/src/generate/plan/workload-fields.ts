@@ -1,0 +1,200 @@
+/**
+ * Defines the fields that the sizing form and the design form share: the data, the QPS, their growth, and the failure
+ * to survive. A field's `suggested` is the plan's present value, and `entries` turns an answer into keys of the plan.
+ */
+
+import { filled, message, tr } from '../../base/messages/message';
+import { numberPattern } from '../../base/units/exact';
+import { parseQuantity } from '../../base/units/parse-quantity';
+import { dataPerByteOf, type SizeKind, sizeKinds } from '../../input/formats/plan/other-sizes';
+import type { Plan } from '../../input/formats/plan/plan';
+import { choice } from '../new/question';
+import { type FieldDefinition, removals, textField, writtenAt } from './field';
+import { type Answers, acceptTyped, acceptWithEntries, acceptWithKey } from './question';
+import { dataQuestion, qpsQuestion } from './workload';
+
+const messages = {
+  data: tr('Data'),
+  kind: tr('Kind of size'),
+  sizeOnDisk: tr('used on TiKV'),
+  innodbSize: tr('in MySQL'),
+  raw: tr('raw, one copy'),
+  exportSize: tr('as an export'),
+  qps: tr('Peak QPS'),
+  growth: tr('Data growth'),
+  qpsGrowth: tr('QPS growth'),
+  year: tr('a year'),
+  survive: tr('Must survive'),
+  none: tr('nothing'),
+  host: tr('a machine'),
+  zone: tr('a zone'),
+  region: tr('a region'),
+};
+
+/** What each figure is, and where to find it. The panel names are from TiDB's `grafana-*-dashboard` pages. */
+const hints = {
+  sizeOnDisk: tr('Grafana: TiKV-Details › Cluster › Store size, the sum of all stores.'),
+  innodbSize: tr('Data and indexes of all tables in MySQL.'),
+  data: tr('Data and indexes before compression, as TiDB’s statistics have them.'),
+  exportSize: tr('The size of an export as uncompressed SQL or CSV.'),
+  qps: tr('Grafana: TiDB › Query Summary › QPS, at the busiest hour.'),
+  growth: tr('Such as 30 % a year, 3 %/month, or 5 GB/day ({kind}).'),
+  qpsGrowth: tr('If this is empty, only the data grows.'),
+};
+
+const tablesSql =
+  "SELECT CONCAT(CEIL(SUM(data_length + index_length) / 1e9), ' GB') FROM information_schema.tables WHERE table_type = 'BASE TABLE';";
+
+const sizeSql: Readonly<Record<string, string>> = {
+  sizeOnDisk:
+    "SELECT CONCAT(CEIL(SUM(value) / 1e9), ' GB') FROM metrics_schema.tikv_store_size WHERE type = 'used' AND time = NOW();",
+  innodbSize: tablesSql,
+  data: tablesSql,
+};
+
+const kindName = (kind: SizeKind) => messages[kind === 'data' ? 'raw' : kind];
+
+/** The kind of size that the plan states or the form starts with, and the kind that the user has chosen. */
+interface Kinds {
+  readonly initial: SizeKind;
+  readonly chosen: SizeKind;
+}
+
+/** Returns the fields for the data, the QPS and their growth. The first of `offeredKinds` is the default. */
+export function workloadFields(
+  plan: Plan | undefined,
+  answers: Answers,
+  offeredKinds: readonly [SizeKind, ...SizeKind[]],
+): FieldDefinition[] {
+  const statedKind = sizeKinds.find((kind) => writtenAt(plan, `workload.${kind}`) !== '');
+  const initial = statedKind ?? offeredKinds[0];
+  const choices = [...new Set([...offeredKinds, initial])];
+  const kinds = { initial, chosen: choices.find((kind) => kind === answers.dataKind) ?? initial };
+  return [
+    ...dataFields(plan, answers, kinds, choices),
+    textField(qpsQuestion, {
+      title: messages.qps,
+      suggested: writtenAt(plan, qpsQuestion.id),
+      example: '40k',
+      hint: hints.qps,
+    }),
+    dataGrowthField(plan, answers, kinds),
+    {
+      ...growthField('qpsGrowth', writtenAt(plan, 'workload.qpsGrowth'), answers),
+      example: '0 %',
+      hint: hints.qpsGrowth,
+    },
+  ];
+}
+
+/**
+ * Returns the fields for the amount of data and for its kind, such as "in MySQL". They are written together, because
+ * the kind is the plan key under which the amount is written.
+ */
+function dataFields(
+  plan: Plan | undefined,
+  answers: Answers,
+  { initial, chosen }: Kinds,
+  choices: readonly SizeKind[],
+): FieldDefinition[] {
+  const statedSize = writtenAt(plan, `workload.${initial}`);
+  const entries = () => {
+    const typed = (answers[dataQuestion.id] ?? statedSize).trim();
+    const otherKindRemovals = removals(
+      ...sizeKinds.flatMap((kind) => (typed && kind === chosen ? [] : `workload.${kind}`)),
+    );
+    if (typed === '') return acceptWithEntries(...otherKindRemovals);
+    // A range cannot be typed, but the plan's own range is kept.
+    const isStatedRange = typed === statedSize && typed.startsWith('{');
+    const sizeEntries = isStatedRange ? acceptWithKey(dataQuestion.id, typed) : dataQuestion.entries(typed);
+    if (!sizeEntries.ok) return sizeEntries;
+    return acceptWithEntries(
+      ...sizeEntries.result.map(({ yaml }) => ({ path: ['workload', chosen], yaml, insteadOf: initial })),
+      ...otherKindRemovals,
+    );
+  };
+  return [
+    {
+      id: dataQuestion.id,
+      title: messages.data,
+      choices: [],
+      suggested: statedSize,
+      example: '2 TB',
+      entries,
+    },
+    {
+      id: 'dataKind',
+      title: messages.kind,
+      kind: 'buttons',
+      choices: choices.map((kind) => choice(kind, kindName(kind))),
+      suggested: initial,
+      isJoined: true,
+      sql: sizeSql[chosen],
+      hint: hints[chosen],
+      entries,
+    },
+  ];
+}
+
+function growthField(key: 'growth' | 'qpsGrowth', stated: string, answers: Answers): FieldDefinition {
+  const id = `workload.${key}`;
+  const suggested = stated.replace(/(?<=%)\s*\/\s*year$/, '');
+  return {
+    id,
+    title: messages[key],
+    choices: [],
+    suggested,
+    // "a year" follows the field, unless the value has its own period, as in `5 GB/day`.
+    ...(!/\p{L}/u.test(answers[id] ?? suggested) && { after: messages.year }),
+    entries: (answer) => (answer === '' ? acceptWithEntries(...removals(id)) : acceptTyped(id, answer, ' %')),
+  };
+}
+
+/**
+ * Returns the field for the growth of the data. An amount such as `20 GB/day` is of the same kind of size as the data.
+ * A plan always stores it as logical bytes, so it is converted in both directions.
+ */
+function dataGrowthField(
+  plan: Plan | undefined,
+  answers: Answers,
+  { initial, chosen }: Kinds,
+): FieldDefinition {
+  const stated = writtenAt(plan, 'workload.growth');
+  // The plan gets more digits than the field shows, so that a typed amount comes back as it was typed.
+  const shownAmount = scaledAmount(stated, 1 / dataPerByteOf(initial), 4);
+  const field = growthField('growth', shownAmount ?? stated, answers);
+  return {
+    ...field,
+    example: '30 %',
+    hint: filled(hints.growth, { kind: message(kindName(chosen)) }),
+    isDerived: shownAmount !== undefined && chosen !== initial,
+    entries: (answer) => field.entries(scaledAmount(answer, dataPerByteOf(chosen), 5) ?? answer),
+  };
+}
+
+/** Multiplies an amount such as `20 GB/day`, and keeps its unit. Returns undefined for a share or any other text. */
+function scaledAmount(text: string, factor: number, digits: number): string | undefined {
+  const figure = parseQuantity(text, 'byteRate', 'calendar');
+  if (!figure.ok) return undefined;
+  const scale = (number: string) =>
+    `${Number((Number(number.replaceAll('_', '')) * factor).toPrecision(digits))}`;
+  return factor === 1 ? text : figure.spelling.replace(numberPattern, scale);
+}
+
+/** Returns the field for the failure to survive. It offers `levels`, and the level that the plan states. */
+export function surviveField(plan: Plan | undefined, levels: readonly string[]): FieldDefinition {
+  const id = 'objectives.survive';
+  const suggested = writtenAt(plan, id);
+  const translatedLevels = ['none', 'host', 'zone', 'region'] as const;
+  return {
+    id,
+    title: messages.survive,
+    kind: 'buttons',
+    choices: [...new Set([...levels, suggested])].flatMap((level) => {
+      const messageKey = translatedLevels.find((one) => one === level);
+      return level === '' ? [] : choice(level, messageKey && messages[messageKey]);
+    }),
+    suggested,
+    entries: (answer) => acceptTyped(id, answer),
+  };
+}

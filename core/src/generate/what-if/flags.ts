@@ -1,0 +1,55 @@
+/** Writes the workload flags of `size` into a draft, which is an editable copy of a cluster's files. */
+
+import { unreadHeadlines } from '../../answers/conditions/unread';
+import { tr } from '../../base/messages/message';
+import { type Result, refused } from '../../base/result';
+import { intendedLevel } from '../../input/formats/schema/intended-word';
+import { removals } from '../plan/field';
+import { flagEntries, type PlanFlags, planOfEntries } from '../plan/flags';
+import type { ControlEdits } from './control-definition';
+import type { Draft } from './draft';
+import { withControlEdits } from './rewrite';
+import { withoutDumps } from './without-dumps';
+import { dataControl, qpsControl } from './workload';
+
+const messages = {
+  level: tr('--survive: this cluster has no level “{level}”. Did you mean {near}?'),
+};
+
+/**
+ * Returns the draft with the values of the flags in its plan. Measurements are scaled along, as in *What if*, because
+ * they would otherwise outrank the flags. The draft's notes say so.
+ */
+export function withFlags(original: Draft, flags: PlanFlags): Result<Draft> {
+  const entries = flagEntries(flags);
+  if (!entries.ok) return entries;
+  const { workload, objectives } = planOfEntries(entries.result).plan;
+  const near = intendedLevel(objectives.survive, original.cluster);
+  if (near !== undefined) return refused(messages.level, { level: flags.survive ?? '', near });
+  const draft = (workload.data && withoutDumps(original)) || original;
+  const sideEffects: ControlEdits[] = [];
+  for (const [figure, controlOf] of [
+    [workload.data, dataControl],
+    [workload.qps, qpsControl],
+  ] as const) {
+    if (figure === undefined) continue;
+    const { refusal, write } = controlOf(draft);
+    if (refusal !== undefined) return { ok: false, problem: refusal };
+    const written = write(figure.value.mid);
+    if (!written.ok) return written;
+    sideEffects.push(written.result);
+  }
+  const result = withControlEdits(draft, {
+    edits: sideEffects.flatMap(({ edits = [] }) => edits),
+    notes: sideEffects.flatMap(({ notes = [] }) => notes),
+    entries: [
+      ...sideEffects.flatMap((effect) => effect.entries ?? []).filter(({ path }) => path[0] === 'observed'),
+      ...entries.result,
+      ...(workload.dataFrom === 'sizeOnDisk' ? removals('observed.storeUsed') : []),
+    ],
+  });
+  // The edits move the lines of the plan, so a value that is still unread is reported with its line in the user's file.
+  const stillUnread = result.ok ? result.result.plan?.unread : undefined;
+  const unread = original.plan?.unread.find(({ key }) => stillUnread?.some((value) => value.key === key));
+  return unread === undefined ? result : { ok: false, problem: unreadHeadlines(unread)[0] };
+}

@@ -1,0 +1,24 @@
+/** Turns a text that the user typed in a flag, a form or a question into the value of a plan's key. */
+
+import { parseAs } from '../schema/amount';
+import { childOf, type KeyNode } from '../schema/key-spec';
+import { quantityText } from './edit';
+import type { PlanEntry } from './entries';
+import { planTree } from './keys';
+
+/**
+ * Returns the entry that writes `typed` at `path`. A figure gets its standard spelling, such as `3 TB` for `3T`. One
+ * that is invalid or ambiguous stays as typed, so that the plan's reader reports it. `impliedUnit` is the unit that a
+ * form names beside its field. It completes a figure that is invalid without it.
+ */
+export function typedEntry(path: PlanEntry['path'], typed: string, impliedUnit = ''): PlanEntry {
+  const type = path.reduce<KeyNode | undefined>(
+    (node, key) => childOf(node, typeof key === 'number' ? '[]' : key),
+    planTree,
+  )?.spec?.type;
+  for (const text of [typed.trim(), typed.trim() + impliedUnit]) {
+    const figure = type?.kind === 'quantity' ? parseAs(text, type) : undefined;
+    if (figure?.ok) return { path, yaml: quantityText(figure.readings ? text : figure.spelling) };
+  }
+  return { path, yaml: quantityText(typed.trim()) };
+}

@@ -1,0 +1,40 @@
+/** Prints amounts of data as the user stated them: in the same kind of size, and in the same units. */
+
+import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { byteUnitOf, printBytes } from '../../base/units/print';
+import { dataPerByteOf, type SizeKind } from '../../input/formats/plan/other-sizes';
+import type { DataUnit } from '../results/size-result';
+import { sources } from './assumptions';
+import { familiesOf } from './families';
+import type { Subject } from './subject';
+
+const amounts: Readonly<Record<SizeKind, Template>> = {
+  data: tr('{bytes} of data'),
+  sizeOnDisk: tr('{bytes} on TiKV'),
+  innodbSize: tr('{bytes} in MySQL'),
+  exportSize: tr('{bytes} as an export'),
+};
+
+/** Returns the kind and the units of the size that the plan states. Data that PD has counted is logical. */
+export function dataUnitOf({ cluster, plan, measured, workload }: Subject): DataUnit {
+  const family = familiesOf(cluster, plan).data;
+  const data = workload.given.get('data');
+  const kind = measured.dataBytes === undefined ? plan?.workload.dataFrom : undefined;
+  if (kind !== undefined) return { kind, factor: 1 / dataPerByteOf(kind), family };
+  // The plan gives only `observed.storeUsed`, and the data is estimated from the measurements.
+  if (data?.source === sources.measured && data.value.mid > 0 && measured.usedBytes !== undefined)
+    return { kind: 'sizeOnDisk', factor: measured.usedBytes.value.mid / data.value.mid, family };
+  return { kind: 'data', factor: 1, family };
+}
+
+/** Prints logical bytes in the user's unit, such as `130 TB`, with at most `digits` significant digits. */
+export function printInDataUnit(dataBytes: number, { factor, family }: DataUnit, digits?: number): string {
+  const bytes = dataBytes * factor;
+  const { size } = byteUnitOf(bytes, family);
+  return printBytes(size * Number((bytes / size).toPrecision(digits ?? 12)), family);
+}
+
+/** Prints logical bytes in the user's unit, and names the kind of size: `130 TB on TiKV`. */
+export function dataAmount(dataBytes: number, unit: DataUnit, digits?: number): Message {
+  return message(amounts[unit.kind], { bytes: printInDataUnit(dataBytes, unit, digits) });
+}
