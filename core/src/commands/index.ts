@@ -8,7 +8,7 @@ export { orderFix } from './order-fix';
 export { judgingParts, objectiveVerdict, overallVerdict, sizeVerdict, type VerdictParts } from './overall';
 export { report, reporting } from './report';
 export { simulatingOn } from './simulate';
-export { sizeDescribed, sizeWithChips } from './size';
+export { sizeDescribed } from './size';
 export { type CapacityHeadline, filesHeadline } from './what-if/headline';
 export { priceTag } from './what-if/price-tag';
 export type { Prospects } from './what-if/prospects';

@@ -10,6 +10,7 @@ import { toCheckResult } from '../check/check';
 import { withErrors } from '../check/errors-first';
 import { runnableScenario } from '../check/scenarios';
 import { chipsOf } from '../generate/plan/chips';
+import { draftOf } from '../generate/what-if/draft';
 import type { Cluster } from '../input/cluster/cluster';
 import { clusterId } from '../input/cluster/cluster-id';
 import { filesOf } from '../input/cluster/described-in';
@@ -25,7 +26,7 @@ import { unanswerable } from '../workspace/unanswerable';
 import { unreadFiles } from '../workspace/unread-files';
 import { orderFix } from './order-fix';
 import { capacityVerdict, objectiveVerdict, overallVerdict } from './overall';
-import { sizeDescribed } from './size';
+import { sizeDescribed, withRemedies } from './size';
 
 export interface ReportOptions {
   readonly title: string;
@@ -37,12 +38,22 @@ export interface ReportOptions {
   readonly about?: string;
 }
 
-/** Returns the data of a report: the findings of the files, and the answers for each of their clusters. */
+/** Returns the data of a saved report: the findings of the files, and the answers and remedies for each cluster. */
 export function report(analysis: Analysis, options: ReportOptions): ReportData {
-  return toEnd(reporting(analysis, options));
+  const data = toEnd(reporting(analysis, options));
+  const { language, today } = analysis;
+  const clusters = data.clusters.map((section) => {
+    const cluster = analysis.clusters.find(
+      (one) => clusterId(one) === section.id && filesOf(one).includes(section.path),
+    );
+    const size =
+      cluster && section.size && withRemedies(section.size, draftOf(analysis, cluster), { language, today });
+    return size ? { ...section, size } : section;
+  });
+  return { ...data, clusters };
 }
 
-/** Runs `report` as a generator that yields every few milliseconds. */
+/** Runs `report` as a generator that yields every few milliseconds. An editor asks for the slow remedies later. */
 export function* reporting(
   analysis: Analysis,
   { about, ...options }: ReportOptions,

@@ -14,7 +14,7 @@ export { type DumpKind, dumpKindByContent, jsonStart } from './formats/pd/kind';
 export { isBrokenPlan, withPlanKey } from './formats/plan/edit';
 export { builtInCatalogues, environments } from './formats/plan/keys/catalogue';
 export type { Plan } from './formats/plan/plan';
-export { type JudgedObjective, judgedObjectives } from './formats/plan/plan';
+export { currencyOf, type JudgedObjective, judgedObjectives } from './formats/plan/plan';
 export { scenarioTopologyCodes } from './formats/scenario/codes';
 export { scenarioTree } from './formats/scenario/keys';
 export type { Scenario } from './formats/scenario/scenario';

@@ -38,6 +38,7 @@ export {
   type OutcomeStatus,
   statusMarks,
 } from './results/outcome';
+export { type Purchase, type Remedy, type RemedyKind, remedyKinds } from './results/remedy';
 export type {
   Chip,
   ClusterReport,

@@ -16,6 +16,7 @@ export {
   rightColumn,
   type SummaryOptions,
 } from './summaries/parts';
+export { arePriced, remedyCost } from './summaries/remedies';
 export { simulateSummary } from './summaries/simulate';
 export { repairBlock } from './summaries/simulate/block-reason';
 export { eventSentence } from './summaries/simulate-sections';

@@ -15,6 +15,17 @@ export interface Summary {
   readonly subject: readonly string[];
   /** The differences of a change, as lines that begin with `+`, `-` or `~`. */
   readonly diff?: readonly Value[];
+  /** Things to do, of which the user picks one. `facts` are a few words each, such as a price. */
+  readonly choices?:
+    | {
+        readonly title: string;
+        readonly options: readonly {
+          readonly title: string;
+          readonly facts: readonly string[];
+          readonly note: string;
+        }[];
+      }
+    | undefined;
   /** Up to four key figures. They are shown below the table, if there is one. */
   readonly figures: readonly SummaryFigure[];
   readonly table?: Table;

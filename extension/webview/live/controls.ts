@@ -1,5 +1,5 @@
 /**
- * Runs inside the report's page, and handles the controls of *What if*: sliders, − and + buttons, *Reset* and *Apply*.
+ * Runs inside the report's page, and handles the controls of *What if*: sliders, − and + buttons, remedies, *Reset* and *Apply*.
  * Each cluster has one form of controls, and each control moves along a list of steps.
  */
 import { on } from '../../../server/src/protocol/page-events';
@@ -10,12 +10,18 @@ import { type ChosenSteps, choose, controlPosition, isValueInFiles } from './ste
 export class Controls {
   /** The chosen values, by the id of the cluster. */
   private readonly choicesByCluster = new Map<string, ChosenSteps>();
+  /** The kind of the chosen remedy, by the id of the cluster. A remedy and single values exclude one another. */
+  private readonly remedyByCluster = new Map<string, string | undefined>();
 
   constructor(onChange: (form: HTMLElement) => void) {
     const updateChoices = (element: HTMLElement, change: (chosen: ChosenSteps) => ChosenSteps) => {
       const form = element.closest<HTMLElement>('[data-inputs]');
       if (form === null || element.ariaDisabled === 'true') return;
       this.choicesByCluster.set(clusterOf(form), change(this.choicesOf(form)));
+      this.remedyByCluster.set(
+        clusterOf(form),
+        element.ariaPressed === 'true' ? undefined : element.dataset.remedy,
+      );
       onChange(form);
       this.show(form);
     };
@@ -33,11 +39,13 @@ export class Controls {
         return choose(control, chosen, isSet ? currentIndex + Number(button.dataset.step) : currentIndex);
       });
     });
-    on('click', '[data-reset]', (button) => updateChoices(button, () => ({})));
+    on('click', '[data-reset], [data-remedy]', (button) => updateChoices(button, () => ({})));
   }
 
   /** Returns the chosen values of a form, in the format of `regionwise/whatIf`. */
   valuesOf(form: HTMLElement): Record<string, string> {
+    const remedy = this.remedyByCluster.get(clusterOf(form));
+    if (remedy !== undefined) return { remedy };
     return Object.fromEntries(
       Object.entries(this.choicesOf(form)).map(([name, { value }]) => [name, String(value)]),
     );
@@ -54,10 +62,18 @@ export class Controls {
     const chosen = Object.fromEntries(pendingChoices);
     this.choicesByCluster.set(clusterOf(form), chosen);
     for (const element of elements) showControl(element, chosen);
+    const cards = [...form.querySelectorAll<HTMLElement>('[data-remedy]')];
+    const chosenCard = cards.find(
+      ({ dataset }) => dataset.remedy === this.remedyByCluster.get(clusterOf(form)),
+    );
+    for (const card of cards) card.ariaPressed = String(card === chosenCard);
+    // A remedy that has been applied is no longer on the page.
+    this.remedyByCluster.set(clusterOf(form), chosenCard?.dataset.remedy);
+    const isChanged = pendingChoices.length > 0 || chosenCard !== undefined;
     // The page marks an outdated result with the attribute `inert`. Such a result cannot be applied.
-    const canApply = pendingChoices.length > 0 && form.querySelector('[data-part][inert]') === null;
+    const canApply = isChanged && form.querySelector('[data-part][inert]') === null;
     const action: WhatIfAction = { kind: 'what-if', wanted: this.valuesOf(form) };
-    form.querySelector('[data-reset]')?.setAttribute('aria-disabled', String(pendingChoices.length === 0));
+    form.querySelector('[data-reset]')?.setAttribute('aria-disabled', String(!isChanged));
     const apply = form.querySelector('[data-apply]');
     apply?.setAttribute('aria-disabled', String(!canApply));
     if (canApply) apply?.setAttribute('data-act', JSON.stringify(action));

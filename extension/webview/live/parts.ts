@@ -49,7 +49,7 @@ export function showStatus(form: Element, text: string): void {
 /** Runs `change` and keeps the controls at their position on the screen, because the pointer may be on one of them. */
 export function keepControlsInPlace(form: Element, change: () => void): void {
   const controls = form.querySelector('[data-part=controls]');
-  const elementAbove = controls?.previousElementSibling;
+  const elementAbove = controls && form.querySelector('header');
   const rectBefore = controls?.matches(':hover, :focus-within')
     ? controls.getBoundingClientRect()
     : undefined;

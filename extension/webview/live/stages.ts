@@ -2,17 +2,17 @@
  * Computes the results of *What if* in three stages, from quick to slow:
  * - `bars`: how full each resource is;
  * - `verdict`: the verdict;
- * - `undefined` (no stage name): the whole page, including the safe node counts.
+ * - `undefined` (no stage name): the whole page, including the remedies.
  */
 
 import type { WhatIfAnswer, WhatIfStage } from '../../../server/src/protocol/what-if';
 import type { InputsMessage, PageUpdate } from '../messages';
 
 /**
- * The debounce delays of the slow stages. The server cannot interrupt such a stage promptly, so none should start
+ * The debounce delay of the slow stages. The server cannot interrupt such a stage promptly, so none should start
  * while a slider is dragged.
  */
-const debounceMs = { verdict: 120, safeCounts: 400 };
+const debounceMs = 120;
 
 type RequestStage = (
   message: InputsMessage,
@@ -67,10 +67,9 @@ export class StagedRequests {
       if (this.waitingMessage !== undefined) void this.answer(this.waitingMessage, true);
       return !signal.aborted && 'html' in answer;
     };
-    // Without changed values, skip the early stages, because the page already has the bars for the values in the
-    // files.
-    if (Object.keys(message.inputs).length === 0) await runStage(undefined, isDrag ? debounceMs.verdict : 0);
-    else if ((await runStage('bars')) && (await runStage('verdict', isDrag ? debounceMs.verdict : 0)))
-      await runStage(undefined, debounceMs.safeCounts);
+    // Without changed values, the page already has the bars. With them, it keeps the remedies of the files.
+    const triesValues = Object.keys(message.inputs).some((name) => name !== 'remedy');
+    if (triesValues && !(await runStage('bars'))) return;
+    if ((await runStage('verdict', isDrag ? debounceMs : 0)) && !triesValues) await runStage(undefined);
   }
 }

@@ -90,6 +90,7 @@ export const progressTexts = {
 /** The name of each background job. It fills `{what}` in `outOfMemory` and `workLost`. */
 export const jobTexts = {
   whatIf: tr('the what-if'),
+  remedies: tr('the remedies'),
   tree: tr('the cluster view'),
   verdict: tr('the verdict'),
   survival: tr('what the cluster survives'),
@@ -101,7 +102,7 @@ export const jobTexts = {
   change: tr('the change plan'),
   design: tr('the search for designs'),
   costs: tr('the costs of the objectives'),
-  safeCounts: tr('the safe counts of nodes'),
+  raisedOrders: tr('the counts of nodes that are likely to last'),
   difference: tr('the comparison with the deployed version'),
 };
 

@@ -7,7 +7,10 @@ import type { ChangeParams } from './requests';
 /** Tries other values on copies of a cluster's files, and writes no files. The answer is null if it is cancelled. */
 export const whatIfRequest = 'regionwise/whatIf';
 
-/** Numbers or decimal strings, by control name. An omitted control keeps its value from the files. */
+/**
+ * Numbers or decimal strings, by control name. An omitted control keeps its value from the files. Instead of values,
+ * `remedy` alone may name the kind of a remedy.
+ */
 export type WantedValues = Readonly<Record<string, number | string>>;
 
 export interface WhatIfParams {
@@ -26,8 +29,8 @@ export interface WhatIfParams {
 }
 
 /**
- * Selects a partial answer. `bars` has only the budget bars. `verdict` has everything except one slow part: the node
- * counts that are enough in most futures.
+ * Selects a partial answer. `bars` has only the budget bars. `verdict` has everything except one slow part: the
+ * remedies.
  */
 export type WhatIfStage = 'bars' | 'verdict';
 

@@ -1,131 +1,205 @@
 /**
- * This module formats the answer of the `size` command as a purchase request in Markdown, for the overview and
- * `size --format markdown`.
+ * This module formats the answer of the `size` command as a purchase request in Markdown, for a reader who does not
+ * know TiDB. The report and `size --format markdown` share it.
  */
 
-import { isEnough, monthName, priceAfterOrder } from '#core/answers';
-import { formatIn, type Language, printNumber, punctuation, tr } from '#core/base';
-import { rankChips } from '#core/generate';
-import { type Chip, formatOutcome, type SizeResult } from '#core/model';
+import { dateAfter, lacksCapacity, monthName, orderReasons } from '#core/answers';
 import {
+  formatIn,
+  type Language,
+  printNumber,
+  punctuation,
+  render,
+  type Template,
+  tr,
+  trAs,
+} from '#core/base';
+import { formatOutcome, type Purchase, type Remedy, type RemedyKind, type SizeResult } from '#core/model';
+import {
+  arePriced,
   componentName,
   inlineMarkdown,
   leftColumn,
   printNodeHardware,
+  remedyCost,
   rightColumn,
   tableMarkdown,
 } from '#core/present';
 import { sentencesOf } from './sentences';
 
+export const copyRequestLabel = tr('Copy the purchase request');
+
 const messages = {
   title: tr('Purchase request: {cluster}'),
-  when: tr('By when'),
+  dueNow: tr('{title} now'),
+  dueLater: tr('{title} by {when}'),
+  priced: tr('{order}: {reason}'),
+  item: trAs('line of a bill', 'Item'),
+  count: trAs('of items', 'Count'),
+  when: tr('Needed by'),
   now: tr('Now'),
-  nodes: tr('What to buy'),
-  each: tr('Each node'),
   cost: tr('{currency} a month'),
+  machines: tr('The machines of the cluster'),
   price: tr('The cluster costs {cost} {currency} a month.'),
   rises: tr('The bill rises from {cost} to {after} {currency} a month.'),
   noPrices: tr('The cost is unknown, because the plan lacks prices.'),
-  assumptions: tr('The assumptions that matter most'),
-  range: tr('{name} needs {low} to {high} nodes, and a measurement would narrow that'),
+  why: trAs('heading', 'Why'),
+  lasts: tr('This is enough {until}.'),
+  untried: tr('These nodes alone were not shown to end every shortage.'),
+  alternatives: tr('Alternatives'),
+  alternative: tr('{title} ({facts}).'),
+  doubts: tr('What could change this'),
 };
 
-const maxAssumptions = 3;
+/** Returns the remedy of a kind. By default it is the first, but giving up an objective is never chosen for the user. */
+export function chosenRemedy({ remedies }: SizeResult, kind: RemedyKind | undefined): Remedy | undefined {
+  return remedies.find((remedy) => (kind === undefined ? remedy.kind !== 'objective' : remedy.kind === kind));
+}
 
-/**
- * Returns the purchase request: what to buy, by when and for how much. It ends with the most important assumptions from
- * `chips`.
- */
-export function purchaseRequest(size: SizeResult, chips: readonly Chip[], language: Language): string {
+/** Returns the request for one remedy: what to buy, by when, for how much and why. Without a shortage it lists the machines. */
+export function purchaseRequest(size: SizeResult, language: Language, kind?: RemedyKind): string {
   const format = formatIn(language);
-  const { cluster, outcome, answer, notes = [], costPerMonth, currency = 'USD' } = size;
+  const { cluster, outcome, remedies, currency = 'USD' } = size;
+  const remedy = chosenRemedy(size, kind);
   const head = [
     `# ${inlineMarkdown(format(messages.title, { cluster }))}`,
-    `**${inlineMarkdown(formatOutcome(outcome))}**`,
+    `**${inlineMarkdown(remedy ? leadOf(remedy, size, language) : formatOutcome(outcome))}**`,
   ];
   if (size.unread !== undefined) return `${head.join('\n\n')}\n`;
-  const costAfterOrder = priceAfterOrder(size);
-  // The cost is also unknown if nodes must be added and their price is missing.
-  const priceText =
-    costPerMonth === null || (costAfterOrder === undefined && size.additions.length > 0)
-      ? format(messages.noPrices)
-      : format(costAfterOrder === undefined ? messages.price : messages.rises, {
-          cost: printNumber(costPerMonth),
-          currency,
-          after: printNumber(costAfterOrder ?? 0),
-        });
+  const prose = (...sentences: readonly (string | undefined)[]) =>
+    inlineMarkdown(sentences.filter(Boolean).join(punctuation(language).sentence));
+  const section = (title: Template, ...blocks: readonly string[]) =>
+    blocks.some(Boolean) ? [`## ${format(title)}`, ...blocks] : [];
+  const alternatives = remedies
+    .filter((other) => other !== remedy)
+    .map((other) => {
+      const facts = [...(arePriced(remedies) ? [remedyCost(other, currency, language)] : []), other.until];
+      const args = { title: other.title, facts: facts.filter(Boolean).join(punctuation(language).comma) };
+      return `- ${prose(format(messages.alternative, args), other.drawback)}`;
+    });
+  const reasons = remedy
+    ? [
+        ...shortageSentences(size, language),
+        remedy.until && format(messages.lasts, { until: remedy.until }),
+        remedy.drawback,
+      ]
+    : [
+        size.answer === outcome.headline ? undefined : size.answer,
+        size.additions.length > 0 ? format(messages.untried) : undefined,
+      ];
   // The first sentence of a note states a fact. The others advise the DBA, and are of no use to a buyer.
-  const facts = notes.map((note) => (sentencesOf(note)[0] ?? note).trimEnd());
-  // `isEnough` returns undefined if the load is unknown. Nothing was sized then, so there are no assumptions.
-  const assumptions = isEnough(size.needs) === undefined ? [] : assumptionLines(size, chips, language);
+  const doubts = [...size.measureNext.slice(0, 1).map(({ sentence }) => sentence), ...(size.notes ?? [])].map(
+    (text) => (sentencesOf(text)[0] ?? text).trimEnd(),
+  );
+  const unknown = remedy && outcome.conditions.find(({ status }) => status === 'unknown')?.reason;
   const paragraphs = [
     ...head,
-    ...(size.additions.length === 0 ? [] : [orderTable(size, language)]),
-    ...[...(answer === outcome.headline ? [] : [answer]), ...facts, priceText].map(inlineMarkdown),
-    ...(assumptions.length === 0 ? [] : [`## ${format(messages.assumptions)}`, assumptions.join('\n')]),
+    purchaseTable(remedy?.purchases ?? orderedNodes(size, language), currency, language),
+    ...section(messages.why, prose(size.workload, ...reasons)),
+    ...section(messages.alternatives, alternatives.join('\n')),
+    ...(lacksCapacity(outcome) || size.additions.length > 0
+      ? []
+      : section(messages.machines, purchaseTable(presentNodes(size, language), currency, language))),
+    ...section(
+      messages.doubts,
+      prose(unknown && unknown + punctuation(language).stop, ...doubts, outcome.assumes),
+    ),
+    prose(priceSentence(size, remedy, language), size.priceSource),
   ];
-  return `${paragraphs.join('\n\n')}\n`;
+  return `${paragraphs.filter(Boolean).join('\n\n')}\n`;
 }
 
-/** Returns a row for each addition of nodes: what to buy, the hardware of each node, the date and the cost. */
-function orderTable(size: SizeResult, language: Language): string {
-  const format = formatIn(language);
-  const isPriced = priceAfterOrder(size) !== undefined;
-  const rows = size.additions.map((addition) => {
-    const { component, month, more: addedCount, costPerMonth } = addition;
-    const nodeHardware = size.needs.find((need) => need.component === component)?.each;
-    const { template, args } = monthName(addition);
-    return [
-      `${addedCount} ${componentName(component, language)}`,
-      nodeHardware ? printNodeHardware(nodeHardware, language) : '',
-      month === 0 ? format(messages.now) : format(template, args),
-      ...(isPriced ? [printNumber(costPerMonth ?? 0)] : []),
-    ];
-  });
-  const columns = [messages.nodes, messages.each, messages.when].map((head) => leftColumn(format(head)));
-  return tableMarkdown(
-    {
-      columns: [
-        ...columns,
-        ...(isPriced ? [rightColumn(format(messages.cost, { currency: size.currency ?? 'USD' }))] : []),
-      ],
-      rows,
-    },
-    language,
-  );
-}
-
-/**
- * Returns the assumptions as a numbered list. First come the missing facts that leave the verdict unknown. Then come
- * those in `measureNext`: measuring them would narrow the range of node counts most.
- */
-function assumptionLines(
-  { outcome, measureNext }: SizeResult,
-  chips: readonly Chip[],
+/** Returns the first line of a request, such as `Add 3 TiKV by May 2027: +2,590 USD a month`. */
+function leadOf(
+  remedy: Remedy,
+  { additions: [first], currency = 'USD' }: SizeResult,
   language: Language,
-): string[] {
-  const keys = [...new Set(measureNext.map(({ key }) => key))];
-  // A key of the plan that has no chip is shown by its name.
-  const substituteChips = keys
-    .filter((key) => !chips.some(({ settles }) => settles.includes(key)))
-    .map((key) => ({ key, label: `\`${key}\``, question: '', settles: [key], topics: [] }));
-  const { needed, others } = rankChips(
-    [...chips, ...substituteChips],
-    outcome.conditions.filter(({ status }) => status === 'unknown'),
-    ['capacity'],
-    keys,
+): string {
+  const format = formatIn(language);
+  const { title } = remedy;
+  const order = first?.month
+    ? format(messages.dueLater, { title, when: monthName(first) })
+    : format(messages.dueNow, { title });
+  return arePriced([remedy])
+    ? format(messages.priced, { order, reason: remedyCost(remedy, currency, language) })
+    : order;
+}
+
+/** Says what runs short and from when, if nothing is done. */
+function shortageSentences({ needs, additions: [first], outcome }: SizeResult, language: Language): string[] {
+  if (first === undefined) return [outcome.headline + punctuation(language).stop];
+  const today = dateAfter(first.date ?? undefined, -first.month) ?? undefined;
+  return needs.flatMap((need) =>
+    need.short ? orderReasons(need, today).map((reason) => render(reason, language)) : [],
   );
-  return [...needed, ...others].slice(0, maxAssumptions).map(({ label, settles }, index) => {
-    const measurement = measureNext.find(({ key }) => settles.includes(key));
-    // `measurement.before` is the range of the node count as long as the fact is not measured.
-    const effect =
-      measurement &&
-      formatIn(language)(messages.range, {
-        name: componentName(measurement.component, language),
-        low: measurement.before.low,
-        high: measurement.before.high,
-      });
-    return `${index + 1}. ${inlineMarkdown(effect === undefined ? label : label + punctuation(language).colon + effect)}`;
-  });
+}
+
+function priceSentence(size: SizeResult, remedy: Remedy | undefined, language: Language): string | undefined {
+  const format = formatIn(language);
+  const { costPerMonth, currency = 'USD' } = size;
+  if (costPerMonth === null) return size.priceSource === undefined ? format(messages.noPrices) : undefined;
+  const added = remedy?.costPerMonth ?? 0;
+  const args = { cost: printNumber(costPerMonth), after: printNumber(costPerMonth + added), currency };
+  return format(added > 0 ? messages.rises : messages.price, args);
+}
+
+/** A line of the table. The machines that the cluster has need no date. */
+type Line = Omit<Purchase, 'month' | 'date'> & Partial<Purchase>;
+
+function nodeItem({ component, each, machineType }: SizeResult['needs'][number], language: Language): string {
+  const { colon, remark } = punctuation(language);
+  return (
+    componentName(component, language) +
+    colon +
+    printNodeHardware(each, language) +
+    (machineType ? remark(machineType) : '')
+  );
+}
+
+function orderedNodes({ additions, needs }: SizeResult, language: Language): Line[] {
+  return additions.flatMap((addition) =>
+    needs.flatMap((need) =>
+      need.component === addition.component
+        ? { ...addition, item: nodeItem(need, language), count: addition.more }
+        : [],
+    ),
+  );
+}
+
+function presentNodes({ needs, bill }: SizeResult, language: Language): Line[] {
+  return needs
+    .filter(({ present }) => present > 0)
+    .map((need) => ({
+      item: nodeItem(need, language),
+      count: need.present,
+      costPerMonth: bill.find(({ what }) => what === need.component)?.costPerMonth.mid ?? null,
+    }));
+}
+
+/** Returns the table of the lines, or an empty text without any. A column that no line fills is left out. */
+function purchaseTable(lines: readonly Line[], currency: string, language: Language): string {
+  const format = formatIn(language);
+  const rows = lines.map(({ item, count, month, date = null, costPerMonth }) => [
+    item,
+    printNumber(count),
+    month === undefined
+      ? ''
+      : month === 0
+        ? format(messages.now)
+        : render(monthName({ month, date }), language),
+    costPerMonth === null ? '' : printNumber(costPerMonth),
+  ]);
+  const columns = [
+    leftColumn(format(messages.item)),
+    rightColumn(format(messages.count)),
+    leftColumn(format(messages.when)),
+    rightColumn(format(messages.cost, { currency })),
+  ];
+  const isFilled = (_: unknown, column: number) => rows.some((row) => row[column] !== '');
+  return rows.length === 0
+    ? ''
+    : tableMarkdown(
+        { columns: columns.filter(isFilled), rows: rows.map((row) => row.filter(isFilled)) },
+        language,
+      );
 }

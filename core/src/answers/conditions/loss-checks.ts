@@ -4,6 +4,7 @@
  */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { keepsRepairRoom } from '../../input/formats/plan/plan';
 import { overfullDisks } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
 import type { Cause } from '../../model/results/breach-result';
@@ -39,6 +40,7 @@ const messages = {
     ...tr('Survives, if enough TiFlash nodes are elsewhere'),
     short: tr('TiFlash’s location is unknown'),
   },
+  replaced: tr('you replace what is lost, as the plan says, so no room is kept for its copies'),
   overfull: { ...tr('The data does not fit on the disks'), short: tr('The data does not fit') },
 };
 
@@ -177,6 +179,8 @@ function assumptionsOf(
         losses.map(({ after }) => after.service),
       );
     case 'repair':
-      return roomAssumptions(cluster);
+      return keepsRepairRoom(cluster.demand.subject.plan)
+        ? roomAssumptions(cluster)
+        : [{ sources: ['objectives.repair'], clause: message(messages.replaced) }];
   }
 }

@@ -1,6 +1,7 @@
 /** Computes the state of a cluster after one loss. `breachesOf` later decides which conditions that state breaks. */
 
 import { sum } from '../../base/collections/sum';
+import { keepsRepairRoom } from '../../input/formats/plan/plan';
 import { roomAfter } from '../../model/capacity/room-after';
 import { loadAfter, usagesWithAllNodes } from '../../model/capacity/serving-load';
 import { isBeyond } from '../../model/capacity/usage';
@@ -182,6 +183,7 @@ export function repairAfter(
     repairStop(cluster)?.setting ?? (isStoppedByIsolation ? 'isolation-level' : undefined);
   if (stoppingSetting !== undefined && lostOrLeaving.some(holdsRegions))
     return { cause: 'repair-off', component: 'tikv', setting: stoppingSetting };
+  if (!keepsRepairRoom(cluster.demand.subject.plan)) return undefined;
   const obstacles = affectedComponents.flatMap((component): RepairObstacle[] => {
     const { state, hasDataOfToday } = roomAfter(cluster, lost, component, outlook) ?? {};
     // The state says whether the copies fit on the remaining disks:

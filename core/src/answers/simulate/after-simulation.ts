@@ -5,6 +5,7 @@
 
 import type { Role } from '../../base/facts/roles';
 import type { Unrendered } from '../../base/messages/rendered';
+import { keepsRepairRoom } from '../../input/formats/plan/plan';
 import { loadAfter } from '../../model/capacity/serving-load';
 import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
@@ -84,7 +85,9 @@ function worstStateOf(ending: Ending, { unavailable, outage, load, repair }: Sim
     },
     repair: repairDisablingSetting
       ? { cause: 'repair-off', component: 'tikv', setting: repairDisablingSetting }
-      : noRoom && { cause: 'no-room', component: noRoom.tiflash ? 'tiflash' : 'tikv' },
+      : noRoom && keepsRepairRoom(cluster.demand.subject.plan)
+        ? { cause: 'no-room', component: noRoom.tiflash ? 'tiflash' : 'tikv' }
+        : undefined,
   };
 }
 

@@ -8,7 +8,7 @@ import { type Message, message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { monthMs, printShare } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
-import { judgedUsages, placedUsages } from '../../model/capacity/judge';
+import { judgedUsages } from '../../model/capacity/judge';
 import { leastNodes } from '../../model/capacity/least-nodes';
 import {
   firstReachedLimitOf,
@@ -26,10 +26,6 @@ import type { Ending } from './ending';
 const headlines = {
   enough: tr('Disks go from {from} to {to}'),
   now: { ...tr('Disks go from {from} to {to}; add {name} now'), short: tr('Add {name} now') },
-  fills: {
-    ...tr('Disks go from {from} to {to}; a repair fills one from month {month}'),
-    short: tr('Repair fills a disk from month {month}'),
-  },
   later: {
     ...tr('Disks go from {from} to {to}; add {name} by month {month}'),
     short: tr('Add {name} by month {month}'),
@@ -40,20 +36,14 @@ const headlines = {
  * Returns the first capacity limit that the growth reaches, as the `size` command's chart shows it. Undefined if the
  * data does not grow, or if the script has failures or operations.
  */
-export const growthLimit = remembered((ending: Ending) => firstLimit(ending, placedUsages));
-
-/** Returns the limit that is reached first, by the resource usages that `usagesOf` computes. */
-function firstLimit(
-  { script }: Ending,
-  usagesOf: typeof judgedUsages,
-): Unrendered<DecidingLimit> | undefined {
+export const growthLimit = remembered(({ script }: Ending): Unrendered<DecidingLimit> | undefined => {
   const { start, steps, writing } = script;
   const { demand } = start;
   // `isPlanned` means that the plan's writes and growth continue throughout the simulation.
   const isOnlyGrowth = writing?.isPlanned && steps.length === 0 && demand.subject.plan?.workload.growth;
   if (!isOnlyGrowth || hasUnknownDisks(demand)) return undefined;
   const usages: JudgedComponent['usages'] = (grownDemand, outlook) =>
-    usagesOf(placedFleetOf(start), grownDemand, outlook);
+    judgedUsages(placedFleetOf(start), grownDemand, outlook);
   // The keys of `leastNodes` are the cluster's components.
   const deciding = firstReachedLimitOf(
     [...leastNodes(demand.subject).keys()].map((component) => ({ component, usages })),
@@ -62,7 +52,7 @@ function firstLimit(
   if (deciding === undefined || deciding.usage.isAssumed) return undefined;
   const useToday = highestUseOf(deciding.judged, deciding.usage, demand, { month: 0, end: 'mid' });
   return toDecidingLimit(deciding, useToday, demand);
-}
+});
 
 /** Returns true if the limit is reached before the simulation ends. */
 export function isLimitReached(limit: Unrendered<DecidingLimit> | undefined, { horizonMs }: Ending): boolean {
@@ -81,20 +71,9 @@ export function growthHeadline(
   series: readonly SeriesPoint[],
   ending: Ending,
 ): WritesHeadline {
-  // The two limits model a repair differently. `limit` fills the disks as PD really does. `orderLimit` lets a repair
-  // use all free space, so it can be reached later. It gives the month in which to add nodes, to agree with the node
-  // counts of the `size` command.
-  const orderLimit = firstLimit(ending, judgedUsages) ?? limit;
-  const fillsBeforeOrder = isLimitReached(limit, ending) && !isLimitReached(orderLimit, ending);
-  const { component, month } = fillsBeforeOrder ? limit : orderLimit;
+  const { component, month } = limit;
   const fillText = (index: number) => printShare(series.at(index)?.fullest ?? 0);
-  const template = fillsBeforeOrder
-    ? headlines.fills
-    : month === null
-      ? headlines.enough
-      : month === 0
-        ? headlines.now
-        : headlines.later;
+  const template = month === null ? headlines.enough : month === 0 ? headlines.now : headlines.later;
   const args = { from: fillText(0), to: fillText(-1), name: componentNames[component], month: month ?? 0 };
   return { status: isLimitReached(limit, ending) ? 'warning' : 'ok', headlines: [message(template, args)] };
 }

@@ -9,7 +9,7 @@ import { nodeCount } from '../../model/capacity/fleet';
 import { leastNodes } from '../../model/capacity/least-nodes';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
 import type { Description } from '../../model/description/describe';
-import type { Component } from '../../model/results/size-result';
+import type { Component, Need } from '../../model/results/size-result';
 import { sources } from '../../model/sizing/assumptions';
 import type { Demand } from '../../model/sizing/demand';
 import { lazyInterval } from '../../model/sizing/intervals';
@@ -70,6 +70,7 @@ export function countedInputs(
   demand: Demand,
   counters: readonly Counter[],
   horizon: number,
+  orders: readonly Pick<Need, 'component' | 'count' | 'raisedFrom'>[] = [],
 ): [string, GivenValue][] {
   // Returns counters that consider only disk space if `isDisk` is true, and otherwise everything except disk space.
   const countersLimitedBy = (isDisk: boolean) =>
@@ -81,7 +82,10 @@ export function countedInputs(
     });
   const [forDisk, forLoad] = [countersLimitedBy(true), countersLimitedBy(false)];
   return counters.flatMap(({ component, range }, index) => {
-    const needed = range(horizon);
+    const raisedOrder = orders.find(
+      (order) => order.component === component && order.raisedFrom !== undefined,
+    );
+    const needed = raisedOrder?.count ?? range(horizon);
     const input = (name: string, value: Interval, ...sourceFormulas: string[]): [string, GivenValue] => [
       name,
       { value, source: sources.fewestNodes, from: sourceFormulas },

@@ -55,15 +55,6 @@ function shortfallsByFuture(cluster: Description, month: number): Shortfall[][] 
   return judgesIn(cluster, `${month}`).map(({ shortfalls }) => shortfalls());
 }
 
-/**
- * Returns true if the nodes are enough in at least the fraction `share` of the futures. Stops judging as soon as the
- * share is reached.
- */
-export function holdsAtLeast(cluster: Description, horizon: number, share: number): boolean {
-  let holdsStillNeeded = futureCount - allowedMisses(share);
-  return judgesIn(cluster, `${horizon}`).some(({ holds }) => holds() && --holdsStillNeeded <= 0);
-}
-
 /** Returns the fraction of the futures in which the nodes are enough for `horizon` months. */
 export function holdingShareOf(cluster: Description, horizon: number): number {
   return judgesIn(cluster, `${horizon}`).filter(({ holds }) => holds()).length / futureCount;

@@ -150,7 +150,7 @@ function knownUsages(cluster: Description, demand: Demand, end: End): Map<string
   );
   return new Map(
     usages.map((usage) => [
-      `${usage.component} ${usage.resource} ${usage.failure} ${usage.isDeadline}`,
+      `${usage.component} ${usage.resource} ${usage.failure} ${usage.isDeadline} ${usage.isFirstTarget}`,
       usage,
     ]),
   );

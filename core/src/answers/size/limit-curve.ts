@@ -4,7 +4,6 @@
  */
 
 import type { Unrendered } from '../../base/messages/rendered';
-import { judgedUsages, placedUsages } from '../../model/capacity/judge';
 import {
   type FirstReachedLimit,
   firstReachedLimitOf,
@@ -79,18 +78,8 @@ export function limitCurve(
   });
   const date = dateAfter(today, deciding.month);
   const limitDate = { date, name: monthName({ month: deciding.month ?? 0, date }) };
-  const isRepairLimit =
-    usage.resource === 'disk-space' && usage.failure !== undefined && deciding.month !== null;
-  // The limit may be a single disk that fills up during a repair. The repair then continues on other disks, so new
-  // nodes are needed only when all disks lack room. `judgedUsages` finds that month.
-  const orderLimit = isRepairLimit
-    ? firstReachedLimitOf(
-        candidates.map((counter) => withUsages(counter, undefined, judgedUsages)),
-        demand,
-      )
-    : deciding;
   const curve = {
-    orderMonth: orderLimit?.month ?? null,
+    orderMonth: deciding.month,
     ...toDecidingLimit(deciding, points[0]?.use.mid ?? 0, demand, limitDate),
     points,
   };
@@ -108,14 +97,10 @@ function halfYearsAfter(last: number): number[] {
 }
 
 /** Returns a counter together with a function that gives the usages for these machine counts, by default today's. */
-function withUsages(
-  counter: Counter,
-  counts = counter.search.today,
-  usagesOf = placedUsages,
-): Counter & JudgedComponent {
+function withUsages(counter: Counter, counts = counter.search.today): Counter & JudgedComponent {
   return {
     ...counter,
-    usages: (demand, outlook) => counter.search.usages(counts, demand, outlook, usagesOf),
+    usages: (demand, outlook) => counter.search.usages(counts, demand, outlook),
   };
 }
 

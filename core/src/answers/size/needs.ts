@@ -37,8 +37,8 @@ const countFormula = /^(?:tidb|tikv|tiflash)_count$|^tikv_stores_for_/;
 const orderCache = remembered((_: readonly Counter[]) => new Map<number, readonly Order[]>());
 
 /**
- * Returns what the cluster needs within `horizon` months. Each count comes from a search, unless the plan sets it by
- * a formula.
+ * Returns what the cluster needs within `horizon` months by the middle estimates. Each count comes from a search,
+ * unless the plan sets it by a formula. `lastingOrdersOf` raises these counts to those that `size` gives.
  */
 export function ordersOf(
   cluster: Description,
@@ -100,10 +100,12 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
     ? (fewest((candidateMonth) => lacksIn(search.today, candidateMonth).length > 0, 0, horizon) ?? horizon)
     : undefined;
   const add = newNodesOf(cluster, counts, component);
+  const firstLacks = firstShortMonth === undefined ? [] : lacksIn(search.today, firstShortMonth);
+  const onlyFillsDisk = firstLacks.length > 0 && firstLacks.every((lack) => 'isFirstTarget' in lack);
   // The failures under which the deciding resource is lacking, the worst first. An undefined entry means that it is
   // lacking even with all nodes up.
-  const failures = (firstShortMonth === undefined ? [] : lacksIn(search.today, firstShortMonth)).flatMap(
-    (lack) => ('resource' in lack && lack.resource === because ? [lack.failure] : []),
+  const failures = firstLacks.flatMap((lack) =>
+    'resource' in lack && lack.resource === because ? [lack.failure] : [],
   );
   const allUp = failures.includes(undefined);
   const [worstFailure] = because === 'disk-space' && !allUp ? failures : [];
@@ -119,7 +121,12 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
     short:
       firstShortMonth === undefined
         ? null
-        : { month: firstShortMonth, allUp, ...(lostLevel && { lost: lostLevel }) },
+        : {
+            month: firstShortMonth,
+            allUp,
+            ...(onlyFillsDisk && { only: 'fills-disk' }),
+            ...(lostLevel && { lost: lostLevel }),
+          },
     larger: null,
   };
 }
@@ -130,9 +137,10 @@ function lostLevelOf(cluster: Description, component: Component, failure: string
   // `keys` are the labels that identify such a domain, from coarse to fine.
   const { unit, keys } = placedFleetOf(cluster).tolerance;
   if (unit !== 'machine') return undefined;
-  const level = keys.at(-1);
-  if (level !== undefined && !isMachineLevel(level) && !failure.startsWith('machine='))
-    return levelName(level);
+  // A failure without a name is that of a domain of the objective's level.
+  const level = /([^/=]+)=[^=]*$/.exec(failure)?.[1] ?? keys.at(-1);
+  if (level === 'store' || level === 'tiflash') return undefined;
+  if (level !== undefined && !isMachineLevel(level)) return levelName(level);
   const stores = cluster.nodes.filter(({ role }) => role === roleOf(component));
   return new Set(stores.map(({ machine }) => machine)).size < stores.length ? 'machine' : undefined;
 }
@@ -223,11 +231,12 @@ function monitoringOrder(cluster: Description, demand: Demand, horizon: number):
   return [{ ...order, each, because: 'disk-space' }];
 }
 
-/** Returns a function that gives an order's middle count in any month. */
+/** Returns a function that gives an order's count in any month. */
 export function monthlyCount(order: Order, counters: readonly Counter[]): (month: number) => number {
   const counter =
     order.because === null ? undefined : counters.find(({ component }) => component === order.component);
-  return (month) => counter?.count({ month, end: 'mid' }) ?? order.count.mid;
+  const { raisedFrom = Number.POSITIVE_INFINITY } = order;
+  return (month) => (month < raisedFrom && counter ? counter.count({ month, end: 'mid' }) : order.count.mid);
 }
 
 /** Returns an order with its count for each month up to the horizon, and with its sentence. */

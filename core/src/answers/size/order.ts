@@ -37,7 +37,6 @@ const messages = {
   atLimit: tr('No machines to order. {limited} It uses {use} now.'),
   unknown: tr('Fill in data and qps in the plan to see how many machines are needed.'),
   count: tr('{mid} {name}'),
-  range: tr('{mid} {name} ({low} to {high})'),
   countOfPresent: tr('{mid} of {present} {name}'),
   needs: tr('Needs {nodes}.'),
   lacks: tr('Needs {total}, has {present}.'),
@@ -52,6 +51,9 @@ const messages = {
   failedLater: tr('After a failure, {name} would be limited by {resource} from {when}.'),
   repairNow: tr('A lost {lost} could not be repaired within the usable disk space.'),
   repairLater: tr('From {when}, a lost {lost} could not be repaired within the usable disk space.'),
+  unlikely: tr(
+    '{name} is so close to the limit of its {resource} that the cluster will more likely than not run short.',
+  ),
   faster: tr('Faster disks would also help.'),
   failures: tr('Fewer would not survive a failure.'),
   fromFormula: tr('The count comes from a formula in the plan.'),
@@ -66,7 +68,7 @@ export function isEnough(needs: readonly Order[]): boolean | undefined {
 
 /** Returns true if the data fits with all nodes up, but the copies to rebuild after a failure do not. */
 export function lacksRepairRoom({ because, short }: Order): boolean {
-  return because === 'disk-space' && short?.allUp === false;
+  return because === 'disk-space' && short?.allUp === false && short.only !== 'lasts';
 }
 
 /** Returns what is lost in the failure that decides the order: `store`, `machine`, or a level such as `zone`. */
@@ -164,12 +166,8 @@ function neededNodesText({ component, present, count: { mid } }: Order): Message
   });
 }
 
-/** Names the needed nodes with their range, such as `6 TiKV (5 to 8)`. */
-function totalText({ component, count }: Order): Message {
-  return message(count.low === count.high ? messages.count : messages.range, {
-    name: componentNames[component],
-    ...count,
-  });
+function totalText({ component, count: { mid } }: Order): Message {
+  return message(messages.count, { name: componentNames[component], mid });
 }
 
 /** Returns sentences on why and from when the nodes are too few. */
@@ -179,6 +177,8 @@ export function orderReasons(order: Order, today: string | undefined): Message[]
   if (because === 'failures' || short === null) return [message(messages.failures)];
   const { month, allUp } = short;
   const when = monthName({ month, date: dateAfter(today, month) });
+  const args = { name: componentNames[component], resource: message(resourceNames[because]), when };
+  if (short.only === 'lasts') return [message(messages.unlikely, args)];
   if (lacksRepairRoom(order))
     return [
       message(month === 0 ? messages.repairNow : messages.repairLater, { when, lost: decidingLossOf(order) }),
@@ -186,7 +186,6 @@ export function orderReasons(order: Order, today: string | undefined): Message[]
   const [nowTemplate, laterTemplate] = allUp
     ? [messages.now, messages.later]
     : [messages.failedNow, messages.failedLater];
-  const args = { name: componentNames[component], resource: message(resourceNames[because]), when };
   const isDiskSpeed = because === 'iops' || because === 'disk-bandwidth';
   return [
     message(month === 0 ? nowTemplate : laterTemplate, args),
@@ -195,7 +194,10 @@ export function orderReasons(order: Order, today: string | undefined): Message[]
 }
 
 /** Describes a machine, such as `16 cores, 64 GiB and 2 TB`. */
-function machineText({ cores, memoryBytes, diskBytes }: NodeMachine, { memory, disk }: Families): Message {
+export function machineText(
+  { cores, memoryBytes, diskBytes }: NodeMachine,
+  { memory, disk }: Families,
+): Message {
   const parts = [
     message(messages.cores, { cores: printNumber(cores) }),
     printBytes(memoryBytes, memory),

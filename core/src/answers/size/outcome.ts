@@ -10,8 +10,12 @@ import { usagesAllUp } from '../../model/capacity/judge';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
 import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
-import type { AnswerOutcome } from '../../model/results/outcome';
-import { headlineOf, shortageMark } from '../../model/results/outcome';
+import {
+  type AnswerOutcome,
+  headlineOf,
+  type OutcomeStatus,
+  shortageMark,
+} from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { SizeResult } from '../../model/results/size-result';
 import { type Assumption, type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
@@ -195,14 +199,14 @@ export function orderTrouble(
 ): Trouble | undefined {
   const shortNeeds = needs.filter((need) => need.short !== null);
   if (shortNeeds.length === 0) return undefined;
-  const month = Math.min(...shortNeeds.map((need) => need.short?.month ?? 0));
+  const isDue = shortNeeds.some(({ short }) => short !== null && shortageMark(short) === 'failed');
   const headlines = orderHeadlines(shortNeeds, steps);
   const isGuessed = shortNeeds.every(({ component, because }) =>
     guesses.some((guess) => guess.component === component && guess.resource === because),
   );
   return isGuessed
     ? trouble('unknown', ...headlines.map((headline) => message(messages.guessed, { headline })))
-    : trouble(shortageMark(month), ...headlines);
+    : trouble(isDue ? 'failed' : 'warning', ...headlines);
 }
 
 /** Returns the condition for one objective of the plan. */
@@ -237,4 +241,30 @@ export function guessesOf(cluster: Description): (Usage & Judgement)[] {
     const guess = unknownIfGuessed(cluster, usage);
     return guess === undefined ? [] : [{ ...usage, ...guess }];
   });
+}
+
+/** The conditions of `size` that more or larger nodes can cure. */
+export const capacityConditions = [
+  'nodes',
+  'machines',
+  'memory',
+  'disks',
+  'lasts',
+  'load',
+  'repair',
+  'disk-speed',
+  'tidb-cpu',
+  'network',
+  'pd-load',
+  'hot-region',
+];
+
+/** Returns true for a status that is known not to be ok. */
+export function isShortage(status: OutcomeStatus): boolean {
+  return status === 'warning' || status === 'failed';
+}
+
+/** Returns true if a condition of capacity fails or warns. */
+export function lacksCapacity({ conditions }: AnswerOutcome): boolean {
+  return conditions.some(({ what, status }) => capacityConditions.includes(what) && isShortage(status));
 }

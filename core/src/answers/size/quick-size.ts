@@ -16,12 +16,12 @@ import { fillSheet } from '../../model/sizing/sheet';
 import { unreadForCounts, withUnread } from '../conditions/unread';
 import { withOutageFirst } from '../judge/outage-first';
 import { firstAdditions } from './additions';
-import { countersOf, defaultHorizon as horizon } from './count-nodes';
+import { countersOf, defaultHorizon } from './count-nodes';
 import { figureContextOf } from './figures/figure';
 import { figureOf, figureRows } from './figures/rows';
-import { withLasting } from './lasting';
+import { lastingOrdersOf, withLasting } from './lasting';
 import { type CurveOptions, limitCurve } from './limit-curve';
-import { monthlyCount, ordersOf } from './needs';
+import { monthlyCount } from './needs';
 import { outOfReach } from './out-of-reach';
 import { judgeOrders } from './size';
 
@@ -30,19 +30,22 @@ const quickFigureNames =
   /^storage\.(?:logical|replicated|provisioned)$|^memory\.cacheShare$|^tiflash\.hotCacheShare$/;
 
 /**
- * Returns a subset of the result of `sizeCluster` for the default horizon. It leaves out what needs further searches:
+ * Returns a subset of the result of `sizeCluster`. It leaves out what needs further searches:
  * the ranges of the counts and of the figures, the counts of the other profile, and what to measure next.
  */
 export function quickSize(
   described: Description,
-  options: Omit<CurveOptions, 'horizon'> & { readonly language: Language },
+  options: Omit<CurveOptions, 'horizon'> & {
+    readonly language: Language;
+    readonly horizon?: number | undefined;
+  },
 ): Result<QuickSizeResult> {
-  const { language, today } = options;
+  const { language, today, horizon = defaultHorizon } = options;
   const { demand } = described;
   const counters = countersOf(described, demand);
   const problem = outOfReach(counters, demand, { month: horizon, end: 'mid' });
   if (problem !== undefined) return { ok: false, problem };
-  const orders = ordersOf(described, horizon);
+  const orders = lastingOrdersOf(described, horizon);
   const additions = orders
     .flatMap((order) => firstAdditions(order, monthlyCount(order, counters), horizon, today))
     .sort((a, b) => a.month - b.month);

@@ -11,7 +11,7 @@ import { sum } from '../../base/collections/sum';
 import { diskOf, type Fleet, processesOf } from '../../model/capacity/fleet';
 import {
   beyondLimits,
-  type judgedUsages,
+  judgedUsages,
   lacksNodes,
   lacksNodesForLoad,
   type NodeShortage,
@@ -92,9 +92,9 @@ export class Search {
     ].filter(this.isOwnComponent);
   }
 
-  /** Returns the usages that `usagesOf` computes for a fleet with these counts, limited to these components. */
-  usages(counts: Counts, demand: Demand, outlook: Outlook, usagesOf: typeof judgedUsages): Shortfall[] {
-    return usagesOf(this.fleetWith(counts), this.ownPartOf(demand), outlook).filter(this.isOwnComponent);
+  /** Returns the usages of a fleet with these counts, limited to these components. */
+  usages(counts: Counts, demand: Demand, outlook: Outlook): Shortfall[] {
+    return judgedUsages(this.fleetWith(counts), this.ownPartOf(demand), outlook).filter(this.isOwnComponent);
   }
 
   private readonly isOwnComponent = ({ component }: { readonly component: Component }) =>
@@ -154,44 +154,25 @@ export class Search {
     return { counts, fleet: this.fleetWith(counts), isAccepted: true };
   }
 
-  /** Returns the smallest fleet that is enough for `demand`, and that fails in at most `maxMisses` of the `futures`. */
-  safest(demand: Demand, outlook: Outlook, futures: readonly Demand[], maxMisses: number): SmallestFleet {
-    const baseline = this.smallest(demand, outlook);
-    const isShort = (counts: Counts, future: Demand) =>
-      lacksNodesForLoad(this.fleetWith(counts), future, outlook, this.components);
-    const ownFutures = futures.map((future) => this.ownPartOf(future));
-    const futuresAtRisk = ownFutures.filter((future) => isShort(baseline.counts, future));
-    if (futuresAtRisk.length <= maxMisses) return baseline;
-    // For each future, record which counts were too few and which were enough. More machines are never worse, so these
-    // records also decide all smaller or larger fleets without evaluating them.
-    const records = futuresAtRisk.map((future) => ({
-      future,
-      short: [baseline.counts],
-      enough: [] as Counts[],
-    }));
-    const isMissed = (counts: Counts, { future, short, enough }: (typeof records)[number]) => {
-      if (short.some((other) => covers(other, counts))) return true;
-      if (enough.some((other) => covers(counts, other))) return false;
-      const fallsShort = isShort(counts, future);
-      (fallsShort ? short : enough).push(counts);
-      return fallsShort;
-    };
-    const acceptsBaseline = this.acceptsIn(demand, outlook);
-    return this.smallest(demand, outlook, (counts) => {
-      let missed = 0;
-      // Reject counts that are not enough for `demand` itself. Evaluate them only if they are neither above nor below
-      // the baseline.
-      if (!covers(counts, baseline.counts) && (covers(baseline.counts, counts) || !acceptsBaseline(counts)))
-        return false;
-      return !records.some((record) => isMissed(counts, record) && ++missed > maxMisses);
-    });
+  /** Returns true if a component has too few nodes for its load in a fleet with these counts. */
+  isShort(counts: Counts, component: Component, demand: Demand, outlook: Outlook): boolean {
+    return lacksNodesForLoad(this.fleetWith(counts), this.ownPartOf(demand), outlook, [component]);
+  }
+
+  /** Returns the counts with as few machines of one component as `accepts` allows, but no fewer than in `least`. */
+  lowered(start: Counts, component: Component, least: Counts, accepts: Accepts, guess: number): Counts {
+    const componentSites = this.sites.filter((site) => site.component === component);
+    let counts = start;
+    for (const sites of groupBy(componentSites, hardwareKey).values())
+      counts = this.trimmed(counts, sites, (site) => least.get(site) ?? 0, accepts, guess);
+    return counts;
   }
 
   /**
    * Returns a function that tests whether a fleet with given counts is enough, and caches its results. The load only
    * grows, so a fleet that is enough in one month is enough in all earlier months. A fleet that is short stays short.
    */
-  private acceptsIn(demand: Demand, outlook: Outlook): Accepts {
+  acceptsIn(demand: Demand, outlook: Outlook): Accepts {
     const { month, end } = outlook;
     const ownDemand = this.ownPartOf(demand);
     const lifetimes = cached(this.lifetimes(demand), end, () => new Map<Fleet, Lifetime>());
@@ -289,15 +270,9 @@ export class Search {
     );
   }
 
-  private fleetWith(counts: Counts): Fleet {
+  fleetWith(counts: Counts): Fleet {
     return cached(this.fleetCache, [...counts.values()].join(), () => resized(this.baseFleet, counts));
   }
-}
-
-/** Returns whether `a` has at least the machines of `b` in each site. */
-function covers(a: Counts, b: Counts): boolean {
-  for (const [site, count] of b) if ((a.get(site) ?? 0) < count) return false;
-  return true;
 }
 
 /** Returns a key that is equal for sites with equal disks, which grow together. */

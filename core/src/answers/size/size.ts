@@ -44,7 +44,7 @@ import { spaceFigures } from './figures/space';
 import { tableFigures } from './figures/tables';
 import { forecastOf, growthOf } from './growth';
 import { headroomOf } from './headroom';
-import { lastingShareOf, safeCountsOf, withLasting } from './lasting';
+import { lastingOrdersOf, lastingShareOf, safeCountsOf, withLasting } from './lasting';
 import { limitCurve } from './limit-curve';
 import { costOf, machineInputs } from './machines';
 import { measureNext } from './measure-next';
@@ -56,6 +56,7 @@ import { diskSpeedMonths, monthsAhead, sizeChecks, sizeOutcome } from './outcome
 import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
 import { sizeLossChecks } from './verdict/losses';
 import type { Step } from './verdict/order-headline';
+import { workloadText } from './workload-text';
 
 export interface SizeOptions {
   readonly language: Language;
@@ -103,8 +104,7 @@ function computeFigures(described: Description, options: SizeOptions) {
 export type SizeFigures = Pick<SizeResult, 'figures' | 'growth' | 'assumptions'>;
 
 /**
- * Returns only the figures, growth and assumptions, for a hover. Unlike `sizeCluster`, it does not judge failures or
- * sample futures.
+ * Returns only the figures, growth and assumptions, for a hover. Unlike `sizeCluster`, it does not judge failures.
  */
 export function sizeFigures(described: Description, options: SizeOptions): Result<SizeFigures> {
   const computed = computeFigures(described, options);
@@ -132,7 +132,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
   const safeCounts = safeCountsOf(described, orders, horizon);
   const needs = orders.map((order, index) => ({
     ...needOf(order, counters, horizon, today),
-    safeCount: safeCounts[index]?.safe ?? order.count.mid,
+    safeCount: safeCounts[index] ?? order.count.mid,
     costPerMonth: costOf(order.component, subject, orders),
   }));
   const latency = judgeLatency(described);
@@ -182,6 +182,9 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
     memoryUse: observedMemory(described).map(({ at: _, availableBytes: __, isRisk: ___, ...use }) => use),
     dataUnit: dataUnitOf(subject),
+    workload: workloadText(subject),
+    // A remedy is tried on the files, so the command adds the remedies.
+    remedies: [],
     headroom: headroomOf(described),
     durations: durationsOf(described, horizon),
     figures: [],
@@ -252,9 +255,13 @@ export function judgeOrders(
 function countedSheet(described: Description, demand: Demand, horizon: number) {
   const { subject, sheet } = demand;
   const counters = countersOf(described, demand);
-  const orders = ordersOf(described, horizon, demand, counters);
+  const isChosenProfile =
+    demand === described.demand && outOfReach(counters, demand, { month: horizon, end: 'mid' }) === undefined;
+  const orders = isChosenProfile
+    ? lastingOrdersOf(described, horizon)
+    : ordersOf(described, horizon, demand, counters);
   const inputs: [string, GivenValue][] = [
-    ...countedInputs(described, demand, counters, horizon),
+    ...countedInputs(described, demand, counters, horizon, orders),
     ...machineInputs(subject, orders),
     ...hotDataInputs(described),
     ...durationInputs(described, demand, horizon),

@@ -45,10 +45,7 @@ export function filesHeadline(
   const { status, headline } = sizeHeadline(prospects);
   const lasting = lastingOf(prospects, language);
   const datedText = status === 'ok' ? datedHeadline(lasting, false, language) : undefined;
-  // Two optional warnings: a repair would fill a disk before the headline's month, and there is no spare store for a
-  // repair.
-  const remarks = [datedText && lasting.fillsDisk, prospects.noSpare];
-  return { status, headline: datedText ?? headline, about: joinAsSentences(remarks, language) };
+  return { status, headline: datedText ?? headline, about: joinAsSentences([prospects.noSpare], language) };
 }
 
 /**
@@ -85,12 +82,11 @@ export function triedHeadline(
   const gainsSpare =
     before.noSpare !== undefined && after.noSpare === undefined && after.overall.status !== 'failed';
   const cost = addedCost(before, after, language);
-  // The sentences are, in order: how long the unchanged cluster lasts, the other problems, a repair that would fill a
-  // disk, a newly gained spare store, and the added cost.
+  // The sentences are, in order: how long the unchanged cluster lasts, the other problems,
+  // a newly gained spare store, and the added cost.
   const about = [
     mainHeadline === capacity ? filesLastingSentence(lastingBefore, isCountChanged, language) : undefined,
     ...otherProblems.map(({ headline, short = headline }) => short),
-    mainHeadline.headline === datedText ? lastingAfter.fillsDisk : undefined,
     gainsSpare
       ? format(
           lastingAfter.month && lastingAfter.month === lastingBefore.month

@@ -11,10 +11,8 @@ import type { Capacity } from './prospects';
 
 const overYears = tr('over {years} years');
 
-const repairFillsDisk = tr('From {when}, a repair fills one disk to PD’s limit and continues on others');
-
-/** The names of the conditions in the verdict that concern capacity. */
-const capacityConditions = ['nodes', 'machines', 'memory', 'disks', 'repair'];
+/** The names of the conditions in the verdict without which no date can be given. */
+const datedConditions = ['nodes', 'machines', 'memory', 'disks', 'repair'];
 
 export interface Lasting {
   /** The first month beyond a limit: 0 is today, and Infinity means that no limit was found. Undefined if unknown. */
@@ -23,11 +21,6 @@ export interface Lasting {
   readonly when: string;
   /** The component that runs short in that month, with its present count. Absent if more nodes would not help. */
   readonly nodes?: { readonly component: Component; readonly count: number };
-  /**
-   * A sentence such as "From May 2028, a repair fills one disk…". It is set only if the curve crosses its limit before
-   * `month`, and explains that early crossing.
-   */
-  readonly fillsDisk?: string;
   /** True if more nodes are needed today. */
   readonly lacksNodes?: boolean;
   /** True if the nodes are enough today and the plan states no growth. */
@@ -39,9 +32,9 @@ export function lastingOf({ size }: Pick<Capacity, 'size'>, language: Language):
   const shortToday = { month: 0, when: '' };
   if (size === null) return shortToday;
   const { curve, outcome, uses, needs } = size;
-  // `curve.orderMonth` is the first month that needs more nodes.
-  if (curve?.orderMonth === 0) return { ...shortToday, lacksNodes: true };
-  const conditions = outcome.conditions.filter(({ what }) => capacityConditions.includes(what));
+  // `curve.month` is the first month that needs more nodes.
+  if (curve?.month === 0) return { ...shortToday, lacksNodes: true };
+  const conditions = outcome.conditions.filter(({ what }) => datedConditions.includes(what));
   const failed = conditions.find(({ status }) => status === 'failed');
   if (failed !== undefined) return { ...shortToday, lacksNodes: failed.what === 'nodes' };
   const unknown = { month: undefined, when: '' };
@@ -49,7 +42,8 @@ export function lastingOf({ size }: Pick<Capacity, 'size'>, language: Language):
   // The curve covers only the limits that more nodes would lift. `uses` has the other limits too, such as those of a
   // hot Region or of the PD leader, which may be reached earlier.
   const month = Math.min(
-    curve.orderMonth ?? Number.POSITIVE_INFINITY,
+    curve.month ?? Number.POSITIVE_INFINITY,
+    ...needs.flatMap(({ short }) => short?.month ?? []),
     ...uses.flatMap((use) => (use.resource === 'memory' ? [] : (use.month ?? []))),
   );
   if (month === 0) return shortToday;
@@ -59,16 +53,13 @@ export function lastingOf({ size }: Pick<Capacity, 'size'>, language: Language):
       language,
     );
   const format = formatIn(language);
-  // `curve.month` is when the curve crosses its limit.
-  const isCrossedEarlier = curve.month !== null && curve.month > 0 && curve.month < month;
-  const remark = isCrossedEarlier && { fillsDisk: format(repairFillsDisk, { when: monthText(curve.month) }) };
   if (Number.isFinite(month)) {
-    const need = needs.find(({ component }) => component === curve.component && month === curve.orderMonth);
+    const need = needs.find(({ component }) => component === curve.component && month === curve.month);
     const nodes = need && { nodes: { component: need.component, count: need.present } };
-    return { month, when: monthText(month), ...nodes, ...remark };
+    return { month, when: monthText(month), ...nodes };
   }
   // No limit is reached. A curve of one point means that the plan states no growth, so no duration is known.
   return curve.points.length > 1
-    ? { month, when: format(overYears, { years: maxLimitSearchMonths / 12 }), ...remark }
+    ? { month, when: format(overYears, { years: maxLimitSearchMonths / 12 }) }
     : { ...unknown, isEnoughToday: conditions.every(({ status }) => status === 'ok') };
 }

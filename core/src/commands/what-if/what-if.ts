@@ -3,9 +3,6 @@
  * answers (`Prospects`) before and after the edits.
  */
 
-import { defaultHorizon } from '../../answers/size/count-nodes';
-import { safeCountsOf } from '../../answers/size/lasting';
-import { ordersOf } from '../../answers/size/needs';
 import { groupBy } from '../../base/collections/maps';
 import { once, remembered } from '../../base/collections/remembered';
 import type { Finding, Severity } from '../../base/findings/finding';
@@ -18,6 +15,7 @@ import type { Wanted } from '../../generate/what-if/control-definition';
 import { controlsOf, type WhatIfControl } from '../../generate/what-if/controls';
 import { type Draft, draftOf, reopened } from '../../generate/what-if/draft';
 import { hasOldPrice } from '../../generate/what-if/hardware';
+import { hasExampleAddresses } from '../../generate/what-if/nodes';
 import { type ControlValue, changedControlValues, withControlValue } from '../../generate/what-if/rewrite';
 import { dumpedKeys, withoutDumps } from '../../generate/what-if/without-dumps';
 import type { Cluster } from '../../input/cluster/cluster';
@@ -28,6 +26,7 @@ import { unanswerable } from '../../workspace/unanswerable';
 import type { Workspace } from '../../workspace/workspace';
 import { type CapacityHeadline, filesHeadline, triedHeadline } from './headline';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
+import { remediesOf, type TriedRemedy } from './remedies';
 
 const fragmentProblem = tr(
   'This file describes only a part of a cluster. Try other values in its whole topology.',
@@ -78,6 +77,8 @@ export class WhatIf {
     readonly draft: Draft;
   }[] = [];
 
+  private remedyCache: readonly TriedRemedy[] | undefined;
+
   constructor(
     workspace: Workspace,
     cluster: Cluster,
@@ -93,6 +94,19 @@ export class WhatIf {
     this.problem === undefined ? controlsOf(this.draftWithoutDumps(), this.options.language) : [],
   );
 
+  /** Returns the remedies for the files' shortage of capacity. The list is empty if they have none. */
+  *remedying(): Steps<readonly TriedRemedy[]> {
+    if (this.problem !== undefined) return [];
+    this.remedyCache ??= yield* remediesOf(this.draftWithoutDumps(), this.options);
+    return this.remedyCache;
+  }
+
+  /** Returns true if the wanted values add machines whose addresses the user must still replace. */
+  usesExampleAddresses(wanted: Wanted): boolean {
+    const drafted = toEnd(this.drafting(wanted));
+    return drafted.ok && hasExampleAddresses(drafted.result.draft);
+  }
+
   /** Returns the changes that the *Apply* button makes, one for each file. The list is empty if no value differs. */
   changes(wanted: Wanted): Result<readonly FileChange[]> {
     const drafted = toEnd(this.drafting(wanted));
@@ -105,11 +119,8 @@ export class WhatIf {
     return drafted.ok ? { ok: true, result: budgetsIn(drafted.result.draft) } : drafted;
   }
 
-  /**
-   * Compares the cluster before and after the wanted values. Fails if a value cannot be written to the files.
-   * `withSafeCounts` adds the node counts that are enough in 80 % of the futures, which takes about 50 % longer.
-   */
-  *comparing(wanted: Wanted, withSafeCounts = false): Steps<Result<WhatIfResult>> {
+  /** Compares the cluster before and after the wanted values. Fails if a value cannot be written to the files. */
+  *comparing(wanted: Wanted): Steps<Result<WhatIfResult>> {
     const { options } = this;
     const { language } = options;
     const drafted = yield* this.drafting(wanted);
@@ -118,10 +129,7 @@ export class WhatIf {
     const isChanged = draft !== start;
     // `withSequel` extends the growth curve, so that it is at least as long as the curve after the edits.
     const before = yield* this.cachedProspects(start, { ...options, withSequel: true });
-    const editedProspects = yield* this.cachedProspects(draft, options);
-    const after = withSafeCounts
-      ? { ...editedProspects, size: sizeWithSafeCounts(draft, editedProspects) }
-      : editedProspects;
+    const after = yield* this.cachedProspects(draft, options);
     const findings = isChanged ? newFindings(start, draft, options) : [];
     const noteTexts = [...new Set(draft.notes.map((note) => render(note, language)))];
     // The starting draft has notes only if its dumps were removed, and the first note says so.
@@ -148,6 +156,11 @@ export class WhatIf {
    */
   private *drafting(wanted: Wanted): Steps<Result<{ readonly start: Draft; readonly draft: Draft }>> {
     if (this.problem !== undefined) return { ok: false, problem: this.problem };
+    if (wanted.remedy !== undefined) {
+      const tried = (yield* this.remedying()).find(({ remedy }) => remedy.kind === wanted.remedy);
+      // A remedy that the files no longer need, as after *Apply*, changes nothing.
+      if (tried) return { ok: true, result: { start: this.draftWithoutDumps(), draft: tried.draft } };
+    }
     const settings = changedControlValues(this.draftWithoutDumps(), wanted);
     const start = settings.some(([key]) => dumpedKeys.includes(key))
       ? this.draftWithoutDumps()
@@ -180,16 +193,6 @@ interface WhatIfFinding {
 const budgetsIn = remembered(({ cluster, plan }: Draft) =>
   mergedBudgets(budgetsOf(describeCluster(cluster, plan), 0)),
 );
-
-const safeCountsIn = remembered(({ cluster, plan }: Draft) => {
-  const described = describeCluster(cluster, plan);
-  return safeCountsOf(described, ordersOf(described), defaultHorizon);
-});
-
-function sizeWithSafeCounts(draft: Draft, { size }: Prospects): Prospects['size'] {
-  const needs = size?.needs.map((need, index) => ({ ...need, safeCount: safeCountsIn(draft)[index]?.safe }));
-  return size && { ...size, needs: needs ?? [] };
-}
 
 const errorsAndWarningsOf = remembered(({ cluster, workspace }: Draft, today: string) =>
   clusterErrorsAndWarnings(cluster, workspace, today || undefined),

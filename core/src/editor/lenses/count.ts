@@ -13,19 +13,16 @@ import { decidingLossOf, lacksRepairRoom, needSentence, type Order } from '../..
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { message, render, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import { recommendedShare } from '../../model/results/design-result';
 import { shortageMark } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { Component, OutOfService } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
-import type { LensContext, LensFigure, LensSafeCount } from './figure';
+import type { LensContext, LensFigure } from './figure';
 
 const titles = {
   one: tr('1 is enough'),
   enough: tr('{present} are enough'),
   noSpare: tr('{present} are enough but cannot rebuild a store'),
-  safe: tr('{enough} ({safe} to be safe)'),
-  doubtful: tr('Needs {count}–{safe}, has {present}'),
   needs: tr('Needs {count}, has {present}'),
   guessed: tr('May need {count}, has {present}'),
   outOfService: tr('{needs} (+{count} out)'),
@@ -42,13 +39,12 @@ const notes = {
   afterFailure: tr('limited by {resource} after a failure'),
   failures: tr('too few to survive a failure'),
   from: tr('{reason} from {when}'),
-  doubtful: tr('may not last {months} months; {safe} to be safe'),
+  unlikely: tr('unlikely to last {months} months'),
   out: tr('{count} out of service'),
 };
 
 const sentences = {
   waits: tr('{sentence}. Its Regions stay one copy short until it is back.'),
-  safe: tr('{safe} are enough in {share} of the sampled futures.'),
   noHelp: tr('One node is limited by {resource}, and more nodes do not help.'),
   assumed: tr('This count rests on an assumption: the hardware or the size of the tables is unknown.'),
 };
@@ -72,8 +68,16 @@ export function countFigures(
         explain: () => [render(problem, language)],
       },
     ];
-  const order = orders.find((one) => one.component === component);
-  if (order === undefined) return [];
+  const middleOrder = orders.find((one) => one.component === component);
+  if (middleOrder === undefined) return [];
+  // A raised order may be that of an earlier text. It counts only if it starts from the same numbers.
+  const order =
+    context.raisedOrders?.find(
+      ({ middleCount, order: raised }) =>
+        raised.component === component &&
+        raised.present === middleOrder.present &&
+        middleCount === middleOrder.count.mid,
+    )?.order ?? middleOrder;
   const { outOfService, because, short, larger } = order;
   const hasNeededCount = because !== null || short !== null;
   // The nodes are enough in number, but each needs more cores.
@@ -99,18 +103,11 @@ export function countFigures(
  * size to buy.
  */
 function orderFigure(context: LensContext, order: Order): LensFigure | undefined {
-  const { described, format, language, today, safeCounts = [] } = context;
+  const { described, format, language, today } = context;
   const { component, present, because, short } = order;
   const { guesses, uses } = sizingForLenses(described);
   const args = { count: order.count.mid, present };
-  // The *safe count* is the number of nodes that is enough in most sampled futures.
-  const safeCount = safeCounts.find((one) => one.component === component && one.mid === args.count);
-  const explain = () => [
-    render(needSentence(order, today), language),
-    ...(safeCount
-      ? [format(sentences.safe, { safe: safeCount.safe, share: printShare(recommendedShare) })]
-      : []),
-  ];
+  const explain = () => [render(needSentence(order, today), language)];
   // The count is uncertain if it rests on a guessed value. If the nodes are too few, only a guess about the scarce
   // resource matters. Otherwise any guess matters.
   const guess = guesses.find((one) => one.component === component && (!short || one.resource === because));
@@ -123,7 +120,7 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
     };
   if (short !== null) {
     const note = shortageNote(context, order, short);
-    return { status: shortageMark(short.month), titles: [format(titles.needs, args)], note, explain };
+    return { status: shortageMark(short), titles: [format(titles.needs, args)], note, explain };
   }
   // The node count is sufficient, but a resource may still run out in a way that more nodes cannot fix. Skip memory and
   // disk space, which have their own lenses.
@@ -131,7 +128,7 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
     ({ resource, month, ...use }) =>
       use.component === component && month !== null && resource !== 'memory' && resource !== 'disk-space',
   );
-  if (exhaustedUse === undefined) return enoughFigure(context, order, safeCount, explain);
+  if (exhaustedUse === undefined) return enoughFigure(context, order, explain);
   const resource = message(resourceNames[exhaustedUse.resource]);
   return {
     status: 'warning',
@@ -147,30 +144,20 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
  */
 function enoughFigure(
   { described, format }: LensContext,
-  { component, present, count }: Order,
-  safeCount: LensSafeCount | undefined,
+  { component, present }: Order,
   explain: () => string[],
 ): LensFigure {
-  const { safe = present, isDoubtful = false } = safeCount ?? {};
   const enough = format(present === 1 ? titles.one : titles.enough, { present });
-  const args = { enough, present, safe, count: count.mid, months: defaultHorizon };
-  if (safe > present && isDoubtful)
-    return {
-      status: 'warning',
-      titles: [format(titles.doubtful, args)],
-      note: format(notes.doubtful, args),
-      explain,
-    };
   const noSpareSentence = component === 'tikv' ? noSpareStore(described) : undefined;
   if (noSpareSentence === undefined)
     return {
       status: 'ok',
-      titles: [...(safe > present ? [format(titles.safe, args)] : []), enough],
+      titles: [enough],
       explain,
     };
   return {
     status: 'ok',
-    titles: [format(titles.noSpare, args), enough],
+    titles: [format(titles.noSpare, { present }), enough],
     explain: () => [format(sentences.waits, { sentence: noSpareSentence }), ...explain()],
   };
 }
@@ -208,6 +195,7 @@ function shortageNote(
   const { because } = order;
   if (because === null) return undefined;
   if (because === 'failures') return format(notes.failures);
+  if (order.short?.only === 'lasts') return format(notes.unlikely, { months: defaultHorizon });
   const reason = lacksRepairRoom(order)
     ? format(notes.repair, { lost: decidingLossOf(order) })
     : format(isShortWithAllNodesUp ? notes.limited : notes.afterFailure, {

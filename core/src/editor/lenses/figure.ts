@@ -1,17 +1,14 @@
 /** Defines a figure, which is one lens above a section, and the context that figures are computed from. */
 
-import type { SafeCount } from '../../answers/size/lasting';
+import type { Order } from '../../answers/size/order';
 import type { Format, Language } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { OutcomeStatus } from '../../model/results/outcome';
 
-/**
- * A safe count is the number of nodes that is enough in most futures. It is given only if it exceeds the number that
- * the middle estimates of the plan require.
- */
-export interface LensSafeCount extends SafeCount {
-  /** True if the `size` command warns that the present nodes will probably run out of capacity before the horizon. */
-  readonly isDoubtful: boolean;
+/** An order whose count is higher than that of the middle estimates (`middleCount`), which is unlikely to last. */
+export interface RaisedOrder {
+  readonly middleCount: number;
+  readonly order: Order;
 }
 
 export interface LensContext {
@@ -20,11 +17,8 @@ export interface LensContext {
   readonly format: Format;
   /** Today's date, such as `2027-06-30`. Without it, lenses count months from now instead of naming them. */
   readonly today: string | undefined;
-  /**
-   * The safe counts of the components. They are too slow to compute for the first display, so only a later refresh
-   * has them.
-   */
-  readonly safeCounts?: readonly LensSafeCount[];
+  /** The futures are too slow to judge for the first display, so only a later refresh has the raised orders. */
+  readonly raisedOrders?: readonly RaisedOrder[];
 }
 
 export interface LensFigure {

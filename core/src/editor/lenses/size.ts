@@ -4,13 +4,13 @@
  */
 
 import { unreadForCounts, unreadHeadlines } from '../../answers/conditions/unread';
-import { defaultHorizon } from '../../answers/size/count-nodes';
-import { isDoubtful, safeCountsOf } from '../../answers/size/lasting';
+import { lastingOrdersOf } from '../../answers/size/lasting';
 import { sizingForLenses } from '../../answers/size/listed';
 import type { Role } from '../../base/facts/roles';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { absolute } from '../../base/text/tree/place';
+import { exactly } from '../../base/units/quantity';
 import type { Cluster, Instance, Section } from '../../input/cluster/cluster';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
 import type { Plan } from '../../input/formats/plan/plan';
@@ -20,7 +20,7 @@ import { componentOf } from '../../model/sizing/components';
 import { knowsLoad } from '../../model/sizing/demand';
 import { diskFigures, memoryFigures } from './budgets';
 import { countFigures, cpuFigures } from './count';
-import { isFailedOrWarning, type LensContext, type LensFigure, type LensSafeCount } from './figure';
+import { isFailedOrWarning, type LensContext, type LensFigure, type RaisedOrder } from './figure';
 import { bucketFigures, cacheFigures } from './s3';
 
 /** The lenses of one section. Their titles include the marks, such as ✓. */
@@ -48,7 +48,7 @@ export function sizeLenses(
   plan: Plan | undefined,
   language: Language,
   today?: string,
-  safeCounts: readonly LensSafeCount[] = [],
+  raisedOrders: readonly RaisedOrder[] = [],
 ): SizeRow[] {
   const hasHardware = ({ resources }: Instance) =>
     (resources.diskBytes ?? resources.memoryBytes) !== undefined;
@@ -58,7 +58,7 @@ export function sizeLenses(
     language,
     format: formatIn(language),
     today,
-    safeCounts,
+    raisedOrders,
   };
   // The Pods of a TidbMonitor are added, so that its section gets a row too.
   const clusterWithMonitors = withMonitorPods(cluster);
@@ -67,16 +67,15 @@ export function sizeLenses(
     .flatMap((section) => rowsOf(context, section, nodesIn(clusterWithMonitors, section)));
 }
 
-/**
- * Returns each component's safe node count, which is enough in most futures. Only counts above that of the middle
- * outlook are returned. This is slow, so the caller runs it separately and passes the result to `sizeLenses`.
- */
-export function lensSafeCounts(cluster: Cluster, plan: Plan | undefined): LensSafeCount[] {
+/** Returns the orders that the futures raise. This is slow, so the caller runs it apart and passes the result to `sizeLenses`. */
+export function lensRaisedOrders(cluster: Cluster, plan: Plan | undefined): RaisedOrder[] {
   const described = describeCluster(cluster, plan);
   const { orders } = sizingForLenses(described);
-  return safeCountsOf(described, orders, defaultHorizon)
-    .filter(({ mid, safe }) => safe > mid)
-    .map((count) => ({ isDoubtful: isDoubtful(described, orders, defaultHorizon), ...count }));
+  return (orders.length === 0 ? [] : lastingOrdersOf(described)).flatMap((order, index) =>
+    order.raisedFrom === undefined
+      ? []
+      : { middleCount: orders[index]?.count.mid ?? 0, order: { ...order, count: exactly(order.count.mid) } },
+  );
 }
 
 /** Returns the nodes of a section. Stores that are only in a dump belong to the first section of their role. */
@@ -142,7 +141,9 @@ function figuresOf(context: LensContext, role: Role, nodes: readonly Instance[])
     .filter((disk) => role === 'tikv' || role === 'tiflash' || isFailedOrWarning(disk))
     // If the count lens already marks the lack of disk space, the disk lens does not mark it again.
     .map((disk) =>
-      isShortOfDisks && disk.status === countLenses[0]?.status ? { ...disk, status: undefined } : disk,
+      isShortOfDisks && (disk.status === 'warning' || disk.status === countLenses[0]?.status)
+        ? { ...disk, status: undefined }
+        : disk,
     );
   const budgetLenses = [...diskLenses, ...memoryFigures(context, nodes)];
   if (component === undefined || !knowsLoad(context.described.demand, component))

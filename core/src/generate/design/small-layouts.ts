@@ -4,7 +4,7 @@
  */
 
 import { serviceLines, totalOf } from '../../answers/size/bill';
-import { holdsAtLeast } from '../../answers/size/futures';
+import { holdingShareOf } from '../../answers/size/futures';
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { recommendedShare } from '../../model/results/design-result';
@@ -87,5 +87,5 @@ function* sharedCost(wish: Wish, candidate: Candidate, isPriced: boolean): Steps
 
 /** Returns true if the nodes are enough until the horizon in at least `recommendedShare` of the futures. */
 function isLikelyToLast({ options }: Wish, { cluster }: Accepted): boolean {
-  return holdsAtLeast(cluster, options.horizon, recommendedShare);
+  return holdingShareOf(cluster, options.horizon) >= recommendedShare;
 }

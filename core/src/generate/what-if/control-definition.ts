@@ -4,6 +4,7 @@ import type { Message, Template } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Edit } from '../../base/text/tree/node';
 import type { PlanEntry } from '../../input/formats/plan/entries';
+import type { RemedyKind } from '../../model/results/remedy';
 
 export const workloadKeys = ['data', 'qps', 'growth'] as const;
 /** The keys of the controls for the number of nodes of a component. */
@@ -18,7 +19,10 @@ export type WhatIfKey = (typeof whatIfKeys)[number];
  * The wanted value of each control. Data, disk and memory are in bytes. Growth is a fraction a year, such as 0.3. An
  * omitted value is not changed.
  */
-export type Wanted = Readonly<Partial<Record<WhatIfKey, number>>>;
+export type Wanted = Readonly<Partial<Record<WhatIfKey, number>>> & {
+  /** A remedy to try in place of the values. */
+  readonly remedy?: RemedyKind;
+};
 
 /** The changes to the files for one new value. */
 export interface ControlEdits {

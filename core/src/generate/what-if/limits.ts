@@ -101,7 +101,7 @@ function podSizes({ pods, container }: PodSet, resource: SizedResource): ScalarN
   return maps.flatMap((map) => asScalar(find(map, 'storage')?.value) ?? []);
 }
 
-function scaleQuantity(scalar: ScalarNode, factor: number): readonly Edit[] {
+export function scaleQuantity(scalar: ScalarNode, factor: number): readonly Edit[] {
   const bytes = parseKubernetesQuantity(scalar.text);
   if (!bytes) return [];
   const text = kubernetesSize(Math.round(bytes * factor));

@@ -1,13 +1,14 @@
 /** Defines the control for the number of nodes of a component. New nodes go where the `size` command would put them. */
 
 import { addNodes, scalePodSet } from '../../answers/size/add-nodes';
-import { newMachinesOf } from '../../answers/size/new-machines';
+import { newMachinesOf, type Ordered } from '../../answers/size/new-machines';
 import { newNodesOf } from '../../answers/size/new-nodes';
 import { rescaleObserved } from '../../answers/size/observed';
 import { type Counts, sitesOf } from '../../answers/size/sites';
 import { groupBy } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
 import { type Message, message, tr, verbatim } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import { refused } from '../../base/result';
 import { editsOverlap } from '../../base/text/edit/edit';
 import { removeEntries } from '../../base/text/edit/remove-entries';
@@ -113,19 +114,26 @@ export function nodeControl(
   };
 }
 
-function editsToAdd(
+function editsToAdd(draft: Draft, component: Component, counts: Counts): ControlEdits | undefined {
+  return orderEdits(draft, [
+    { component, add: newNodesOf(describeCluster(draft.cluster, draft.plan), counts, component) },
+  ]);
+}
+
+/** Returns the changes that add the nodes of some orders, or undefined if the files cannot take them. */
+export function orderEdits(
   { cluster, plan, usedAddresses }: Draft,
-  component: Component,
-  counts: Counts,
+  orders: Ordered,
 ): ControlEdits | undefined {
   const described = describeCluster(cluster, plan);
-  const orders = [{ component, add: newNodesOf(described, counts, component) }];
   const edits = addNodes(described, orders, usedAddresses);
   if (edits === undefined || cluster.kubernetes !== undefined) return edits && { edits };
   const machines = newMachinesOf(described, orders, usedAddresses);
   // Only a plan can state the location of a TiDB server, and `addNodes` does not create a plan. Without a plan, the
   // locations are therefore returned as `entries` for a new plan.
-  const machinesToLocate = plan?.root === undefined && component === 'tidb' ? machines : [];
+  const machinesToLocate = machines.filter(
+    ({ component }) => plan?.root === undefined && component === 'tidb',
+  );
   const entries = machinesToLocate.flatMap(({ address, processes: [first] }) =>
     first === undefined || Object.keys(first.labels).length === 0
       ? []
@@ -135,7 +143,12 @@ function editsToAdd(
   return {
     edits,
     entries,
-    notes: [message(messages.examples, { name: componentNames[component], addresses })],
+    notes: [
+      message(messages.examples, {
+        name: listOf(orders.map(({ component }) => componentNames[component])),
+        addresses,
+      }),
+    ],
   };
 }
 
@@ -198,4 +211,9 @@ function removeHosts({ cluster, plan, files }: Draft, ids: ReadonlySet<string>):
   const machines = groupBy(cluster.instances, ({ host }) => host?.value);
   const empty = hosts.pairs.filter(({ key }) => machines.get(key.text)?.every(({ id }) => ids.has(id)));
   return removeEntries(textIn(files, hosts.block.path), hosts, new Set(empty));
+}
+
+/** Returns true if a draft has new machines whose addresses are only examples. */
+export function hasExampleAddresses({ notes }: Draft): boolean {
+  return notes.some(({ template }) => template === messages.examples);
 }

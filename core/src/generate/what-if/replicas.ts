@@ -1,22 +1,15 @@
 /** Defines the control for the copies of each Region: PD's `replication.max-replicas`. */
 
 import { message, tr, verbatim } from '../../base/messages/message';
-import { setPath } from '../../base/text/edit/edit';
-import { setTomlValue } from '../../base/text/edit/toml-edit';
-import type { Edit } from '../../base/text/tree/node';
-import { asMap, find, resolve } from '../../base/text/tree/walk';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Cluster } from '../../input/cluster/cluster';
-import type { PodSet } from '../../input/cluster/pod-set';
-import { componentMaps, sharedConfig } from '../../input/config/component-maps';
-import { findAll, findPath } from '../../input/formats/keys';
-import { tomlSourceScalarOf } from '../../input/formats/operator/config/config';
+import { findPath } from '../../input/formats/keys';
 import { isForTiflash, voterCount } from '../../model/description/classes';
 import { type Description, describeCluster } from '../../model/description/describe';
-import { setShared } from '../../rules/set-shared';
 import { acceptedEdits, type ControlDefinition } from './control-definition';
 import type { Draft } from './draft';
 import { overriddenByDump, ownedByTiUP, placeInStoresDump } from './refusals';
+import { setReplication } from './set-replication';
 import { scaleMeasurements } from './workload';
 
 const label = tr('Replicas');
@@ -33,7 +26,6 @@ const messages = {
 };
 
 const key = 'replication.max-replicas';
-const path = key.split('.');
 
 /** Returns the control. Its value is the number of voters in `classes[0]`, the data under the cluster's default rules. */
 export function replicasControl({ cluster, plan }: Draft): ControlDefinition {
@@ -68,7 +60,7 @@ export function replicasControl({ cluster, plan }: Draft): ControlDefinition {
         (copies + addedCopies) / copies,
       );
       return acceptedEdits({
-        edits: [...setReplicas(cluster, count), ...scaledMeasurements.edits],
+        edits: [...setReplication(cluster, 'max-replicas', count), ...scaledMeasurements.edits],
         notes: [
           ...scaledMeasurements.notes,
           ...(classes.some(({ rules }) => !followsMaxReplicas(rules))
@@ -99,30 +91,4 @@ function followsMaxReplicas(rules: readonly Rule[]): boolean {
 
 function isDefaultRule({ groupId, id }: Rule): boolean {
   return groupId === 'pd' && id === 'default';
-}
-
-function setReplicas(cluster: Cluster, count: number): readonly Edit[] {
-  if (cluster.kubernetes !== undefined)
-    return cluster.kubernetes.podSets.flatMap((set) => (set.role === 'pd' ? setInManifest(set, count) : []));
-  const existingValues = componentMaps(cluster, 'pd').flatMap((map) =>
-    findAll(map, key).flatMap(({ value }) => value ?? []),
-  );
-  if (existingValues.length > 0) return existingValues.map((at) => ({ at, newText: String(count) }));
-  const root = asMap(cluster.root);
-  // Follow the file's style: a nested `replication:` map, or one dotted key.
-  const isNested = asMap(find(sharedConfig(cluster, 'pd'), 'replication')?.value) !== undefined;
-  return root === undefined ? [] : setShared(root, 'pd', isNested ? path : [key], count);
-}
-
-/** Sets the replicas in a manifest, with nested keys: in a manifest's maps, a dot does not separate sections. */
-function setInManifest({ pods, config }: PodSet, count: number): readonly Edit[] {
-  const configNode = resolve(find(pods, 'config')?.value);
-  // The settings are either TOML text or a YAML map. TOML text is under the key `config` or in a ConfigMap.
-  const toml =
-    configNode?.kind === 'scalar' && configNode.text.trim() !== ''
-      ? configNode
-      : config && tomlSourceScalarOf(config);
-  if (toml !== undefined) return setTomlValue(toml, path, count);
-  if (configNode?.kind === 'map') return setPath(configNode, path, count);
-  return setPath(pods, ['config'], `[replication]\nmax-replicas = ${count}\n`);
 }

@@ -24,10 +24,8 @@ export function surviveLevel(name: string): SurviveLevel {
 
 /** The failure to survive if the plan states none. This default depends on what is judged. */
 export const unstatedSurvival = {
-  /** For capacity: sizing leaves room for the loss of one store. */
-  capacity: surviveLevel('store'),
   /**
-   * For a cluster on machines: the loss of one machine. The `design` command plans for this loss, and the objectives
+   * For a cluster on machines: the loss of one machine. `size` and `design` count nodes for this loss, and the objectives
    * for recovery time and data loss are judged against it.
    */
   machines: surviveLevel('host'),

@@ -33,6 +33,7 @@ export const coarsenedFleet = remembered((fleet: Fleet): Fleet => {
       (alike): Group => ({
         ...alike[0],
         count: sum(alike.map(({ count }) => count)),
+        merged: alike,
         location: withoutFinest(alike[0].location),
         processes: alike[0].processes.map((one) => ({ ...one, labels: withoutFinest(one.labels) })),
         // Two machines of each merged group are enough: one as an example of a failed machine, and one as a survivor.

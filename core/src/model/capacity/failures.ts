@@ -4,6 +4,7 @@
  */
 
 import { cached, groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
 import { domainNameOfProcess } from '../../input/cluster/location';
 import { isAssumedDomain } from './assumed-domains';
 import { type Fleet, type Group, type Process, pathOf, subgroupOf } from './fleet';
@@ -44,7 +45,43 @@ export function singleFailures({ groups, tolerance: { unit, keys, application } 
     return { domain: pathOf(location), survivors: groups.filter((group) => !lost.includes(group)) };
   });
   const unitFailures = firstOfEachKind(groups, kindOf).flatMap((group) => failuresOn(groups, group, unit));
-  return [...domainFailures, ...unitFailures];
+  return [...domainFailures, ...finerFailures(groups, keys, kindOf), ...unitFailures];
+}
+
+/**
+ * Returns the failures of the domains between the level of `keys` and the machine, such as racks. The copies of a lost
+ * rack stay in its zone, so its loss can need more room than that of the zone.
+ */
+function finerFailures(
+  groups: readonly Group[],
+  keys: readonly string[],
+  kindOf: (group: Group) => string,
+): SingleFailure[] {
+  const parts = groups.flatMap((group) =>
+    (group.merged ?? [group]).flatMap(({ location, count }) => {
+      const labels = domainPath(location, keys) === undefined ? [] : [...location];
+      return labels.flatMap(([, value], depth) =>
+        depth < keys.length || isAssumedDomain(value)
+          ? []
+          : { domain: pathOf(labels.slice(0, depth + 1)), group, count },
+      );
+    }),
+  );
+  const domains = [...groupBy(parts, ({ domain }) => domain).values()].filter(
+    (lost) => lost.length > 1 || lost[0].count > 1,
+  );
+  const contentsOf = (lost: typeof parts) =>
+    lost
+      .map(({ group, count }) => `${count} ${kindOf(group)}`)
+      .sort()
+      .join();
+  return firstOfEachKind(domains, contentsOf).map((lost) => ({
+    domain: lost[0].domain,
+    survivors: groups.flatMap((group) => {
+      const lostCount = sum(lost.map((part) => (part.group === group ? part.count : 0)));
+      return lostCount === 0 ? group : subgroupOf(group, 0, group.count - lostCount);
+    }),
+  }));
 }
 
 /**

@@ -54,6 +54,8 @@ export interface Group {
   readonly hasOwnHardware?: boolean;
   /** The location of the machines, as far as it is known. */
   readonly location: Labels;
+  /** The groups that `coarsenedFleet` merged into this one. Their locations have one more level. */
+  readonly merged?: readonly Group[];
   /** The nodes of each machine, by process index. Empty for machines that are still to be bought. */
   readonly machines: readonly (readonly Node[])[];
 }

@@ -7,9 +7,10 @@
  */
 
 import { groupBy } from '../../base/collections/maps';
-import { once, remembered } from '../../base/collections/remembered';
+import { once, remembered, rememberedPair } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { companionRoles } from '../../base/facts/hardware';
+import { keepsRepairRoom } from '../../input/formats/plan/plan';
 import type { Component } from '../results/size-result';
 import { carriesLoad } from '../sizing/companions';
 import { type Demand, knowsLoad } from '../sizing/demand';
@@ -20,17 +21,22 @@ import type { CopyRule } from './copy-rules';
 import { singleFailures } from './failures';
 import { type Fleet, type Group, nodeCount } from './fleet';
 import { leastNodes } from './least-nodes';
-import { placedCopies } from './placed-copies';
+import { placedCopies, type StoreWithCopies } from './placed-copies';
 import { type Situation, situationOf } from './shares';
 import { isBeyond, type Load, loadsOf, type Usage, usagesBeyond, usagesOf } from './usage';
 
 /**
- * A usage that exceeds its limit, with the failure that causes it. `judgedUsages` and `placedUsages` also use this type
- * for usages within their limits.
+ * A usage that exceeds its limit, with the failure that causes it. `judgedUsages` also uses this type for
+ * usages within their limits.
  */
 export interface Shortfall extends Usage {
   /** The failed domain in the syntax of `--fail`, or empty if it has no name. Undefined with all nodes up. */
   readonly failure: string | undefined;
+  /**
+   * True for the disk on which PD first rebuilds the lost copies. If only this usage is beyond its limit, the repair
+   * fills that disk and then goes on elsewhere.
+   */
+  readonly isFirstTarget?: boolean;
 }
 
 /** A component with too few nodes to survive a failure, whatever the load is. */
@@ -58,7 +64,7 @@ export const situationAllUp = remembered((fleet: Fleet) =>
  * Returns the situation after each kind of failure, once PD has rebuilt what it can. The situations are computed
  * lazily, because a search for a node count seldom needs them all.
  */
-export const afterFailures = remembered((fleet: Fleet) =>
+const afterFailures = remembered((fleet: Fleet) =>
   singleFailures(coarsenedFleet(fleet)).map(({ domain, survivors }) => ({
     domain,
     survivors,
@@ -125,16 +131,12 @@ export function exceedsAnyLimit(
   fleet: Fleet,
   demand: Demand,
   outlook: Outlook,
-  matters: (usage: Usage) => boolean,
+  matters: (usage: Shortfall) => boolean,
 ): boolean {
-  const loads = loadsOf(demand.works, coarsenedFleet(fleet).groups, outlook);
-  const hasShortfall = (situation: Situation, situationLoads: readonly Load[]) =>
-    usagesBeyond(situation, situationLoads).some(matters);
-  const failureLoads = loadsDuringFailures(loads);
+  const { allUp, after } = usageReader(fleet, demand, outlook, usagesBeyond);
   // Try the failures first, because the widest failure rejects most fleets.
   return (
-    judgedFailures(fleet, demand).some(({ situation }) => hasShortfall(situation(), failureLoads)) ||
-    hasShortfall(situationAllUp(fleet), loads)
+    judgedFailures(fleet, demand).some((failure) => after(failure).some(matters)) || allUp().some(matters)
   );
 }
 
@@ -148,77 +150,90 @@ export function judgedUsages(
   outlook: Outlook,
   usagesIn = usagesOf,
 ): Shortfall[] {
-  const loads = loadsOf(demand.works, coarsenedFleet(fleet).groups, outlook);
-  const failureLoads = loadsDuringFailures(loads);
-  return [
-    ...usagesIn(situationAllUp(fleet), loads).map((usage) => ({ failure: undefined, ...usage })),
-    ...judgedFailures(fleet, demand).flatMap(({ domain, situation }) =>
-      usagesIn(situation(), failureLoads).map((usage) => ({ failure: domain, ...usage })),
-    ),
-  ];
+  const { allUp, after } = usageReader(fleet, demand, outlook, usagesIn);
+  return [...allUp(), ...judgedFailures(fleet, demand).flatMap(after)];
 }
 
-/**
- * Returns `judgedUsages`, plus the disk use after each repair as PD really places the copies. The two differ because
- * `judgedUsages` lets a repair use all free space, which PD does only as a last resort.
- */
-export function placedUsages(fleet: Fleet, demand: Demand, outlook: Outlook): Shortfall[] {
-  const afterRepairs = judgedFailures(fleet, demand).flatMap(({ domain, survivors, situation }) =>
-    placedDisks(fleet, survivors, situation(), demand, outlook).map((usage) => ({
-      failure: domain,
-      ...usage,
-    })),
-  );
-  return [...judgedUsages(fleet, demand, outlook), ...afterRepairs];
+/** Returns functions that give the usages with all nodes up, and after one failure. */
+function usageReader(fleet: Fleet, demand: Demand, outlook: Outlook, usagesIn: typeof usagesOf) {
+  const loads = loadsOf(demand.works, coarsenedFleet(fleet).groups, outlook);
+  // A restore runs on a cluster with all of its nodes, so it is no load during a failure.
+  const isRestore = ({ work }: Load) => work.resource === 'restore';
+  const failureLoads = loads.some(isRestore) ? loads.filter((load) => !isRestore(load)) : loads;
+  const diskLoads = loads.filter(({ work }) => work.resource === 'disk-space');
+  return {
+    allUp: (): Shortfall[] =>
+      usagesIn(situationAllUp(fleet), loads).map((usage) => ({ failure: undefined, ...usage })),
+    after: ({
+      domain: failure,
+      survivors,
+      situation,
+    }: ReturnType<typeof afterFailures>[number]): Shortfall[] => {
+      // In `situation`, the repair uses all free space. PD does that only after it has filled its first targets.
+      const usages = usagesIn(situation(), failureLoads).map((usage) => ({ failure, ...usage }));
+      if (!keepsRepairRoom(demand.subject.plan))
+        return usages.filter(({ resource }) => resource !== 'disk-space');
+      if (diskLoads.length === 0) return usages;
+      const placed = placedSituation(fleet, survivors, situation(), demand, diskLoads);
+      return [
+        ...usages,
+        ...usagesIn(placed, diskLoads).map((usage) => ({ failure, isFirstTarget: true, ...usage })),
+      ];
+    },
+  };
 }
 
 /** Returns the disk use that PD's placement gives with all nodes up. */
 export function placedAllUp(fleet: Fleet, demand: Demand, outlook: Outlook): Usage[] {
-  return placedDisks(fleet, coarsenedFleet(fleet).groups, situationAllUp(fleet), demand, outlook);
+  const diskLoads = diskLoadsOf(fleet, demand, outlook);
+  const { groups } = coarsenedFleet(fleet);
+  return usagesOf(placedSituation(fleet, groups, situationAllUp(fleet), demand, diskLoads), diskLoads);
 }
 
-/** Returns the disk use that PD's placement gives on the `serving` groups. `situation` must describe the same groups. */
-function placedDisks(
-  fleet: Fleet,
-  serving: readonly Group[],
-  situation: Situation,
-  demand: Demand,
-  outlook: Outlook,
-): Usage[] {
-  const { groups, rules } = coarsenedFleet(fleet);
-  const diskLoads = loadsOf(
-    demand.works.filter(({ resource }) => resource === 'disk-space'),
-    groups,
+/** Returns the situations after the repairs for which the disks must have room. */
+export function repairSituations(fleet: Fleet, demand: Demand, outlook: Outlook): Situation[] {
+  const diskLoads = diskLoadsOf(fleet, demand, outlook);
+  return (keepsRepairRoom(demand.subject.plan) ? judgedFailures(fleet, demand) : []).flatMap(
+    ({ survivors, situation }) => [
+      situation(),
+      placedSituation(fleet, survivors, situation(), demand, diskLoads),
+    ],
+  );
+}
+
+function diskLoadsOf(fleet: Fleet, { works }: Demand, outlook: Outlook): Load[] {
+  return loadsOf(
+    works.filter(({ resource }) => resource === 'disk-space'),
+    coarsenedFleet(fleet).groups,
     outlook,
   );
+}
+
+/** Returns `situation`, which describes the `serving` groups, with the copies where PD puts them while disks have room. */
+function placedSituation(
+  { rules }: Fleet,
+  serving: readonly Group[],
+  situation: Situation,
+  { subject }: Demand,
+  diskLoads: readonly Load[],
+): Situation {
   const tikvLoad = diskLoads.find(({ work }) => work.component === 'tikv');
-  const filling = {
-    copyBytes: tikvLoad ? tikvLoad.amount / tikvLoad.work.copies : 0,
-    lowSpaceRatio: demand.subject.cluster.replication.lowSpaceRatio.value,
-  };
-  const storesByGroup = groupBy(placedCopies(serving, rules, filling), ({ group }) => group);
-  // `usagesOf` computes a disk's use from `room`, the copies that must fit on it. Set it to the copies that PD puts
-  // there.
-  const placedSituation = situation.map(({ group, shares }) => ({
+  const copyBytes = tikvLoad ? tikvLoad.amount / tikvLoad.work.copies : 0;
+  const lowSpaceRatio = subject.cluster.replication.lowSpaceRatio.value;
+  return withRoomFor(placedCopies(serving, rules, { copyBytes, lowSpaceRatio }), situation);
+}
+
+/** Sets the `room` of each store, from which the use of its disk is computed, to the copies that it holds. */
+const withRoomFor = rememberedPair((stores: readonly StoreWithCopies[], situation: Situation): Situation => {
+  const storesByGroup = groupBy(stores, ({ group }) => group);
+  return situation.map(({ group, shares }) => ({
     group,
     shares: shares.map((share) => ({
       ...share,
-      room:
-        storesByGroup.get(group)?.find(({ process: storeProcess }) => storeProcess.index === share.index)
-          ?.held ?? 0,
+      room: storesByGroup.get(group)?.find(({ process: store }) => store.index === share.index)?.held ?? 0,
     })),
   }));
-  return usagesOf(placedSituation, diskLoads);
-}
-
-/**
- * Returns the loads that apply during a failure. A restore is left out, because it runs on a cluster with all of its
- * nodes.
- */
-function loadsDuringFailures(loads: readonly Load[]): readonly Load[] {
-  const isRestore = ({ work }: Load) => work.resource === 'restore';
-  return loads.some(isRestore) ? loads.filter((load) => !isRestore(load)) : loads;
-}
+});
 
 /**
  * Returns true if the component needs more nodes. `scalable` is like `use`, but ignores machines that are full even

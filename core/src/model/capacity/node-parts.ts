@@ -4,13 +4,12 @@
  * process's part of the data and the load.
  */
 
-import { remembered } from '../../base/collections/remembered';
 import type { Demand } from '../sizing/demand';
 import type { Work } from '../sizing/work';
 import { coarsenedFleet } from './coarsen';
 import { kindsInDomain } from './failures';
 import type { Fleet } from './fleet';
-import { afterFailures, situationAllUp } from './judge';
+import { repairSituations, situationAllUp } from './judge';
 import { loadsOf, workFractionReader } from './usage';
 
 /** Returns each node's fraction of the work's amount in `month`, by node id. Each PD member has the whole amount. */
@@ -56,8 +55,8 @@ export interface Room {
   readonly repair: number;
 }
 
-/** Returns the room that each store needs, by node id. */
-export const roomsOf = remembered((fleet: Fleet): ReadonlyMap<string, Room> => {
+/** Returns the room that each store needs in `month`, by node id. */
+export function roomsOf(fleet: Fleet, demand: Demand, month: number): ReadonlyMap<string, Room> {
   const { groups } = coarsenedFleet(fleet);
   // Two groups are of the same kind if they have equal machines in equal failure domains. The judge tries only one of
   // several equivalent failures, so each store gets the worst result for its kind.
@@ -65,8 +64,8 @@ export const roomsOf = remembered((fleet: Fleet): ReadonlyMap<string, Room> => {
   // The key is the `location` object, because a failure may split a group into new groups, which share that object.
   const kindByLocation = new Map(groups.map((group) => [group.location, kindOf(group)]));
   const maxRoomByKind = new Map<string, number>();
-  for (const { situation } of afterFailures(fleet))
-    for (const { group, shares } of situation())
+  for (const situation of repairSituations(fleet, demand, { month, end: 'mid' }))
+    for (const { group, shares } of situation)
       for (const { index, room } of shares) {
         const key = `${kindByLocation.get(group.location)} ${index}`;
         maxRoomByKind.set(key, Math.max(maxRoomByKind.get(key) ?? 0, room));
@@ -79,4 +78,4 @@ export const roomsOf = remembered((fleet: Fleet): ReadonlyMap<string, Room> => {
       for (const nodes of group.machines) rooms.set(nodes[index]?.id ?? '', room);
     }
   return extendToAllNodes(fleet, rooms);
-});
+}

@@ -1,7 +1,4 @@
-/**
- * Models where PD puts the copies while every disk still has room. `size` uses a different model to count nodes, in
- * which a repair may use all free space.
- */
+/** Models where PD puts the copies: while every disk still has room, and when the disks are nearly full. */
 
 import { rememberedPair } from '../../base/collections/remembered';
 import { balancedBytes } from './balance';

@@ -27,7 +27,7 @@ export interface Tolerance {
   readonly application?: ReadonlyMap<string, string>;
 }
 
-/** Returns the tolerance that `objectives.survive` asks for. By default, one process may fail. */
+/** Returns the tolerance that `objectives.survive` asks for. By default, one machine may fail. */
 export function toleranceOf(cluster: Description): Tolerance {
   const application = cluster.demand.subject.application?.location;
   return { ...wantedTolerance(cluster), ...(application && { application }) };
@@ -35,7 +35,7 @@ export function toleranceOf(cluster: Description): Tolerance {
 
 function wantedTolerance({ demand, nodes, levels, unknownLabels }: Description): Tolerance {
   const { value: levelToSurvive, unit } =
-    demand.subject.plan?.objectives.survive ?? unstatedSurvival.capacity;
+    demand.subject.plan?.objectives.survive ?? unstatedSurvival.machines;
   if (unit === 'nothing' || unit === 'process') return { unit, keys: [] };
   const wantedLevel = levelToSurvive.toLowerCase();
   const isWanted = (key = '') => [key, levelWord(key)].some((name) => name.toLowerCase() === wantedLevel);

@@ -3,6 +3,7 @@
  * bucket.
  */
 
+import { sum } from '../../base/collections/sum';
 import type { Role } from '../../base/facts/roles';
 import type { Words } from '../../base/messages/rendered';
 import type { Interval } from '../../base/units/quantity';
@@ -85,11 +86,15 @@ export const storeComponents: readonly Component[] = ['tikv', 'tiflash', 'tiflas
 
 /**
  * Returns the mark to show for a budget. A full disk that holds no tables is only a warning. The sizes of its logs,
- * sort space and metrics are estimates, and filling such a disk stops no query.
+ * sort space and metrics are estimates, and filling such a disk stops no query. A disk that lacks only
+ * the room for a repair is a warning too, as in the verdict.
  */
-export function budgetMark(budget: Pick<Budget, 'resource' | 'status' | 'components'>): OutcomeStatus {
-  const { resource, status, components } = budget;
-  const isDiskWithoutTables =
-    resource === 'disk' && !components.some((component) => storeComponents.includes(component));
-  return status === 'failed' && isDiskWithoutTables ? 'warning' : status;
+export function budgetMark(
+  budget: Pick<Budget, 'resource' | 'status' | 'components' | 'parts' | 'totalBytes'>,
+): OutcomeStatus {
+  const { resource, status, components, parts, totalBytes } = budget;
+  if (status !== 'failed' || resource !== 'disk') return status;
+  const bytesWithoutRepair = sum(parts.map(({ name, bytes }) => (name === 'repair' ? 0 : bytes.mid)));
+  const isDiskWithoutTables = !components.some((component) => storeComponents.includes(component));
+  return isDiskWithoutTables || bytesWithoutRepair <= (totalBytes ?? 0) ? 'warning' : status;
 }

@@ -65,9 +65,15 @@ export interface OutageNowResult {
   readonly next: readonly NextStep[];
 }
 
-/** Returns the mark for a shortage of nodes that begins in `month`. Month 0 is today. */
-export function shortageMark(month: number): 'failed' | 'warning' {
-  return month === 0 ? 'failed' : 'warning';
+/** Returns the mark for a shortage of nodes that begins in `month`. Month 0 is today. `only` names a mild cause. */
+export function shortageMark({
+  month,
+  only,
+}: {
+  readonly month: number;
+  readonly only?: string;
+}): 'failed' | 'warning' {
+  return month === 0 && only === undefined ? 'failed' : 'warning';
 }
 
 /** Returns the mark of one condition of an answer, or undefined if the condition holds or is not listed. */

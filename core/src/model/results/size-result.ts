@@ -11,6 +11,7 @@ import type { Derivation } from '../../engines/formula/derivation';
 import type { SizeKind } from '../../input/formats/plan/other-sizes';
 import type { UnreadValue } from '../../input/formats/plan/plan';
 import type { Budget, MemoryUse } from './budget';
+import type { Remedy } from './remedy';
 import type { Component, DecidingLimit, Resource } from './resource';
 import type { Warned } from './results';
 
@@ -54,6 +55,10 @@ export interface SizeResult extends Warned {
   readonly budgetsToday: readonly Budget[];
   readonly headroom: Headroom;
   readonly dataUnit: DataUnit;
+  /** Sentences on the data, the queries and their growth, for a reader who does not know the plan. */
+  readonly workload: Words;
+  /** The ways to end a shortage, the cheapest first. Empty without a shortage, or if nothing was found to end it. */
+  readonly remedies: readonly Remedy[];
   /** A value of the plan that the counts depend on, and that could not be read. The counts then mean nothing. */
   readonly unread?: UnreadValue;
   /** One entry for each role whose measured memory use is in the plan. */
@@ -192,7 +197,9 @@ export interface Need {
   readonly outOfService?: OutOfService;
   /** The total that is needed at the horizon, including the present nodes. */
   readonly count: Interval;
-  /** The total that is enough in 80 % of the futures, for this component alone. At least `count.mid`. */
+  /** If the count of the middle estimates is unlikely to last, `count.mid` is higher. This is the month from which it applies. */
+  readonly raisedFrom?: number;
+  /** With this total of every component, the nodes are enough in 80 % of the futures. At least `count.mid`. */
   readonly safeCount: number;
   /** The hardware of each node. */
   readonly each: NodeMachine;
@@ -210,6 +217,12 @@ export interface Need {
   readonly short: {
     readonly month: number;
     readonly allUp: boolean;
+    /**
+     * Set if the service is safe in that month by the middle estimates, so that even an order for today is a warning:
+     * - `fills-disk`: a repair fills one disk to its limit, and goes on elsewhere.
+     * - `lasts`: the nodes fall short in most futures.
+     */
+    readonly only?: 'fills-disk' | 'lasts';
     /**
      * `machine`, or a label such as `zone`: after the loss of one such domain, there is no room to rebuild its copies.
      * Set only if the domain has more than one store.
@@ -282,10 +295,7 @@ export interface Bottleneck extends Use {
 }
 
 export interface LimitCurve extends DecidingLimit {
-  /**
-   * The first month in which the nodes are too few. It can be later than the inherited `month`, in which the limit is
-   * reached: when a repair fills one disk, the remaining copies may still fit on other disks.
-   */
+  /** The first month in which the nodes are too few by the middle estimates. It equals `month`. */
   readonly orderMonth: number | null;
   /** The use from today on, or only today's if nothing grows. */
   readonly points: readonly {

@@ -108,7 +108,7 @@ function countCells(need: QuickSizeResult['needs'][number], language: Language):
         },
     {
       text: isCountKnown ? printNumber(count.mid) : '?',
-      status: short === null ? undefined : shortageMark(short.month),
+      status: short === null ? undefined : shortageMark(short),
       note:
         safeCount > count.mid ? formatIn(language)(messages.safe, { count: printNumber(safeCount) }) : range,
     },

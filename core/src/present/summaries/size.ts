@@ -32,6 +32,7 @@ import {
   type SummaryOptions,
   summaryOf,
 } from './parts';
+import { remedyChoices } from './remedies';
 import { budgetSection, componentName } from './size-budgets';
 import { headroomNotes } from './size-headroom';
 import { horizonMonthsOf, sizeLines } from './size-lines';
@@ -49,8 +50,7 @@ const messages = {
   limit: tr('Limited by'),
   billed: tr('The bill is that of month {month}.'),
   ordered: tr('With the new nodes, the bill is {cost} {currency} a month.'),
-  later: tr('Then add {nodes} by {when}.'),
-  latest: tr('Then add {nodes} by {when}, and more later.'),
+  later: tr('Start with {nodes}. More are needed from {when}.'),
   some: tr('{more} {name}'),
   lasts: tr('These nodes are {share} likely to last {months} months.'),
   cores: tr('{cores} cores'),
@@ -94,8 +94,11 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     items: rows.map(({ sentence }) => sentence),
   });
   const saturation = result.figures.find(({ name }) => name === 'tikv.diskSaturation');
+  // The next step is to add nodes, or else to measure. So only an order needs a note on what is estimated.
+  const estimates = result.additions.length > 0 ? result.measureNext.slice(0, 1) : [];
   const notes: Value[] = [
     ...limitsOf(result).map(({ sentence }) => ({ text: sentence })),
+    ...estimates.map(({ sentence }) => ({ text: sentence })),
     ...headroomNotes(result, language),
     ...(result.notes ?? []).map((text) => ({ text, status: 'warning' as const })),
     ...result.memoryUse.map(({ sentence, details }) => ({
@@ -115,7 +118,8 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
         : []),
       ...(profile === 'physical' ? [] : [format(messages.profile, { profile })]),
     ],
-    explanation: secondAdditionSentence(result, language),
+    explanation: scheduleSentence(result, language),
+    choices: remedyChoices(result, language),
     table: needsTable(result, language),
     figures: Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
     notes,
@@ -171,19 +175,14 @@ export function isHeadlineAboutNodeCount({ status, headline, conditions }: Answe
   return status !== 'ok' && headlineCondition?.what === 'nodes';
 }
 
-/** Returns "Then add … by …" for the second purchase of nodes, if the headline announces the first purchase. */
-function secondAdditionSentence({ additions, outcome }: SizeResult, language: Language): string | undefined {
-  const [, secondBatch, thirdBatch] = groupBy(additions, ({ month }) => month).values();
-  if (secondBatch === undefined || !isHeadlineAboutNodeCount(outcome)) return undefined;
+/** Says which nodes come first and which later, if the order of the headline is not due all at once. */
+function scheduleSentence({ additions, outcome }: SizeResult, language: Language): string | undefined {
+  const [first, second] = groupBy(additions, ({ month }) => month).values();
+  if (first === undefined || second === undefined || !isHeadlineAboutNodeCount(outcome)) return undefined;
   const nodes = listOf(
-    secondBatch.map(({ component, more }) =>
-      message(messages.some, { more, name: componentNames[component] }),
-    ),
+    first.map(({ component, more }) => message(messages.some, { more, name: componentNames[component] })),
   );
-  return formatIn(language)(thirdBatch ? messages.latest : messages.later, {
-    nodes,
-    when: monthName(secondBatch[0]),
-  });
+  return formatIn(language)(messages.later, { nodes, when: monthName(second[0]) });
 }
 
 /** Returns up to two notes: which month the bill is for (if it grows), and what it is with the new nodes. */
@@ -263,7 +262,10 @@ function printAsBought(bytes: number): string {
 }
 
 /** Returns the most urgent next step. The sizing has already checked the counts and locations of new nodes. */
-function nextSteps({ needs, additions, measureNext, outcome }: SizeResult, language: Language): NextStep[] {
+function nextSteps(
+  { needs, additions, measureNext, outcome, remedies }: SizeResult,
+  language: Language,
+): NextStep[] {
   const format = formatIn(language);
   const orders = needs
     .filter(({ short }) => short !== null)
@@ -285,6 +287,8 @@ function nextSteps({ needs, additions, measureNext, outcome }: SizeResult, langu
     ...(replacementSentence ? [format(messages.sentence, { due: replacementSentence })] : []),
   ];
   const memory = outcome.conditions.find(({ what }) => what === 'memory');
+  // One of several remedies is not the next step for everybody.
+  if (remedies.some(({ kind }) => kind !== 'nodes') && replacementSentence === undefined) return [];
   if (memory?.status === 'failed' && !needs.some(({ short, because }) => short && because === 'memory'))
     return [{ title: format(messages.memoryFirst), commands: [] }];
   if (orders.length > 0) return [{ title: titles.join(punctuation(language).sentence), commands: [] }];

@@ -5,6 +5,7 @@
 
 import { breachesOf } from '../../answers/conditions/breaches';
 import { wantedLosses } from '../../answers/judge/losses';
+import { lastingOrdersOf } from '../../answers/size/lasting';
 import { ordersOf } from '../../answers/size/needs';
 import type { Order } from '../../answers/size/order';
 import { guessesOf, orderTrouble } from '../../answers/size/outcome';
@@ -79,7 +80,8 @@ export const tooFewNodes: Rule = {
       const shortage = orderTrouble([order], wholeSteps([order]), guessesOf(description));
       const headline = shortage?.status === 'failed' ? shortage.headlines[0] : undefined;
       if (headline === undefined) continue;
-      const fix = moreNodesFix(description, [order], clusters);
+      // The fix adds the whole order of `size`, so that it leaves no shortage.
+      const fix = moreNodesFix(description, lastingOrdersOf(description), clusters);
       yield {
         at: countPlace(cluster, roleOf(order.component)),
         template: messages.order,

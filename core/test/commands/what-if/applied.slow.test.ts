@@ -111,7 +111,7 @@ describe('What if, once it is applied', function () {
       fc.property(questions, (question) => {
         const { whatIf, wanted, applied } = asked(question);
         const first = toEnd(whatIfOn(question.files).budgeting(wanted));
-        const compared = toEnd(whatIf.comparing(wanted, true));
+        const compared = toEnd(whatIf.comparing(wanted));
         assert.ok(compared.ok);
         const { survival, size: quick, cost } = compared.result.after;
         const [survived, sized] = [

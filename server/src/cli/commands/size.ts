@@ -1,8 +1,8 @@
 import { message, nearest, tr, translate } from '#core/base';
-import { sizeWithChips } from '#core/commands';
 import { size as sizeFiles } from '#core/index';
+import { remedyKinds } from '#core/model';
 import { sizeSummary } from '#core/present';
-import { purchaseRequest } from '../../report/purchase-request';
+import { chosenRemedy, purchaseRequest } from '../../report/purchase-request';
 import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
@@ -16,6 +16,8 @@ import { horizonFlag, readHorizonFlag } from '../time-flag';
 import { readWorkloadFlags, workloadFlags } from '../workload-flags';
 
 const messages = {
+  chooseWithoutRequest: tr('--choose says which remedy to request. Add --format markdown.'),
+  noRemedy: tr('This cluster has no remedy of the kind {kind}. Leave out --choose.'),
   noFigure: tr('no figure "{name}"{near}'),
   didYouMean: tr('. Did you mean {near}?'),
 } as const;
@@ -57,6 +59,13 @@ export const size: Command = {
       placeholder: 'FIGURE',
       about: tr('show how one figure is calculated'),
     },
+    {
+      name: 'choose',
+      type: 'text',
+      values: remedyKinds,
+      placeholder: 'KIND',
+      about: tr('the remedy of the purchase request: setting, nodes, machines or objective'),
+    },
     allFlag,
     clusterFlag,
     stateFlag,
@@ -87,16 +96,19 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   };
   // A figure is a named number of the sizing result, such as `storage.provisioned`.
   const figureName = flags.text('explain');
-  if (flags.text('format') === 'markdown' && figureName === undefined) {
-    const sized = sizeWithChips(input.files, options);
-    if (!sized.ok) return refuse(sized.problem);
-    printWarnings(sized.result, call);
-    terminal.out(purchaseRequest(sized.result, sized.result.chips, language));
-    return exitCode.clean;
-  }
+  const isRequest = flags.text('format') === 'markdown' && figureName === undefined;
+  const kind = remedyKinds.find((one) => one === flags.text('choose'));
+  if (kind !== undefined && !isRequest) return refuse(message(messages.chooseWithoutRequest));
   const answer = sizeFiles(input.files, options);
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
+  if (isRequest) {
+    if (kind !== undefined && chosenRemedy(result, kind) === undefined)
+      return refuse(message(messages.noRemedy, { kind }));
+    printWarnings(result, call);
+    terminal.out(purchaseRequest(result, language, kind));
+    return exitCode.clean;
+  }
   if (figureName !== undefined) {
     printWarnings(result, call);
     // A bare component name such as `tikv` is short for `tikv.count`.

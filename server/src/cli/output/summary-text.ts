@@ -92,7 +92,7 @@ function oneScreenBlocks(summary: Summary, print: PrintOptions): Block[] {
 
 /** Returns the head of a summary. `subject` says what the answer is about. `showsAll` lifts all limits on length. */
 function headBlocks(
-  { outcome, explanation, subject, diff = [], figures, table, comparison }: Summary,
+  { outcome, explanation, subject, diff = [], choices, figures, table, comparison }: Summary,
   print: PrintOptions,
   showsAll: boolean,
 ): Block[] {
@@ -122,6 +122,7 @@ function headBlocks(
   return [
     [outcomeLine(outcome, style), ...explanationLines.map((line) => `  ${line}`), ...subjectLines],
     diffLines,
+    choices === undefined ? [] : choiceLines(choices, print),
     table ? fittedTable(table, print, maxRows) : [],
     figureLines,
     comparison ? fittedTable(comparison, print, maxRows) : [],
@@ -197,4 +198,21 @@ function itemLines(item: ListItem, depth: number, print: PrintOptions): string[]
     '  '.repeat(depth) + bullet + print.style.status(status)(sanitizeLine(text)),
     ...items.flatMap((child) => itemLines(child, depth + 1, print)),
   ];
+}
+
+/** Numbers the choices. Each has its facts at the end of its line if they fit there, and its note on the next line. */
+function choiceLines({ title, options }: NonNullable<Summary['choices']>, { style }: PrintOptions): string[] {
+  const indent = 5;
+  const titleWidth = Math.max(...options.map((option) => width(option.title)));
+  const lines = options.flatMap((option, index) => {
+    const facts = option.facts.join(' · ');
+    const row = `${padEnd(option.title, titleWidth)}  ${facts}`.trimEnd();
+    const [first, ...rest] =
+      indent + width(row) <= screen.columns
+        ? [row]
+        : wrapParagraph(`${option.title} · ${facts}`, { indent, lines: 3 });
+    const below = [...rest, ...wrapParagraph(option.note, { indent, lines: 2 }).map(style.faint)];
+    return [`  ${index + 1}  ${first}`, ...below.map((line) => ' '.repeat(indent) + line)];
+  });
+  return [`  ${style.faint(title)}`, ...lines];
 }

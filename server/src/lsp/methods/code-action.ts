@@ -22,6 +22,7 @@ import { messages } from '../messages';
 import { CodeActionKind } from '../protocol-values';
 import { languageOf, type Session } from '../session';
 import { planActions } from './plan-actions';
+import { type RemedyReference, remediesAt, remedyChanges } from './remedy-actions';
 import { ruleAction } from './rule-action';
 
 /** The code action kind that applies all safe fixes of a file. "Fix all on save" requests this kind. */
@@ -41,6 +42,8 @@ interface FixReference {
    * fix.
    */
   readonly offeredAt?: Range;
+  /** Set if the action is a remedy for a shortage of capacity, and no fix of a finding. */
+  readonly remedy?: RemedyReference;
 }
 
 /** The maximum number of edits sent with an action. Larger edits are sent only after the user chooses the action. */
@@ -52,7 +55,10 @@ export async function codeActions(session: Session, params: CodeActionParams): P
   if (document === undefined) return [];
   const { only } = params.context;
   const wants = (kind: string) => only?.some((wanted) => isWithin(kind, wanted)) ?? true;
-  const cursorActions = wants(CodeActionKind.QuickFix) ? actionsAtCursor(session, document, params) : [];
+  const remedies = wants(CodeActionKind.QuickFix) ? await remedyActions(session, document, params.range) : [];
+  const cursorActions = wants(CodeActionKind.QuickFix)
+    ? [...remedies, ...actionsAtCursor(session, document, params, remedies.length > 0)]
+    : [];
   // If the client does not filter by kind, as on every cursor move, offer "fix all" only beside a quick fix.
   const fixAllActions =
     wants(fixAllKind) && (only !== undefined || cursorActions.length > 0)
@@ -60,6 +66,18 @@ export async function codeActions(session: Session, params: CodeActionParams): P
       : [];
   const planFillingActions = wants(CodeActionKind.Refactor) ? planActions(session, document, params) : [];
   return [...cursorActions, ...planFillingActions, ...fixAllActions];
+}
+
+/** Returns the actions for the remedies. Their edits take long to compute, so they are deferred if the client allows it. */
+async function remedyActions(session: Session, document: OpenDocument, range: Range): Promise<CodeAction[]> {
+  const { uri, revision } = document;
+  return (await remediesAt(session, document, range)).flatMap(({ title, ...remedy }) => {
+    const data: FixReference = { uri, revision, remedy };
+    const action = { title, kind: CodeActionKind.QuickFix, data };
+    if (session.client.resolvesCodeActionEdits) return action;
+    const resolved = resolveCodeAction(session, action);
+    return resolved.edit === undefined ? [] : resolved;
+  });
 }
 
 /** Answers `codeAction/resolve` by adding the edit to an action that was sent without one. */
@@ -79,9 +97,10 @@ export function resolveCodeAction(session: Session, action: CodeAction): CodeAct
 function changesOf(
   session: Session,
   document: OpenDocument,
-  { chosen, offeredAt }: FixReference,
+  { chosen, offeredAt, remedy }: FixReference,
   title: string,
 ) {
+  if (remedy !== undefined) return remedyChanges(session, document, remedy);
   if (chosen === undefined && offeredAt === undefined) return document.fixAllChanges();
   const { findings } = session.documents.read(document);
   const candidates =
@@ -138,18 +157,26 @@ function quickFix(
 }
 
 /** Returns the actions at the cursor: fixes first, then those that silence a finding, then those that explain its rule. */
-function actionsAtCursor(session: Session, document: OpenDocument, params: CodeActionParams): CodeAction[] {
+function actionsAtCursor(
+  session: Session,
+  document: OpenDocument,
+  params: CodeActionParams,
+  hasRemedies: boolean,
+): CodeAction[] {
   const { findings, lines } = session.documents.read(document);
   const findingsAtCursor = findings.flatMap((finding, index) => {
     const range = toRange(finding.at, lines);
     if (!touches(range, params.range)) return [];
     return [{ finding, index, range, diagnostics: clientDiagnosticsOf(finding, range, params) }];
   });
+  // The remedies replace the fixes that only add nodes.
+  const isReplaced = ({ code }: Finding) =>
+    hasRemedies && ['plan/too-few-nodes', 'plan/objective-missed'].includes(code);
   return withoutRepeats([
     ...findingsAtCursor.flatMap(({ finding, index, diagnostics }) =>
-      quickFixes(session, document, finding, index, diagnostics),
+      isReplaced(finding) ? [] : quickFixes(session, document, finding, index, diagnostics),
     ),
-    ...fixesFromElsewhere(session, document, params),
+    ...fixesFromElsewhere(session, document, params, isReplaced),
     ...findingsAtCursor.flatMap(({ finding, range, diagnostics }) =>
       suppressActions(session, document, finding, range, diagnostics),
     ),
@@ -164,10 +191,11 @@ function fixesFromElsewhere(
   session: Session,
   document: OpenDocument,
   { range }: CodeActionParams,
+  isReplaced: (finding: Finding) => boolean,
 ): CodeAction[] {
   const data: FixReference = { uri: document.uri, revision: document.revision, offeredAt: range };
   return offeredFixes(session, document, range).flatMap((chosen) =>
-    quickFix(session, document, chosen, data),
+    isReplaced(chosen.finding) ? [] : quickFix(session, document, chosen, data),
   );
 }
 

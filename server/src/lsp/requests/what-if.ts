@@ -2,6 +2,7 @@ import type { CancellationToken } from 'vscode-languageserver';
 import { formatIn, type Language, render, tr } from '#core/base';
 import { type Wanted, whatIfKeys } from '#core/generate';
 import { type Cluster, clusterId } from '#core/input';
+import { remedyKinds } from '#core/model';
 import { filesAbout, planPath, unanswerable } from '#core/workspace';
 import type { WantedValues, WhatIfAnswer, WhatIfParams } from '../../protocol/what-if';
 import { fileHasSyntaxError, type Reading } from '../documents/document';
@@ -65,6 +66,8 @@ export function validateWhatIf(
   if (cluster === undefined || cluster.fragment) return { problem: format(messages.gone) };
   const refusal = unanswerable(cluster, analysis);
   if (refusal !== undefined) return { problem: render(refusal, language) };
+  const remedy = remedyKinds.find((kind) => kind === values.remedy);
+  if (remedy !== undefined && Object.keys(values).length === 1) return { cluster, wanted: { remedy } };
   const wanted: Record<string, number> = {};
   for (const [name, rawValue] of Object.entries(values)) {
     if (!whatIfKeys.some((key) => key === name))

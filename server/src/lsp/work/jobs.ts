@@ -3,13 +3,13 @@ import { costs, design } from './design';
 import { failure } from './failure';
 import { lossVerdict } from './loss-verdict';
 import { plan } from './plan';
+import { raisedOrders } from './raised-orders';
 import { report } from './report';
-import { safeCounts } from './safe-counts';
 import { survival } from './survival';
 import { takeDowns } from './take-downs';
 import { tree } from './tree';
 import { verdict } from './verdict';
-import { whatIf } from './what-if';
+import { remedies, whatIf } from './what-if';
 
 /**
  * The background jobs: all tasks of the language server that may take more than 50 ms. They run on the worker thread
@@ -29,9 +29,10 @@ export const jobs = {
   difference,
   design,
   costs,
-  safeCounts,
+  raisedOrders,
   tree,
   whatIf,
+  remedies,
 };
 
 export type JobName = keyof typeof jobs;

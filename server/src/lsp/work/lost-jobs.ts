@@ -28,7 +28,7 @@ export function reportLostJobs(
 
 /** Returns true for a job that the editor requests automatically, without a command from the user. */
 function isAutomatic(job: JobName): boolean {
-  return ['verdict', 'survival', 'plan', 'difference', 'costs', 'safeCounts', 'tree', 'takeDowns'].includes(
+  return ['verdict', 'survival', 'plan', 'difference', 'costs', 'raisedOrders', 'tree', 'takeDowns'].includes(
     job,
   );
 }

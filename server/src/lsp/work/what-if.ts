@@ -1,9 +1,12 @@
+import { lacksCapacity } from '#core/answers';
 import { render } from '#core/base';
 import type { Analysis } from '#core/check';
-import { WhatIf } from '#core/commands';
-import type { Wanted } from '#core/generate';
-import { clusterId } from '#core/input';
+import { sizeDescribed, WhatIf } from '#core/commands';
+import { type Wanted, whatIfKeys } from '#core/generate';
+import { type Cluster, clusterId } from '#core/input';
+import type { Remedy, SizeResult } from '#core/model';
 import type { WhatIfStage } from '../../protocol/what-if';
+import { remediesPart } from '../../report/capacity/remedies';
 import { barsPart, whatIfParts } from '../../report/capacity/what-if';
 import type { JobParams } from './job-params';
 
@@ -15,8 +18,8 @@ export interface WhatIfJobParams extends JobParams {
   /** The id of the page's element that has the controls. */
   readonly form: string;
   /**
-   * Limits the job to a quick part. `bars` computes only the budget bars. `verdict` computes everything except the safe
-   * node counts, which take long to find.
+   * Limits the job to a quick part. `bars` computes only the budget bars. `verdict` computes everything except the
+   * remedies, which take long to find.
    */
   readonly stage: WhatIfStage | undefined;
 }
@@ -25,7 +28,17 @@ export interface WhatIfJobParams extends JobParams {
  * Caches the `WhatIf` of the most recent cluster. The files do not change while a slider is dragged, so the baseline of
  * the comparison is computed only once.
  */
-let trialCache: { readonly inputs: readonly unknown[]; readonly trial: WhatIf } | undefined;
+let trialCache: Trial | undefined;
+
+interface Trial {
+  readonly inputs: readonly unknown[];
+  readonly trial: WhatIf;
+  readonly cluster: Cluster;
+  /** The whole answer of `size` on the files, once a purchase request has needed it. */
+  size?: SizeResult | undefined;
+}
+
+type ClusterParams = Pick<WhatIfJobParams, 'path' | 'language' | 'cluster'>;
 
 /**
  * Returns the HTML with which the report's *Capacity* tab shows the effect of the `wanted` values. Returns undefined if
@@ -35,6 +48,36 @@ export function* whatIf(
   analysis: Analysis,
   { path, language, cluster: id, wanted, form, stage }: WhatIfJobParams,
 ): Generator<unknown, string | undefined> {
+  const cached = trialOf(analysis, { path, language, cluster: id });
+  if (cached === undefined) return undefined;
+  const { trial, cluster } = cached;
+  const view = { id: form, language, cluster: id };
+  const budgets = stage === 'bars' ? yield* trial.budgeting(wanted) : undefined;
+  if (budgets?.ok) return barsPart(budgets.result, view).text;
+  // If `budgets` is set here, it holds a problem, which is shown instead of the comparison.
+  const comparison = budgets ?? (yield* trial.comparing(wanted));
+  const result = comparison.ok ? comparison.result : render(comparison.problem, language);
+  const parts = whatIfParts(trial.controls(), result, view).text;
+  // The remedies are those of the files, so they stay on the page while other values are tried.
+  if (stage !== undefined || whatIfKeys.some((key) => key in wanted)) return parts;
+  const filesSize = comparison.ok ? comparison.result.before.size : null;
+  if (filesSize === null || !lacksCapacity(filesSize.outcome))
+    return parts + remediesPart(undefined, view).text;
+  const found = yield* remedies(analysis, { path, language, cluster: id });
+  if (cached.size === undefined) {
+    const size = sizeDescribed(cluster, analysis.plans.get(cluster), language, { today: analysis.today });
+    cached.size = size.ok ? { ...size.result, remedies: found } : undefined;
+  }
+  return parts + remediesPart(cached.size, view, wanted.remedy).text;
+}
+
+/** Returns the remedies for a cluster's shortage of capacity. */
+export function* remedies(analysis: Analysis, params: ClusterParams): Generator<unknown, Remedy[]> {
+  const trial = trialOf(analysis, params)?.trial;
+  return trial === undefined ? [] : (yield* trial.remedying()).map(({ remedy }) => remedy);
+}
+
+function trialOf(analysis: Analysis, { path, language, cluster: id }: ClusterParams): Trial | undefined {
   const { today, files, clusters } = analysis;
   const cluster = clusters.find((candidate) => candidate.path === path && clusterId(candidate) === id);
   if (cluster === undefined) return undefined;
@@ -43,14 +86,6 @@ export function* whatIf(
     trialCache?.inputs.length !== inputs.length ||
     trialCache.inputs.some((input, index) => input !== inputs[index])
   )
-    trialCache = { inputs, trial: new WhatIf(analysis, cluster, { language, today }) };
-  const { trial } = trialCache;
-  const view = { id: form, language, cluster: id };
-  const budgets = stage === 'bars' ? yield* trial.budgeting(wanted) : undefined;
-  if (budgets?.ok) return barsPart(budgets.result, view).text;
-  const withSafeCounts = stage === undefined;
-  // If `budgets` is set here, it holds a problem, which is shown instead of the comparison.
-  const comparison = budgets ?? (yield* trial.comparing(wanted, withSafeCounts));
-  const result = comparison.ok ? comparison.result : render(comparison.problem, language);
-  return whatIfParts(trial.controls(), result, view).text;
+    trialCache = { inputs, cluster, trial: new WhatIf(analysis, cluster, { language, today }) };
+  return trialCache;
 }

@@ -1,3 +1,5 @@
+import { remedyStyle } from './remedies';
+
 /**
  * The styles of *What if*.
  * - `--from`, `--to`: the positions of a slider's old and new value, set by the page's script.
@@ -8,7 +10,7 @@
  * - `data-part`: an element that is replaced on each change. It is `inert` if it could not be updated.
  * - `data-kept=outdated`: a form with an outdated result. `data-stale=files`: a page whose files have changed.
  */
-export const whatIfStyle = `
+export const whatIfStyle = `${remedyStyle}
 .capacity { display: flow-root; container-type: inline-size; overflow-anchor: none; }
 .what-if > header { display: flow-root; min-height: 82px; padding-bottom: 10px; }
 .what-if .buttons { position: relative; z-index: 1; float: right; display: flex; gap: 6px; margin: 18px 0 0 10px; }
@@ -58,6 +60,8 @@ export const whatIfStyle = `
 .tried-curve h4 { margin: 14px 0 0; }
 .tried-curve .chart { margin-bottom: 42px; }
 .capacity:not(:has(.tried)) .of-files, .capacity:has(.tried) .files-steps { display: none; }
+.capacity:has(.remedy) .files-steps { display: none; }
+.what-if > details { margin: 0; }
 .capacity > details { margin-top: 0; }
 .tried-folds { margin-top: 12px; }
 .what-if [data-part][inert] { opacity: .3; filter: grayscale(1); }

@@ -4,19 +4,22 @@
  * editor swaps them into the page.
  */
 
+import { lacksCapacity } from '#core/answers';
 import { formatIn, type Language, tr, translate } from '#core/base';
 import type { CapacityHeadline, WhatIfResult } from '#core/commands';
 import type { WhatIfControl } from '#core/generate';
-import type { Budget, QuickSizeResult } from '#core/model';
+import type { Budget, QuickSizeResult, SizeResult } from '#core/model';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { statusSign, verdictHeading } from '../summary';
 import { calculationSection, mainBars } from './budgets';
 import { controlButtons, controlPanel } from './controls';
 import { limitChartBlock } from './curve';
+import { remediesPart } from './remedies';
 import { rolesTable } from './roles';
 
 const messages = {
+  others: tr('Try other values'),
   refused: tr('These values cannot be tried'),
   error: tr('New error: {message}'),
   warning: tr('New warning: {message}'),
@@ -37,13 +40,19 @@ type Results = Partial<Record<(typeof resultNames)[number], Markup | undefined>>
  * Returns the parts for the values in the files. A report saved to disk has no controls, because controls work only in
  * an editor.
  */
-export function capacityFrame(verdict: CapacityHeadline, size: QuickSizeResult | null, view: View): Markup {
+export function capacityFrame(verdict: CapacityHeadline, size: SizeResult | null, view: View): Markup {
   const whatIfView = { ...view, id: `${view.id}-what-if` };
   const results = resultParts(sizingResults(size, null, [], whatIfView), whatIfView);
   const status = statusPart(verdict, whatIfView);
   const isSavedPage = view.hrefOf !== undefined;
-  if (isSavedPage) return html`${status}${results}`;
-  return html`<div class="what-if" id="${whatIfView.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(whatIfView)}${status}</header>${controlsPart([], whatIfView)}${results}</div>`;
+  if (isSavedPage) return html`${status}${remediesPart(size ?? undefined, whatIfView)}${results}`;
+  // With a shortage, the remedies come first and the controls are folded. An editor requests the remedies later.
+  const panel = controlsPart([], whatIfView);
+  const controls =
+    size && lacksCapacity(size.outcome)
+      ? html`<details id="${whatIfView.id}-others"><summary>${translate(messages.others, view.language)}</summary>${panel}</details>`
+      : panel;
+  return html`<div class="what-if" id="${whatIfView.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(whatIfView)}${status}</header>${remediesPart(undefined, whatIfView)}${controls}${results}</div>`;
 }
 
 /** Returns only the bars, which the editor can request before the slower parts are ready. */

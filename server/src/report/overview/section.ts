@@ -3,20 +3,20 @@
  * request.
  */
 
-import { isEnough } from '#core/answers';
+import { isEnough, lacksCapacity } from '#core/answers';
 import { tr, translate } from '#core/base';
 import { rankChips } from '#core/generate';
 import type { ClusterReport } from '#core/model';
 import { chipRows } from '../acts/chips';
 import { copyButton } from '../command';
-import type { View } from '../links';
+import { tabLink, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { purchaseRequest } from '../purchase-request';
+import { copyRequestLabel, purchaseRequest } from '../purchase-request';
 import { verdictHeading } from '../summary';
 import { leadOf, type TabHeadlines } from './lead';
 import { answerRows } from './rows';
 
-const copyRequestLabel = tr('Copy the purchase request');
+const remediesLabel = tr('Remedies and the purchase request');
 
 export function overviewSection(
   cluster: ClusterReport,
@@ -38,7 +38,10 @@ export function overviewSection(
   );
   const copyRequestButton =
     size &&
-    copyButton(purchaseRequest(size, chips, language), translate(copyRequestLabel, language), language);
+    // The request for a shortage depends on the chosen remedy, so it is beside the remedies.
+    (lacksCapacity(size.outcome)
+      ? tabLink('capacity', translate(remediesLabel, language), view)
+      : copyButton(purchaseRequest(size, language), translate(copyRequestLabel, language), language));
   return html`<div class="overview">${button && html`<div class="actions">${button}</div>`}${verdictHeading(outcome)}${reason && html`<p class="about">${prose(reason)}</p>`}
 ${answerRows(cluster, outcomes, view)}${drawing}${chipRows({ ...view, chips: rankedChips }).shown}${copyRequestButton && html`<p class="acts">${copyRequestButton}</p>`}</div>`;
 }

@@ -37,11 +37,11 @@ export function sizeLossChecks(cluster: Description, horizon: number): Check[] {
     const lossTrouble =
       troubleToday ?? (what === 'repair' ? laterRepairTrouble(cluster, levels, horizon) : undefined);
     // `rests` lists the condition's assumptions. Keep their sources but drop their texts, so that the verdict of `size`
-    // mentions only assumptions about the workload and the hardware.
+    // mentions only assumptions about the workload and the hardware, and the plan's choice of repair.
     return {
       what,
       trouble: lossTrouble && { ...lossTrouble, weight: headlineWeight },
-      rests: rests.map(({ sources }) => ({ sources })),
+      rests: what === 'repair' ? rests : rests.map(({ sources }) => ({ sources })),
     };
   });
 }

@@ -11,6 +11,9 @@ import { decidingLossOf, lacksRepairRoom, type Order } from '../order';
 const messages = {
   now: tr('Add {nodes} now'),
   later: tr('Add {nodes} by {when}'),
+  startingNow: tr('Add {nodes}, the first now'),
+  startingLater: tr('Add {nodes}, the first by {when}'),
+  unlikely: tr('the nodes are unlikely to last'),
   because: tr('{order}: {reason}'),
   bare: { ...tr('{order}'), short: tr('{order}') },
   limited: tr('limited by {reasons}'),
@@ -37,37 +40,46 @@ export function wholeSteps(orders: readonly Order[]): Step[] {
 }
 
 /**
- * Returns alternative headlines for the earliest of the `steps`, longest first. `shortOrders` are the orders of the
- * components with too few nodes. The headlines give a reason only if all orders due in that month have the same
- * reason.
+ * Returns alternative headlines with all nodes of the `orders` and the date of the first of the `steps`, longest first.
+ * They give a reason only if all orders have the same one.
  */
-export function orderHeadlines(shortOrders: readonly Order[], steps: readonly Step[]): Message[] {
+export function orderHeadlines(orders: readonly Order[], steps: readonly Step[]): Message[] {
   const [first] = steps;
   if (first === undefined) return [];
-  const soonest = steps.filter(({ month }) => month === first.month);
-  const dueOrders = shortOrders.filter((order) =>
-    soonest.some(({ component }) => component === order.component),
+  const isAtOnce = orders.every(({ component, count }) =>
+    steps.some(
+      (step) => step.month === first.month && step.component === component && step.count === count.mid,
+    ),
   );
+  const [now, later] = isAtOnce
+    ? [messages.now, messages.later]
+    : [messages.startingNow, messages.startingLater];
   const addNodesText = (nodesTemplate: Template) =>
-    message(first.month === 0 ? messages.now : messages.later, {
+    message(first.month === 0 ? now : later, {
       nodes: listOf(
-        soonest.map(({ component, more, count }) =>
-          message(nodesTemplate, { name: componentNames[component], more, total: count }),
+        orders.map(({ component, present, count }) =>
+          message(nodesTemplate, {
+            name: componentNames[component],
+            more: count.mid - present,
+            total: count.mid,
+          }),
         ),
       ),
       when: monthName(first),
     });
   const withoutReason = message(messages.bare, { order: addNodesText(messages.named) });
-  const [firstReason, otherReason] = withoutRepeats(dueOrders.map((order) => message(reasonOf(order))));
+  if (orders.every(({ short }) => short?.only === 'lasts'))
+    return [
+      message(messages.because, { order: withoutReason, reason: message(messages.unlikely) }),
+      withoutReason,
+    ];
+  const [firstReason, otherReason] = withoutRepeats(orders.map((order) => message(reasonOf(order))));
   if (firstReason === undefined || otherReason !== undefined) return [withoutReason];
-  // Name a total only if this step completes the only order. Otherwise it would differ from the total that the answer
-  // lists.
-  const completesOrder = shortOrders.length === 1 && first.count === shortOrders[0]?.count.mid;
-  const orderTexts = [...(completesOrder ? [addNodesText(messages.total)] : []), withoutReason];
+  const orderTexts = [...(orders.length === 1 ? [addNodesText(messages.total)] : []), withoutReason];
   const limited = message(messages.limited, { reasons: firstReason });
-  // The headline can name the repair if all due orders lack the disk space to repair the same kind of loss.
-  const [lost, otherLost] = new Set(dueOrders.map(decidingLossOf));
-  const isRepair = dueOrders.every(lacksRepairRoom) && lost !== undefined && otherLost === undefined;
+  // The headline can name the repair if all orders lack the disk space to repair the same kind of loss.
+  const [lost, otherLost] = new Set(orders.map(decidingLossOf));
+  const isRepair = orders.every(lacksRepairRoom) && lost !== undefined && otherLost === undefined;
   const reasonTexts = isRepair ? [message(messages.repair, { lost }), limited] : [limited];
   const withReason = reasonTexts.flatMap((reason) =>
     orderTexts.map((order) => message(messages.because, { order, reason })),

@@ -164,6 +164,8 @@ export interface Observed extends ObservedMemory {
 export interface Objectives {
   /** The level, such as `zone`, on which the cluster must survive any one failure. */
   readonly survive?: SurviveObjective;
+  /** Whether PD rebuilds lost copies on the remaining disks, or the owner replaces what is lost. */
+  readonly repair?: Sourced<(typeof repairWays)[number]>;
   /** The longest downtime after a failure (recovery time objective). */
   readonly rto?: Planned<'duration'>;
   /** The longest period whose writes may be lost (recovery point objective). */
@@ -175,6 +177,13 @@ export interface Objectives {
   readonly headroom?: Planned<'share'>;
   /** The most that a designed cluster may cost. */
   readonly budget?: Planned<'nodePrice'>;
+}
+
+export const repairWays = ['in-place', 'replace'] as const;
+
+/** Returns true if the remaining disks must have room for the copies of what is lost. */
+export function keepsRepairRoom(plan: Plan | undefined): boolean {
+  return plan?.objectives.repair?.value !== 'replace';
 }
 
 /** The backups to keep. Both fields are undefined if the plan keeps none. */

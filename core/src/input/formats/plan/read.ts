@@ -40,7 +40,7 @@ import type {
   Table,
   Workload,
 } from './plan';
-import { type AnalyticQuery, memoryRoles } from './plan';
+import { type AnalyticQuery, memoryRoles, repairWays } from './plan';
 import { planCodes, TypedMapReader } from './reader';
 import { unreadValues } from './unread';
 
@@ -201,6 +201,7 @@ function readObjectives(reader: TypedMapReader): Plan['objectives'] {
   const survive = reader.text('survive');
   return present<Plan['objectives']>({
     survive: survive && { ...survive, ...surviveLevel(survive.value) },
+    repair: reader.word('repair', repairWays),
     rto: reader.quantity('rto', 'duration'),
     rpo: reader.quantity('rpo', 'duration'),
     restore: reader.quantity('restore', 'duration'),

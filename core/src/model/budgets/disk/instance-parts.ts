@@ -34,7 +34,7 @@ export function diskPartsReader(
   month: number,
 ): (instance: Instance) => readonly DiskPart[] {
   const { demand } = cluster;
-  const rooms = roomsOf(placedFleetOf(cluster));
+  const rooms = roomsOf(placedFleetOf(cluster), demand, month);
   const nonStorePartsOf = nonRegionPartsReader(cluster.demand, month);
   const storePartsCache = new Map<string, DiskPart[]>();
   const roomOf = (id: string, component: Component): Room => {
@@ -65,7 +65,7 @@ const titles = {
   held: tr('This store’s share of all copies'),
   repair: tr('Share of all copies that a failure adds to it'),
   placement: tr('PD’s placement, by the labels, the rules and the sizes of the disks'),
-  failure: tr('PD’s placement after the worst failure of objectives.survive, by default that of one store'),
+  failure: tr('PD’s placement after the worst failure of objectives.survive, by default that of one machine'),
 };
 
 /** The names of the formulas for all stored bytes, and for their two parts: live data and old versions. */

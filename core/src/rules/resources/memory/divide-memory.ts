@@ -3,10 +3,11 @@
 import { defaultHorizon } from '../../../answers/size/count-nodes';
 import { sum } from '../../../base/collections/sum';
 import { atLeast } from '../../../base/facts/versions';
-import type { Edit, Fix } from '../../../base/findings/finding';
+import type { Fix } from '../../../base/findings/finding';
 import { tr } from '../../../base/messages/message';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { configContextOf } from '../../../input/config/maps';
+import type { Plan } from '../../../input/formats/plan/plan';
 import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
 import { divideToEqualFill } from '../../../model/capacity/level-out';
 import { describeCluster } from '../../../model/description/describe';
@@ -17,7 +18,7 @@ import {
   idleMemoryBudgets,
   type MemoryBudget,
 } from '../../../model/sizing/memory/machines';
-import type { RuleContext } from '../../context';
+import type { RuleContext, Trial } from '../../context';
 import { deferredFix } from '../../messages';
 import { scalarSetting } from '../../settings';
 import { cacheKey, defaultCacheShareOf, limitKeys, usageLimitKey } from './settings';
@@ -58,40 +59,48 @@ export function divideMemoryFix(
 ): Fix[] {
   if (tryEdits === undefined) return [];
   const isShared = shortages.some(({ budget }) => budget.processes.length > 1);
-  const makeEdits = (): readonly Edit[] => {
-    const [{ settingAt }] = shortages;
-    // `settingAt` is the setting that causes the first shortage. Several machines may share one cache setting. The fix
-    // then covers every such machine that lacks memory, even if it is not in `shortages`.
-    const usesCacheSetting = (instance: Instance) =>
-      settingAt !== undefined && scalarSetting(cluster, instance, cacheKey) === settingAt;
-    const budgetsWithSetting = idleMemoryBudgets(cluster, plan).filter(
-      ({ excesses, instances }) => excesses.length > 0 && instances.some(usesCacheSetting),
-    );
-    // A scope is the name of the machine or Pod that a budget is for.
-    const scopesToFix = new Set(
-      [...shortages.map(({ budget }) => budget), ...budgetsWithSetting].map(({ scope }) => scope),
-    );
-    const budgetsBefore = memoryBudgetsOf(describeCluster(cluster, plan), defaultHorizon);
-    const statusesBefore = new Map(budgetsBefore.map(({ scope, status }) => [scope, status]));
-    // A budget that the fix changes must become `ok`, or at least have no excess if the machine's memory is unknown.
-    // Any other budget must become `ok` or keep its status.
-    const isAcceptable = ({ scope, status, totalBytes, excesses }: MemoryBudget) =>
-      status === 'ok' ||
-      (scopesToFix.has(scope)
-        ? totalBytes === null && excesses.length === 0
-        : status === statusesBefore.get(scope));
-    for (const share of machineShares) {
-      const sizes = budgetsBefore.flatMap((budget) =>
-        scopesToFix.has(budget.scope) ? sizesForMachine(cluster, budget, share) : [],
-      );
-      const edits = sizes.some(({ bytes }) => bytes < minSizeBytes) ? [] : writeSizes(cluster, sizes);
-      const editedCluster = edits.length === 0 ? undefined : tryEdits(edits);
-      if (editedCluster !== undefined && memoryBudgetsOf(editedCluster, defaultHorizon).every(isAcceptable))
-        return edits;
-    }
-    return [];
-  };
+  const makeEdits = () => writeSizes(cluster, dividedMemory(cluster, plan, tryEdits, shortages));
   return [deferredFix(isShared ? titles.shared : titles.alone, makeEdits)];
+}
+
+/** Returns the sizes of the caches and limits that end the shortages in a trial, or none if no sizes do. */
+export function dividedMemory(
+  cluster: Cluster,
+  plan: Plan | undefined,
+  tryEdits: Trial,
+  shortages: readonly [MemoryShortage, ...MemoryShortage[]],
+): NewSize[] {
+  const [{ settingAt }] = shortages;
+  // `settingAt` is the setting that causes the first shortage. Several machines may share one cache setting. The fix
+  // then covers every such machine that lacks memory, even if it is not in `shortages`.
+  const usesCacheSetting = (instance: Instance) =>
+    settingAt !== undefined && scalarSetting(cluster, instance, cacheKey) === settingAt;
+  const budgetsWithSetting = idleMemoryBudgets(cluster, plan).filter(
+    ({ excesses, instances }) => excesses.length > 0 && instances.some(usesCacheSetting),
+  );
+  // A scope is the name of the machine or Pod that a budget is for.
+  const scopesToFix = new Set(
+    [...shortages.map(({ budget }) => budget), ...budgetsWithSetting].map(({ scope }) => scope),
+  );
+  const budgetsBefore = memoryBudgetsOf(describeCluster(cluster, plan), defaultHorizon);
+  const statusesBefore = new Map(budgetsBefore.map(({ scope, status }) => [scope, status]));
+  // A budget that the fix changes must become `ok`, or at least have no excess if the machine's memory is unknown.
+  // Any other budget must become `ok` or keep its status.
+  const isAcceptable = ({ scope, status, totalBytes, excesses }: MemoryBudget) =>
+    status === 'ok' ||
+    (scopesToFix.has(scope)
+      ? totalBytes === null && excesses.length === 0
+      : status === statusesBefore.get(scope));
+  for (const share of machineShares) {
+    const sizes = budgetsBefore.flatMap((budget) =>
+      scopesToFix.has(budget.scope) ? sizesForMachine(cluster, budget, share) : [],
+    );
+    const edits = sizes.some(({ bytes }) => bytes < minSizeBytes) ? [] : writeSizes(cluster, sizes);
+    const editedCluster = edits.length === 0 ? undefined : tryEdits(edits);
+    if (editedCluster !== undefined && memoryBudgetsOf(editedCluster, defaultHorizon).every(isAcceptable))
+      return sizes;
+  }
+  return [];
 }
 
 /**

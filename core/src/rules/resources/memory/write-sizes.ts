@@ -103,7 +103,7 @@ const [mib, gib] = [2 ** 20, 2 ** 30];
  * Rounds a size down, and formats it for the program that reads it: `16G` for systemd, `16GiB` for TiKV, and bytes
  * for the other components.
  */
-function textOf({ instance, key, bytes }: NewSize): string | number {
+export function textOf({ instance, key, bytes }: NewSize): string | number {
   const step = bytes >= 8 * gib ? gib : 64 * mib;
   // One byte is added so that a floating-point error does not cost a whole step.
   const roundedBytes = Math.floor((bytes + 1) / step) * step;

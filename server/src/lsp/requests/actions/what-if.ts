@@ -1,6 +1,6 @@
 import { render, tr, translate } from '#core/base';
 import { WhatIf } from '#core/commands';
-import { nodeKeys, workloadKeys } from '#core/generate';
+import { workloadKeys } from '#core/generate';
 import { filesOf } from '#core/input';
 import type { ReportActionAnswer } from '../../../protocol/report-action';
 import type { EditedFile, WhatIfAction } from '../../../protocol/what-if';
@@ -39,18 +39,15 @@ export function whatIfAction(target: ActionTarget, action: WhatIfAction): Report
     const exists = analysis.files.some((file) => file.path === path);
     return { path, before: exists ? before : null, after };
   });
-  const addsNodes = whatIf
-    .controls()
-    .some(
-      ({ key, present }) =>
-        nodeKeys.some((nodeKey) => nodeKey === key) && (wanted[key] ?? 0) > (present ?? 0),
-    );
   // New nodes in a TiUP topology get example addresses, so the rollout warns about them.
-  const warningsField = addsNodes &&
-    cluster.kubernetes === undefined && { warnings: [translate(messages.examples, language)] };
+  const warningsField = whatIf.usesExampleAddresses(wanted) && {
+    warnings: [translate(messages.examples, language)],
+  };
   if (edited.some(({ path }) => filesOf(cluster).includes(path)))
     return { ...answer, rollout: { cluster: cluster.name, edited, ...warningsField } };
-  const changesOnlyWorkload = Object.keys(wanted).every((name) => workloadKeys.some((key) => key === name));
+  const changesOnlyWorkload =
+    wanted.remedy === 'objective' ||
+    Object.keys(wanted).every((name) => workloadKeys.some((key) => key === name));
   return {
     ...answer,
     words: {

@@ -8,7 +8,7 @@ import { roleName } from '../../../../base/facts/roles';
 import { tr } from '../../../../base/messages/message';
 import { profiles } from '../../../../engines/formula/catalogue';
 import type { KeySpec } from '../../schema/key-spec';
-import { memoryRoles } from '../plan';
+import { memoryRoles, repairWays } from '../plan';
 import {
   byteRateType,
   bytesUpTo,
@@ -122,6 +122,15 @@ export const objectiveKeySpecs: readonly KeySpec[] = [
       'The level at which the cluster must survive any one failure: a location label such as `zone`, or `host`.',
     ),
     example: 'zone',
+  },
+  {
+    path: 'objectives.repair',
+    type: { kind: 'word', words: repairWays },
+    description: tr(
+      'With `in-place`, the disks keep room for PD to rebuild the lost copies. With `replace`, you replace what is lost, and no room is kept.',
+    ),
+    fallback: 'in-place',
+    example: 'replace',
   },
   {
     path: 'objectives.rto',

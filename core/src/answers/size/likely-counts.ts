@@ -1,0 +1,183 @@
+/**
+ * Searches for the node counts with which all components together are enough in a given share of the futures. A fleet
+ * *misses* a future if any of its components has too few nodes there.
+ */
+
+import { cached, groupBy } from '../../base/collections/maps';
+import { once } from '../../base/collections/remembered';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { nodeCount } from '../../model/capacity/fleet';
+import { exceedsAnyLimit } from '../../model/capacity/judge';
+import type { Description } from '../../model/description/describe';
+import type { Demand } from '../../model/sizing/demand';
+import type { Counter } from './count-nodes';
+import { allowedMisses, futureCount, futuresFor } from './futures';
+import { maxMachines, type Search } from './search';
+import type { Counts } from './sites';
+
+/** The machines at each site, for each search. Components on the same machines belong to one search. */
+export type FleetCounts = ReadonlyMap<Search, Counts>;
+
+/** Each step of growth adds this fraction to the smallest sites. What turns out to be too much is removed afterwards. */
+const growthStep = 0.15;
+
+/** A component that still misses too many futures after this many steps is limited by something that nodes do not lift. */
+const maxSteps = 24;
+
+/** The counts that are known to be too few, and to be enough, for one component in one future. */
+interface Verdicts {
+  readonly short: Counts[];
+  readonly enough: Counts[];
+}
+
+export class LikelyCounts {
+  /** The fewest machines that are enough by the middle estimates. */
+  readonly middle: FleetCounts;
+  private readonly futures: readonly Demand[];
+  private readonly verdicts = new Map<string, Verdicts[]>();
+
+  /** `counters` are those of the components whose count follows from a load. */
+  constructor(
+    private readonly cluster: Description,
+    private readonly counters: readonly Counter[],
+    private readonly horizon: number,
+  ) {
+    this.futures = futuresFor(cluster.demand);
+    this.middle = new Map(
+      counters.map(({ search, smallest }) => [search, smallest({ month: horizon, end: 'mid' }).counts]),
+    );
+  }
+
+  /**
+   * Returns the fewest machines, at least those of `least`, that are enough in the fraction `share` of the futures. It
+   * adds machines to the component that misses most futures. Returns `least` if no number of machines reaches the share.
+   */
+  fewestFor(share: number, least: FleetCounts): FleetCounts {
+    // The machines that exist are used before any is bought.
+    const owned = withPresentMachines(least);
+    let fleet = owned;
+    for (let step = 0; !this.holds(fleet, share); step++) {
+      const [worst] = this.counters
+        .map((counter) => ({ counter, misses: this.missedBy(counter, fleet).length }))
+        .sort((a, b) => b.misses - a.misses);
+      if (worst === undefined || step >= maxSteps * this.counters.length) return least;
+      fleet = grown(fleet, worst.counter);
+    }
+    for (const counter of this.counters) fleet = this.lowered(fleet, counter, owned, share, maxMachines);
+    // A component that needs no new machine may do with fewer than it has.
+    for (const counter of this.counters)
+      if (countIn(fleet, counter) === countIn(new Map(), counter))
+        fleet = this.lowered(fleet, counter, least, share, 0);
+    return fleet;
+  }
+
+  /** Returns true if a fleet is enough in at least the fraction `share` of the futures. Stops as soon as that is known. */
+  holds(fleet: FleetCounts, share: number, month = this.horizon): boolean {
+    let missesLeft = allowedMisses(share);
+    let holdsNeeded = futureCount - missesLeft;
+    // No count helps in a future that overloads PD. If those futures alone are too many, the others decide the counts.
+    const beyondPd = this.beyondPd().size <= missesLeft ? this.beyondPd() : undefined;
+    const tests = this.counters.map((counter) => this.missTest(counter, fleet, month));
+    for (const [index, future] of this.futures.entries()) {
+      if (beyondPd?.has(future) || tests.some((isMissed) => isMissed(future, index))) missesLeft--;
+      else holdsNeeded--;
+      if (missesLeft < 0 || holdsNeeded === 0) break;
+    }
+    return missesLeft >= 0;
+  }
+
+  /** Returns the futures in which a component of the fleet has too few nodes at the horizon. */
+  missedBy(counter: Counter, fleet: FleetCounts): Demand[] {
+    return this.futures.filter(this.missTest(counter, fleet, this.horizon));
+  }
+
+  /** Returns the futures in which PD's leader is overloaded, whatever the other counts are. */
+  readonly beyondPd = once(() => {
+    const { groups, rules, tolerance } = placedFleetOf(this.cluster);
+    const fleet = { groups, rules, tolerance: { ...tolerance, unit: 'nothing' } } as const;
+    const isOverloaded = (future: Demand) =>
+      exceedsAnyLimit(
+        fleet,
+        { ...future, works: future.works.filter(({ component }) => component === 'pd') },
+        { month: this.horizon, end: 'mid' },
+        () => true,
+      );
+    return new Set(this.futures.filter(isOverloaded));
+  });
+
+  private lowered(
+    fleet: FleetCounts,
+    { search, component }: Counter,
+    least: FleetCounts,
+    share: number,
+    guess: number,
+  ): FleetCounts {
+    const start = countsOf(fleet, search);
+    const isEnoughInMiddle = search.acceptsIn(this.cluster.demand, { month: this.horizon, end: 'mid' });
+    const accepts = (counts: Counts) =>
+      covers(counts, start) ||
+      (isEnoughInMiddle(counts) && this.holds(new Map(fleet).set(search, counts), share));
+    return new Map(fleet).set(
+      search,
+      search.lowered(start, component, countsOf(least, search), accepts, guess),
+    );
+  }
+
+  /**
+   * Returns a function that says whether a component misses a future. More machines of its own never harm a component,
+   * so each result also decides all smaller or larger counts. The load only grows, so a future that is not missed at
+   * the horizon is not missed earlier.
+   */
+  private missTest({ search, component }: Counter, fleet: FleetCounts, month: number) {
+    const counts = countsOf(fleet, search);
+    const otherCounts = [...counts].map(([site, count]) => (site.component === component ? '' : count));
+    const byFuture = cached(this.verdicts, `${component} ${otherCounts}`, (): Verdicts[] => []);
+    const isShortIn = (future: Demand, when: number) =>
+      search.isShort(counts, component, future, { month: when, end: 'mid' });
+    return (future: Demand, index: number): boolean => {
+      byFuture[index] ??= { short: [], enough: [] };
+      const { short, enough } = byFuture[index];
+      if (enough.some((other) => covers(counts, other))) return false;
+      if (!short.some((other) => covers(other, counts))) {
+        const isShort = isShortIn(future, this.horizon);
+        (isShort ? short : enough).push(counts);
+        if (!isShort) return false;
+      }
+      return month === this.horizon || isShortIn(future, month);
+    };
+  }
+}
+
+/** Returns the counts of one search in a fleet, by default today's. */
+export function countsOf(fleet: FleetCounts, search: Search): Counts {
+  return fleet.get(search) ?? search.today;
+}
+
+/** Returns the number of a component's nodes in a fleet. */
+export function countIn(fleet: FleetCounts, { search, component }: Counter): number {
+  return nodeCount(search.fleetWith(countsOf(fleet, search)).groups, component);
+}
+
+/** Returns the fleet with at least today's machines at each site. */
+export function withPresentMachines(fleet: FleetCounts): FleetCounts {
+  const raise = (counts: Counts) =>
+    new Map([...counts].map(([site, count]) => [site, Math.max(site.present, count)]));
+  return new Map([...fleet].map(([search, counts]) => [search, raise(counts)]));
+}
+
+/** Returns the fleet with more machines at the smallest sites of each tier of a component. */
+function grown(fleet: FleetCounts, { search, component }: Counter): FleetCounts {
+  const counts = new Map(countsOf(fleet, search));
+  const ownSites = [...counts].filter(([site]) => site.component === component);
+  for (const tier of groupBy(ownSites, ([site]) => site.tier).values()) {
+    const perSite = Math.floor(Math.min(...tier.map(([, count]) => count)) * (1 + growthStep)) + 1;
+    for (const [site, count] of tier) counts.set(site, Math.max(count, Math.min(perSite, maxMachines)));
+  }
+  return new Map(fleet).set(search, counts);
+}
+
+/** Returns whether `a` has at least the machines of `b` in each site. */
+function covers(a: Counts, b: Counts): boolean {
+  for (const [site, count] of b) if ((a.get(site) ?? 0) < count) return false;
+  return true;
+}

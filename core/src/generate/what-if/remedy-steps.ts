@@ -1,0 +1,226 @@
+/**
+ * Lists the steps from which remedies are made. Each step is a set of edits of a draft, an editable copy of a cluster's
+ * files. The steps are only candidates: `commands/what-if/remedies.ts` applies them and judges the result.
+ */
+
+import { scaleObserved } from '../../answers/size/observed';
+import type { Order } from '../../answers/size/order';
+import { groupBy } from '../../base/collections/maps';
+import { advisedStoreBytes, type SizedRole } from '../../base/facts/hardware';
+import { roleName } from '../../base/facts/roles';
+import { type Message, message, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
+import { replaceScalar } from '../../base/text/edit/edit';
+import { parseKubernetesQuantity } from '../../base/units/bytes';
+import { printNumber, printShare } from '../../base/units/print';
+import { trialOf } from '../../check/trial';
+import { describeCluster } from '../../model/description/describe';
+import { levelWord } from '../../model/results/names';
+import type { Remedy } from '../../model/results/remedy';
+import { componentNames, machineOf } from '../../model/sizing/components';
+import { dividedMemory } from '../../rules/resources/memory/divide-memory';
+import { memoryShortages } from '../../rules/resources/memory/shortages';
+import { textOf, writeSizes } from '../../rules/resources/memory/write-sizes';
+import type { ControlEdits } from './control-definition';
+import { controlFor } from './control-for';
+import type { Draft } from './draft';
+import { scaleQuantity } from './limits';
+import { orderEdits } from './nodes';
+import { ownedByTiUP } from './refusals';
+import { setReplication } from './set-replication';
+import { sizeYaml } from './sizes';
+
+export interface RemedyStep {
+  /** What to do, as a clause that starts in lower case. */
+  readonly title: Message;
+  readonly drawback: Message;
+  readonly changes: Remedy['changes'];
+  readonly edits: ControlEdits;
+  /** The hardware that the step replaces by larger hardware. */
+  readonly upgrade?: { readonly role: SizedRole; readonly item: Message; readonly count: number };
+}
+
+const titles = {
+  add: tr('add {nodes}'),
+  some: tr('{more} {name}'),
+  disk: tr('grow the {count} {name} disks to {size}'),
+  memory: tr('give each {name} {size} of memory'),
+  cpu: tr('give each {name} {size} cores'),
+  isolation: tr('set isolation-level to {value}'),
+  caches: tr('lower the caches and memory limits'),
+  replace: tr('replace a lost machine yourself'),
+};
+
+const items = {
+  disk: tr('{name} disk, from {old} to {size}'),
+  memory: tr('{name} memory, from {old} to {size}'),
+  cpu: tr('{name} machine, from {old} to {size} cores'),
+};
+
+const drawbacks = {
+  stores: tr('PD has to move about {share} of the data to the new stores.'),
+  nodes: tr('There are more machines to run.'),
+  disk: tr('A fuller store takes longer to repair.'),
+  restart: tr('Each {name} has to be restarted.'),
+  isolation: tr('A lost {level} is not rebuilt, so the data lacks a copy until it is back.'),
+  caches: tr('More reads go to the disks, and large queries have less memory.'),
+  replace: tr('Until you do, a second failure can stop service.'),
+};
+
+/** Returns the step that adds the nodes of these orders, or undefined if the files cannot take them. */
+export function orderStep(draft: Draft, orders: readonly Order[]): RemedyStep | undefined {
+  const edits = orderEdits(draft, orders);
+  const nodes = orders.map(({ component, count, present }) =>
+    message(titles.some, { more: count.mid - present, name: componentNames[component] }),
+  );
+  const tikv = orders.find(({ component }) => component === 'tikv');
+  return (
+    edits && {
+      title: message(titles.add, { nodes: listOf(nodes) }),
+      drawback: tikv
+        ? message(drawbacks.stores, { share: printShare(1 - tikv.present / tikv.count.mid, 'rough') })
+        : message(drawbacks.nodes),
+      changes: orders.map(({ component, count }) => ({ key: component, value: count.mid })),
+      edits,
+    }
+  );
+}
+
+/** The step that gives up the room for a repair. */
+export const replaceStep: RemedyStep = {
+  title: message(titles.replace),
+  drawback: message(drawbacks.replace),
+  changes: [{ key: 'objectives.repair', value: 'replace' }],
+  edits: { entries: [{ path: ['objectives', 'repair'], yaml: 'replace' }] },
+};
+
+/**
+ * Returns the step that keeps PD from rebuilding a lost zone in the other zones, which then need no room for it. That
+ * applies only if each zone has exactly one copy, and if PD takes its settings from the topology.
+ */
+export function isolationStep({ cluster, plan }: Draft): RemedyStep | undefined {
+  const { survivalDomains, replicas } = describeCluster(cluster, plan).demand.subject;
+  const { level, domains } = survivalDomains.domains;
+  if (
+    level === undefined ||
+    !survivalDomains.mustSurviveDomain ||
+    domains.length !== replicas ||
+    ownedByTiUP(cluster)
+  )
+    return undefined;
+  if (cluster.replication.isolationLevel.value === level) return undefined;
+  return {
+    title: message(titles.isolation, { value: level }),
+    drawback: message(drawbacks.isolation, { level: levelWord(level) }),
+    changes: [{ key: 'replication.isolation-level', value: level }],
+    edits: { edits: setReplication(cluster, 'isolation-level', level) },
+  };
+}
+
+/** Returns the step that fits the settings to the memory, with the sizes of the quick fix of `check`. */
+export function cacheStep({ cluster, plan, workspace, files, versions }: Draft): RemedyStep | undefined {
+  const topics = ['cache-in-limit', 'caches', 'processes'] as const;
+  const [first, ...others] = topics.flatMap((topic) => memoryShortages(cluster, plan, topic).flat());
+  const sizes = first
+    ? dividedMemory(cluster, plan, trialOf(cluster, workspace, files, versions), [first, ...others])
+    : [];
+  if (sizes.length === 0) return undefined;
+  const changes = [...groupBy(sizes, ({ key }) => key)].map(([key, ofKey]) => ({
+    key,
+    value: textOf(ofKey.reduce((least, size) => (size.bytes < least.bytes ? size : least))),
+  }));
+  return {
+    title: message(titles.caches),
+    drawback: message(drawbacks.caches),
+    changes,
+    edits: { edits: writeSizes(cluster, sizes) },
+  };
+}
+
+export type Upgrade = keyof typeof items;
+
+/** The sizes to which a node can grow. The largest are TiKV's documented limit of a disk, and TiDB Cloud's largest nodes. */
+const largerSizes: Readonly<Record<Upgrade, readonly number[]>> = {
+  disk: [200e9, 500e9, 1e12, 1.5e12, 2e12, 3e12, advisedStoreBytes],
+  memory: [16, 32, 48, 64, 128, 256].map((gib) => gib * 2 ** 30),
+  cpu: [8, 16, 32],
+};
+
+/** Returns the steps that give all nodes of a role more of one resource, the smallest first. */
+export function upgradeSteps(
+  draft: Draft,
+  role: SizedRole,
+  resource: Upgrade,
+): (() => RemedyStep | undefined)[] {
+  const shape = describeCluster(draft.cluster, draft.plan).demand.subject.shapes[role];
+  const control = role === 'tikv' && resource !== 'cpu' ? controlFor(draft, resource) : undefined;
+  const { count, diskBytes, memoryBytes, cpuCores } = shape;
+  // A control starts at the largest present size, so no node shrinks.
+  const stated = { disk: diskBytes, memory: memoryBytes, cpu: cpuCores }[resource];
+  const present = stated && (control?.defaultValue ?? stated);
+  if (present === undefined || control?.refusal !== undefined) return [];
+  const print = (size: number) => (resource === 'cpu' ? printNumber(size) : sizeYaml(size));
+  // Nobody replaces hardware for a few percent more.
+  return largerSizes[resource]
+    .filter((size) => size > 1.1 * present)
+    .map((size) => () => {
+      const written = control?.write(size);
+      const edits = written
+        ? written.ok
+          ? written.result
+          : undefined
+        : roleEdits(draft, role, resource, size / present, print(size));
+      const args = { name: roleName(role), count, old: print(present), size: print(size) };
+      return (
+        edits && {
+          title: message(titles[resource], args),
+          drawback: message(resource === 'disk' ? drawbacks.disk : drawbacks.restart, args),
+          changes: [{ key: `hardware.${role}.${resource}`, value: resource === 'cpu' ? size : print(size) }],
+          edits,
+          upgrade: { role, item: message(items[resource], args), count },
+        }
+      );
+    });
+}
+
+/**
+ * Returns the edits that multiply the cores, the memory or the disk of a role. `yaml` is the new size. Returns undefined
+ * if the role shares machines, or if its machines have sizes of their own.
+ */
+function roleEdits(
+  { cluster, plan }: Draft,
+  role: SizedRole,
+  resource: Upgrade,
+  factor: number,
+  yaml: string,
+): ControlEdits | undefined {
+  const isMeasured = resource === 'cpu' && (role === 'tidb' || role === 'tikv' || role === 'tiflash');
+  const useEdits = isMeasured ? scaleObserved(describeCluster(cluster, plan), `${role}Cpu`, 1 / factor) : [];
+  if (cluster.kubernetes !== undefined) {
+    if (resource === 'disk') return undefined;
+    const sizes = cluster.kubernetes.podSets.flatMap(({ container, ...set }) =>
+      set.role === role ? [container.limits[resource] ?? [], container.requests[resource] ?? []].flat() : [],
+    );
+    const edits = [...new Set(sizes)].flatMap((size) =>
+      resource === 'memory'
+        ? scaleQuantity(size, factor)
+        : replaceScalar(
+            size,
+            `${Math.round((parseKubernetesQuantity(size.text) ?? 0) * factor * 1000) / 1000}`,
+          ),
+    );
+    return edits.length === 0 ? undefined : { edits: [...edits, ...useEdits] };
+  }
+  const machines = [...groupBy(cluster.instances, machineOf)].filter(([, instances]) =>
+    instances.some((one) => one.role === role),
+  );
+  const areAlone = machines.every(([machine, [first, second]]) => {
+    const own = plan?.hosts.get(machine);
+    const { origin } =
+      (resource === 'cpu' ? first.resources.cpuCores : first.resources[`${resource}Bytes`]) ?? {};
+    return (
+      second === undefined && origin === 'plan' && (own?.cpu ?? own?.memory ?? own?.disks[0]) === undefined
+    );
+  });
+  return areAlone ? { edits: useEdits, entries: [{ path: ['hardware', role, resource], yaml }] } : undefined;
+}

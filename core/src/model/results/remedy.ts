@@ -1,0 +1,43 @@
+/** Defines a remedy: one complete way to end a shortage of capacity. */
+
+import type { Words } from '../../base/messages/rendered';
+
+/**
+ * The kinds of remedy, in the order in which they are offered if there are no prices.
+ * - `setting`: a setting of a server, such as `isolation-level` or a smaller cache.
+ * - `nodes`: the order of `size`.
+ * - `machines`: larger disks, more memory or more cores.
+ * - `objective`: `objectives.repair: replace`.
+ */
+export const remedyKinds = ['setting', 'nodes', 'machines', 'objective'] as const;
+export type RemedyKind = (typeof remedyKinds)[number];
+
+/** With its changes in the files, no condition of capacity fails or warns, and no other condition is worse. */
+export interface Remedy {
+  readonly kind: RemedyKind;
+  readonly title: Words;
+  /** Each `key` is a component with its new count, a key of the plan, or a setting of a server. */
+  readonly changes: readonly { readonly key: string; readonly value: number | string }[];
+  /** The added cost. Null if a price is unknown. */
+  readonly costPerMonth: number | null;
+  /** The added cost of machines that have a one-time price. */
+  readonly costOnce?: number;
+  /** The month of the next shortage by the middle estimates. Null if there is none within eight years. */
+  readonly untilMonth: number | null;
+  /** How long the remedy lasts, such as `until June 2029`. */
+  readonly until: Words;
+  /** `unknown` if a condition of capacity that was unknown before is still unknown. */
+  readonly status: 'ok' | 'unknown';
+  readonly drawback: Words;
+  readonly purchases: readonly Purchase[];
+}
+
+/** One line of a purchase request. */
+export interface Purchase {
+  readonly item: Words;
+  readonly count: number;
+  /** The month from which the first of them is needed, and its date if today's date is known. */
+  readonly month: number;
+  readonly date: string | null;
+  readonly costPerMonth: number | null;
+}

@@ -1,0 +1,59 @@
+/** Words the remedies of `size` for the terminal, the report and the purchase request. */
+
+import { formatIn, type Language, tr, translate } from '../../base/messages/message';
+import { joinList } from '../../base/messages/punctuation';
+import { printNumber } from '../../base/units/print';
+import type { Remedy } from '../../model/results/remedy';
+import type { SizeResult } from '../../model/results/size-result';
+import type { Summary } from '../summary';
+
+const messages = {
+  one: tr('Do this'),
+  several: tr('Do one of these'),
+  monthly: tr('{cost} {currency} a month'),
+  once: tr('{cost} {currency} once'),
+  free: tr('no cost'),
+  unpriced: tr('price unknown'),
+};
+
+/** Returns the added cost of a remedy, such as `+480 USD a month`. A one-time price is named apart from a monthly one. */
+export function remedyCost(
+  { costPerMonth, costOnce, purchases }: Remedy,
+  currency: string,
+  language: Language,
+): string {
+  const format = formatIn(language);
+  const amounts = (
+    [
+      [costOnce, messages.once],
+      [costPerMonth, messages.monthly],
+    ] as const
+  ).flatMap(([cost, template]) =>
+    cost ? format(template, { cost: (cost < 0 ? '−' : '+') + printNumber(Math.abs(cost)), currency }) : [],
+  );
+  return (
+    joinList(amounts, language) ||
+    format(costPerMonth === null && purchases.length > 0 ? messages.unpriced : messages.free)
+  );
+}
+
+/** Returns true if any of the remedies has a price, so that a column of costs says something. */
+export function arePriced(remedies: readonly Remedy[]): boolean {
+  return remedies.some(({ costPerMonth, costOnce }) => (costOnce ?? costPerMonth) !== null);
+}
+
+/** Returns the remedies as choices, each with its cost, its date and its drawback. */
+export function remedyChoices(
+  { remedies, currency = 'USD' }: SizeResult,
+  language: Language,
+): Summary['choices'] {
+  if (remedies.length === 0) return undefined;
+  return {
+    title: translate(remedies.length === 1 ? messages.one : messages.several, language),
+    options: remedies.map((remedy) => ({
+      title: remedy.title,
+      facts: [...(arePriced(remedies) ? [remedyCost(remedy, currency, language)] : []), remedy.until],
+      note: remedy.drawback,
+    })),
+  };
+}

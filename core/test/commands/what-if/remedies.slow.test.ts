@@ -1,0 +1,131 @@
+/** The law of advice: with the order or any remedy in the files, `size` finds no shortage, at the promised price. */
+import { strict as assert } from 'node:assert';
+import fc from 'fast-check';
+import { monthlyPrice } from '#core/answers/size/bill';
+import { lastingOrdersOf } from '#core/answers/size/lasting';
+import type { Order } from '#core/answers/size/order';
+import { capacityConditions } from '#core/answers/size/outcome';
+import { quickSize } from '#core/answers/size/quick-size';
+import { groupBy } from '#core/base/collections/maps';
+import { toEnd } from '#core/base/steps';
+import { openCluster } from '#core/commands/answer';
+import { WhatIf } from '#core/commands/what-if/what-if';
+import { draftOf } from '#core/generate/what-if/draft';
+import { orderEdits } from '#core/generate/what-if/nodes';
+import { withControlEdits } from '#core/generate/what-if/rewrite';
+import { describeCluster } from '#core/model/description/describe';
+import { isWorse } from '#core/model/results/verdict';
+import type { InputFile } from '#core/workspace/files';
+import { runs } from '../../../../tools/mocha/runs';
+import { filesOf, realistic } from '../../answers/agreement/realistic';
+import { filesOf as filesOfShape } from '../../model/capacity/clusters';
+
+const language = 'en';
+const prices = fc.constantFrom('prices: { node: 1000 USD/month }', 'prices: { list: aws }');
+const growths = fc.constantFrom(0, 20, 60);
+
+/** TiUP and Kubernetes clusters with a measured load, some with TiFlash. Settings that stop all repair are left out. */
+const measured = fc.tuple(realistic, growths, prices).map(([drawn, growth, price]) => {
+  const isolation = drawn.isolation && drawn.replicas <= Math.min(3, drawn.zones.length);
+  const zones = drawn.zones.length < 3 ? [2, 2, 2] : drawn.zones;
+  const growing = `workload: { growth: ${growth} %`;
+  const planOf = (text: string) =>
+    `${text.includes('workload') ? text.replace('workload: {', `${growing},`) : `${text}${growing} }\n`}${price}\n`;
+  return filesOf({ ...drawn, zones, isolation, dump: undefined, setting: '' }).map(({ path, text }) => ({
+    path,
+    text: path.includes('.plan') ? planOf(text) : text,
+  }));
+});
+
+/** TiUP clusters with an estimated load, some with racks or on shared machines. */
+const estimated = fc
+  .record({
+    tikv: fc.constantFrom([1, 1, 1], [2, 2, 2], [4, 4, 4], [3, 2, 2]),
+    racks: fc.constantFrom(1, 1, 2),
+    isShared: fc.boolean(),
+    isIsolated: fc.boolean(),
+    gb: fc.integer({ min: 1, max: 50 }).map((hundreds) => 100 * hundreds),
+    qps: fc.integer({ min: 1, max: 60 }),
+    level: fc.constantFrom('zone', 'host'),
+    growth: growths,
+    price: prices,
+  })
+  .map(({ gb, qps, level, growth, price, ...shape }) =>
+    filesOfShape(
+      shape,
+      `workload: { data: ${gb} GB, qps: ${qps}k, growth: ${growth} % }\nobjectives: { survive: ${level} }\n${price}`,
+    ),
+  );
+
+/** Reads the texts anew, so that the answer shares nothing with the search that gave the advice. */
+function asked(files: readonly InputFile[]) {
+  const opened = openCluster(
+    files.map(({ path, text }) => ({ path, text })),
+    { language },
+  );
+  assert.ok(opened.ok);
+  const described = describeCluster(opened.result.cluster, opened.result.plan);
+  const size = quickSize(described, { language });
+  assert.ok(size.ok);
+  const { conditions } = size.result.outcome;
+  const shortages = conditions.filter(
+    ({ what, status }) => capacityConditions.includes(what) && ['warning', 'failed'].includes(status),
+  );
+  return { ...opened.result, described, conditions, shortages, price: monthlyPrice(described) ?? Number.NaN };
+}
+
+/** Returns the order with one machine less: for TiKV in each zone, because its zones grow together. */
+function oneStepLess(order: Order): Order {
+  const add = [
+    ...groupBy(order.add, ({ labels }) => order.component === 'tikv' && labels.zone).values(),
+  ].flatMap(([first, ...rest]) => [
+    { ...first, count: first.count - first.count / first.machines, machines: first.machines - 1 },
+    ...rest,
+  ]);
+  return { ...order, add: add.filter(({ count }) => count > 0) };
+}
+
+function assertAdviceWorks(files: readonly InputFile[]): void {
+  const before = asked(files);
+  const { workspace, cluster } = before;
+  // More nodes do not lower the memory limits of a machine, so the order is judged without that condition.
+  const shortagesWith = (orders: readonly Order[]) => {
+    const draft = draftOf(workspace, cluster);
+    const edited = withControlEdits(
+      draft,
+      orderEdits(draft, orders) ?? assert.fail('the order cannot be written'),
+    );
+    assert.ok(edited.ok);
+    return asked(edited.result.files).shortages.flatMap(({ what, reason }) =>
+      what === 'memory' ? [] : `${what}: ${reason}`,
+    );
+  };
+  const orders = lastingOrdersOf(before.described).filter(({ short }) => short !== null);
+  assert.deepEqual(shortagesWith(orders), [], 'the order');
+  for (const order of orders)
+    assert.notDeepEqual(
+      shortagesWith(orders.map((one) => (one === order ? oneStepLess(one) : one))),
+      [],
+      `fewer ${order.component} do`,
+    );
+
+  const remedies = toEnd(new WhatIf(workspace, cluster, { language }).remedying());
+  assert.equal(remedies.length > 0, before.shortages.length > 0, 'a shortage has a remedy');
+  for (const { remedy, draft } of remedies) {
+    const after = asked(draft.files);
+    assert.deepEqual(after.shortages, [], remedy.title);
+    const worse = after.conditions.filter(({ what, status }) =>
+      before.conditions.some((old) => old.what === what && isWorse(status, old.status)),
+    );
+    assert.deepEqual(worse, [], remedy.title);
+    if (remedy.costPerMonth !== null)
+      assert.ok(Math.abs(after.price - before.price - remedy.costPerMonth) < 0.02);
+  }
+}
+
+describe('following the advice of size gives a tick', () => {
+  for (const [name, clusters] of Object.entries({ measured, estimated }))
+    it(`with ${name} loads`, () => {
+      fc.assert(fc.property(clusters, assertAdviceWorks), { ...runs(100), endOnFailure: true });
+    }).timeout(0);
+});

@@ -1,0 +1,53 @@
+/** Draws the remedies of the *Capacity* tab. In an editor, a click on one previews it, and *Apply* then writes it. */
+
+import { lacksCapacity } from '#core/answers';
+import { tr, translate } from '#core/base';
+import { type RemedyKind, type SizeResult, statusMarks } from '#core/model';
+import { arePriced, remedyCost } from '#core/present';
+import { copyButton } from '../command';
+import type { View } from '../links';
+import { html, type Markup, prose } from '../markup';
+import { copyRequestLabel, purchaseRequest } from '../purchase-request';
+
+const label = tr('Remedies');
+
+export const remedyStyle = `
+.remedies { display: grid; gap: 6px; }
+.remedy { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 2px 16px; position: relative; padding: 8px 12px; border: 1px solid var(--line); border-radius: 8px; text-align: left; }
+.remedy > :nth-child(even) { text-align: right; }
+button.remedy { padding-left: 34px; }
+button.remedy::before { content: ""; position: absolute; left: 12px; top: 12px; width: 10px; height: 10px; border: 1px solid var(--faint); border-radius: 50%; }
+button.remedy:hover, .remedy[aria-pressed=true] { border-color: var(--link); }
+.remedy[aria-pressed=true] { box-shadow: inset 0 0 0 1px var(--link); }
+button.remedy[aria-pressed=true]::before { border-color: var(--link); background: var(--link); }
+[data-part=remedies] .acts { margin: 8px 0; }
+`;
+
+/** Returns the remedies, and the button that copies the request for the `chosen` one. Empty without a shortage. */
+export function remediesPart(size: SizeResult | undefined, view: View, chosen?: RemedyKind): Markup {
+  const content = size && lacksCapacity(size.outcome) ? remedyList(size, view, chosen) : undefined;
+  return html`<div id="${view.id}-remedies" data-part="remedies">${content}</div>`;
+}
+
+function remedyList(
+  size: SizeResult,
+  { id, language, hrefOf }: View,
+  chosen: RemedyKind | undefined,
+): Markup {
+  const { remedies, currency = 'USD' } = size;
+  const isSavedPage = hrefOf !== undefined;
+  const cards = remedies.map((remedy) => {
+    const { kind, title, drawback, until, status } = remedy;
+    const cost = arePriced(remedies) ? remedyCost(remedy, currency, language) : undefined;
+    const cells = html`<b>${prose(title)}</b> <b>${cost}</b> <small>${prose(drawback)}</small> <small><span class="value ${status}">${statusMarks[status]}</span> ${until}</small>`;
+    return isSavedPage
+      ? html`<div class="remedy">${cells}</div>`
+      : html`<button type="button" class="remedy" id="${id}-remedy-${kind}" data-remedy="${kind}" aria-pressed="${String(kind === chosen)}">${cells}</button>`;
+  });
+  const copy = copyButton(
+    purchaseRequest(size, language, chosen),
+    translate(copyRequestLabel, language),
+    language,
+  );
+  return html`<div class="remedies" role="group" aria-label="${translate(label, language)}">${cards}</div><p class="acts">${copy}</p>`;
+}
