@@ -4,13 +4,27 @@
  */
 
 import { sum } from '../../base/collections/sum';
+import { awsOrigins, awsRegion } from '../../base/facts/aws';
+import { message, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
 import { exactly } from '../../base/units/quantity';
+import { followsHardware, hasMachinePrices, pricesOf } from '../../input/formats/plan/plan';
 import { backupSheet } from '../../model/capacity/durations';
 import type { Description } from '../../model/description/describe';
 import type { BillLine, SizeResult } from '../../model/results/size-result';
 import { lazyInterval } from '../../model/sizing/intervals';
 import { defaultHorizon } from './count-nodes';
-import { listedCosts } from './machines';
+import { listedCosts, purchasePrices } from './machines';
+
+export { followsHardware };
+
+const messages = {
+  list: tr('AWS list prices for {region}, on demand, as of {date}.'),
+  overridden: tr('Where the plan states a price, that one is used.'),
+  unknownDisks: tr('Disks of unknown size are not included.'),
+  plan: tr('The prices are those of the plan.'),
+};
 
 /** For each service, the name of the sizing formula that gives its cost. */
 const serviceCostFormulas = { s3: 'object_cost', traffic: 'traffic_cost', backups: 'backup_cost' } as const;
@@ -32,6 +46,38 @@ export function billOf(cluster: Description, month: number): BillLine[] {
 export function monthlyPrice(cluster: Description, month = defaultHorizon): number | undefined {
   const bill = billOf(cluster, month);
   return bill.length === 0 ? undefined : totalOf(bill);
+}
+
+/**
+ * Returns the total of the one-time prices of the listed machines. It is no part of the bill. Undefined if no machine
+ * has such a price, or if one has no price at all.
+ */
+export function oneTimePrice({ demand: { subject } }: Description): number | undefined {
+  const prices = listedCosts(subject) ? purchasePrices(subject) : [];
+  return prices.length === 0 ? undefined : cents(sum(prices));
+}
+
+/** Returns the fields of `size` that have the one-time price and say where the prices come from. */
+export function priceFacts(
+  described: Description,
+): Unrendered<Pick<SizeResult, 'oneTimeCost' | 'priceSource'>> {
+  const { cluster, plan } = described.demand.subject;
+  if (plan === undefined || !hasMachinePrices(plan)) return {};
+  const { list } = plan.prices;
+  const lacksDisk = cluster.instances.some(
+    ({ role, resources }) =>
+      (role === 'tikv' || role === 'tiflash') && !resources.diskBytes && followsHardware(plan, role),
+  );
+  const listSentences = [
+    message(messages.list, { region: awsRegion, date: awsOrigins.instances.date }),
+    ...(pricesOf(plan).some(({ at }) => at !== list?.at) ? [message(messages.overridden)] : []),
+    ...(lacksDisk ? [message(messages.unknownDisks)] : []),
+  ];
+  const oneTimeCost = oneTimePrice(described);
+  return {
+    priceSource: list ? paragraph(listSentences) : message(messages.plan),
+    ...(oneTimeCost !== undefined && { oneTimeCost }),
+  };
 }
 
 /** Returns the monthly total once all additions are bought. Undefined if nothing is added or a price is unknown. */

@@ -4,24 +4,30 @@
  */
 
 import { groupBy } from '../../base/collections/maps';
-import { rememberedPair } from '../../base/collections/remembered';
+import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
+import { hoursPerMonth } from '../../base/facts/aws';
 import { companionRoles, isCompanion } from '../../base/facts/hardware';
 import type { GivenValue } from '../../engines/formula/sheet';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import type { Plan } from '../../input/formats/plan/plan';
+import { followsHardware, hasMachinePrices, type Plan, statedPrice } from '../../input/formats/plan/plan';
 import type { Component, NodeMachine } from '../../model/results/size-result';
 import { sources } from '../../model/sizing/assumptions';
 import { componentOf, instancesOf, machineOf, roleOf } from '../../model/sizing/components';
 import { givenValue } from '../../model/sizing/given';
 import type { Subject } from '../../model/sizing/subject';
+import { type AwsOffer, awsOfferFor, awsOfferForNodes } from './aws-prices';
 import type { Order } from './order';
 
 /** A group of `count` equal machines, each of which runs the components in `runs`. */
-interface Machines extends NodeMachine {
+interface PricedMachines {
   readonly count: number;
   readonly runs: readonly Component[];
+  /** Returns what the AWS list offers for one of them. Undefined for a Pod that needs no machine of its own. */
+  readonly offer: () => AwsOffer | undefined;
 }
+
+type Machines = PricedMachines & NodeMachine;
 
 /** Returns the total resources of all machines, and their total price if the plan has a price for each. */
 export function machineInputs({ cluster, plan }: Subject, orders: readonly Order[]): [string, GivenValue][] {
@@ -35,21 +41,20 @@ export function machineInputs({ cluster, plan }: Subject, orders: readonly Order
     ['machine_memories', total('memoryBytes', 'memory')],
     ['machine_disks', total('diskBytes', 'disk')],
   ];
-  const price =
-    machines.length === 0 ? undefined : totalPrice(machines, hourlyPrices(plan, computeNodesOf(orders)));
+  const price = machines.every((one) => purchasePrice(plan, one) !== undefined)
+    ? undefined
+    : totalPrice(machines, hourlyPrices(plan, computeNodesOf(orders)));
   return price === undefined ? inputs : [...inputs, ['machine_price', givenValue(price, sources.machines)]];
 }
 
-export const hoursPerMonth = 730;
-
-/** Returns the monthly cost of the machines that a component needs. Null without prices. */
+/** Returns the monthly cost of the machines that a component needs. Null without a monthly price. */
 export function costOf(
   component: Component,
   { cluster, plan }: Subject,
   orders: readonly Order[],
 ): number | null {
-  const isPriced = plan?.prices.nodes.has('node') || plan?.prices.nodes.has(roleOf(component));
-  if (!plan?.prices.nodes.size || (isCompanion(component) && !isPriced)) return null;
+  if (!hasMachinePrices(plan) || isPaidOnce(plan, component)) return null;
+  if (isCompanion(component) && !isPriced(plan, component)) return null;
   const machines = neededMachines(orders, cluster);
   const costs = costsOf(
     machines,
@@ -59,16 +64,25 @@ export function costOf(
   return costs.has(component) ? (costs.get(component) ?? null) : 0;
 }
 
-/** Returns the monthly price of each node that an order adds, or undefined if the plan has no price for it. */
-export function newNodePrice(order: Order, { plan }: Subject): number | undefined {
-  if (!plan?.prices.nodes.size) return undefined;
+/** Returns the monthly price of each node that an order adds, or undefined if the plan has none for it. */
+export function newNodePrice(order: Order, { cluster, plan }: Subject): number | undefined {
+  if (!hasMachinePrices(plan) || isPaidOnce(plan, order.component)) return undefined;
   // The plan's daily schedule (`computeNodes`) sets how many Compute Nodes run, so adding more costs nothing.
-  if (order.component === 'tiflash-compute' && plan.computeNodes.length > 0) return 0;
-  const hourly = totalPrice(machinesToAdd([order]), hourlyPrices(plan, 0));
+  if (order.component === 'tiflash-compute' && plan?.computeNodes.length) return 0;
+  const hourly = totalPrice(machinesToAdd(cluster, [order]), hourlyPrices(plan, 0));
   return hourly && (hourly * hoursPerMonth) / sum(order.add.map(({ count }) => count));
 }
 
-type HourlyPrice = (payer: Payer) => number | undefined;
+/** Returns the instance type of an order's new machines, or else of its present ones, if the list sets their price. */
+export function machineTypeOf(order: Order, { cluster, plan }: Subject): { machineType?: string } {
+  if (!followsHardware(plan, roleOf(order.component))) return {};
+  const machines = [...machinesToAdd(cluster, [order]), ...listedMachines(cluster)];
+  const offer = machines.find(({ runs }) => runs.includes(order.component))?.offer();
+  return offer ? { machineType: offer.name } : {};
+}
+
+/** Returns the hourly price of one of the `machines` if it is billed to `payer`. */
+type HourlyPrice = (payer: Payer, machines: PricedMachines) => number | undefined;
 
 /**
  * The component to which a machine is billed. `other` is for machines with no `Component`, such as one with only
@@ -76,25 +90,74 @@ type HourlyPrice = (payer: Payer) => number | undefined;
  */
 type Payer = Component | 'other';
 
+const nodesOnMachines = remembered((cluster: Cluster) => groupBy(cluster.instances, machineOf));
+
+const listedMachines = remembered((cluster: Cluster): PricedMachines[] =>
+  [...nodesOnMachines(cluster).values()].map((nodes) => ({
+    count: 1,
+    runs: ownersOf(nodes).flatMap((node) => componentOf(node) ?? []),
+    offer: () => offerFor(nodes),
+  })),
+);
+
+/** Returns the offer for the machine of these nodes. A Pod that sizing does not count runs beside the others. */
+const offerFor = remembered((nodes: readonly Instance[]) => {
+  const owners = ownersOf(nodes);
+  if (owners.length > 0) return awsOfferForNodes(owners);
+  return nodes[0]?.host && awsOfferForNodes(nodes);
+});
+
+/** Returns the distinct instance types of the listed machines. */
+export function machineTypesOf(cluster: Cluster): string[] {
+  return [...new Set(listedMachines(cluster).flatMap(({ offer }) => offer()?.name ?? []))];
+}
+
+/** Returns the one-time price of each listed machine that has one. */
+export function purchasePrices({ cluster, plan }: Subject): number[] {
+  return listedMachines(cluster).flatMap((machine) => purchasePrice(plan, machine) ?? []);
+}
+
+/** Returns the highest one-time price among a machine's components, or undefined if none has one. */
+function purchasePrice(plan: Plan | undefined, machines: PricedMachines): number | undefined {
+  const prices = payersOf(machines)
+    .filter((payer) => isPaidOnce(plan, payer))
+    .map((payer) => payerPrice(plan, payer)?.mid ?? 0);
+  return prices.length === 0 ? undefined : Math.max(...prices);
+}
+
+function payersOf({ runs }: PricedMachines): readonly Payer[] {
+  return runs.length === 0 ? ['other'] : runs;
+}
+
+function payerPrice(plan: Plan | undefined, payer: Payer) {
+  return statedPrice(plan, payer === 'other' ? 'node' : roleOf(payer));
+}
+
+function isPaidOnce(plan: Plan | undefined, payer: Payer): boolean {
+  return payerPrice(plan, payer)?.dimension === 'oneTimePrice';
+}
+
+function isPriced(plan: Plan | undefined, role: string): boolean {
+  return (plan?.prices.list ?? statedPrice(plan, role)) !== undefined;
+}
+
 /** Returns the monthly cost of the machines that the files list, by payer. Undefined if a machine has no price. */
 export function listedCosts(
   { cluster, plan }: Subject,
   prices?: HourlyPrice,
 ): Map<Payer, number> | undefined {
-  if (prices === undefined && !plan?.prices.nodes.size) return undefined;
-  const machines = [...groupBy(cluster.instances, machineOf).values()].map((nodes) => ({
-    count: 1,
-    runs: ownersOf(nodes).flatMap((node) => componentOf(node) ?? []),
-  }));
+  if (prices === undefined && !hasMachinePrices(plan)) return undefined;
   const listedComponents = payers.filter((component) => instancesOf(cluster, component).length > 0);
   const costs = costsOf(
-    machines,
+    listedMachines(cluster),
     listedComponents,
     prices ?? hourlyPrices(plan, instancesOf(cluster, 'tiflash-compute').length),
   );
   if ([...costs.values()].includes(undefined)) return undefined;
-  // A companion that shares its machine with the database gets no entry, and so no line in the bill.
-  const billedPayers: Payer[] = listedComponents.filter((one) => costs.has(one) || !isCompanion(one));
+  // The bill has no line for a companion that shares its machine with the database, nor for a one-time price.
+  const billedPayers: Payer[] = listedComponents.filter(
+    (one) => (costs.has(one) || !isCompanion(one)) && (prices !== undefined || !isPaidOnce(plan, one)),
+  );
   return new Map(
     [...billedPayers, ...(costs.get('other') ? (['other'] as const) : [])].map((one) => [
       one,
@@ -119,14 +182,16 @@ const payers: readonly Component[] = [
  * one that comes first in `components`.
  */
 function costsOf(
-  machines: readonly Pick<Machines, 'count' | 'runs'>[],
+  machines: readonly PricedMachines[],
   components: readonly Component[],
   prices: HourlyPrice,
 ): Map<Payer, number | undefined> {
-  const byPriceDescending = components.toSorted((a, b) => (prices(b) ?? 0) - (prices(a) ?? 0));
   const byPayer = groupBy(
     machines,
-    ({ runs }): Payer => byPriceDescending.find((one) => runs.includes(one)) ?? 'other',
+    (machine): Payer =>
+      components
+        .filter((one) => machine.runs.includes(one))
+        .sort((a, b) => (prices(b, machine) ?? 0) - (prices(a, machine) ?? 0))[0] ?? 'other',
   );
   return new Map(
     [...byPayer].map(([payer, payerMachines]) => {
@@ -139,7 +204,7 @@ function costsOf(
 /** Returns the needed machines. It is cached, because the totals and the cost of each component all need it. */
 const neededMachines = rememberedPair((orders: readonly Order[], cluster: Cluster) => [
   ...keptMachines(cluster, orders),
-  ...machinesToAdd(orders),
+  ...machinesToAdd(cluster, orders),
 ]);
 
 /**
@@ -213,6 +278,7 @@ function machineRunning(nodes: readonly Instance[], orders: readonly Order[]): M
   return {
     count: 1,
     runs,
+    offer: () => offerFor(nodes),
     cores: machineTotal('cpuCores', 'cores'),
     memoryBytes: machineTotal('memoryBytes', 'memoryBytes'),
     diskBytes: sum(
@@ -222,13 +288,21 @@ function machineRunning(nodes: readonly Instance[], orders: readonly Order[]): M
 }
 
 /** Returns the machines that the orders add. `add` lists an order's new nodes, and `each` is the hardware of one node. */
-function machinesToAdd(orders: readonly Order[]): Machines[] {
+function machinesToAdd(cluster: Cluster, orders: readonly Order[]): Machines[] {
   return orders.flatMap(({ component, add, each }) =>
-    add.map(({ count, machines }) => {
+    add.map(({ count, machines, like }) => {
       const nodesPerMachine = count / machines;
       return {
         count: machines,
         runs: [component],
+        offer: () => {
+          // A new machine is priced like the one that it copies, so that the bill rises by the promised amount.
+          const template = instancesOf(cluster, component).find(({ id }) => id === like);
+          const nodes = template && nodesOnMachines(cluster).get(machineOf(template));
+          return nodes
+            ? awsOfferForNodes(nodes.filter((node) => componentOf(node) === component))
+            : awsOfferFor(roleOf(component), each.cores, each.memoryBytes, [each]);
+        },
         cores: nodesPerMachine * each.cores,
         memoryBytes: nodesPerMachine * each.memoryBytes,
         diskBytes: nodesPerMachine * each.diskBytes,
@@ -246,23 +320,19 @@ function unsizedMachines(instances: readonly Instance[]): Machines[] {
 
 /** Returns the number of machines that the total omits: they run no part of the database and have no price in the plan. */
 export function unpricedMachineCount({ cluster, plan }: Subject): number {
-  const isPriced = (key: string) => plan?.prices.nodes.has(key) === true;
-  if (isPriced('node')) return 0;
-  return [...groupBy(cluster.instances, machineOf).values()].filter((nodes) =>
-    ownersOf(nodes).every(({ role }) => isCompanion(role) && !isPriced(role)),
+  if (isPriced(plan, 'node')) return 0;
+  return [...nodesOnMachines(cluster).values()].filter((nodes) =>
+    ownersOf(nodes).every(({ role }) => isCompanion(role) && !isPriced(plan, role)),
   ).length;
 }
 
 /** Returns the hourly price of these machines. A shared machine has the price of its most expensive component. */
-function totalPrice(
-  machines: readonly Pick<Machines, 'count' | 'runs'>[],
-  prices: HourlyPrice,
-): number | undefined {
+function totalPrice(machines: readonly PricedMachines[], prices: HourlyPrice): number | undefined {
   let total = 0;
-  for (const { count, runs } of machines) {
-    const componentPrices = runs.length === 0 ? [prices('other')] : runs.map(prices);
+  for (const machine of machines) {
+    const componentPrices = payersOf(machine).map((payer) => prices(payer, machine));
     if (!componentPrices.every((price) => price !== undefined)) return undefined;
-    total += count * Math.max(...componentPrices);
+    total += machine.count * Math.max(...componentPrices);
   }
   return total;
 }
@@ -274,12 +344,14 @@ function totalPrice(
 function hourlyPrices(plan: Plan | undefined, computeNodeCount: number): HourlyPrice {
   const runningFraction =
     plan?.computeNodes.length && computeNodeCount > 0 ? scheduledNodes(plan) / computeNodeCount : 1;
-  return (payer) => {
-    const price =
-      (payer === 'other' ? undefined : plan?.prices.nodes.get(roleOf(payer))) ??
-      plan?.prices.nodes.get('node');
+  return (payer, machines) => {
+    if (purchasePrice(plan, machines) !== undefined) return 0;
+    // On a shared machine, the stated price of any component outranks the list.
+    const listPrice = () =>
+      machines.runs.some((one) => payerPrice(plan, one)) ? 0 : machines.offer()?.hourly;
+    const price = payerPrice(plan, payer)?.mid ?? (plan?.prices.list && listPrice());
     if (price === undefined) return payer === 'other' || isCompanion(payer) ? 0 : undefined;
-    return price.value.mid * (payer === 'tiflash-compute' ? runningFraction : 1);
+    return price * (payer === 'tiflash-compute' ? runningFraction : 1);
   };
 }
 

@@ -72,3 +72,9 @@ export const s3PerGib = 0.023;
 
 /** The price of sending a GiB between two zones or regions, for the sender and the receiver together. */
 export const awsTrafficPerGib = 0.02;
+
+/** The list prices of services in the notation of a plan's `prices`. */
+export const awsPlanPrices = { traffic: `${awsTrafficPerGib} USD/GiB`, s3: `${s3PerGib} USD/GiB/month` };
+
+/** The hours of a billed month: a twelfth of 365 days. */
+export const hoursPerMonth = 730;

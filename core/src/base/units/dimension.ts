@@ -148,6 +148,14 @@ export const dimensions = {
     units: ['USD/h', 'USD/month', 'USD/day', 'USD/year'],
     example: '1.2 USD/h',
   },
+  oneTimePrice: {
+    exponents: powers({ usd: 1 }),
+    canonical: 'USD',
+    isUnitOptional: false,
+    allowsMultiplier: true,
+    units: ['USD'],
+    example: '9000 USD',
+  },
   trafficPrice: {
     exponents: powers({ usd: 1, bytes: -1 }),
     canonical: 'USD/GB',

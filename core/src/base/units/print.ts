@@ -157,6 +157,7 @@ export function printValue(value: number, dimension: DimensionName, family?: Byt
     case 'frequency':
       return `${printNumber(value)}${dimensions[dimension].canonical}`;
     case 'nodePrice':
+    case 'oneTimePrice':
     case 'storagePrice':
     case 'trafficPrice':
       return `${printNumber(value)} ${dimensions[dimension].canonical}`;

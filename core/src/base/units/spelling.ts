@@ -66,14 +66,18 @@ const multiplier = /^(?:[千百]万|[千万亿]|(?:[kKMwW]|[mb]illion)(?![A-Za-z
 /** Matches a word that only repeats what the key counts, as in `20k QPS`. */
 const countedNoun = /^(?:queries|requests|rows|次|行|个)/i;
 
+/** Matches the word that marks a one-time price, as in `9000 EUR once`. */
+const onceWord = / (?:once|one[- ](?:time|off))$| ?一次性 ?/i;
+
 /** Longer texts are no figures, and are not rewritten, so that no pattern can take long. */
 const maxLength = 100;
 
 /** Returns a figure in its standard spelling. A part that is unknown or has several meanings stays as it was typed. */
 export function standardSpelling(typed: string, dimension: DimensionName, context?: FigureContext): string {
   if (typed.length > maxLength) return typed.trim();
+  const figure = dimension === 'oneTimePrice' ? halfWidth(typed).replace(onceWord, '') : halfWidth(typed);
   const text = rewrites
-    .reduce((soFar, [pattern, replacement]) => soFar.replace(pattern, replacement), halfWidth(typed))
+    .reduce((soFar, [pattern, replacement]) => soFar.replace(pattern, replacement), figure)
     .replace(groupedInteger, (integer) => integer.replace(/[,.'’ ]/g, ''));
   const [, number, rest = ''] = numberAndUnit.exec(text) ?? [];
   if (number === undefined) return halfWidth(typed);

@@ -5,14 +5,14 @@ import { formatIn, type Language, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
-import { currencyOf } from '../../input/formats/plan/plan';
+import { currencyOf, hasMachinePrices } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 
 const costTitle = tr('{cost} {currency} a month');
 
 /** Returns the lens title with the total monthly cost, or undefined if a machine has no price. */
 export function costLens(cluster: Cluster, plan: Plan | undefined, language: Language): string | undefined {
-  if (!plan?.prices.nodes.size) return undefined;
+  if (!hasMachinePrices(plan)) return undefined;
   const total = monthlyPrice(describeCluster(cluster, plan));
   return total === undefined
     ? undefined

@@ -1,7 +1,7 @@
 /** Defines the result of a search for a design: the design that was found, and the options that were rejected. */
 
-import { hoursPerMonth } from '../../answers/size/machines';
 import type { Order } from '../../answers/size/order';
+import { hoursPerMonth } from '../../base/facts/aws';
 import type { Finding } from '../../base/findings/finding';
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';

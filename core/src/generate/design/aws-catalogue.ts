@@ -1,9 +1,8 @@
 /** Lists the machines of `catalogue: aws`: EC2 instances with gp3 volumes or local disks. */
 
-import { hoursPerMonth } from '../../answers/size/machines';
-import { awsInstances, gp3, localDisks } from '../../base/facts/aws';
+import { tiflashSpeed, tikvMibps, type Volume, volumeCost } from '../../answers/size/aws-prices';
+import { awsInstances, gp3, hoursPerMonth, localDisks } from '../../base/facts/aws';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
-import { tiflashSpeed, tikvMibps, type Volume, volumeCost } from '../plan/aws-prices';
 import { tidbGigabytes } from './catalogue';
 
 type InstanceName = keyof typeof awsInstances;

@@ -1,6 +1,6 @@
 /** Lists the generic machines that a design chooses from, and computes what a machine costs. */
 
-import { hoursPerMonth } from '../../answers/size/machines';
+import { hoursPerMonth } from '../../base/facts/aws';
 import { advisedShapes, companionRoles, testShapes } from '../../base/facts/hardware';
 import { tr } from '../../base/messages/message';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';

@@ -1,6 +1,7 @@
 /** Writes the files of a candidate, which is a proposed new cluster, and reads them back into a `Description`. */
 
-import { hoursPerMonth } from '../../answers/size/machines';
+import { awsOfferFor } from '../../answers/size/aws-prices';
+import { hoursPerMonth } from '../../base/facts/aws';
 import { companionRoles } from '../../base/facts/hardware';
 import { podShareOf } from '../../base/facts/pod-share';
 import { flowText } from '../../base/text/edit/render';
@@ -22,7 +23,7 @@ import { leaderFiles } from './leaders';
 import { planLines } from './plan-lines';
 import { priceComments } from './price-notes';
 import { nodesPerMachineOf, tidbMemoryBesidePd } from './sharing';
-import { survivedLevelOf, type Wish } from './wish';
+import { hasPrices, isOnAws, survivedLevelOf, type Wish } from './wish';
 
 export const fileNames = { topology: 'topology.yaml', plan: 'topology.plan.yaml' } as const;
 
@@ -73,7 +74,7 @@ export function candidateFiles(
       hosts: undefined,
       sites: isTiUP || machines[0]?.region === undefined ? undefined : flowText(sites),
       'prices.node': undefined,
-      ...Object.fromEntries(choices.map(({ role, machine }) => [`prices.${role}`, priceText(machine)])),
+      ...priceKeys(wish, candidate, layout),
       ...(!nodes.monitoring && { 'prices.monitoring': undefined }),
       ...(candidate.tiflash && !isOnS3(layout) && !keepsBackups(wish.plan) && { 'prices.s3': undefined }),
     }),
@@ -92,6 +93,32 @@ export function candidateFiles(
     ...(isOnS3(layout) ? [{ path: policyFileName, text: bucketPolicy() }] : []),
     ...leaderFiles(wish, layout),
   ];
+}
+
+/**
+ * Returns the plan's keys for the prices of the machines. A design on AWS names the list, so that other hardware gets
+ * another price later. It states a price only where the list would give a different one, as for local disks.
+ */
+function priceKeys(wish: Wish, candidate: Candidate, layout: Layout): Record<string, string | undefined> {
+  // The list would add the traffic between zones to a design that was chosen without it.
+  const usesList = isOnAws(wish) && (!layout.hasZones || wish.plan.prices.traffic !== undefined);
+  const isListPrice = (role: Role, machine: CatalogueMachine) => {
+    const isShared =
+      role === 'tikv' ? layout.split : candidate.isPdShared && (role === 'pd' || role === 'tidb');
+    if (!usesList || isShared) return false;
+    const isPod = wish.options.platform !== 'tiup';
+    const { cpuCores, memoryBytes } = isPod ? podShareOf(machine) : machine;
+    const disks = isPod && role === 'tidb' ? [] : [machine];
+    return awsOfferFor(role, cpuCores, memoryBytes, disks).hourly === machine.price;
+  };
+  return Object.fromEntries([
+    ['prices.list', usesList || (hasPrices(wish) && wish.plan.prices.list) ? 'aws' : undefined],
+    ...(usesList ? (wish.listPrices ?? []) : []).map((key) => [`prices.${key}`, undefined]),
+    ...choicesOf(candidate).map(({ role, machine }) => [
+      `prices.${role}`,
+      isListPrice(role, machine) ? undefined : priceText(machine),
+    ]),
+  ]);
 }
 
 /** Returns the description that every command would read from the candidate's files. */

@@ -4,10 +4,12 @@
  */
 
 import { addNodes } from '../../answers/size/add-nodes';
-import { hoursPerMonth, listedCosts } from '../../answers/size/machines';
+import { awsOfferFor } from '../../answers/size/aws-prices';
+import { listedCosts } from '../../answers/size/machines';
 import { ordersOf } from '../../answers/size/needs';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
+import { hoursPerMonth } from '../../base/facts/aws';
 import { advisedShapes, isCompanion } from '../../base/facts/hardware';
 import { podShareOf } from '../../base/facts/pod-share';
 import { type Message, message, tr } from '../../base/messages/message';
@@ -23,6 +25,7 @@ import { filesOf } from '../../input/cluster/described-in';
 import { rankOf } from '../../input/cluster/level-names';
 import { unstatedSurvival } from '../../input/cluster/survive-objective';
 import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
+import { followsHardware, statedPrice } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { domainOf } from '../../model/description/nodes';
 import type { DesignNodes } from '../../model/results/design-result';
@@ -144,7 +147,9 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
     ]),
   );
   const prices = [...machines].flatMap(([component, machine]) =>
-    machine.price === undefined ? [] : [[`prices.${roleOf(component)}`, priceText(machine)] as const],
+    machine.price === undefined || followsHardware(wish.plan, roleOf(component))
+      ? []
+      : [[`prices.${roleOf(component)}`, priceText(machine)] as const],
   );
   const startFiles = filesWithPrices(Object.fromEntries(prices));
   const ordersWithShortage = orders.filter((order) => order.short !== null);
@@ -253,8 +258,12 @@ function machineLike(
         (role === 'tidb' || role === 'pd' || role === 'tiproxy' || isNear(machine.diskBytes, each.diskBytes)),
     )
     .sort((a, b) => costOf(a) - costOf(b));
-  const price = (plan.prices.nodes.get(role) ?? plan.prices.nodes.get('node'))?.value.mid;
   const { cores, memoryBytes, diskBytes } = each;
+  const stated = statedPrice(plan, role);
+  const listPrice = followsHardware(plan, role)
+    ? awsOfferFor(role, cores, memoryBytes, [each]).hourly
+    : undefined;
+  const price = stated?.dimension === 'nodePrice' ? stated.mid : listPrice;
   return (
     matchingMachine ?? {
       name: 'current',

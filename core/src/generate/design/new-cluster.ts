@@ -222,7 +222,7 @@ function toFoundDesign(wish: Wish, { candidate }: Proposal, accepted: Accepted):
   const prices = asMap(find(root, 'prices')?.value);
   const unusedKeys = [
     ...['hardware', 'hosts'].filter((key) => find(root, key)),
-    ...['node', ...roles, ...(hasPrices(wish) ? [] : ['traffic', 's3'])].flatMap((key) =>
+    ...['node', ...roles, ...(hasPrices(wish) ? [] : ['list', 'traffic', 's3'])].flatMap((key) =>
       find(prices, key) ? `prices.${key}` : [],
     ),
   ];

@@ -1,10 +1,10 @@
 /** Builds the notes about the prices of the built-in AWS catalogue. */
 
+import { tikvMibps } from '../../answers/size/aws-prices';
 import { awsInstances, awsOrigins, awsRegion } from '../../base/facts/aws';
 import { formatIn, type Message, message, tr, trAs } from '../../base/messages/message';
 import type { Design, PriceSource } from '../../model/results/design-result';
 import { priceSourceText } from '../../present/summaries/design';
-import { tikvMibps } from '../plan/aws-prices';
 import { isOnAws, type Wish } from './wish';
 
 const messages = {

@@ -4,6 +4,7 @@
  */
 
 import { defaultHorizon } from '../../answers/size/count-nodes';
+import { awsPlanPrices } from '../../base/facts/aws';
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFindings } from '../../base/findings/syntax';
 import { type Language, type Message, message, tr } from '../../base/messages/message';
@@ -23,7 +24,6 @@ import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { InputFile } from '../../workspace/files';
 import type { Platform } from '../new/wishes';
-import { awsPlanPrices } from '../plan/aws-prices';
 import { flagEntries, type PlanFlags } from '../plan/flags';
 import { awsCatalogue, awsTestMachines } from './aws-catalogue';
 import { genericCatalogue, genericTestMachines } from './catalogue';

@@ -1,17 +1,11 @@
 /** Defines the form fields for the prices of a cluster: no prices, the list prices of AWS, or custom prices. */
 
-import { groupBy } from '../../base/collections/maps';
-import { sum } from '../../base/collections/sum';
+import { machineTypesOf } from '../../answers/size/machines';
 import { awsOrigins, awsRegion } from '../../base/facts/aws';
-import { advisedShapes, sizedRoles } from '../../base/facts/hardware';
 import { filled, tr, verbatim } from '../../base/messages/message';
 import { mapAt, entries as pairsOf } from '../../base/text/tree/walk';
-import type { Instance } from '../../input/cluster/cluster';
-import { instanceLocations } from '../../input/cluster/location';
 import { typedEntry } from '../../input/formats/plan/typed';
-import { machineOf } from '../../model/sizing/components';
 import { choice } from '../new/question';
-import { awsMachineFor, awsPlanPrices } from './aws-prices';
 import { type FieldDefinition, removals, writtenAt } from './field';
 import { type Answers, acceptWithEntries, type PlannedCluster } from './question';
 
@@ -22,8 +16,12 @@ const messages = {
   own: tr('my own'),
   list: tr('On demand in {region}, as of {date}: {instances}, with gp3 for the disks of known size.'),
   node: tr('each machine'),
-  anyCurrency: tr('In any currency. An amount without /h or /year is that of a month.'),
+  anyCurrency: tr(
+    'In any currency. An amount without /h or /year is that of a month. For a purchase, write “9000 EUR once”.',
+  ),
 };
+
+const listKey = 'prices.list';
 
 type PriceSource = 'none' | 'aws' | 'own';
 
@@ -37,24 +35,26 @@ export function priceFields(
   answers: Answers,
 ): FieldDefinition[] {
   const statedKeys = pairsOf(mapAt(before.plan?.root, 'prices')).map(({ key }) => `prices.${key.text}`);
-  const statedPrice = (key: string) => writtenAt(before.plan, key);
-  const matchesAwsPrices = () => {
-    const { prices } = awsListPricesFor(before);
-    return (
-      prices.size === statedKeys.length && statedKeys.every((key) => prices.get(key) === statedPrice(key))
-    );
-  };
-  const sourceInPlan: PriceSource = statedKeys.length === 0 ? 'none' : matchesAwsPrices() ? 'aws' : 'own';
+  const sourceInPlan: PriceSource =
+    statedKeys.length === 0 ? 'none' : statedKeys.includes(listKey) ? 'aws' : 'own';
   const sources = ['none', 'aws', 'own'] as const;
   const source = sources.find((one) => one === answers.prices) ?? sourceInPlan;
-  const awsPrices = source === 'aws' ? awsListPricesFor(after) : undefined;
-  // Custom prices get a field for `prices.node`, and one for each custom price already in the plan.
-  const customKeys =
-    source !== 'own' ? [] : [...new Set(['prices.node', ...(sourceInPlan === 'own' ? statedKeys : [])])];
-  const customPriceInPlan = (key: string) => (sourceInPlan === 'own' ? statedPrice(key) : '');
+  // Each price in the plan keeps its field, unless the user switches to the list or to no prices.
+  const keptKeys =
+    source === 'own' || source === sourceInPlan ? statedKeys.filter((key) => key !== listKey) : [];
+  const customKeys = [...new Set([...(source === 'own' ? ['prices.node'] : []), ...keptKeys])];
+  const customPriceInPlan = (key: string) => {
+    const written = writtenAt(before.plan, key);
+    // A bare amount is paid once in a plan, but monthly in the form.
+    const isBareAmount =
+      typedEntry(key.split('.'), written).yaml !== typedEntry(key.split('.'), written, '/month').yaml;
+    return isBareAmount && before.plan?.prices.nodes.has(key.replace('prices.', ''))
+      ? `${written} once`
+      : written;
+  };
   // Returns the plan keys and values to write. Every field writes all the prices, because they must share one currency.
   const entries = () => {
-    const prices = new Map(awsPrices?.prices);
+    const prices = new Map<string, string>(source === 'aws' ? [[listKey, 'aws']] : []);
     for (const key of customKeys) {
       const typed = (answers[key] ?? customPriceInPlan(key)).trim();
       const yaml =
@@ -69,7 +69,8 @@ export function priceFields(
       ...obsoleteRemovals,
     );
   };
-  const args = { region: awsRegion, date: awsOrigins.instances.date, instances: awsPrices?.instances ?? '' };
+  const instances = source === 'aws' ? machineTypesOf(after.cluster).join(', ') : '';
+  const args = { region: awsRegion, date: awsOrigins.instances.date, instances };
   return [
     {
       id: 'prices',
@@ -77,9 +78,9 @@ export function priceFields(
       kind: 'buttons',
       choices: sources.map((one) => choice(one, messages[one])),
       suggested: sourceInPlan,
-      ...(source !== 'none' && { hint: awsPrices ? filled(messages.list, args) : messages.anyCurrency }),
-      // List prices depend on the machines, so they are written again even if this field is unchanged.
-      isDerived: source === 'aws',
+      ...(source !== 'none' && {
+        hint: source === 'aws' ? filled(messages.list, args) : messages.anyCurrency,
+      }),
       entries,
     },
     ...customKeys.map((id) => ({
@@ -93,60 +94,4 @@ export function priceFields(
       entries,
     })),
   ];
-}
-
-/** Returns the plan's price keys with the list prices of AWS as values, and the names of the EC2 instance types used. */
-function awsListPricesFor({ cluster }: PlannedCluster): { prices: Map<string, string>; instances: string } {
-  const prices = new Map<string, string>();
-  const typeNames = new Set<string>();
-  const machines = [...groupBy(cluster.instances, machineOf).values()];
-  const addPrice = (key: string, nodesByMachine: readonly (readonly Instance[])[]) => {
-    if (nodesByMachine.length === 0) return;
-    const offers = nodesByMachine.map(awsOfferForNodes);
-    for (const { name } of offers) typeNames.add(name);
-    // The mean keeps the total correct if the machines differ.
-    const monthly = Math.round(sum(offers.map((one) => one.monthly)) / offers.length);
-    prices.set(`prices.${key}`, `${monthly} USD/month`);
-  };
-  for (const role of sizedRoles)
-    addPrice(
-      role,
-      machines.map((nodes) => nodes.filter((node) => node.role === role)).filter(({ length }) => length > 0),
-    );
-  // `prices.node` covers the machines that run none of the `sizedRoles`.
-  addPrice(
-    'node',
-    machines.filter((nodes) => nodes.every(({ role }) => sizedRoles.every((sized) => sized !== role))),
-  );
-  if (cluster.instances.some(({ tiflashMode }) => tiflashMode === 'write'))
-    prices.set('prices.s3', awsPlanPrices.s3);
-  const zones = new Set([...instanceLocations(cluster).values()].flatMap((one) => one.value('zone') ?? []));
-  if (zones.size > 1) prices.set('prices.traffic', awsPlanPrices.traffic);
-  return { prices, instances: [...typeNames].join(', ') };
-}
-
-/**
- * Returns the EC2 instance type and its cost for the nodes on one machine. The cores and the memory come from the first
- * of these that is known:
- * - the size of the machine,
- * - the sum of the nodes' limits or requests,
- * - the size that TiDB's documentation advises, as in sizing.
- */
-function awsOfferForNodes(nodes: readonly Instance[]) {
-  const [first] = nodes;
-  const role = sizedRoles.find((one) => one === first?.role);
-  const advised = role && advisedShapes.physical[role];
-  const total = (amountOf: (resources: Instance['resources']) => number | undefined) =>
-    sum(nodes.map(({ resources }) => amountOf(resources) ?? 0));
-  const { machineCores, machineMemoryBytes } = first?.resources ?? {};
-  return awsMachineFor(
-    machineCores?.value ??
-      (total((resources) => (resources.cpuCores ?? resources.requestedCores)?.value) ||
-        (advised?.cpuCores ?? 0)),
-    machineMemoryBytes?.value ??
-      (total((resources) => (resources.memoryBytes ?? resources.requestedMemoryBytes)?.value) ||
-        (advised?.memoryBytes ?? 0)),
-    nodes.flatMap(({ resources }) => resources.diskBytes?.value ?? []),
-    role ?? '',
-  );
 }

@@ -39,6 +39,10 @@ export interface SizeResult extends Warned {
   readonly currency?: string;
   /** The sum of the middle values of `bill`. Null if `bill` is empty. */
   readonly costPerMonth: number | null;
+  /** The total of the machines' one-time prices, which are no part of `bill`. Absent if there are none. */
+  readonly oneTimeCost?: number;
+  /** A sentence that says where the prices come from. Absent without prices. */
+  readonly priceSource?: Words;
   /** The machines to add, the earliest first. */
   readonly additions: readonly Addition[];
   /** The measurements that would narrow the ranges of the counts, best first. */
@@ -203,6 +207,8 @@ export interface Need {
   readonly safeCount: number;
   /** The hardware of each node. */
   readonly each: NodeMachine;
+  /** The instance type, such as `m6i.4xlarge`. Set only if a list gives the price. */
+  readonly machineType?: string;
   /** The missing nodes, by location. */
   readonly add: readonly NewNodes[];
   /**

@@ -13,6 +13,7 @@ import { printFigure } from '../../engines/formula/derivation';
 import type { GivenValue } from '../../engines/formula/sheet';
 import { isWithinZone, rankOf } from '../../input/cluster/level-names';
 import { instanceLocations } from '../../input/cluster/location';
+import { statedPrice } from '../../input/formats/plan/plan';
 import { assumptionTexts, sources } from './assumptions';
 import { backupInputs } from './backups/inputs';
 import { carriesLoad } from './companions';
@@ -143,8 +144,8 @@ function survivalInputs({ plan, survivalDomains }: Subject): [string, GivenValue
 }
 
 /**
- * Returns the inputs for prices. S3 and traffic cost nothing if they have no price. A role without a price gets no
- * input, so the total cost is unknown.
+ * Returns the inputs for prices. S3 and traffic cost nothing if they have no price. A role gets an input only if
+ * the plan states its price for a period.
  */
 function priceInputs({ plan, survivalDomains, application }: Subject): [string, GivenValue][] {
   const { prices, workload } = plan ?? {};
@@ -158,8 +159,8 @@ function priceInputs({ plan, survivalDomains, application }: Subject): [string, 
     givenValue(price ?? 0, price === undefined ? sources.assumption : sources.plan);
   return [
     ...sizedRoles.flatMap((role): [string, GivenValue][] => {
-      const price = prices?.nodes.get(role) ?? prices?.nodes.get('node');
-      return price === undefined ? [] : [[`${role}_price`, givenValue(price.value, sources.plan)]];
+      const price = statedPrice(plan, role);
+      return price?.dimension === 'nodePrice' ? [[`${role}_price`, givenValue(price, sources.plan)]] : [];
     }),
     ['s3_price', priced(prices?.s3?.value)],
     ['traffic_price', priced(prices?.traffic?.value)],

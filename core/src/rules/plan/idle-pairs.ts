@@ -19,7 +19,7 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
   const roles = databaseRoles.filter(
     (role) => role !== 'tiflash' || cluster.instances.some((instance) => instance.role === role),
   );
-  const unpricedRole = roles.find((role) => !prices.nodes.has(role));
+  const unpricedRole = prices.list ? undefined : roles.find((role) => !prices.nodes.has(role));
   // The plan can give the size of the data with several keys. `dataFrom` names the key that is used.
   const dataKey = workload.dataFrom ?? 'data';
   const overriddenRows: readonly Row[] = [

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { advisedShapes } from '#core/base/facts/hardware';
-import { awsCatalogue } from '#core/generate/design/aws-catalogue';
+import { awsCatalogue, awsTestMachines } from '#core/generate/design/aws-catalogue';
 import { costOf } from '#core/generate/design/catalogue';
 import { shownDesigns } from '#core/model/results/design-result';
 import { designed } from './wishes';
@@ -33,6 +33,20 @@ describe('catalogue: aws', () => {
         );
     }
   });
+
+  for (const platform of ['tiup', 'kubernetes'] as const)
+    for (const keys of ['objectives: { survive: zone }', 'environment: test', 'proxy: tiproxy'])
+      it(`writes the list, which bills the catalogue’s prices, on ${platform} with ${keys}`, () => {
+        const workload = 'workload: { qps: 9k, tables: [{ name: t, size: 1 TB, tiflash: 2 }] }';
+        const { result, files } = designed(`${workload}\n${keys}\ncatalogue: aws\n`, { platform });
+        assert.match(files[1]?.text ?? '', /list: aws/);
+        const { nodes = [], bill = [] } = shownDesigns(result)[0] ?? {};
+        assert.ok(nodes.length > 0 && bill.every(({ what }) => what !== 'other'));
+        for (const { machine, count, costPerMonth } of nodes.filter((one) => one.costPerMonth > 0)) {
+          const offered = [...machines, ...awsTestMachines()].find(({ name }) => name === machine);
+          assert.equal(costPerMonth.toFixed(2), offered && (count * costOf(offered)).toFixed(2), machine);
+        }
+      });
 
   const whole = (workload: string, survive: string, platform: 'tiup' | 'kubernetes' = 'tiup') =>
     designed(`workload: { ${workload} }\nobjectives: { survive: ${survive} }\ncatalogue: aws\n`, {
@@ -69,7 +83,7 @@ describe('catalogue: aws', () => {
 
   for (const [keys, sources, traffic] of [
     ['objectives: { survive: host }', ['Instance', 'Volume'], undefined],
-    ['objectives: { survive: zone }', ['Instance', 'Volume', 'Traffic'], '0.02 USD/GiB'],
+    ['objectives: { survive: zone }', ['Instance', 'Volume', 'Traffic'], undefined],
     [
       'objectives: { survive: zone }\nprices: { traffic: 0.005 USD/GB }',
       ['Instance', 'Volume'],

@@ -76,6 +76,14 @@ describe('the form for sizing', () => {
     ],
     ['', { prices: 'own', 'prices.node': '6,500元' }, 'prices:\n  node: 6500 CNY/month\n'],
     ['', { prices: 'own', 'prices.node': '€1.2/h' }, 'prices:\n  node: 1.2 EUR/h\n'],
+    ['', { prices: 'own', 'prices.node': '€9,000 once' }, 'prices:\n  node: 9000 EUR\n'],
+    ['', { prices: 'own', 'prices.node': '9万元 一次性' }, 'prices:\n  node: 9万 CNY\n'],
+    [
+      'prices:\n  pd: 9000 EUR\n',
+      { 'prices.node': '9 EUR' },
+      'prices:\n  pd: 9000 EUR\n  node: 9 EUR/month\n',
+    ],
+    ['prices:\n  pd: 9 EUR/h\n', { prices: 'aws' }, 'prices:\n  list: aws\n'],
     ['', { prices: 'own', 'prices.node': '900 usd' }, 'prices:\n  node: 900 USD/month\n'],
     ['version: v8.5.0\nprices:\n  node: 1 USD/h\n  pd: 2 USD/h\n', { prices: 'none' }, 'version: v8.5.0\n'],
   ];
@@ -140,10 +148,12 @@ describe('the form for sizing', () => {
 
   it('prices the machines at the cheapest instances of AWS that are as large, and follows their size', () => {
     const { text, field } = filled('', { [machine]: '16c 64G', [disk]: '1 TiB', prices: 'aws' }, 'no labels');
-    // 730 h × 0.768, and for gp3 1,024 × 0.08 + 1,000 × 0.005 + 275 × 0.04.
-    assert.match(text, /tikv: 659 USD\/month/);
+    assert.match(text, /prices:\n {2}list: aws\n$/);
     assert.match(field('prices')?.hint ?? '', /us-east-1.*m6i\.4xlarge/);
-    assert.match(filled(text, { [machine]: '32c 128G' }, 'no labels').text, /tikv: 1219 USD\/month/);
+    assert.match(
+      filled(text, { [machine]: '32c 128G' }, 'no labels').field('prices')?.hint ?? '',
+      /m6i\.8xlarge/,
+    );
   });
 
   it('gives all costs in the currency of the price', () => {

@@ -6,7 +6,7 @@ import { find, firstToken } from '../../../base/text/tree/walk';
 import { printShare } from '../../../base/units/print';
 import { type Codes, schemaError } from '../schema/messages';
 import type { Plan } from './plan';
-import { currencyOf, pricesOf } from './plan';
+import { currencyOf, hasMachinePrices, pricesOf } from './plan';
 
 const messages = {
   mixedCurrencies: tr('The other prices are in {currency}. Give all in one currency.'),
@@ -29,7 +29,7 @@ const shareTolerance = 0.005;
  * prices.
  */
 export function checkContradictions(plan: Plan, codes: Codes): Finding[] {
-  const { workload, objectives, sites, catalogue, catalogueName, prices } = plan;
+  const { workload, objectives, sites, catalogue, catalogueName } = plan;
   const findings: Finding[] = [];
   const zones = sites.map(({ zone }) => zone);
   const { zone } = workload;
@@ -51,7 +51,7 @@ export function checkContradictions(plan: Plan, codes: Codes): Finding[] {
     (catalogue.length > 0 && catalogue.every(({ price }) => price === undefined));
   // The `design --from` command takes the prices of existing nodes from `prices`, so a budget is also valid if
   // `prices` has entries.
-  if (objectives.budget?.at && isCatalogueUnpriced && prices.nodes.size === 0)
+  if (objectives.budget?.at && isCatalogueUnpriced && !hasMachinePrices(plan))
     findings.push(schemaError(codes.value, objectives.budget.at, messages.budgetWithoutPrices));
   return findings;
 }

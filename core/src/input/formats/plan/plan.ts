@@ -259,11 +259,28 @@ export interface Failures {
 }
 
 export interface Prices {
+  /** The list that prices whatever has no stated price. `s3` and `traffic` already have its values. */
+  readonly list?: Sourced<'aws'>;
   /** The price of one node of each component. The entry `node` applies to components that are not listed. */
-  readonly nodes: ReadonlyMap<string, Planned<'nodePrice'>>;
+  readonly nodes: ReadonlyMap<string, Planned<'nodePrice' | 'oneTimePrice'>>;
   readonly s3?: Planned<'storagePrice'>;
   /** The price of traffic between zones. */
   readonly traffic?: Planned<'trafficPrice'>;
+}
+
+/** Returns true if the plan has a price for any machine. */
+export function hasMachinePrices(plan: Plan | undefined): boolean {
+  return plan !== undefined && (plan.prices.nodes.size > 0 || plan.prices.list !== undefined);
+}
+
+/** Returns the price that the plan states for a machine of this role. */
+export function statedPrice(plan: Plan | undefined, role: string) {
+  return (plan?.prices.nodes.get(role) ?? plan?.prices.nodes.get('node'))?.value;
+}
+
+/** Returns true if a role's price comes from the list, so that other hardware has another price. */
+export function followsHardware(plan: Plan | undefined, role: string): boolean {
+  return plan?.prices.list !== undefined && statedPrice(plan, role) === undefined;
 }
 
 /** Returns all prices of a plan. */
@@ -273,6 +290,7 @@ export function pricesOf({ prices: { nodes, s3, traffic } }: Plan) {
 
 /** Returns the currency code of the plan's prices. All costs use this currency. */
 export function currencyOf(plan: Plan | undefined): string {
+  if (plan?.prices.list !== undefined) return 'USD';
   return (plan && pricesOf(plan).find(({ value }) => value.high > 0)?.value.currency) ?? 'USD';
 }
 

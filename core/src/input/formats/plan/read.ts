@@ -4,6 +4,7 @@
  */
 
 import { present } from '../../../base/collections/present';
+import { awsPlanPrices } from '../../../base/facts/aws';
 import { costsPerQuery } from '../../../base/facts/query-costs';
 import type { Finding } from '../../../base/findings/finding';
 import { type Message, tr } from '../../../base/messages/message';
@@ -20,6 +21,8 @@ import {
   resolve,
   scalarAt,
 } from '../../../base/text/tree/walk';
+import type { DimensionName } from '../../../base/units/dimension';
+import { parseQuantity } from '../../../base/units/parse-quantity';
 import { profiles } from '../../../engines/formula/catalogue';
 import { surviveLevel } from '../../cluster/survive-objective';
 import { type Codes, schemaError } from '../schema/messages';
@@ -291,11 +294,22 @@ function readFailures(reader: TypedMapReader): Plan['failures'] {
 }
 
 function readPrices(reader: TypedMapReader): Plan['prices'] {
-  const nodes = reader.mapPairs((_child, key) => ({ key, value: reader.quantity(key, 'nodePrice') }));
+  const nodes = reader.mapPairs((_child, key) => ({
+    key,
+    value: reader.quantity(key, 'nodePrice') ?? reader.quantity(key, 'oneTimePrice'),
+  }));
+  const list = reader.word('list', ['aws']);
+  const servicePrice = <D extends DimensionName>(key: 's3' | 'traffic', dimension: D) => {
+    const listed = list && parseQuantity(awsPlanPrices[key], dimension);
+    return (
+      reader.quantity(key, dimension) ?? (list && listed?.ok ? { ...list, value: listed.value } : undefined)
+    );
+  };
   return present<Plan['prices']>({
     nodes: new Map(nodes.flatMap(({ key, value }) => (value === undefined ? [] : [[key, value] as const]))),
-    s3: reader.quantity('s3', 'storagePrice'),
-    traffic: reader.quantity('traffic', 'trafficPrice'),
+    list,
+    s3: servicePrice('s3', 'storagePrice'),
+    traffic: servicePrice('traffic', 'trafficPrice'),
   });
 }
 

@@ -18,6 +18,9 @@ export function typedEntry(path: PlanEntry['path'], typed: string, impliedUnit =
   )?.spec?.type;
   for (const text of [typed.trim(), typed.trim() + impliedUnit]) {
     const figure = type?.kind === 'quantity' ? parseAs(text, type) : undefined;
+    // Beside an implied period, an amount is a one-time price only if it says so.
+    if (type?.kind === 'quantity' && figure?.ok && figure.value.dimension === 'oneTimePrice')
+      if (impliedUnit !== '' && parseAs(text + impliedUnit, type).ok) continue;
     if (figure?.ok) return { path, yaml: quantityText(figure.readings ? text : figure.spelling) };
   }
   return { path, yaml: quantityText(typed.trim()) };

@@ -161,13 +161,21 @@ export const priceKeySpecs: readonly KeySpec[] = [
     type: { kind: 'map' },
     description: tr('What nodes and storage cost, all in one currency: USD, EUR, CNY or any other code.'),
   },
+  {
+    path: 'prices.list',
+    type: { kind: 'word', words: ['aws'] },
+    description: tr(
+      'Prices machines by their hardware, traffic and S3 from this list, in USD. A stated price overrides it.',
+    ),
+    example: 'aws',
+  },
   ...['node', ...sizedRoles].map(
     (role): KeySpec => ({
       path: `prices.${role}`,
-      type: { ...nodePriceType, anyCurrency: true },
+      type: { ...nodePriceType, or: 'oneTimePrice', anyCurrency: true },
       description:
         role === 'node'
-          ? tr('Price of any node.')
+          ? tr('Price of any node. Without a period, it is paid once.')
           : tr('Price of a {role} node. It overrides `node`.', { role }),
       example: '1.2 USD/h',
     }),
