@@ -7,7 +7,7 @@ import { cents, followsHardware, monthlyPrice, oneTimePrice } from '../../answer
 import { defaultHorizon } from '../../answers/size/count-nodes';
 import { dateAfter } from '../../answers/size/dates';
 import { lastingOrdersOf } from '../../answers/size/lasting';
-import { newNodePrice } from '../../answers/size/machines';
+import { newNodePrice, machineTypeOf } from '../../answers/size/machines';
 import { ordersOf } from '../../answers/size/needs';
 import { machineText, type Order } from '../../answers/size/order';
 import { capacityConditions, isShortage, lacksCapacity } from '../../answers/size/outcome';
@@ -47,6 +47,7 @@ import type { ProspectOptions } from './prospects';
 const messages = {
   until: tr('until {when}'),
   noGrowth: tr('without growth'),
+  typed: tr('{name} node with {machine} ({machineType})'),
   node: tr('{name} node with {machine}'),
 };
 
@@ -217,12 +218,13 @@ class RemedySearch {
     const { subject } = described(from).demand;
     return orders.map((order) => {
       const [count, price] = [addedNodes([order]), newNodePrice(order, subject)];
+      const type = machineTypeOf(order, subject);
       const args = {
-        name: componentNames[order.component],
+ ...type,       name: componentNames[order.component],
         machine: machineText(order.each, familiesOf(from.cluster, from.plan)),
       };
       return {
-        item: message(messages.node, args),
+        item: message(type.machineType ? messages.typed : messages.node, args),
         count,
         ...dated(order.short?.month),
         costPerMonth: price === undefined ? null : cents(count * price),

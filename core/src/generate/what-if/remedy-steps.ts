@@ -141,7 +141,7 @@ export type Upgrade = keyof typeof items;
 
 /** The sizes to which a node can grow. The largest are TiKV's documented limit of a disk, and TiDB Cloud's largest nodes. */
 const largerSizes: Readonly<Record<Upgrade, readonly number[]>> = {
-  disk: [200e9, 500e9, 1e12, 1.5e12, 2e12, 3e12, advisedStoreBytes],
+  disk: [200e9, 500e9, 1e12, 1.5e12, 2e12, 3e12, 4e12],
   memory: [16, 32, 48, 64, 128, 256].map((gib) => gib * 2 ** 30),
   cpu: [8, 16, 32],
 };
