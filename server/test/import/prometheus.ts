@@ -38,6 +38,11 @@ describe('import --prometheus', () => {
       ...historyOf({ days: 8, labels: { cluster: 'prod' } }),
       ...historyOf({ days: 8, labels: { cluster: 'gaps' }, gap: [72, 60], hasPd: false }),
       ...historyOf({ days: 1, labels: { cluster: oddName } }),
+      ...historyOf({ days: 1, labels: { cluster: 'v8.5.4' }, hasOldPd: true }),
+      ...historyOf({ days: 1, labels: { cluster: 'upgrading' } }),
+      ...historyOf({ days: 1, labels: { cluster: 'upgrading' }, hasOldPd: true }).filter(
+        ({ metric }) => metric === 'pd_cluster_status',
+      ),
       ...scrapedTwice('replicas', 'prometheus_replica'),
       ...scrapedTwice('scrapers', 'scraper'),
       ...withStopped('down', true),
@@ -65,6 +70,15 @@ describe('import --prometheus', () => {
     return { ...result, values: Object.fromEntries(result.measured.map(({ key, value }) => [key, value])) };
   };
   const plan = () => readFileSync(join(desk.folder, 'prod/topology.plan.yaml'), 'utf8');
+
+  it('counts the Regions once before, during and after the upgrade to PD v8.5.5', async () => {
+    // The three stores lead 6,000, 7,000 and 8,000 Regions.
+    for (const cluster of ['v8.5.4', 'upgrading', 'scrapers']) {
+      assert.equal((await measure(cluster)).values['observed.regions'], '21000', cluster);
+      desk.clear();
+      desk = new Desk();
+    }
+  });
 
   it('finds the peak, its mix, the machines and the growth, and size accepts the plan', async () => {
     const { values, warnings, nodes } = await measure('prod', '--pd', pd.url);

@@ -3,6 +3,7 @@ import type { History } from './prometheus';
 
 const [hour, day, gib] = [3600, 86_400, 1024 ** 3];
 const interval = 120;
+const leaderCount = { instance: '10.0.1.9:2379', type: 'leader_count' };
 
 export interface Past {
   readonly days: number;
@@ -10,13 +11,21 @@ export interface Past {
   /** From and to, in hours before now. */
   readonly gap?: readonly [number, number];
   readonly hasPd?: boolean;
+  /** True for a PD before v8.5.5, which reports `pd_cluster_status` for the whole cluster and not for each store. */
+  readonly hasOldPd?: boolean;
 }
 
 /**
  * Two TiDB servers with 8 cores and three stores with 16. They answer 4,000 queries a second, and 12,000 during one hour
  * of the last day, 70 % of them reads. The data is 2 TB and grows by 10 GB a day. One TiDB server restarted.
  */
-export function historyOf({ days, labels: shared = {}, gap, hasPd = true }: Past): History[] {
+export function historyOf({
+  days,
+  labels: shared = {},
+  gap,
+  hasPd = true,
+  hasOldPd = false,
+}: Past): History[] {
   const now = Math.floor(Date.now() / 1000);
   const all: History[] = [];
   const add = (
@@ -65,7 +74,13 @@ export function historyOf({ days, labels: shared = {}, gap, hasPd = true }: Past
     const store = { instance: '10.0.1.9:2379', address: `10.0.${zone}.1:20160`, store: String(zone) };
     if (hasPd)
       add('pd_scheduler_store_status', { ...store, type: 'leader_size' }, (age) => bytes(age) / 3 / 2 ** 20);
+    if (hasPd && !hasOldPd)
+      current(
+        'pd_cluster_status',
+        { ...leaderCount, engine: 'tikv', store: store.store },
+        5000 + 1000 * zone,
+      );
   }
-  if (hasPd) current('pd_cluster_status', { instance: '10.0.1.9:2379', type: 'leader_count' }, 21_000);
+  if (hasOldPd) current('pd_cluster_status', { ...leaderCount, instance: '10.0.2.9:2379' }, 21_000);
   return all;
 }

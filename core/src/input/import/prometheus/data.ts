@@ -20,7 +20,11 @@ export function* measureData(survey: Survey): QuerySteps<void> {
   // MiB. `max` removes the duplicate series that a former PD leader still reports.
   const logicalBytesQuery = `sum(max by (store) (${survey.select(storeStatusMetric, { type: 'leader_size' })})) * ${mib} > 0`;
   const usedBytesQuery = survey.deduplicated(survey.select(storeSizeMetric, { type: 'used' }));
-  const regionCountQuery = `max(${survey.select('pd_cluster_status', { type: 'leader_count' })})`;
+  // Since v8.5.5, PD reports the leaders of each store. Before, it reported their total without the label `store`
+  // (tikv/pd, pkg/statistics/store_collection.go). Each PD is summed alone, because during an upgrade a former leader
+  // may still show the other form.
+  const leaders = survey.select('pd_cluster_status', { type: 'leader_count' });
+  const regionCountQuery = `max(sum by (instance) (max by (instance, store) (${leaders})))`;
   const measurements = [
     ['workload.data', logicalBytesQuery, storeStatusMetric, printBytes],
     ['observed.regions', regionCountQuery, 'pd_cluster_status', String],
