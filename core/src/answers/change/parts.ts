@@ -7,6 +7,7 @@
 import type { RuleView } from '../../engines/placement/model/cluster-view';
 import type { Rule } from '../../engines/placement/model/rule';
 import { defaultRules, tiflashRule } from '../../engines/placement/rules/default-rules';
+import { tableQualifier } from '../../input/cluster/table-names';
 import { type DataClass, isForTiflash } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import { holdsRegions } from '../../model/description/stores';
@@ -42,7 +43,9 @@ export function tiflashStoreCount({ description }: Side): number {
 
 /** Returns the parts. Their shares follow the table sizes in the plan, or are all equal if any size is unknown. */
 export function partsOf({ today, wanted }: Sides): Part[] {
-  const [oldTables, newTables] = [tablesIn(today), tablesIn(wanted)];
+  const [oldList, newList] = [tablesIn(today), tablesIn(wanted)];
+  const qualified = tableQualifier([...oldList, ...newList].map(({ name }) => name));
+  const [oldTables, newTables] = [byFullName(oldList, qualified), byFullName(newList, qualified)];
   // Start with one candidate part for each table on either side. Equal candidates are merged at the end.
   const tableParts = [...new Map([...oldTables, ...newTables])].map(([key, { name, bytes }]) => {
     const now = placementAtKey(today.description, oldTables.get(key)?.startKey);
@@ -93,13 +96,22 @@ export function partsOf({ today, wanted }: Sides): Part[] {
   return [...parts.values()].map((part) => (totalBytes > 0 ? part : { ...part, share: 1 / parts.size }));
 }
 
-/** Returns the tables of one side with their key ranges, by lower-case name. */
+/** Returns the tables of one side with their key ranges. */
 function tablesIn({ cluster, plan }: Side) {
   const tables = tablesOf(cluster, plan, (table) => tableBytes(table)?.mid);
+  return tables.map((table, index) => {
+    const isTiflashPlanned = plan?.workload.tables[index]?.tiflash !== undefined;
+    return { ...table, ...tableRange(table.id), isTiflashPlanned };
+  });
+}
+
+/** Returns the tables by a name that both sides share. If one side lists `orders` and `shop.orders`, they are two tables. */
+function byFullName(tables: ReturnType<typeof tablesIn>, qualified: (name: string) => string) {
+  const listed = new Set(tables.map(({ name }) => name.toLowerCase()));
   return new Map(
-    tables.map((table, index) => {
-      const isTiflashPlanned = plan?.workload.tables[index]?.tiflash !== undefined;
-      return [table.name.toLowerCase(), { ...table, ...tableRange(table.id), isTiflashPlanned }];
+    tables.map((table) => {
+      const fullName = qualified(table.name).toLowerCase();
+      return [listed.has(fullName) ? table.name.toLowerCase() : fullName, table];
     }),
   );
 }

@@ -81,7 +81,7 @@ export interface PlacementPolicy {
   readonly name: string;
   readonly at: Place;
   readonly rules: readonly WrittenRule[];
-  /** The tables that use the policy for the whole table, and not only for a partition. The names omit the database. */
+  /** The tables that use the policy for the whole table, and not only for a partition. A name may lack its database. */
   readonly tables: readonly string[];
   /** The `SURVIVAL_PREFERENCES`, coarse to fine. They are the location labels of all the policy's rules. */
   readonly survivalPreferences: readonly PlacedWord[];
@@ -90,7 +90,7 @@ export interface PlacementPolicy {
   readonly end: Place;
 }
 
-/** An object that a policy can be attached to. Its `name` is spelled as in the file, with or without the database. */
+/** An object that a policy can be attached to. Its `name` has the database if the statement or a USE gives it. */
 export interface PolicyTarget {
   readonly kind: 'TABLE' | 'DATABASE' | 'RANGE';
   readonly name: string;

@@ -1,7 +1,10 @@
 /** Lists the tables, each with its placement policy and its TiFlash replicas. */
+
 import { type Message, message } from '../../base/messages/message';
+import { lastAttachments } from '../../input/cluster/attachments';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PlacementPolicy } from '../../input/cluster/placement';
+import { tableMatcher } from '../../input/cluster/table-names';
 import type { Plan, Table } from '../../input/formats/plan/plan';
 import { messages } from './messages';
 import { statedReplicas, type TiflashSetting, tiflashSettingOf } from './tiflash/replicas';
@@ -33,7 +36,7 @@ export function tablesOf(
 ): readonly DescribedTable[] {
   const policies = cluster.placement?.policies.filter(({ rules }) => rules.length > 0) ?? [];
   const policyByTable = new Map(
-    policies.flatMap((policy) => policy.tables.map((name) => [comparableName(name), policy])),
+    policies.flatMap((policy) => policy.tables.map((name) => [name.toLowerCase(), policy])),
   );
   const replicaStatements = statedReplicas(cluster, plan);
   const planTables = (plan?.workload.tables ?? []).map((table, index) => {
@@ -53,23 +56,31 @@ export function tablesOf(
       isUnlisted: true,
     })),
   ];
-  const knownNames = new Set(planAndTiflashTables.map(({ name }) => comparableName(name)));
-  const namesOnlyInPolicies = policies.flatMap(({ tables }) =>
-    tables.filter((name) => !knownNames.has(comparableName(name))),
+  const attachedNames = policies.flatMap(({ tables }) => tables);
+  const attachedMatches = tableMatcher(attachedNames);
+  const knownMatches = tableMatcher(planAndTiflashTables.map(({ name }) => name.toLowerCase()));
+  // Each table's name as a policy spells it. The match must hold both ways: the policy of `shop.orders` is not that of
+  // `orders` if the plan lists both.
+  const namesInPolicies = planAndTiflashTables.map(({ name }) =>
+    attachedMatches(name)
+      .find((attached) => knownMatches(attached).includes(name.toLowerCase()))
+      ?.toLowerCase(),
   );
+  const matchedNames = new Set(namesInPolicies);
+  const namesOnlyInPolicies = attachedNames.filter((name) => !matchedNames.has(name.toLowerCase()));
   const unattachedPolicies = policies.filter(
     (policy) => policy.tables.length === 0 && policy !== globalPolicy(cluster),
   );
   return [
-    ...planAndTiflashTables.map((table) => ({
+    ...planAndTiflashTables.map((table, index) => ({
       ...table,
-      policy: policyByTable.get(comparableName(table.name)),
+      policy: policyByTable.get(namesInPolicies[index] ?? ''),
     })),
     ...namesOnlyInPolicies.map((name) => ({
       name,
       tiflash: 0,
       isAssumed: false,
-      policy: policyByTable.get(comparableName(name)),
+      policy: policyByTable.get(name.toLowerCase()),
     })),
     ...unattachedPolicies.map((policy) => ({ name: policy.name, tiflash: 0, isAssumed: true, policy })),
   ].map(({ policy, ...table }, index) => {
@@ -93,21 +104,13 @@ export function unlistedAssumption(tables: readonly DescribedTable[]): Message[]
  */
 export function undefinedPolicies({ placement }: Cluster): readonly string[] {
   if (placement === undefined || placement.ruleFiles.some(({ isDump }) => isDump)) return [];
-  const lastPolicyByTarget = new Map(
-    placement.attachments.map(({ target, policy }) => [
-      `${target?.kind} ${target?.name} ${target?.partition}`,
-      policy?.text,
-    ]),
+  const policiesInUse = [...lastAttachments(placement.attachments).values()].map(
+    ({ policy }) => policy?.text,
   );
   const defined = new Set(placement.policies.map(({ name }) => name.toLowerCase()));
-  return [...new Set(lastPolicyByTarget.values())].flatMap((name) =>
+  return [...new Set(policiesInUse)].flatMap((name) =>
     name === undefined || defined.has(name.toLowerCase()) ? [] : name,
   );
-}
-
-/** Returns a table's name for comparison: in lower case, and without its database. */
-function comparableName(name: string): string {
-  return name.toLowerCase().split('.').at(-1) ?? '';
 }
 
 /** Returns the policy that the last `ALTER RANGE global` gives to all data without its own policy. */

@@ -2,8 +2,9 @@
 
 import type { Place } from '../../../base/text/tree/node';
 import type { Rule } from '../../../engines/placement/model/rule';
+import { lastAttachments } from '../../../input/cluster/attachments';
 import type { Cluster } from '../../../input/cluster/cluster';
-import type { PlacementPolicy, PolicyTarget, RuleFile } from '../../../input/cluster/placement';
+import type { Attachment, PlacementPolicy, PolicyTarget, RuleFile } from '../../../input/cluster/placement';
 
 /** A table, partition, database or range with its placement policy. `policy` is undefined if the target has none. */
 export interface PolicyAssignment {
@@ -27,14 +28,8 @@ export function placementChanges(before: Cluster, after: Cluster): PlacementChan
   const [oldPolicies, newPolicies] = [policiesOf(before), policiesOf(after)];
   const rulesText = (policy: PlacementPolicy | undefined) =>
     JSON.stringify(policy?.rules.map(({ rule }) => rule));
-  // If any table is named without its database, all tables are compared by their bare names.
-  const areNamesQualified = [before, after]
-    .flatMap(({ placement }) => placement?.attachments ?? [])
-    .every(({ target }) => target?.kind !== 'TABLE' || target.name.includes('.'));
-  const [oldAssignments, newAssignments] = [
-    attachments(before, areNamesQualified),
-    attachments(after, areNamesQualified),
-  ];
+  const context = [before, after].flatMap(({ placement }) => placement?.attachments ?? []);
+  const [oldAssignments, newAssignments] = [assignments(before, context), assignments(after, context)];
   const userRuleFiles = ({ placement }: Cluster) =>
     placement?.ruleFiles.filter(({ isDump }) => isDump !== true) ?? [];
 
@@ -67,14 +62,12 @@ function policiesOf({ placement }: Cluster): Map<string, PlacementPolicy> {
 }
 
 /** Returns the last policy attached to each target. */
-function attachments({ placement }: Cluster, includeDatabase: boolean): Map<string, PolicyAssignment> {
+function assignments({ placement }: Cluster, context: readonly Attachment[]): Map<string, PolicyAssignment> {
   return new Map(
-    placement?.attachments.flatMap(({ target, policy }): [string, PolicyAssignment][] => {
-      if (target === undefined) return [];
-      const name = includeDatabase ? target.name : target.name.split('.').at(-1);
-      const key = JSON.stringify([target.kind, name, target.partition]).toLowerCase();
-      return [[key, { target, policy: policy?.text.toLowerCase(), at: policy?.at }]];
-    }),
+    [...lastAttachments(placement?.attachments ?? [], context)].map(([key, { target, policy }]) => [
+      key,
+      { target, policy: policy?.text.toLowerCase(), at: policy?.at },
+    ]),
   );
 }
 

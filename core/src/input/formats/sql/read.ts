@@ -8,6 +8,7 @@ import type { Finding } from '../../../base/findings/finding';
 import { isNearMatch } from '../../../base/findings/nearest';
 import { message } from '../../../base/messages/message';
 import type { Block, Place } from '../../../base/text/tree/node';
+import { type LastAttachment, lastAttachments } from '../../cluster/attachments';
 import type {
   Attachment,
   LabelWord,
@@ -57,9 +58,10 @@ export function readSql(originalBlock: Block): SqlReadResult {
   const tiflash = readTiflash(block, tokens);
   const hasPolicies = statements.length > 0 || attachments.length > 0;
   const policyResult = readPolicies(statements);
+  const inForce = [...lastAttachments(attachments).values()];
   const policies = policyResult.policies.map((policy) => ({
     ...policy,
-    tables: tablesOf(policy, attachments),
+    tables: tablesOf(policy, inForce),
   }));
   const createdNames = [...statements].flatMap(({ kind, name }) =>
     kind === 'create' && name !== undefined ? [name.text] : [],
@@ -84,20 +86,12 @@ export function readSql(originalBlock: Block): SqlReadResult {
   };
 }
 
-/**
- * Returns the names of the tables that use a policy, without their databases. If a table is given several policies,
- * the last one counts.
- */
-function tablesOf({ name }: PlacementPolicy, attachments: readonly Attachment[]): readonly string[] {
-  const policyByTable = new Map(
-    attachments.flatMap(({ target, policy }) =>
-      target?.kind === 'TABLE' && target.partition === undefined
-        ? [[target.name.replace(/.*\./, ''), policy]]
-        : [],
-    ),
-  );
-  return [...policyByTable].flatMap(([table, policy]) =>
-    policy?.text.toLowerCase() === name.toLowerCase() ? [table] : [],
+/** Returns the names of the tables that use a policy. */
+function tablesOf({ name }: PlacementPolicy, inForce: readonly LastAttachment[]): readonly string[] {
+  return inForce.flatMap(({ target: { kind, partition }, policy, fullName }) =>
+    kind === 'TABLE' && partition === undefined && policy?.text.toLowerCase() === name.toLowerCase()
+      ? fullName
+      : [],
   );
 }
 

@@ -154,6 +154,7 @@ class StatementReader extends TokenReader {
     const word = this.peekKeyword(0);
     const next = this.tokens[this.tokenIndex + 1];
     if (this.peekSymbol(0) === ';') this.target = undefined;
+    if (word === 'USE') this.noteDatabase();
     if (word === 'PARTITION' && next !== undefined)
       this.target &&= { ...this.target, partition: this.placedWord(next).text };
     const kind = word === 'SCHEMA' ? 'DATABASE' : targetKinds.find((known) => known === word);
@@ -167,6 +168,7 @@ class StatementReader extends TokenReader {
       this.tokenIndex++;
       parts.push(this.takeIdentifier()?.text);
     }
+    if (kind === 'TABLE' && parts.length === 1 && this.database !== undefined) parts.unshift(this.database);
     this.target = parts.includes(undefined)
       ? undefined
       : {

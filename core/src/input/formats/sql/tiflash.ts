@@ -33,8 +33,6 @@ const placeholderStart = /^[{[<%:?@$]/;
 
 /** Reads the statements with a cursor, `tokenIndex`. `peekKeyword(n)` and `peekSymbol(n)` look n tokens ahead of it. */
 class TiflashReader extends TokenReader {
-  /** The database of the last USE. */
-  private database: string | undefined;
   /** The object that the current ALTER changes. */
   private altered: Pick<SetReplicas, 'kind' | 'name'> | undefined;
   private readonly statements: TiflashStatement[] = [];
@@ -58,10 +56,8 @@ class TiflashReader extends TokenReader {
     if (this.peekSymbol(0) === ';') this.altered = undefined;
     // `SHOW CREATE TABLE` creates nothing, so its CREATE is skipped.
     else if (word === 'SHOW') this.take('SHOW', 'CREATE');
-    else if (word === 'USE' && !/^(?:INDEX|KEY)$/.test(this.peekKeyword(1))) {
-      this.tokenIndex++;
-      this.database = this.takeIdentifier()?.text;
-    } else if (word === 'ALTER') this.alter();
+    else if (word === 'USE') this.noteDatabase();
+    else if (word === 'ALTER') this.alter();
     else if (word === 'CREATE' && this.take('CREATE', 'TABLE')) this.create();
     else if (word === 'DROP' && this.take('DROP', 'TABLE')) this.drop();
     else if (word === 'RENAME') this.rename();

@@ -8,6 +8,8 @@ import type { Token } from './tokens';
 export class TokenReader {
   /** The index of the next token to read. */
   protected tokenIndex = 0;
+  /** The database of the last USE. */
+  protected database: string | undefined;
 
   constructor(
     protected readonly block: Block,
@@ -20,6 +22,14 @@ export class TokenReader {
     if (token?.kind !== 'word' && token?.kind !== 'name') return undefined;
     this.tokenIndex++;
     return this.placedWord(token);
+  }
+
+  /** Reads the database after the word USE at the cursor, which stays there. `USE INDEX` is a hint in a query. */
+  protected noteDatabase(): void {
+    const token = this.tokens[this.tokenIndex + 1];
+    if (/^(?:INDEX|KEY)$/.test(this.peekKeyword(1))) return;
+    this.database =
+      token?.kind === 'word' || token?.kind === 'name' ? this.placedWord(token).text : undefined;
   }
 
   /** Returns a token's text without quotes, and its place. */

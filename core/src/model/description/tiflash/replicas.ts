@@ -3,10 +3,10 @@
  * plan. `SetReplicas` is a parsed `SET TIFLASH REPLICA` statement, for one table or for a whole database.
  */
 
-import { cached } from '../../../base/collections/maps';
 import { tiflashGroup } from '../../../engines/placement/rules/default-rules';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { fromFile } from '../../../input/cluster/source';
+import { parseTableName, TableIndex } from '../../../input/cluster/table-names';
 import {
   type SetReplicas,
   type SqlTableName,
@@ -52,10 +52,9 @@ const keyOf = (name: string | undefined) => name?.toLowerCase();
 export function statedReplicas({ tiflashStatements = [] }: Cluster, plan: Plan | undefined): StatedReplicas {
   if (tiflashStatements.length === 0) return { planned: [], others: [] };
   const tables = new KnownTables(tiflashStatements);
-  const planned = (plan?.workload.tables ?? []).map(({ name }) => {
-    const [, database, table = ''] = /^(?:([^.]*)\.)?(.*)$/s.exec(name?.value ?? '') ?? [];
-    return tables.add({ database, table });
-  });
+  const planned = (plan?.workload.tables ?? []).map(({ name }) =>
+    tables.add(parseTableName(name?.value ?? '')),
+  );
   for (const statement of tiflashStatements) tables.apply(statement);
   return {
     planned: planned.map(({ set: statement }) => statement),
@@ -74,7 +73,7 @@ export function tiflashSettingOf({ count, labels }: SetReplicas): TiflashSetting
 /** Tracks the tables while the statements are applied one by one. */
 class KnownTables {
   readonly all: KnownTable[] = [];
-  private readonly byName = new Map<string | undefined, KnownTable[]>();
+  private readonly byName = new TableIndex<KnownTable>();
   /** True if the statements name at most one database. ALTER DATABASE then also affects tables without a database name. */
   private readonly isOneDatabase: boolean;
 
@@ -85,7 +84,7 @@ class KnownTables {
   add(name: SqlTableName): KnownTable {
     const table = { name };
     this.all.push(table);
-    cached(this.byName, keyOf(name.table), () => []).push(table);
+    this.byName.add(name, table);
     return table;
   }
 
@@ -99,7 +98,12 @@ class KnownTables {
       return;
     }
     const table = this.find(statement.name) ?? this.add(statement.name);
-    if (table.name.database === undefined) table.name = statement.name;
+    // Once a table's database is known, statements about other databases no longer match it.
+    if (table.name.database === undefined) {
+      this.byName.delete(table.name);
+      table.name = statement.name;
+      this.byName.add(table.name, table);
+    }
     // A statement of the kind `table` sets the replicas, and `drop` clears them. `create` clears them too, or copies
     // them from the table that `like` names. `isOptional` marks CREATE TABLE IF NOT EXISTS, which leaves an existing
     // table alone.
@@ -115,13 +119,8 @@ class KnownTables {
     return keyOf(name.database) === keyOf(database);
   }
 
-  /** Returns the table with that name and database. Falls back to the table name alone if either side has no database. */
-  private find({ database, table }: SqlTableName): KnownTable | undefined {
-    const sameName = this.byName.get(keyOf(table)) ?? [];
-    return (
-      sameName.find(({ name }) => keyOf(name.database) === keyOf(database)) ??
-      sameName.find(({ name }) => name.database === undefined || database === undefined)
-    );
+  private find(name: SqlTableName): KnownTable | undefined {
+    return this.byName.matches(name)[0];
   }
 }
 

@@ -3,6 +3,7 @@
 import { nearestWords } from '../../../base/collections/nearest-words';
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
+import { tableMatcher } from '../../../input/cluster/table-names';
 import type { DoEvent } from '../../../input/formats/scenario/scenario';
 import type { Description } from '../../../model/description/describe';
 import type { DataChange } from './script';
@@ -70,12 +71,6 @@ export function noPlannedWrites({ demand }: Description): Message | undefined {
 
 /** Finds a table by name, ignoring case. The database may be omitted if only one database has such a table. */
 function tableNamed(name: string, names: readonly string[]): string | undefined {
-  const lowerName = name.toLowerCase();
-  const [firstMatch, secondMatch] = names.filter((tableName) =>
-    tableName.toLowerCase().endsWith(`.${lowerName}`),
-  );
-  return (
-    names.find((tableName) => tableName.toLowerCase() === lowerName) ??
-    (secondMatch === undefined ? firstMatch : undefined)
-  );
+  const [only, second] = tableMatcher(names)(name);
+  return second === undefined ? only : undefined;
 }
