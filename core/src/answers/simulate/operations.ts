@@ -72,20 +72,26 @@ const reasons = {
 
 const operatorLimit = tr('{name} ({value} operators at once)');
 const storeLimit = tr('the store limit {name} ({stores} × {value} per minute)');
+const speedTemplates = {
+  snapshots: tr('snap-io-max-bytes-per-sec ({stores} × {value}/s)'),
+  network: tr('the network bandwidth ({stores} × {value}/s)'),
+  'disk-bandwidth': tr('the disk bandwidth ({stores} × {value}/s)'),
+  iops: tr('the disk IOPS (enough for {stores} × {value}/s)'),
+};
 const limitTemplates: Readonly<Record<Limit['name'], Template>> = {
   'add-peer': storeLimit,
   'remove-peer': storeLimit,
-  snapshots: tr('snap-io-max-bytes-per-sec ({stores} × {value}/s)'),
+  ...speedTemplates,
   'replica-schedule-limit': operatorLimit,
   'region-schedule-limit': operatorLimit,
 };
 
-/** Returns a message with the setting that limits how fast copies move, and its value. */
+/** Returns a message with the setting or the hardware that limits how fast copies move, and its value. */
 export function limitMessage({ name, value, stores }: Limit): Message {
   return message(limitTemplates[name], {
     name,
     stores,
-    value: name === 'snapshots' ? printBytes(value) : printNumber(value),
+    value: name in speedTemplates ? printBytes(value) : printNumber(value),
   });
 }
 

@@ -7,6 +7,8 @@ import { workloadComponentOf } from '../sizing/components';
 import { connectionLimits } from '../sizing/connections';
 import { type CorePool, corePools } from '../sizing/core-pools';
 import { idleMemoryBudgets } from '../sizing/memory/machines';
+import { type StoreSpeed, storeSpeeds } from '../sizing/store-speeds';
+import { holdsRegions } from './stores';
 
 export interface NodeHardware {
   /** The sets of cores that the node runs on. Other processes may share them. */
@@ -14,6 +16,8 @@ export interface NodeHardware {
   readonly memory: NodeMemory | undefined;
   readonly iops: number | undefined;
   readonly diskBytesPerSecond: number | undefined;
+  /** How fast a store can send or receive copies of Regions. */
+  readonly copySpeed?: StoreSpeed | undefined;
   /** The most connections that a TiDB server accepts. */
   readonly connections: number | undefined;
   /** What the processes of other clusters use on the same machine. */
@@ -38,6 +42,7 @@ interface NodeMemory {
 export function hardwareOf(cluster: Cluster, plan: Plan | undefined): ReadonlyMap<string, NodeHardware> {
   const connectionsOf = connectionLimits(cluster);
   const memories = memoriesOf(cluster, plan);
+  const speeds = storeSpeeds(cluster.instances.filter(holdsRegions), plan);
   return new Map(
     cluster.instances.map((instance) => {
       const { id, role, host, resources } = instance;
@@ -46,6 +51,7 @@ export function hardwareOf(cluster: Cluster, plan: Plan | undefined): ReadonlyMa
         memory: memories.get(instance),
         iops: resources.diskIops?.value,
         diskBytesPerSecond: resources.diskBytesPerSecond?.value,
+        copySpeed: speeds.get(instance),
         connections: role === 'tidb' ? connectionsOf(instance) : undefined,
         tenants: host && cluster.tenants?.get(host.value),
       };

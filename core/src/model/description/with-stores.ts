@@ -8,6 +8,7 @@ import { blankStore, type Store } from '../../engines/placement/model/store';
 import { withColocatedBytes } from './colocated';
 import { assumedDiskBytes, copiesOf, type Data } from './data';
 import type { Description } from './describe';
+import { hardwareOf } from './hardware';
 import { messages } from './messages';
 import { type DescribedStore, filledStoreFigures, plannedFill, storesOnSameDisk } from './stores';
 
@@ -66,12 +67,19 @@ export function withNodesOf(cluster: Description, other: Description): Descripti
       };
     });
   const nodes = [...cluster.nodes, ...other.nodes.filter(({ id }) => !existingIds.has(id))];
-  const hardware = new Map([...other.hardware, ...cluster.hardware]);
+  const hardware = new Map([...hardwareOnNetworkOf(cluster, other), ...cluster.hardware]);
   const colocated = new Map([
     ...[...other.colocated].filter(([id]) => !existingIds.has(id)),
     ...cluster.colocated,
   ]);
   return withStores({ ...cluster, nodes, hardware, colocated }, [...cluster.stores, ...added]);
+}
+
+/** Returns the hardware of `other`. If its files state no bandwidth, as a scale-out file does not, that of `cluster` holds. */
+function hardwareOnNetworkOf(cluster: Description, other: Description): Description['hardware'] {
+  const [{ plan }, joining] = [cluster.demand.subject, other.demand.subject];
+  const inherits = plan?.network.bandwidth !== undefined && joining.plan?.network.bandwidth === undefined;
+  return inherits ? hardwareOf(joining.cluster, plan) : other.hardware;
 }
 
 /**

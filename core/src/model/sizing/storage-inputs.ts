@@ -9,6 +9,7 @@ import { instancesOf } from './components';
 import { computeCacheBytes } from './compute-cache';
 import { engineOf } from './engine';
 import { givenValue, type Inputs } from './given';
+import { diskSpeed } from './store-speeds';
 import type { Subject } from './subject';
 
 const messages = {
@@ -42,7 +43,8 @@ export function storageInputs(subject: Subject): Inputs {
     ['changefeed_nodes', countOf(['ticdc']), sources.topology],
     ['monitored_processes', countOf(['pd', 'tidb', 'tikv', 'tiflash', 'ticdc', 'tiproxy']), sources.topology],
     ['monitored_stores', countOf(['tikv', 'tiflash']), sources.topology],
-    ['disk_write_speed', writeSpeed(diskBytesPerSecond, diskIops), sources.plan],
+    // IOPS alone would overestimate the speed.
+    ['disk_write_speed', diskBytesPerSecond && diskSpeed(diskBytesPerSecond, diskIops), sources.plan],
   ];
   return {
     given: candidates.flatMap(([name, amount, source]) =>
@@ -51,18 +53,6 @@ export function storageInputs(subject: Subject): Inputs {
     assumptions:
       engine.titanShare > 0 ? [message(messages.titan, { share: printShare(engine.titanShare) })] : [],
   };
-}
-
-/**
- * Returns a disk's write speed in bytes a second. Its IOPS also limit the speed, because clouds count each 256 KiB of
- * a long write as one operation. Returns undefined without a bandwidth, because IOPS alone would overestimate the
- * speed.
- */
-export function writeSpeed(
-  bytesPerSecond: number | undefined,
-  iops = Number.POSITIVE_INFINITY,
-): number | undefined {
-  return bytesPerSecond === undefined ? undefined : Math.min(bytesPerSecond, iops * 256 * 1024);
 }
 
 /**

@@ -1,8 +1,10 @@
 /**
- * Models how fast PD and TiKV move copies: store limits, concurrent operators, and the bandwidth of snapshots. Time
- * passes in slices. A move may start if none of its limits is used up for the current slice.
+ * Models how fast PD and TiKV move copies: store limits, concurrent operators, and the speed of snapshots, which
+ * TiKV's setting, the network and the disks limit. Time passes in slices. A move may start if none of its limits is
+ * used up for the current slice.
  */
 
+import { groupBy } from '../../base/collections/maps';
 import {
   defaultPeersPerMinute,
   removalCost,
@@ -13,6 +15,7 @@ import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { LimitKind } from '../../model/description/settings/store-limits';
 import type { DescribedStore } from '../../model/description/stores';
+import type { StoreSpeed } from '../../model/sizing/store-speeds';
 import { initialSize, type RegionScale } from './holdings';
 
 /**
@@ -47,9 +50,14 @@ export interface Move {
   readonly size: RegionScale;
 }
 
-/** A bottleneck of moves: a setting, its value, and the number of stores on which it applies. */
+/** A bottleneck of moves: a setting or a part of the hardware, its value, and the number of stores on which it applies. */
 export interface Limit {
-  readonly name: 'add-peer' | 'remove-peer' | 'snapshots' | `${MoveKind}-schedule-limit`;
+  readonly name:
+    | 'add-peer'
+    | 'remove-peer'
+    | 'snapshots'
+    | StoreSpeed['limit']
+    | `${MoveKind}-schedule-limit`;
   /** The value in peers per minute, bytes per second, or concurrent operators. */
   readonly value: number;
   readonly stores: number;
@@ -123,8 +131,6 @@ export class Pace implements Timing {
   readonly maxMisses = 200;
   /** The stores that are being scaled in. PD lifts their `remove-peer` limit. */
   readonly drained: Set<number>;
-  /** The length of a time slice, in which each store receives a few copies. */
-  sliceMs = 1;
   /** The number of moves that began although a store's limit was used up. An invariant requires it to be 0. */
   overruns = 0;
   /** The disk bandwidth that is not used by writes and is free for snapshots, by store index. */
@@ -138,6 +144,12 @@ export class Pace implements Timing {
   private readonly nextOperatorMs = { replica: 0, region: 0 };
   /** The limits of each store, in peers per minute. */
   private rates: readonly Readonly<Record<LimitKind, number>>[] = [];
+  /** The time in which the quickest store receives a few copies. */
+  private shortestSliceMs = 1;
+  /** The same time for each store that its hardware slows down. Other stores have the shortest slice. */
+  private sliceMsByStore: readonly number[] = [];
+  /** What the hardware of each store allows. */
+  private speeds: readonly (StoreSpeed | undefined)[] = [];
   /**
    * The start and the end of the current slice. They are set in the constructor, because V8 would treat a field that
    * is initialised to 0 as an int32.
@@ -167,6 +179,7 @@ export class Pace implements Timing {
   configure(cluster: Description): void {
     const { stores, storeLimits, data } = cluster;
     this.cluster = cluster;
+    this.speeds = stores.map(({ node }) => cluster.hardware.get(node.id)?.copySpeed);
     this.rates = stores.map(({ store, node }) => {
       const rateOf = (kind: LimitKind) => {
         const limit =
@@ -179,9 +192,23 @@ export class Pace implements Timing {
     const copiesPerStore = (data.regions * 3) / Math.max(1, stores.length * this.weight);
     // A slice lasts as long as the quickest store takes to receive one copy, or several copies if a store holds many.
     const quickestMs = Math.min(...stores.map((_, storeIndex) => this.receiveMs(storeIndex, initialSize)));
-    this.sliceMs = Math.ceil(
-      Math.max(operatorMs, quickestMs * Math.max(1, Math.floor(copiesPerStore / maxSlices))),
+    const sliceFor = (copyMs: number) =>
+      Math.ceil(Math.max(operatorMs, copyMs * Math.max(1, Math.floor(copiesPerStore / maxSlices))));
+    this.shortestSliceMs = sliceFor(quickestMs);
+    this.sliceMsByStore = stores.map((_, storeIndex) =>
+      sliceFor(Math.max(quickestMs, (data.copyBytes * this.weight * 1000) / this.hardwareRateAt(storeIndex))),
     );
+  }
+
+  /**
+   * The length of the next time slice. It suits the quickest store that was receiving in the last one. Otherwise a
+   * machine that is a hundred times slower than the others would take a hundred times as many slices.
+   */
+  get sliceMs(): number {
+    const receiving = this.sliceMsByStore.filter(
+      (_, storeIndex) => (this.nextReceiveMs[storeIndex] ?? 0) > this.nowMs,
+    );
+    return receiving.length === 0 ? this.shortestSliceMs : Math.min(...receiving);
   }
 
   /** Marks a store as down or up. Removing a copy from a down store costs only a fifth as much of its limit. */
@@ -222,7 +249,8 @@ export class Pace implements Timing {
    * Schedules a move and returns its start and end. Each limit keeps its own next free time, so a move that waits for
    * one limit does not use up the others.
    */
-  move({ kind, sender, target, source, size }: Move): TransferTime {
+  move(move: Move): TransferTime {
+    const { kind, sender, target, source, size } = move;
     if (!this.canReceive(target) || !this.canGive(source)) this.overruns++;
     const removalMs = this.nextRemoveMs[source] ?? this.nowMs;
     if (source >= 0)
@@ -234,11 +262,11 @@ export class Pace implements Timing {
       this.nextReceiveMs[target] ?? 0,
       this.nextSendMs[sender] ?? 0,
     );
-    this.nextOperatorMs[kind] += this.runMs(kind, size);
+    this.nextOperatorMs[kind] += this.runMs(move);
     this.nextReceiveMs[target] = (this.nextReceiveMs[target] ?? 0) + this.receiveMs(target, size);
     if (sender >= 0)
       this.nextSendMs[sender] = (this.nextSendMs[sender] ?? 0) + this.copyMsAt(sender) * size.bytes;
-    return { fromMs, toMs: fromMs + this.copyMsAt(target) * size.bytes + operatorMs };
+    return { fromMs, toMs: fromMs + this.transferMs(move) + operatorMs };
   }
 
   /** True if a limit is used up for this slice. A blocked move may then succeed in a later slice. */
@@ -265,22 +293,24 @@ export class Pace implements Timing {
           );
       const maxAmount = Math.max(...amounts.values());
       // Count only the busy stores, because balancing also moves a few copies on others.
-      const stores = [...amounts.values()].filter((amount) => amount > maxAmount / 4).length;
+      const busyStores = [...amounts].flatMap(([storeIndex, amount]) =>
+        amount > maxAmount / 4 ? storeIndex : [],
+      );
+      // One slow machine must not be reported as the speed of all.
+      const nameAt = (storeIndex: number) => (isStoreLimit ? name : this.snapshotLimitAt(storeIndex));
+      const busyByName = groupBy(busyStores, nameAt);
       return [...amounts].map(([storeIndex, amount]) => ({
         limit: {
-          name,
+          name: nameAt(storeIndex),
           value: isStoreLimit ? this.rateOf(storeIndex, name) : this.snapshotRateAt(storeIndex),
-          stores,
+          stores: busyByName.get(nameAt(storeIndex))?.length ?? 1,
         },
         busyMs: amount * (isStoreLimit ? this.limitMs(storeIndex, name) : this.copyMsAt(storeIndex)),
       }));
     };
     const scheduleLimits = (['replica', 'region'] as const).map((kind) => ({
       limit: { name: `${kind}-schedule-limit` as const, value: this.maxOperatorsOf(kind), stores: 0 },
-      busyMs: transfers.reduce(
-        (sum, move) => (move.kind === kind ? sum + this.runMs(kind, move.size) : sum),
-        0,
-      ),
+      busyMs: transfers.reduce((sum, move) => (move.kind === kind ? sum + this.runMs(move) : sum), 0),
     }));
     const candidates = [
       ...byStore('add-peer', 'target'),
@@ -292,14 +322,35 @@ export class Pace implements Timing {
     return candidates.sort((a, b) => b.busyMs - a.busyMs).find(({ busyMs }) => busyMs > 0)?.limit;
   }
 
-  private snapshotRateAt(storeIndex: number): number {
+  /** Returns the bytes a second that a store's network and disk allow. A stated 0 counts as 1, to keep times finite. */
+  hardwareRateAt(storeIndex: number): number {
+    return Math.max(1, this.speeds[storeIndex]?.bytesPerSecond ?? Number.POSITIVE_INFINITY);
+  }
+
+  /** Returns the bytes a second at which a store sends or receives snapshots. */
+  snapshotRateAt(storeIndex: number): number {
     return Math.min(
       this.cluster.snapshotBytesPerSecond,
+      this.hardwareRateAt(storeIndex),
       this.spareBytesPerSecond[storeIndex] ?? Number.POSITIVE_INFINITY,
     );
   }
 
-  /** Returns how long a store takes to send or receive one simulated copy. The index -1 gives the time on an idle store. */
+  /** Returns what sets that rate. In a tie it is the hardware, because a higher setting would not help. */
+  private snapshotLimitAt(storeIndex: number): Limit['name'] {
+    const [rate, speed] = [this.snapshotRateAt(storeIndex), this.speeds[storeIndex]];
+    if (speed !== undefined && speed.bytesPerSecond <= rate) return speed.limit;
+    if (rate === this.cluster.snapshotBytesPerSecond) return 'snapshots';
+    // The writes leave only a part of the disk's speed.
+    return speed?.limit === 'iops' ? 'iops' : 'disk-bandwidth';
+  }
+
+  /** Returns how long the snapshot of a move takes, at the speed of its slower end. */
+  private transferMs({ sender, target, size }: Move): number {
+    return Math.max(this.copyMsAt(target), sender < 0 ? 0 : this.copyMsAt(sender)) * size.bytes;
+  }
+
+  /** Returns how long a store takes to send or receive one simulated copy. */
   private copyMsAt(storeIndex: number): number {
     return (this.cluster.data.copyBytes * this.weight * 1000) / this.snapshotRateAt(storeIndex);
   }
@@ -326,10 +377,10 @@ export class Pace implements Timing {
   }
 
   /** Returns a move's duration, divided by the number of operators of its kind that PD runs at once. */
-  private runMs(kind: MoveKind, { regions, bytes }: RegionScale): number {
+  private runMs(move: Move): number {
     return (
-      (operatorMs * this.weight * regions + this.copyMsAt(-1) * bytes) /
-      Math.max(1, this.maxOperatorsOf(kind))
+      (operatorMs * this.weight * move.size.regions + this.transferMs(move)) /
+      Math.max(1, this.maxOperatorsOf(move.kind))
     );
   }
 }

@@ -141,7 +141,7 @@ export class WriteSteps {
     )
       return;
     this.advance();
-    writes.followStores(stage.pd.cluster);
+    writes.followStores();
     this.followDisks();
     // `offered` is the write rate that the applications send, in bytes per second.
     const offeredBefore = writes.flows?.offered ?? 0;

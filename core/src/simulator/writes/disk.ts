@@ -7,6 +7,7 @@ import { ordinarySsd } from '../../base/facts/hardware';
 import type { Description } from '../../model/description/describe';
 import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
+import { diskSpeed } from '../../model/sizing/store-speeds';
 import type { World } from '../pd/world';
 import { Compaction, type DiskTraffic } from './compaction';
 import type { Costs } from './costs';
@@ -62,9 +63,7 @@ export class Disk {
     private readonly costs: Costs,
   ) {
     const node = cluster.stores[storeIndex]?.node;
-    const { diskBytesPerSecond, iops = Number.POSITIVE_INFINITY } =
-      cluster.hardware.get(node?.id ?? '') ?? {};
-    const { disk } = cluster.stores[storeIndex] ?? {};
+    const { diskBytesPerSecond, iops } = cluster.hardware.get(node?.id ?? '') ?? {};
     const bytes = world.copiesBytesOn(storeIndex);
     this.atStart = {
       bytes,
@@ -74,11 +73,7 @@ export class Disk {
     this.cores = (node?.role === 'tikv' ? coresOf(cluster, node) : undefined) ?? Number.POSITIVE_INFINITY;
     this.storesOnMachine = cluster.stores.filter((other) => other.node.machine === node?.machine).length || 1;
     this.compaction = new Compaction(costs.backlog);
-    // Convert the IOPS to bandwidth: cloud disks count each 256 KiB of a long write as one operation.
-    const speed = Math.min(diskBytesPerSecond ?? Number.POSITIVE_INFINITY, iops * 256 * 1024);
-    this.bandwidth = this.isTikv
-      ? speed / cluster.stores.filter((other) => other.disk === disk).length
-      : Number.POSITIVE_INFINITY;
+    this.bandwidth = this.isTikv ? diskSpeed(diskBytesPerSecond, iops) : Number.POSITIVE_INFINITY;
     // `diskReserve` reports the reserve only for a disk that has reached it, so pass a disk with no free space.
     const reserve = cluster.diskReserve({ capacityBytes: world.capacityOf(storeIndex), availableBytes: 0 });
     this.reserveBytes = this.isTikv && knowsFill({ cluster }) ? (reserve?.reserveBytes ?? 0) : undefined;

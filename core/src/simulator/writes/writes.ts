@@ -208,15 +208,16 @@ export class Writes {
   }
 
   /** Starts the catch-up of the stores that have returned, and returns their indexes. */
-  followStores({ snapshotBytesPerSecond }: Description): number[] {
+  followStores(): number[] {
     const returned = this.absences.follow((storeIndex) => {
       const spareBandwidth = this.pace.spareBytesPerSecond[storeIndex] ?? Number.POSITIVE_INFINITY;
       // `hot_region_bytes` is the rate at which one thread applies the Raft log, and a store has two such threads.
       const logRate = Math.min(
         2 * this.costs.figure('hot_region_bytes'),
+        this.pace.hardwareRateAt(storeIndex),
         spareBandwidth / (this.disks[storeIndex]?.traffic.trafficPerByte ?? 1),
       );
-      return { log: logRate, snapshots: Math.min(snapshotBytesPerSecond, spareBandwidth) };
+      return { log: logRate, snapshots: this.pace.snapshotRateAt(storeIndex) };
     });
     if (returned.length > 0) this.measure();
     return returned;

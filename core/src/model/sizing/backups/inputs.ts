@@ -1,15 +1,14 @@
 /** Collects the inputs of the backup formulas from the topology and the plan. */
 
-import { groupBy } from '../../../base/collections/maps';
 import { ordinarySsd } from '../../../base/facts/hardware';
 import type { Interval } from '../../../base/units/quantity';
 import type { GivenValue } from '../../../engines/formula/sheet';
 import type { Plan } from '../../../input/formats/plan/plan';
 import { sources } from '../assumptions';
-import { instancesOf, machineOf } from '../components';
+import { instancesOf } from '../components';
 import { givenValue } from '../given';
 import { atEachEnd } from '../intervals';
-import { writeSpeed } from '../storage-inputs';
+import { storeSpeeds } from '../store-speeds';
 import type { Subject } from '../subject';
 
 /** The write speed of a disk if no file gives it, in bytes a second. It ranges from an ordinary SSD to a local NVMe disk. */
@@ -38,15 +37,11 @@ export function backupInputs(subject: Subject): [string, GivenValue][] {
   ];
 }
 
-/** Returns the write speed of the slowest store. The stores of one machine share its network. */
+/** Returns the write speed of the slowest store. */
 function slowestWriteSpeed(subject: Subject): GivenValue {
-  const networkBandwidth = subject.plan?.network.bandwidth?.value.mid ?? Number.POSITIVE_INFINITY;
-  let slowest = networkBandwidth;
-  for (const stores of groupBy(instancesOf(subject.cluster, 'tikv'), machineOf).values())
-    for (const { resources } of stores) {
-      const diskSpeed = writeSpeed(resources.diskBytesPerSecond?.value, resources.diskIops?.value);
-      slowest = Math.min(slowest, networkBandwidth / stores.length, diskSpeed ?? slowest);
-    }
+  let slowest = subject.plan?.network.bandwidth?.value.mid ?? Number.POSITIVE_INFINITY;
+  for (const { bytesPerSecond } of storeSpeeds(instancesOf(subject.cluster, 'tikv'), subject.plan).values())
+    slowest = Math.min(slowest, bytesPerSecond);
   if (knowsDiskSpeeds(subject)) return givenValue(slowest, sources.plan);
   return givenValue(
     atEachEnd((end) => Math.min(slowest, typicalSpeed[end])),
