@@ -201,8 +201,9 @@ function dividedSpeed({ iops, bytesPerSecond }: DiskSpeed = {}, storeCount = 1):
 }
 
 /** Returns the disks that hold an instance's data. Only TiFlash can have several; its `storageDirs` replace `data_dir`. */
-function mountsOf({ node, role, storageDirs }: Instance, host: PlannedHost): PlannedDisk[] {
-  const written = storageDirs ?? dataDirOf({ node }) ?? '';
+function mountsOf(instance: Instance, host: PlannedHost): PlannedDisk[] {
+  const { role, storageDirs } = instance;
+  const written = storageDirs ?? dataDirOf(instance) ?? '';
   const directories = role === 'tiflash' ? written.split(',') : [written];
   return [...new Set(directories.flatMap((directory) => mountOf(directory.trim(), host.disks) ?? []))];
 }

@@ -101,6 +101,8 @@ export interface Instance {
   readonly tiflashMode?: TiFlashMode;
   /** The directories of TiFlash's `storage` lists, joined by commas. They replace `data_dir`. */
   readonly storageDirs?: string | undefined;
+  /** The directory that TiUP derives from `global.data_dir`, if that is an absolute path. */
+  readonly inheritedDataDir?: string | undefined;
   readonly resources: Resources;
   /** The place of the instance's whole list item. */
   readonly place: Place;

@@ -1,9 +1,12 @@
 import { asMap, textAt } from '../../base/text/tree/walk';
 import type { Instance } from './cluster';
 
-/** Returns the `data_dir` that an instance sets itself, without TiUP's defaults, or undefined if it sets none. */
-export function dataDirOf({ node }: Pick<Instance, 'node'>): string | undefined {
-  return textAt(asMap(node), 'data_dir');
+/** Returns an instance's own `data_dir`, or else its directory under an absolute `global.data_dir`. */
+export function dataDirOf({
+  node,
+  inheritedDataDir,
+}: Pick<Instance, 'node' | 'inheritedDataDir'>): string | undefined {
+  return textAt(asMap(node), 'data_dir') ?? inheritedDataDir;
 }
 
 /**

@@ -44,8 +44,8 @@ export const diskCountedTwice: Rule = {
 };
 
 /** Returns the plan's longest mount path that contains the data directory, or undefined if none does. */
-function mountOf({ node }: Instance, mounts: readonly string[]): string | undefined {
-  const dir = dataDirOf({ node });
+function mountOf(instance: Instance, mounts: readonly string[]): string | undefined {
+  const dir = dataDirOf(instance);
   if (dir === undefined) return undefined;
   const containingMounts = mounts.filter((mount) => isUnder(dir, mount));
   return containingMounts.sort((a, b) => b.length - a.length)[0];

@@ -41,9 +41,9 @@ function hasLimits({ node }: Instance): boolean {
   return find(asMap(node), 'resource_control') !== undefined;
 }
 
-/** Returns the top-level directory, such as `/data1`, if the `data_dir` of both instances is under it. */
+/** Returns the top-level directory, such as `/data1`, if the own `data_dir` of both instances is under it. */
 function commonDisk(one: Instance, other: Instance): string | undefined {
-  const [a, b] = [one, other].map(dataDirOf);
+  const [a, b] = [one, other].map(({ node }) => dataDirOf({ node }));
   if (a === undefined || b === undefined || !a.startsWith('/')) return undefined;
   return topLevelDirOf(a) === topLevelDirOf(b) ? topLevelDirOf(a) : undefined;
 }

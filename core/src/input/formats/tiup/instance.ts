@@ -76,6 +76,9 @@ function makeInstance(inherited: InheritedValues, ownValues: OwnValues): Instanc
         'coupled',
       storageDirs: tiflashDataDir(item).dirs,
     }),
+    inheritedDataDir: inherited.dataDir?.startsWith('/')
+      ? `${inherited.dataDir}/${section.prefix}-${ownValues.port.value}`
+      : undefined,
     resources: readResources(
       mapAt(item, 'resource_control'),
       inherited.globalResources,

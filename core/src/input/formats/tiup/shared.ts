@@ -1,7 +1,7 @@
 /** Reads the values that the instances of a TiUP topology inherit from its sections `global` and `server_configs`. */
 
 import type { MapNode } from '../../../base/text/tree/node';
-import { mapAt } from '../../../base/text/tree/walk';
+import { mapAt, textAt } from '../../../base/text/tree/walk';
 import type { Label, Role } from '../../cluster/cluster';
 import { readLabels } from './labels';
 
@@ -9,6 +9,8 @@ export interface InheritedValues {
   readonly global: MapNode | undefined;
   /** The map `global.resource_control`. */
   readonly globalResources: MapNode | undefined;
+  /** The value of `global.data_dir`. */
+  readonly dataDir: string | undefined;
   readonly serverConfigs: MapNode | undefined;
   /** Labels that `server_configs` gives to every instance of a role. */
   readonly labels: ReadonlyMap<Role, readonly Label[]>;
@@ -53,6 +55,7 @@ function inheritedFrom(global: MapNode | undefined, serverConfigs: MapNode | und
   return {
     global,
     globalResources: mapAt(global, 'resource_control'),
+    dataDir: textAt(global, 'data_dir'),
     serverConfigs,
     labels: new Map<Role, readonly Label[]>([
       ['tikv', labelsOf('tikv', 'tikv')],
