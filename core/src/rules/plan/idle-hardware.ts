@@ -1,7 +1,7 @@
 /** Finds the hardware keys of a plan that are idle, meaning that no answer uses them. */
 
-import type { Template } from '../../base/messages/message';
-import type { Cluster } from '../../input/cluster/cluster';
+import { asMap, find } from '../../base/text/tree/walk';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { type Hardware, type Plan, speedAlone } from '../../input/formats/plan/plan';
 import { type IdleKey, reasons } from './idle-reasons';
 
@@ -13,10 +13,10 @@ export function idleHardware({ instances }: Cluster, plan: Plan): IdleKey[] {
   const roleKeys = [...plan.hardware].flatMap(([roleOrDefault, hardware]): IdleKey[] => {
     const path = ['hardware', roleOrDefault];
     if (roleOrDefault === 'default') return keysOfDisksWithoutSize(path, hardware);
-    if (!instances.some(({ role }) => role === roleOrDefault)) return [];
-    if (roleOrDefault === 'tiproxy')
-      return ['numa', 'disk', 'disks'].map((key) => ({ path: [...path, key], reason: reasons.notSized }));
-    return roleOrDefault === 'tikv' ? keysOfDisksWithoutSize(path, hardware) : otherRoleKeys(path, hardware);
+    const nodes = instances.filter(({ role }) => role === roleOrDefault);
+    if (nodes.length === 0) return [];
+    const numaKeys = nodes.some(usesNuma) ? [] : [{ path: [...path, 'numa'], reason: reasons.notPinned }];
+    return [...numaKeys, ...diskKeys(roleOrDefault, path, hardware)];
   });
   return [
     ...roleKeys,
@@ -24,17 +24,22 @@ export function idleHardware({ instances }: Cluster, plan: Plan): IdleKey[] {
   ];
 }
 
-/** Returns the idle keys of a role other than TiKV and TiProxy. NUMA and disk speeds count only for TiKV. */
-function otherRoleKeys(path: readonly string[], hardware: Hardware): IdleKey[] {
-  const idleKeyAt = (reason: Template, ...subPath: (string | number)[]) => ({
-    path: [...path, ...subPath],
-    reason,
-  });
-  const numaKey = idleKeyAt(reasons.onlyTiKV, 'numa');
-  const speedKeys = hardware.disks.flatMap((_, index) =>
-    ['iops', 'bandwidth'].map((key) => idleKeyAt(reasons.onlyTiKV, 'disks', index, key)),
+/** Returns true if the number of NUMA nodes matters: it sets the cores of a pinned process, and a rule on TiKV reads it. */
+function usesNuma({ role, node }: Instance): boolean {
+  return role === 'tikv' || (role !== 'monitoring' && find(asMap(node), 'numa_node') !== undefined);
+}
+
+/** Returns the idle keys of a role's disks. TiProxy needs no disk, and speeds count only for stores. */
+function diskKeys(role: string, path: readonly string[], hardware: Hardware): IdleKey[] {
+  if (role === 'tiproxy')
+    return ['disk', 'disks'].map((key) => ({ path: [...path, key], reason: reasons.notSized }));
+  const speedKeys = (role === 'tikv' || role === 'tiflash' ? [] : hardware.disks).flatMap((_, index) =>
+    ['iops', 'bandwidth'].map((key) => ({
+      path: [...path, 'disks', index, key],
+      reason: reasons.onlyStores,
+    })),
   );
-  return [numaKey, ...keysOfDisksWithoutSize(path, hardware), ...speedKeys];
+  return [...keysOfDisksWithoutSize(path, hardware), ...speedKeys];
 }
 
 /**

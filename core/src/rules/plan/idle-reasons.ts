@@ -18,7 +18,10 @@ export const reasons = {
   outranked: tr('{key} changes no answer: it is overridden by {other}.'),
   onlyDesign: tr('{key} changes no answer about this cluster: only the design of a new one reads it.'),
   notSized: tr('{key} changes no answer: only the cores and memory of this component are counted.'),
-  onlyTiKV: tr('{key} changes no answer: it is used only for TiKV.'),
+  onlyStores: tr('{key} changes no answer: it is used only for TiKV and TiFlash.'),
+  notPinned: tr(
+    '{key} changes no answer: no process whose CPU is counted has a `numa_node` on these machines.',
+  ),
   noTiflash: tr('{key} changes no answer: the cluster has no TiFlash.'),
   role: tr('{key} changes no answer: the topology has no {name}.'),
   s3: tr('{key} changes no answer: the plan has no `backups`, and no TiFlash keeps its data in S3.'),
