@@ -1,0 +1,63 @@
+import { strict as assert } from 'node:assert';
+import { cached } from '#core/base/collections/maps';
+import { planKeys } from '#core/input/formats/plan/keys';
+import { isExhaustive } from '../../../../tools/mocha/runs';
+import { type Facts, type Layout, stepsTo, usualFacts } from './cluster';
+import { type Answers, answersFor, findingsOf, type Gauge, read } from './gauges';
+import { rows } from './rows';
+
+/** Returns true if `check` says at the line of a key, or of one of its parents, that it changes no answer. */
+function isCalledIdle(answers: Answers, path: string): boolean {
+  const lines = answers.plan.split('\n');
+  return findingsOf(answers).some(({ code, message, range }) => {
+    const [key = ''] = message.split(' ');
+    return (
+      code === 'plan/idle-key' &&
+      `${stepsTo(path).join('.')}.`.startsWith(`${key}.`) &&
+      lines[range.start.line]?.includes(`${key.split('.').at(-1)}:`)
+    );
+  });
+}
+
+/**
+ * All answers for all rows take minutes, so only an exhaustive run asks for them. Other runs ask `check` about every row,
+ * and the other commands about a part of the rows, which `SEED` chooses.
+ */
+const isAskedInFull = (rowIndex: number) =>
+  isExhaustive || (rowIndex + Number(process.env.SEED ?? 1)) % 16 === 0;
+
+describe('every stated fact counts', () => {
+  const known = new Map<string, Answers>();
+  const sharedAnswers = (facts: Facts, layout: Layout | undefined) =>
+    cached(known, JSON.stringify([facts, layout]), () => answersFor(facts, layout));
+  after(() => known.clear());
+
+  it('has a row for each key of the plan', () => {
+    const leaves = planKeys.filter(({ type }) => type.kind !== 'map' && type.kind !== 'list');
+    assert.deepEqual(Object.keys(rows).sort(), leaves.map(({ path }) => path).sort());
+  });
+
+  const cases = Object.entries(rows).flatMap(([path, some]) =>
+    [some].flat().map((row) => ({ path, ...row })),
+  );
+  for (const [
+    index,
+    { path, from, to, beside, along, layout, up = [], down = [], idle = false },
+  ] of cases.entries())
+    it(`${path}: ${to} ${idle ? 'is reported as idle' : 'moves its answers'}`, () => {
+      assert.ok(idle || up.length + down.length > 0, 'the row expects nothing');
+      const facts = { ...usualFacts, ...beside, ...(from !== undefined && { [path]: from }) };
+      const usual = sharedAnswers(facts, layout);
+      const extreme = answersFor({ ...facts, ...along, [path]: to }, layout, usual.plan);
+      const unmoved = (gauges: readonly Gauge[], sign: number) =>
+        gauges.flatMap((gauge) => {
+          if (gauge !== 'check.findings' && !isAskedInFull(index)) return [];
+          const [was, is] = [read(usual, gauge), read(extreme, gauge)];
+          return Math.sign(is - was) === sign ? [] : `${gauge} goes from ${was} to ${is}`;
+        });
+      const faults = [...unmoved(up, 1), ...unmoved(down, -1)];
+      if (isCalledIdle(extreme, path) !== idle)
+        faults.push(`check ${idle ? 'does not call' : 'calls'} it idle`);
+      assert.ok(faults.length === 0, faults.join('; '));
+    });
+});

@@ -1,0 +1,91 @@
+/** Asks the six commands about a plan, and reads single numbers, the *gauges*, from their answers. */
+import { strict as assert } from 'node:assert';
+import { sum } from '#core/base/collections/sum';
+import { change, check, design, type Outcome, simulate, size, survive } from '#core/index';
+import type { Warned } from '#core/model/results/results';
+import { type Facts, type Layout, lostStore, lostTiflash, planOf, policy, topologyOf } from './cluster';
+
+function once<Result>(ask: () => Outcome<Result>): () => Result {
+  let answer: Outcome<Result> | undefined;
+  return () => {
+    answer ??= ask();
+    if (!answer.ok) assert.fail(answer.problem);
+    return answer.result;
+  };
+}
+
+/** Returns the answers for a plan. Each is worked out when it is first read. `earlierPlan` is the plan before an edit. */
+export function answersFor(facts: Facts, layout: Layout | undefined, earlierPlan?: string) {
+  const plan = { path: 'a.plan.yaml', text: planOf(facts, layout) };
+  const filesWithout = (host?: string) => [
+    { path: 'a.yaml', text: topologyOf(layout, host) },
+    plan,
+    ...(layout === 'with a policy' ? [{ path: 'policies.sql', text: policy }] : []),
+  ];
+  const files = filesWithout();
+  return {
+    plan: plan.text,
+    size: once(() => size(files)),
+    survive: once(() => survive(files)),
+    simulate: once(() => simulate(files, { fail: lostStore })),
+    tiflashLoss: once(() => simulate(files, { fail: lostTiflash })),
+    writes: once(() => simulate(files, { writes: true, untilMs: 3_600_000 })),
+    change: once(() => change(files, filesWithout(lostStore))),
+    edit: once(() => change(files.with(1, { ...plan, text: earlierPlan ?? plan.text }), files)),
+    design: once(() => design([plan])),
+    check: once(() => check(files)),
+  };
+}
+
+export type Answers = ReturnType<typeof answersFor>;
+
+export const findingsOf = ({ check }: Answers) => check().files.flatMap(({ findings }) => findings);
+
+const weights = { ok: 0, unknown: 1, warning: 10, failed: 100 };
+const troubleOf = ({ outcome }: Warned) => sum(outcome.conditions.map(({ status }) => weights[status]));
+
+/** The gauges. Some take a name after a colon, as in `size.nodes:tikv`. A design that is impossible costs infinitely much. */
+const gauges = {
+  'size.nodes': ({ size }, name) => size().needs.find(({ component }) => component === name)?.count.mid ?? 0,
+  'size.figure': ({ size }, name) => sum(size().figures.map((one) => (one.name === name ? one.value : 0))),
+  /** The highest use of a resource, such as `tikv/cpu`. */
+  'size.use': ({ size }, name) =>
+    Math.max(0, ...size().uses.map((one) => (`${one.component}/${one.resource}` === name ? one.use : 0))),
+  'size.cores': ({ size }, name) => size().needs.find(({ component }) => component === name)?.each.cores ?? 0,
+  'size.memory': ({ size }, name) =>
+    size().budgets.find(({ resource, components }) => resource === 'memory' && components[0] === name)
+      ?.neededBytes.mid ?? 0,
+  'size.cost': ({ size }) => sum(size().bill.map(({ costPerMonth }) => costPerMonth.mid)),
+  'size.trouble': ({ size }) => troubleOf(size()),
+  'survive.trouble': ({ survive }) => troubleOf(survive()),
+  'simulate.trouble': ({ simulate }) => troubleOf(simulate()),
+  'simulate.repair': ({ simulate }) => simulate().repair?.endsMs ?? NaN,
+  'simulate.copied': ({ simulate }) => simulate().repair?.bytes ?? NaN,
+  'simulate.tiflashRepair': ({ tiflashLoss }) => tiflashLoss().repair?.endsMs ?? NaN,
+  'simulate.downtime': ({ simulate }) => simulate().client.recoveredMs?.mid ?? Infinity,
+  'simulate.load': ({ simulate }, name) =>
+    simulate().load.find(({ scope, resource }) => `${scope}/${resource}` === name)?.peak ?? 0,
+  'simulate.written': ({ writes }) => writes().writes?.acceptedBytes ?? 0,
+  'simulate.hottest': ({ writes }) => writes().series?.at(-1)?.hottest ?? 0,
+  /** A refused change has no time, which must not pass for a longer one. */
+  'change.time': ({ change }) => change().minutes?.mid ?? NaN,
+  /** The risks of changing only the plan. `change` reports what gets worse, and not what was short before. */
+  'change.risks': ({ edit }) => edit().risks.length,
+  'change.trouble': ({ change }) => troubleOf(change()) + change().risks.length,
+  'design.cost': ({ design }) => design().designs[0]?.costPerMonth ?? Infinity,
+  'design.trouble': ({ design }) => troubleOf(design()),
+  /** The nodes on machines of this name, or in the zone of this name. */
+  'design.nodes': ({ design }, name) =>
+    sum(
+      design().designs[0]?.nodes.map((one) => (one.machine === name ? one.count : (one.byZone[name] ?? 0))) ??
+        [],
+    ),
+  'check.findings': (answers) => findingsOf(answers).filter(({ code }) => code !== 'plan/idle-key').length,
+} satisfies Record<string, (answers: Answers, name: string) => number>;
+
+export type Gauge = `${keyof typeof gauges}${'' | `:${string}`}`;
+
+export function read(answers: Answers, gauge: Gauge): number {
+  const [kind, name = ''] = gauge.split(':');
+  return gauges[kind as keyof typeof gauges](answers, name);
+}
