@@ -7,7 +7,7 @@ import type { KeyNode, KeySpec } from '#core/input/formats/schema/key-spec';
 const repeated = [
   /^hardware\.(?!default\.)/,
   /^hosts\.\*\.(?!labels$)/,
-  /^prices\.(?!node|s3|traffic)/,
+  /^prices\.(?!list|node|s3|traffic)/,
   /^observed\.(?!tikv)\w+Memory$/,
   /^events\[\]\.how\.\w+$/,
 ];
