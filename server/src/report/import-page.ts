@@ -13,7 +13,7 @@ export const importTitle = tr('Import');
 const messages = {
   written: tr('Written: {files}'),
   added: tr('Added to: {files}'),
-  nothingNew: tr('The files have all of this already.'),
+  nothingNew: tr('No file was changed.'),
   missing: tr('Still missing'),
   howToPaste: tr('Run a command, copy its output, and click Paste. The output is added to this cluster.'),
   copy: tr('Copy command'),

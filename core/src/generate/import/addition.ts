@@ -10,6 +10,7 @@ import { type Message, message, render, type Template, tr } from '../../base/mes
 import type { Result } from '../../base/result';
 import { type MergeRules, mergeThreeWay } from '../../base/text/edit/three-way';
 import { textAt } from '../../base/text/tree/walk';
+import { isDownState, stateOfWord } from '../../input/cluster/shown';
 import { findPath } from '../../input/formats/keys';
 import { instanceFinder } from '../../input/formats/pd/match';
 import type { Inventory } from '../../input/import/inventory';
@@ -31,6 +32,9 @@ const messages = {
   ),
   notYaml: tr(
     'Nothing can be added to {path}, because it is not valid YAML. Fix its errors and import again.',
+  ),
+  olderDump: tr(
+    'The output shows {nodes} as up, but the older {path} does not, and the worse state counts. Import the output of `pd-ctl {command}` again, or delete that file.',
   ),
   kept: tr('{path}:{line} keeps its value. The output has {key}: {value}.'),
   keptMore: tr('{path} keeps {count} more values that differ from the output.'),
@@ -82,7 +86,7 @@ export function addToImport(
   };
   const before = reimport(earlier);
   const newDumps = newInventories.flatMap(({ dumps = [] }) => dumps.map(({ kind }) => dumpPath(kind)));
-  const warnings: Message[] = [];
+  const warnings = olderDumpWarnings(earlier, newInventories, newDumps);
   const written: (InputFile & { readonly name: string })[] = [];
   // Combine each generated file with the user's version. A dump (`state/`) is replaced if the output has a new dump of
   // its kind, an SQL file gains the new statements, and a YAML file is merged.
@@ -138,6 +142,29 @@ export function addToImport(
       },
     },
   };
+}
+
+/** Returns a warning for each dump that stays, and in which a node is down that the new output shows as up. */
+function olderDumpWarnings(
+  { cluster, dumps }: EarlierFacts,
+  newInventories: readonly Inventory[],
+  newDumps: readonly string[],
+): Message[] {
+  if (cluster === undefined) return [];
+  const idsOf = ({ nodes = [] }: Inventory, isWanted: typeof isDownState) => {
+    const findInstance = instanceFinder(cluster, nodes);
+    return nodes.flatMap((node) => (isWanted(stateOfWord(node.state)) && findInstance(node)?.id) || []);
+  };
+  const upNow = new Set(newInventories.flatMap((one) => idsOf(one, (state) => state === 'Up')));
+  return dumps.flatMap((dump) => {
+    const path = dumpPath(dump.kind);
+    if (upNow.size === 0 || newDumps.includes(path)) return [];
+    const nodes = idsOf(fromDump(dump), isDownState)
+      .filter((id) => upNow.has(id))
+      .join(', ');
+    const command = dump.kind === 'stores' ? 'store' : 'health';
+    return nodes === '' ? [] : message(messages.olderDump, { nodes, path, command });
+  });
 }
 
 /** Returns the path of an imported file in the user's folder, in which the topology may have been renamed. */

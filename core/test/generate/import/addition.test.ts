@@ -269,3 +269,19 @@ describe('PD’s leader in an import', () => {
     );
   });
 });
+
+describe('a dump in which a store is disconnected', () => {
+  for (const [title, texts, isNamed] of [
+    ['is named if a newer display shows the store as up', [display('Up')], true],
+    ['is not named if the display agrees', [display()], false],
+    ['is not named if it is replaced', [display('Up'), stores()], false],
+  ] as const)
+    it(title, () => {
+      const folder = folderOf(display(), stores().replace(/(10\.5\.1\.3.*?)"Up"/s, '$1"Disconnected"'));
+      folder.import(...texts);
+      assert.equal(
+        /10\.5\.1\.3:20161 as up, but the older state\/store\.json/.test(`${folder.result?.warnings}`),
+        isNamed,
+      );
+    });
+});
