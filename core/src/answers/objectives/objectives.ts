@@ -1,6 +1,6 @@
 /** Decides whether a cluster meets the objectives of its plan. Every command, lens and finding uses this module. */
 
-import { message, tr } from '../../base/messages/message';
+import { message, type Template, tr } from '../../base/messages/message';
 import { type JudgedObjective, judgedObjectives } from '../../input/formats/plan/plan';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { judgeCapacity } from '../../model/capacity/judge';
@@ -107,3 +107,13 @@ function* judgingFailures(
     rto: rtoMs === undefined ? rtoMissByTimeouts : yield* judgingRecovery(cluster, safety, levelName, rtoMs),
   };
 }
+
+/** The plain name of each objective, as in “Misses the latency goal”. */
+export const goalNames: Readonly<Record<NamedObjectiveJudgement['objective'], Template>> = {
+  survive: tr('the survival goal'),
+  rpo: tr('the data loss goal'),
+  rto: tr('the downtime goal'),
+  p99: tr('the latency goal'),
+  restore: tr('the restore goal'),
+  headroom: tr('the headroom goal'),
+};

@@ -6,9 +6,8 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { message, tr } from '../../base/messages/message';
+import { message, type Template, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
-import { printNumber } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
 import { defaultSampling } from '../../engines/formula/sampling';
 import type { Description } from '../../model/description/describe';
@@ -18,25 +17,107 @@ import { demandOf } from '../../model/sizing/demand';
 import type { Subject } from '../../model/sizing/subject';
 import { countersOf } from './count-nodes';
 
-/** The plan's keys, each with the formula or input that it determines. The easier measurements come first. */
-const formulaByPlanKey: Readonly<Record<string, string>> = {
-  'workload.data': 'data',
-  'workload.qps': 'qps',
-  'workload.reads': 'write_share',
-  'observed.ingest': 'write_rate',
-  'observed.storeUsed': 'storage_provisioned',
-  'observed.tikvCpu': 'tikv_cores_needed',
-  'observed.tidbCpu': 'tidb_cores_needed',
-  'workload.analytics[].cpuTime': 'scan_time_error',
-  'workload.tables[].row': 'row_bytes',
-  'workload.statements': 'rows_read',
-  'formulas.scan_bytes': 'scan_bytes',
-  'formulas.cold_share': 'cold_share',
-};
+/** Something that the user can measure. */
+interface Measurable {
+  /** The key of the plan that takes the measurement. */
+  readonly key: string;
+  /** The formula or input that the measurement determines. A growth has none. */
+  readonly formula?: string;
+  readonly estimated: Template;
+  readonly advice: Template;
+}
 
-const narrowsCounts = tr(
-  'Measure {key} and add it to the plan. That narrows the range of {component} from {before} to about {after}.',
-);
+/** The easier measurements come first. */
+const measurables: readonly Measurable[] = [
+  {
+    key: 'workload.data',
+    formula: 'data',
+    estimated: tr('The size of the data is estimated'),
+    advice: tr('Measure it.'),
+  },
+  {
+    key: 'workload.qps',
+    formula: 'qps',
+    estimated: tr('The QPS is estimated'),
+    advice: tr('Measure it at the peak.'),
+  },
+  {
+    key: 'workload.reads',
+    formula: 'write_share',
+    estimated: tr('The share of writes is estimated'),
+    advice: tr('Measure it at the peak.'),
+  },
+  {
+    key: 'observed.ingest',
+    formula: 'write_rate',
+    estimated: tr('The write rate is estimated'),
+    advice: tr('Measure it at the peak.'),
+  },
+  {
+    key: 'observed.storeUsed',
+    formula: 'storage_provisioned',
+    estimated: tr('The size on disk is estimated'),
+    advice: tr('Measure the used space of a TiKV disk.'),
+  },
+  {
+    key: 'observed.tikvCpu',
+    formula: 'tikv_cores_needed',
+    estimated: tr('TiKV’s CPU is estimated'),
+    advice: tr('Measure its use at the peak.'),
+  },
+  {
+    key: 'observed.tidbCpu',
+    formula: 'tidb_cores_needed',
+    estimated: tr('TiDB’s CPU is estimated'),
+    advice: tr('Measure its use at the peak.'),
+  },
+  {
+    key: 'workload.analytics[].cpuTime',
+    formula: 'scan_time_error',
+    estimated: tr('The cost of the analytic queries is estimated'),
+    advice: tr('Measure the CPU time of one.'),
+  },
+  {
+    key: 'workload.tables[].row',
+    formula: 'row_bytes',
+    estimated: tr('The size of a row is estimated'),
+    advice: tr('Measure it in the largest tables.'),
+  },
+  {
+    key: 'workload.statements',
+    formula: 'rows_read',
+    estimated: tr('The mix of statements is estimated'),
+    advice: tr('Count the point reads, scans and writes.'),
+  },
+  {
+    key: 'formulas.scan_bytes',
+    formula: 'scan_bytes',
+    estimated: tr('The size of a scan is estimated'),
+    advice: tr('Measure the bytes that one returns.'),
+  },
+  {
+    key: 'formulas.cold_share',
+    formula: 'cold_share',
+    estimated: tr('The reads from disk are estimated'),
+    advice: tr('Measure the hit rate of the block cache.'),
+  },
+  {
+    key: 'workload.growth',
+    estimated: tr('The growth of the data is estimated'),
+    advice: tr('Measure it over a few months.'),
+  },
+  {
+    key: 'workload.qpsGrowth',
+    estimated: tr('The growth of the QPS is estimated'),
+    advice: tr('Measure it over a few months.'),
+  },
+];
+
+const messages = {
+  more: tr('{estimated}, so {component} may need up to {high} nodes. {advice}'),
+  moreOfIt: tr('{estimated}, so it may need up to {high} nodes. {advice}'),
+  fewer: tr('{estimated}, so as few as {low} {component} may be enough. {advice}'),
+};
 
 /**
  * Returns the measurements that narrow the range of a node count. The plan key that narrows the ranges most, summed
@@ -51,7 +132,7 @@ export function measureNext(
   if (needs.every(({ count }) => widthOf(count) === 0)) return [];
   const counters = countersOf(cluster, cluster.demand);
   // Counts the nodes again with the `pinned` inputs at their middle values. Returns the ranges that became narrower.
-  const tryMeasurement = (key: string, trialSubject: Subject, pinned: readonly string[]) => {
+  const tryMeasurement = (measurable: Measurable, trialSubject: Subject, pinned: readonly string[]) => {
     const sampling = { ...defaultSampling, pinned: new Set(pinned) };
     const counts = countersOf(cluster, demandOf(trialSubject, trialSubject.profile, sampling)).map(
       ({ count }, index) => {
@@ -61,25 +142,27 @@ export function measureNext(
         return { low: Math.min(low, mid), mid, high: Math.max(high, mid) };
       },
     );
-    return narrowedCounts(key, needs, counts);
+    return narrowedCounts(measurable, needs, counts);
   };
   const measuredKeys = new Set(Object.keys(subject.plan?.observed ?? {}).map((key) => `observed.${key}`));
-  const formulaMeasurements = Object.entries(formulaByPlanKey).flatMap(([key, formula]) => {
-    if (measuredKeys.has(key)) return [];
+  const formulaMeasurements = measurables.flatMap((measurable) => {
+    const { key, formula } = measurable;
+    if (formula === undefined || measuredKeys.has(key)) return [];
     // Pin `qps` only for the key `workload.qps`. The other keys measure today's load, which does not say how many
     // queries there will be.
     const pinned = sheet.uncertaintiesOf(formula).filter((input) => input !== 'qps' || formula === 'qps');
-    return pinned.length === 0 ? [] : tryMeasurement(key, subject, pinned);
+    return pinned.length === 0 ? [] : tryMeasurement(measurable, subject, pinned);
   });
   const growthMeasurements = (['growth', 'qpsGrowth'] as const).flatMap((key) => {
     const { plan } = subject;
     const rate = plan?.workload[key];
-    if (plan === undefined || rate === undefined || widthOf(rate.value) === 0) return [];
+    const measurable = measurables.find((one) => one.key === `workload.${key}`);
+    if (!plan || !rate || !measurable || widthOf(rate.value) === 0) return [];
     const workload = {
       ...plan.workload,
       [key]: { ...rate, value: { ...rate.value, ...exactly(rate.value.mid) } },
     };
-    return tryMeasurement(`workload.${key}`, { ...subject, plan: { ...plan, workload } }, []);
+    return tryMeasurement(measurable, { ...subject, plan: { ...plan, workload } }, []);
   });
   const byKey = groupBy(
     [...formulaMeasurements, ...growthMeasurements].sort((a, b) => gainOf(b) - gainOf(a)),
@@ -93,14 +176,20 @@ export function measureNext(
  * the components in the same order.
  */
 function narrowedCounts(
-  key: string,
+  { key, estimated, advice }: Measurable,
   needs: readonly Unrendered<Need>[],
   countsAfter: readonly Interval[],
 ): Unrendered<Measurement>[] {
   return needs.flatMap(({ component, count: before }, index) => {
     const after = countsAfter[index] ?? before;
-    const args = { key, component: componentNames[component], before: textOf(before), after: textOf(after) };
-    const sentence = message(narrowsCounts, args);
+    const { low, mid, high } = before;
+    const more = key === `observed.${component}Cpu` ? messages.moreOfIt : messages.more;
+    const words = {
+      estimated: message(estimated),
+      advice: message(advice),
+      component: componentNames[component],
+    };
+    const sentence = message(high > mid ? more : messages.fewer, { low, high, ...words });
     return widthOf(after) < widthOf(before) ? [{ key, component, before, after, sentence }] : [];
   });
 }
@@ -111,9 +200,4 @@ function gainOf({ before, after }: Unrendered<Measurement>): number {
 
 function widthOf({ low, high }: Interval): number {
   return high - low;
-}
-
-/** Prints a range of counts. */
-function textOf({ low, high }: Interval): string {
-  return low === high ? printNumber(low) : `${printNumber(low)}–${printNumber(high)}`;
 }

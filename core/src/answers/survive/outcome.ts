@@ -47,7 +47,7 @@ const messages = {
   isDown: tr('1 {role} is down'),
   areDown: tr('{count} {role} are down'),
   oneMoreLevel: tr('{down}. Losing one more {level} would {harm}'),
-  oneMore: { ...tr('{down}. One more would {harm}'), short: tr('{down}, no spare') },
+  oneMore: { ...tr('{down}. One more would {harm}'), short: tr('{down}, lose no more') },
   takeOffline: tr('take {share} of the data offline'),
   stop: tr('stop the cluster'),
   loss: {

@@ -76,7 +76,7 @@ function violation(store: Instance, missingLevels: readonly Level[], stores: rea
       ...examples.map(({ owner, label }) =>
         related(label.valueAt, messages.example, { store: owner.id, key: label.key, value: label.value }),
       ),
-      ...missingLevels.map((level) => related(level.at, tr('The level.'))),
+      ...missingLevels.map((level) => related(level.at, tr('PD expects this label.'))),
     ],
     fixes: [
       ...copyFromMachineFix(store, missingLevels, stores),

@@ -39,7 +39,7 @@ function violation(instance: Instance, label: Label, level: Level): Violation {
       'Label {key} of {instance} is not among the location-labels, and it has no {meant}. Did you mean {meant}?',
     ),
     args,
-    related: [related(level.at, tr('The level.'))],
+    related: [related(level.at, tr('PD expects this label.'))],
     fixes: safeFix(tr('Rename {key} to {meant}'), args, [renameLabelKey(label, level.name)]),
   };
 }

@@ -28,7 +28,7 @@ export const sharedForAll: Rule = {
         count: stores.length,
         values: listed([...new Set(labels.map(({ key, value }) => `${key}=${value}`))]),
       },
-      related: [related(finest.at, tr('The level.'))],
+      related: [related(finest.at, tr('PD expects this label.'))],
     };
   },
 };

@@ -28,6 +28,14 @@ describe('what to measure next', () => {
   ];
   for (const [plan, key] of rows)
     it(`${key ?? 'nothing'} for ${plan}`, () => assert.equal(sized(plan).measureNext[0]?.key, key));
+
+  it('says in plain words what is estimated, and how far the count could rise', () => {
+    const [first] = sized('workload: { qps: 900000, statements: { pointGet: 100 % } }').measureNext;
+    assert.equal(
+      first?.sentence,
+      `TiDB’s CPU is estimated, so it may need up to ${first?.before.high} nodes. Measure its use at the peak.`,
+    );
+  });
 });
 
 describe('what to add, and when', () => {
