@@ -7,6 +7,7 @@ export { shellWord } from './actions/shell';
 export { differenceOf } from './change/difference/difference';
 export { type Phrase, phrasesOf } from './change/difference/phrases';
 export { abbreviatedList } from './conditions/name-lists';
+export { isAboutAbsentNodes } from './judge/outage-first';
 export { judgingObjectives, type NamedObjectiveJudgement } from './objectives/objectives';
 export { lossOutcome } from './simulate/outcome';
 export { simulatingScript } from './simulate/simulate';

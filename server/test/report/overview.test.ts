@@ -58,6 +58,25 @@ describe('the overview', () => {
       assert.equal(lead.match(/TiKV (is down|已?宕机)/g)?.length, 1, lead);
     });
 
+  it('says an outage once, with the command that starts the store', () => {
+    const down = topology.replace('host: 10.1.1.11', '$& # regionwise: state=Down');
+    const page = reportPage(reportData(down, { plan: planOf(small) }));
+    const [text = ''] = textOf(page.slice(page.indexOf('<div class="overview"'))).split(' Files ');
+    assert.equal(text.match(/\bdown\b/gi)?.length, 1, text);
+    assert.match(text, /tiup cluster start .*10\.1\.1\.11:20160/);
+  });
+
+  for (const [what, rest, wanted] of [
+    // An election starts after 10 to 20 ticks of 1 s.
+    ['the downtime without a goal', '', /Recovery A TiKV crash pauses queries for about 1\d s/],
+    [
+      'a one-time price apart',
+      'prices: { tikv: 9000 EUR, node: 100 EUR/month }',
+      /81,000 EUR once and 700 EUR a month/,
+    ],
+  ] as const)
+    it(`shows ${what}`, () => assert.match(textOf(overview(planOf(small, rest))), wanted));
+
   for (const [lacking, plan, action] of [
     ['prices', planOf(small), { kind: 'ask', keys: ['prices'] }],
     ['a workload', hardware + prices, { kind: 'ask' }],

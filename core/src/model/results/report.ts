@@ -4,6 +4,7 @@ import type { Language } from '../../base/messages/message';
 import type { Words } from '../../base/messages/rendered';
 import type { DocumentKind } from '../../input/cluster/cluster';
 import type { CheckedFile, FixResult } from './check-result';
+import type { NextStep } from './next-step';
 import type { AnswerOutcome, Headline } from './outcome';
 import type { SimulateResult, SurviveResult } from './results';
 import type { SizeResult } from './size-result';
@@ -73,6 +74,10 @@ export interface ClusterReport {
   readonly overall?: OverallVerdict;
   /** Absent if the files have errors. */
   readonly objectives?: readonly ObjectiveVerdict[];
+  /** A sentence on how long a failure interrupts queries. Absent if the files have errors. */
+  readonly downtime?: string;
+  /** The first step that brings back the nodes that are down. */
+  readonly restart?: NextStep;
   /** The assumptions that the plan could settle. Absent for a template or a fragment. */
   readonly chips?: readonly Chip[];
   /** A sentence that warns that there is no spare store for rebuilding lost copies. Absent if there is one. */

@@ -1,3 +1,4 @@
+import { isAboutAbsentNodes } from '#core/answers';
 import { type Language, translate } from '#core/base';
 import { type Analysis, errorsFirst } from '#core/check';
 import { judgingParts, overallVerdict, type VerdictParts } from '#core/commands';
@@ -81,18 +82,28 @@ export function* verdict(
   };
 }
 
+/** The titles of the second lens, from long to short, for a headline that does not fit or would repeat the first lens. */
+const otherTitles = {
+  capacity: {
+    ok: [messages.capacityEnough, messages.enough],
+    warning: [messages.capacityAtRisk, messages.lowReserve],
+    failed: [messages.capacityShort, messages.tooSmall],
+    unknown: [messages.capacityUnknown, messages.notSized],
+  },
+  failures: {
+    ok: [messages.survives],
+    warning: [messages.failureIsRisk, messages.atRisk],
+    failed: [messages.failureIsRisk, messages.atRisk],
+    unknown: [messages.survivalUnknown, messages.riskUnknown],
+  },
+};
+
 /** Builds `Verdict.other`. Its titles have no mark if it passes, so that a tick never appears beside a worse verdict. */
-function otherVerdict(
-  { status, headline, short: shortHeadline = headline }: Headline,
-  tab: 'capacity' | 'failures',
-  language: Language,
-): OtherVerdict {
+function otherVerdict(outcome: Headline, tab: 'capacity' | 'failures', language: Language): OtherVerdict {
+  const { status, headline, short: shortHeadline = headline } = outcome;
   const isOk = status === 'ok';
-  const genericTitles = {
-    capacity: isOk ? [messages.capacityEnough, messages.enough] : [messages.capacity],
-    failures: [isOk ? messages.survives : messages.survival],
-  }[tab].map((template) => translate(template, language));
-  const titles = [shortHeadline, ...genericTitles].map((title) =>
+  const genericTitles = otherTitles[tab][status].map((template) => translate(template, language));
+  const titles = [...(isAboutAbsentNodes(outcome) ? [] : [shortHeadline]), ...genericTitles].map((title) =>
     isOk ? title : `${statusMarks[status]} ${title}`,
   );
   return { status, headline, short: shortHeadline, tab, titles };

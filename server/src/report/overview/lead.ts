@@ -75,6 +75,8 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
       outcome,
       reason: survive?.outcome.assumes ?? (size?.outcome.status === 'ok' ? size.answer : undefined),
     };
+  // The step below the headline names the nodes that are down.
+  if (cluster.restart !== undefined) return { outcome };
   // For any other verdict, the reason is the first sentence of its explanation that does not repeat the headline.
   const objective = cluster.objectives?.find((candidate) => candidate.headline === outcome.headline);
   const fullExplanation =

@@ -1,6 +1,6 @@
 /** This module draws the five rows of the overview. Each row has one answer and links to its details. */
 
-import { isEnough, priceAfterOrder } from '#core/answers';
+import { isAboutAbsentNodes, isEnough, priceAfterOrder } from '#core/answers';
 import {
   formatIn,
   joinList,
@@ -12,6 +12,7 @@ import {
   tr,
   trAs,
   translate,
+  verbatim,
 } from '#core/base';
 import {
   type ClusterReport,
@@ -43,13 +44,14 @@ const messages = {
   simulate: tr('Simulate'),
   whatIf: tr('What if'),
   bill: tr('Bill'),
-  noGoal: tr('The plan sets no goal for the downtime'),
+  above: tr('See above'),
   unjudged: tr('Not judged until the files are corrected'),
   carriesUpTo: tr('Takes up to {most}'),
   carriesUpToWithToday: tr('Takes up to {most}. Today: {today}'),
   noLoad: tr('The plan has no data size and no QPS'),
   size: tr('Size this cluster…'),
   price: tr('{cost} {currency} a month'),
+  once: tr('{cost} {currency} once'),
   priceWithOrder: tr('{price}. With {nodes}: {cost}'),
   more: tr('{more} more {name}'),
   noPrices: tr('The plan lacks prices'),
@@ -70,11 +72,14 @@ export function answerRows(cluster: ClusterReport, outcomes: TabHeadlines, view:
   const { survive, size, objectives = [] } = cluster;
   const row = (label: Template, tab: keyof TabHeadlines, answer: Headline | Template, action?: Template) => {
     const name = translate(label, language);
+    // An outage is said once, in the headline.
+    const isRepeated = survive?.down && 'status' in answer && answer.headline === cluster.overall?.headline;
+    const shown = isRepeated ? { ...answer, headline: translate(messages.above, language) } : answer;
     // Only an editor can simulate or try other values, so the link in a saved page does not name the action.
     const isInEditor = view.hrefOf === undefined;
     const linkText =
       action && isInEditor ? translate(action, language) : html`<span class="unseen">${name}</span>`;
-    return html`<div class="answer-row">${cells(name, answer, language)}${tabLink(tab, html`${linkText} ›`, view, 'onward')}</div>`;
+    return html`<div class="answer-row">${cells(name, shown, language)}${tabLink(tab, html`${linkText} ›`, view, 'onward')}</div>`;
   };
   const filesRow = row(messages.files, 'findings', outcomes.findings);
   if (survive === undefined) return html`<div class="answer-rows">${filesRow}</div>`;
@@ -88,7 +93,7 @@ export function answerRows(cluster: ClusterReport, outcomes: TabHeadlines, view:
   const recoveryObjective =
     firstRecoveryObjective && worstOf(firstRecoveryObjective, otherRecoveryObjectives);
   const hasFaultyFiles = survive.outcome.conditions.some(({ what }) => what === 'files');
-  const noRecoveryAnswer = hasFaultyFiles ? messages.unjudged : messages.noGoal;
+  const noRecoveryAnswer = cluster.downtime === undefined ? messages.unjudged : verbatim(cluster.downtime);
   const recovery =
     recoveryObjective?.status === 'ok'
       ? { ...recoveryObjective, headline: recoveryObjective.sentence }
@@ -122,16 +127,15 @@ export function answerRows(cluster: ClusterReport, outcomes: TabHeadlines, view:
         ),
     filesRow,
     size &&
-      (size.costPerMonth === null
+      (size.costPerMonth === null && size.oneTimeCost === undefined
         ? questionRow(messages.cost, messages.noPrices, messages.prices, ['prices'])
-        : costRow(size, size.costPerMonth, view)),
+        : costRow(size, view)),
   ];
   return html`<div class="answer-rows">${rows}</div>`;
 }
 
 /**
- * Returns the two cells of a row. If `answer` is a `Template`, it explains why the row has no verdict, and gets no
- * mark.
+ * Returns the two cells of a row. If `answer` is a `Template`, the row has no verdict, and gets no mark.
  */
 function cells(name: string, answer: Headline | Template, language: Language): Markup {
   const text =
@@ -177,7 +181,11 @@ function headroomHeadline(
   );
   if (
     maxText === '' ||
-    !(outcome.status === 'ok' || (isVerdictToAddNodes(cluster) && ordersOnlyLimitingComponents))
+    !(
+      outcome.status === 'ok' ||
+      (!cluster.survive?.now && cluster.restart && isAboutAbsentNodes(outcome)) ||
+      (isVerdictToAddNodes(cluster) && ordersOnlyLimitingComponents)
+    )
   )
     return outcome;
   return {
@@ -190,11 +198,21 @@ function headroomHeadline(
 }
 
 /** Returns the row with the total cost, which expands to the bill. */
-function costRow(size: SizeResult, total: number, view: View): Markup {
+function costRow(size: SizeResult, view: View): Markup {
   const { id, language } = view;
   const format = formatIn(language);
-  const { currency = 'USD' } = size;
-  const price = format(messages.price, { cost: printNumber(total), currency });
+  const { currency = 'USD', costPerMonth, oneTimeCost, priceSource } = size;
+  const price = joinList(
+    [
+      ...(oneTimeCost === undefined
+        ? []
+        : [format(messages.once, { cost: printNumber(oneTimeCost), currency })]),
+      ...(costPerMonth === null
+        ? []
+        : [format(messages.price, { cost: printNumber(costPerMonth), currency })]),
+    ],
+    language,
+  );
   const costAfterOrder = priceAfterOrder(size);
   const addedNodes = size.needs.flatMap(({ component, present, count, short: shortage }) =>
     shortage === null
@@ -225,5 +243,5 @@ function costRow(size: SizeResult, total: number, view: View): Markup {
     columns: [leftColumn(format(messages.item)), rightColumn(format(messages.perMonth, { currency }))],
     rows: [...machineRows, ...serviceRows],
   };
-  return html`<details id="${id}-bill"><summary class="answer-row"><span>${format(messages.cost)}</span> <span>${prose(text)}</span> <span class="onward">${format(messages.bill)} ›</span></summary><div>${tableBlock(bill, view)}</div></details>`;
+  return html`<details id="${id}-bill"><summary class="answer-row"><span>${format(messages.cost)}</span> <span>${prose(text)}</span> <span class="onward">${format(messages.bill)} ›</span></summary><div>${costPerMonth === null ? undefined : tableBlock(bill, view)}<p><small>${priceSource}</small></p></div></details>`;
 }

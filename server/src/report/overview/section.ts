@@ -12,7 +12,7 @@ import { copyButton } from '../command';
 import { tabLink, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { copyRequestLabel, purchaseRequest } from '../purchase-request';
-import { verdictHeading } from '../summary';
+import { nextSteps, verdictHeading } from '../summary';
 import { leadOf, type TabHeadlines } from './lead';
 import { answerRows } from './rows';
 
@@ -43,5 +43,5 @@ export function overviewSection(
       ? tabLink('capacity', translate(remediesLabel, language), view)
       : copyButton(purchaseRequest(size, language), translate(copyRequestLabel, language), language));
   return html`<div class="overview">${button && html`<div class="actions">${button}</div>`}${verdictHeading(outcome)}${reason && html`<p class="about">${prose(reason)}</p>`}
-${answerRows(cluster, outcomes, view)}${drawing}${chipRows({ ...view, chips: rankedChips }).shown}${copyRequestButton && html`<p class="acts">${copyRequestButton}</p>`}</div>`;
+${cluster.restart && nextSteps([cluster.restart], { ...view, id: `${view.id}-restart` })}${answerRows(cluster, outcomes, view)}${drawing}${chipRows({ ...view, chips: rankedChips }).shown}${copyRequestButton && html`<p class="acts">${copyRequestButton}</p>`}</div>`;
 }
