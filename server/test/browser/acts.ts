@@ -57,6 +57,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
       assert.ok(frame);
       assert.deepEqual(await audit(frame, everyRule), []);
       await button('Add to topology').click();
+      await page.locator('#change-close').click();
       await shown(/Survives the loss of any one \w+, but the repair fills a disk/);
       await undo();
       await shown(/Add 3 TiKV \(6 in all\) now/);

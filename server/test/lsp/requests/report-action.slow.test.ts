@@ -52,6 +52,7 @@ describe('language server: the buttons of a report', () => {
       'workload: { data: 2 TB }\nhardware: { tikv: { disk: 1 TB } }\n',
     );
     const action = await button(uri, 'Add to topology');
+    assert.ok('rollout' in (await act(uri, action)), 'the change plan opens');
     client.apply((await act(uri, action)).edit);
     const { html } = await client.request<ReportAnswer>('regionwise/report', { uri });
     // With two stores in a zone, the repair of one doubles the other. That is a warning, and no order.

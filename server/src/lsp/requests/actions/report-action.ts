@@ -15,7 +15,7 @@ import { languageOf, type Session } from '../../session';
 import { planFileOf } from '../new-plan';
 import { nextPlanStep, writablePlan } from '../plan-questions';
 import { type ActionTarget, editAnswer, pageOutdatedText } from './target';
-import { whatIfAction } from './what-if';
+import { rolloutOf, whatIfAction } from './what-if';
 
 const unknownAction = tr('This button belongs to another version of Regionwise. Open the report again.');
 
@@ -99,13 +99,11 @@ const exampleAddressesText = tr('The new nodes have example addresses. Replace t
 function orderAction(target: ActionTarget, { digest }: OrderAction): ReportActionAnswer {
   const { cluster, reading, language } = target;
   const order = cluster && orderFix(cluster, reading.analysis);
-  if (order === undefined || editsDigest(order.fix) !== digest)
+  if (cluster === undefined || order === undefined || editsDigest(order.fix) !== digest)
     return { message: translate(pageOutdatedText, language) };
-  return editAnswer(
-    target,
-    order.changes,
-    cluster?.kubernetes === undefined ? { done: exampleAddressesText } : {},
-  );
+  const answer = editAnswer(target, order.changes, cluster.kubernetes ? {} : { done: exampleAddressesText });
+  const rollout = rolloutOf(target, cluster, order.changes, true);
+  return 'edit' in answer && rollout ? { ...answer, rollout } : answer;
 }
 
 const zonesWrittenTexts = {

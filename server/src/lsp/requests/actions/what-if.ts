@@ -1,8 +1,8 @@
-import { render, tr, translate } from '#core/base';
+import { type FileChange, render, tr, translate } from '#core/base';
 import { WhatIf } from '#core/commands';
 import { workloadKeys } from '#core/generate';
-import { filesOf } from '#core/input';
-import type { ReportActionAnswer } from '../../../protocol/report-action';
+import { type Cluster, filesOf } from '#core/input';
+import type { ActionEdit, ReportActionAnswer } from '../../../protocol/report-action';
 import type { EditedFile, WhatIfAction } from '../../../protocol/what-if';
 import { validateWhatIf } from '../what-if';
 import { type ActionTarget, editAnswer } from './target';
@@ -35,16 +35,8 @@ export function whatIfAction(target: ActionTarget, action: WhatIfAction): Report
   if (changes.result.length === 0) return { message: translate(messages.same, language) };
   const answer = editAnswer(target, changes.result);
   if (!('edit' in answer)) return answer;
-  const edited = changes.result.map(({ path, before, after }): EditedFile => {
-    const exists = analysis.files.some((file) => file.path === path);
-    return { path, before: exists ? before : null, after };
-  });
-  // New nodes in a TiUP topology get example addresses, so the rollout warns about them.
-  const warningsField = whatIf.usesExampleAddresses(wanted) && {
-    warnings: [translate(messages.examples, language)],
-  };
-  if (edited.some(({ path }) => filesOf(cluster).includes(path)))
-    return { ...answer, rollout: { cluster: cluster.name, edited, ...warningsField } };
+  const rollout = rolloutOf(target, cluster, changes.result, whatIf.usesExampleAddresses(wanted));
+  if (rollout !== undefined) return { ...answer, rollout };
   const changesOnlyWorkload =
     wanted.remedy === 'objective' ||
     Object.keys(wanted).every((name) => workloadKeys.some((key) => key === name));
@@ -54,5 +46,26 @@ export function whatIfAction(target: ActionTarget, action: WhatIfAction): Report
       ...answer.words,
       note: translate(messages[changesOnlyWorkload ? 'workload' : 'hardware'], language),
     },
+  };
+}
+
+/** Returns what the client needs to request the change plan of an edit. Undefined if the topology stays as it is. */
+export function rolloutOf(
+  { reading, language }: ActionTarget,
+  cluster: Cluster,
+  changes: readonly FileChange[],
+  addsNodes: boolean,
+): ActionEdit['rollout'] {
+  if (!changes.some(({ path }) => filesOf(cluster).includes(path))) return undefined;
+  const edited = changes.map(({ path, before, after }): EditedFile => {
+    const exists = reading.analysis.files.some((file) => file.path === path);
+    return { path, before: exists ? before : null, after };
+  });
+  // New nodes in a TiUP topology get example addresses, so the rollout warns about them.
+  const hasExamples = addsNodes && cluster.kubernetes === undefined;
+  return {
+    cluster: cluster.name,
+    edited,
+    ...(hasExamples && { warnings: [translate(messages.examples, language)] }),
   };
 }
