@@ -25,6 +25,7 @@ export async function withProgress<T>(
   run: (token: CancellationToken, onProgress: OnProgress) => Promise<T>,
 ): Promise<T> {
   const cancellation = new CancellationTokenSource();
+  if (token.isCancellationRequested) cancellation.cancel();
   const listeners = [token.onCancellationRequested(() => cancellation.cancel())];
   let percent = 0;
   let headline: string | undefined;

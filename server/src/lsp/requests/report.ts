@@ -16,12 +16,25 @@ export async function report(
   token: CancellationToken,
 ): Promise<ReportPage | null> {
   const document = session.documents.get(params.uri);
-  if (document === undefined) return null;
+  if (document === undefined) return noReport(session, params.uri, 'the document is not open');
   const title = translate(progressTexts.report, languageOf(session, document.uri));
   const builtReport = await withProgress(session, { title, params, token }, (...jobControl) =>
     makeReport(session, document, jobControl, { tab: readTab(params.tab) }),
   );
-  return builtReport === undefined ? null : toReportPage(builtReport, fileUrisByPath(session, document));
+  if (builtReport !== undefined) return toReportPage(builtReport, fileUrisByPath(session, document));
+  if (token.isCancellationRequested) return null;
+  const hasNoCluster = document.latestReading?.kind === 'none';
+  return noReport(
+    session,
+    params.uri,
+    hasNoCluster ? 'it has no cluster' : 'its job was stopped or replaced',
+  );
+}
+
+/** Logs why a document has no report, and returns the empty answer. */
+function noReport({ connection }: Session, uri: string, reason: string): null {
+  connection.console.info(`There is no report of ${uri}: ${reason}.`);
+  return null;
 }
 
 /** Converts a finished report to the answer for the client. `urisByPath` comes from `fileUrisByPath`. */

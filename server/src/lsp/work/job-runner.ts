@@ -61,6 +61,8 @@ export class JobRunner {
    * if a newer request replaces this one. Rejects if the job throws.
    */
   run<W extends JobName>(request: JobRequest<W>): Promise<JobAnswerOf<W> | undefined> {
+    // A request that was cancelled on its way here must not replace the newer one for which the client is waiting.
+    if (request.token?.isCancellationRequested) return Promise.resolve(undefined);
     const key = replacementKey(request);
     for (const [id, { request: olderRequest }] of this.pendingJobs)
       if (replacementKey(olderRequest) === key) this.cancel(id);

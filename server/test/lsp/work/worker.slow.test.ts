@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { resolve } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { CancellationToken } from 'vscode-languageserver';
 import { OpenDocument } from '#server/lsp/documents/document';
 import type { Host } from '#server/lsp/host';
 import { JobRunner } from '#server/lsp/work/job-runner';
@@ -44,11 +45,11 @@ class Place {
     };
   }
 
-  play(text: string, fail = 'zone=z1') {
+  play(text: string, fail = 'zone=z1', token = CancellationToken.None) {
     const document = new OpenDocument('file:///topology.yaml', 'topology.yaml', 'yaml', 1, text, 0);
     document.reading([], { governed: new Map(), today: '2027-06-30' });
     const asked = { path: document.path, language: 'en', fail, seed: 1 } as const;
-    return this.work.run({ job: 'failure', params: asked, document });
+    return this.work.run({ job: 'failure', params: asked, document, token });
   }
 }
 
@@ -67,6 +68,16 @@ describe('the worker of the language server', () => {
     assert.equal(place.workers.length, 2);
     place.work.end();
     assert.deepEqual(place.lost, []);
+  });
+
+  it('keeps a job when an older, cancelled request arrives after it', async () => {
+    const place = new Place();
+    const answers = await Promise.all([
+      place.play(healthy),
+      place.play(healthy, 'zone=z1', CancellationToken.Cancelled),
+    ]);
+    place.work.end();
+    assert.deepEqual(answers.map(Boolean), [true, false]);
   });
 
   it('is replaced if it is terminated or runs out of memory', async () => {
