@@ -54,6 +54,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
       return lensesBesideOutcome(outcomes, document.uri, lenses);
     },
     () => outcomes.simulated(),
+    (lens) => notes.addVerdict(lens),
   );
   // The outcomes of simulations, which are drawn into the editors.
   const outcomes: Outcomes = new Outcomes({
@@ -65,7 +66,11 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
   const imports: ImportPanel = new ImportPanel(
     (clusterUri) => void importClipboard(session, imports, clusterUri),
   );
-  const form = new FormPanel(session, context.workspaceState);
+  const form = new FormPanel(
+    session,
+    context.workspaceState,
+    (uri, column) => void reports.open(uri, { tab: 'overview' }, column),
+  );
   const services = { session, outcomes, reports };
   const finder = new TopologyFinder(
     session,

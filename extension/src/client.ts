@@ -65,6 +65,7 @@ export class Session implements Disposable {
     private readonly chooseLenses: (document: TextDocument, lenses: CodeLens[]) => CodeLens[],
     /** Returns what is down in the displayed simulations. */
     private readonly simulated: () => readonly SimulatedDown[],
+    private readonly onLensResolved: (lens: CodeLens) => void,
   ) {}
 
   /** Starts the server, or waits for a start in progress. A failed start may be tried again. */
@@ -230,8 +231,11 @@ export class Session implements Disposable {
             if (!lens.isResolved && !visibleLenses.includes(lens)) void this.resolveLens(lens);
           return visibleLenses.map((lens) => this.lensCommands.bindArguments(lens));
         },
-        resolveCodeLens: async (lens, token, next) =>
-          this.lensCommands.bindArguments((await next(lens, token)) ?? lens),
+        resolveCodeLens: async (lens, token, next) => {
+          const resolved = (await next(lens, token)) ?? lens;
+          if (!token.isCancellationRequested) this.onLensResolved(resolved);
+          return this.lensCommands.bindArguments(resolved);
+        },
         // Send the simulated failures with each hover request, so that a machine's hover takes them into account.
         sendRequest: (type, params, token, next) => {
           const isHover = typeof type !== 'string' && type.method === 'textDocument/hover';

@@ -3,10 +3,14 @@ import type { LensNote } from '../../server/src/protocol/lens-note';
 import { afterLineDecoration, afterLineStyle } from './after-line';
 import { moveMarks } from './marks';
 
-/** The notes of a document, and the text that their line numbers refer to. */
+type NotedLens = CodeLens & { readonly data?: { readonly uri?: string; readonly note?: LensNote } };
+
+/** The lenses of a document, and the text that their line numbers refer to. */
 interface Notes {
   readonly text: string;
-  readonly notes: readonly (LensNote & { readonly line: number })[];
+  readonly lenses: readonly NotedLens[];
+  /** The resolved lenses of verdicts, by their line. */
+  readonly verdicts: Map<number, NotedLens>;
 }
 
 /**
@@ -26,15 +30,16 @@ export class SectionNotes implements Disposable {
   );
 
   /** Replaces the notes of a document with the notes that these lenses carry. */
-  show(
-    document: TextDocument,
-    lenses: readonly (CodeLens & { readonly data?: { readonly note?: LensNote } })[],
-  ): void {
-    const notes = lenses.flatMap(({ range, data }) =>
-      // `linesAbove` is the distance from the lens's line up to the line of the section's key.
-      data?.note ? [{ ...data.note, line: range.start.line - data.note.linesAbove }] : [],
-    );
-    this.notesByDocument.set(document, { text: document.getText(), notes });
+  show(document: TextDocument, lenses: readonly NotedLens[]): void {
+    this.notesByDocument.set(document, { text: document.getText(), lenses, verdicts: new Map() });
+    this.redraw();
+  }
+
+  /** Adds the note of a lens that has just been resolved, unless its document's notes are hidden. */
+  addVerdict(lens: NotedLens): void {
+    if (lens.data?.note === undefined) return;
+    for (const [{ uri }, { lenses, verdicts }] of this.notesByDocument)
+      if (uri.toString() === lens.data.uri && lenses.length > 0) verdicts.set(lens.range.start.line, lens);
     this.redraw();
   }
 
@@ -47,7 +52,11 @@ export class SectionNotes implements Disposable {
       const { document } = editor;
       const stored = this.notesByDocument.get(document);
       if (stored === undefined) continue;
-      const notes = moveMarks(stored.notes, stored.text, document.getText());
+      const storedNotes = [...stored.verdicts.values(), ...stored.lenses].flatMap(({ range, data }) =>
+        // `linesAbove` is the distance from the lens's line up to the line of the section's key.
+        data?.note ? [{ ...data.note, line: range.start.line - data.note.linesAbove }] : [],
+      );
+      const notes = moveMarks(storedNotes, stored.text, document.getText());
       for (const [status, type] of this.decorationTypeByStatus) {
         const notesWithStatus = notes.filter((note) => note.status === status);
         editor.setDecorations(

@@ -42,6 +42,8 @@ export interface ReportEditor {
   post(update: ReportUpdate | PageUpdate): void;
   /** Returns a sentence that says why there is no report: the document has no cluster, or `error` occurred. */
   explainMissingReport(error?: unknown): string;
+  /** The label of the button that requests a missing report again. Without it, there is no such button. */
+  readonly retryLabel?: string;
   /** Shows a sentence instead of a page. */
   showNothing(sentence: string): void;
   /**
@@ -165,6 +167,11 @@ export class ReportHost {
   }
 
   handleMessage(message: PageMessage): void {
+    if (message.type === 'retry') {
+      this.markStale('files');
+      void this.refresh();
+      return;
+    }
     if (message.type === 'ready' && message.uri === this.uri && this.page !== undefined) {
       this.frame = { html: this.loadedHtml, clicks: 0 };
       this.publish();
@@ -276,7 +283,7 @@ export class ReportHost {
 
   /** Shows why there is no answer. The last page stays, with the values that were typed into it. */
   private showProblem(sentence: string): void {
-    this.status = { stale: 'files', notice: { sentence } };
+    this.status = { stale: 'files', notice: { sentence, retryLabel: this.editor.retryLabel } };
     if (this.page === undefined) this.editor.showNothing(sentence);
     else this.publish();
     this.editor.draw(this.shown);

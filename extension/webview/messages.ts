@@ -46,6 +46,7 @@ export interface PlainButtonMessage {
  * - Steps of a change: `markdown`, `undo`.
  * - Import: `paste`, `size`, `designs`.
  * - Sizing form: `save`.
+ * - A report that failed: `retry`.
  */
 export const plainButtonTypes = [
   'another',
@@ -58,6 +59,7 @@ export const plainButtonTypes = [
   'paste',
   'size',
   'designs',
+  'retry',
 ] as const;
 
 /** The state of all checkboxes on the page with the steps of a change, sent after a click on one. */
@@ -113,7 +115,10 @@ export interface ReportUpdate {
   /** Set if the displayed report is outdated, because the run or the files have changed. */
   readonly stale?: 'run' | 'files';
   /** The reason why the displayed report is not the requested one, such as a syntax error. */
-  readonly notice?: BrokenFile | Pick<BrokenFile, 'sentence'> | undefined;
+  readonly notice?:
+    | BrokenFile
+    | { readonly sentence: string; readonly retryLabel?: string | undefined }
+    | undefined;
 }
 
 export type PageMessage =

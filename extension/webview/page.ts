@@ -26,8 +26,9 @@ export function webviewPage(html: string, settings: PageSettings): string {
 }
 
 /** Returns a page with a single sentence, to show if there is no report. */
-export function messagePage(message: string): string {
-  return `<!DOCTYPE html><html><head></head><body><p>${escapeHtml(message)}</p></body></html>`;
+export function messagePage(message: string, retryLabel?: string): string {
+  const retry = retryLabel ? `<button type="button" data-ask="retry">${escapeHtml(retryLabel)}</button>` : '';
+  return `<!DOCTYPE html><html><head></head><body><p>${escapeHtml(message)}</p>${retry}</body></html>`;
 }
 
 function securityPolicyTag({ nonce, cspSource }: PageSettings): string {

@@ -44,6 +44,7 @@ const webviewOptions = { enableScripts: true, localResourceRoots: [] };
  * simulation on the topology's lines in the editor.
  */
 export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
+  readonly retryLabel = l10n.t('Try again');
   private readonly host: ReportHost;
   private panel: WebviewPanel | undefined;
   /** The number of switches to a cluster so far, so that a slow switch does not override a later one. */
@@ -67,11 +68,11 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
    * Shows the report of a topology. `showing.shown` is the simulation to display. Without it, a displayed failure is
    * kept, but a displayed scenario is cleared.
    */
-  async open(uri: Uri, showing: ShowOptions): Promise<void> {
+  async open(uri: Uri, showing: ShowOptions, viewColumn = ViewColumn.Beside): Promise<void> {
     const clearsScenario =
       showing.shown === undefined && this.outcomes.failureOf(uri)?.scenario !== undefined;
     if (clearsScenario) this.outcomes.clear(uri);
-    const beside = { viewColumn: ViewColumn.Beside, preserveFocus: true };
+    const beside = { viewColumn, preserveFocus: true };
     // Keep the page alive while it is hidden, because typed values exist only in the page.
     const panelOptions = { ...webviewOptions, retainContextWhenHidden: true };
     if (this.panel) this.panel.reveal(undefined, true);
@@ -139,7 +140,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
 
   showNothing(sentence: string): void {
     if (this.panel !== undefined) this.panel.title = l10n.t('Report');
-    this.load(messagePage(sentence));
+    this.load(messagePage(sentence, this.retryLabel));
   }
 
   draw(shown: Shown | undefined, answer?: Answer): void {

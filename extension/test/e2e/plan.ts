@@ -53,7 +53,8 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await field('Peak QPS').fill('10k');
     await workbench.webview().getByRole('button', { name: 'Save the plan' }).click();
     await workbench.tab(/^Size /).waitFor({ state: 'detached' });
-    assert.match(readFileSync(planPath, 'utf8'), /data: 90 TB\n.*qps: 10k\n.*prices:/s);
+    await workbench.webview().locator('.panel.open .overview').waitFor();
+    assert.match(readFileSync(planPath, 'utf8'), /data: 90 TB\n.*qps: 10k\n.*list: aws/s);
     await workbench.closeAll();
     await workbench.openFile(topology.replace('.yaml', '.plan.yaml'));
     await workbench.lenses(/Add\s\d+\sTiKV/);

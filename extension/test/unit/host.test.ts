@@ -77,6 +77,7 @@ async function run(steps: string): Promise<{ page: string; requests: number }> {
     back: (part) => click([], [part]),
     fix: () => host.handleMessage({ type: 'act', action: { kind: 'ask' } }),
     type: () => ++edits && host.edited(),
+    retry: () => host.handleMessage({ type: 'retry' }),
     status: () => host.refreshSoon(),
     // The user pauses, so the debounce timer fires.
     pause: () => pendingTimer?.(),
@@ -144,6 +145,8 @@ describe('the host of a report', () => {
     ['type, pause, last broken, fail z1, last broken, type, pause, last page', 'a2+z1', 3],
     ['type, pause, last broken, lens, last broken', 'half, findings, line 3', 2],
     ['type, pause, last nothing', 'a0, stale, no cluster', 1],
+    ['type, pause, last nothing, retry, last page', 'a1', 2],
+    ['open b, last fault, retry, last page, ready b', 'b0', 2],
     ['fail z1, last fault', 'a0, stale, fault', 1],
     ['fail z1, last gone, last page', 'a0, no z1', 2],
     ['fail z1, last gone, last page, type, pause, last page', 'a1+z1', 3],

@@ -39,6 +39,8 @@ export class FormPanel implements WebviewPanelSerializer {
   constructor(
     private readonly session: Session,
     private readonly storage: Memento,
+    /** Opens the report's overview. A new report opens in `column`. */
+    private readonly showOverview: (topology: Uri, column: ViewColumn | undefined) => void,
   ) {}
 
   /** Registers the serializer with which VS Code restores the form after a reload. */
@@ -107,7 +109,11 @@ export class FormPanel implements WebviewPanelSerializer {
           const document = await workspace.openTextDocument(Uri.parse(plan));
           return !document.isDirty || document.save();
         },
-        close: () => form.panel?.dispose(),
+        close: () => {
+          // The report opens first, so that it takes over the form's column.
+          this.showOverview(topology, form.panel?.viewColumn);
+          form.panel?.dispose();
+        },
       },
       this.storage.get<Inputs>(storageKey, {}),
     );

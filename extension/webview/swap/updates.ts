@@ -83,10 +83,15 @@ export function showStatus({ stale, notice }: Pick<ReportUpdate, 'stale' | 'noti
   else if (!element.isEqualNode(noticeBar.firstChild)) noticeBar.replaceChildren(element);
 }
 
-/** Returns the element for a notice. A notice with a position in a file becomes a link to that line. */
-function noticeElement({ sentence, ...sourcePosition }: NonNullable<ReportUpdate['notice']>): HTMLElement {
-  const element = document.createElement('line' in sourcePosition ? 'button' : 'span');
-  Object.assign(element.dataset, sourcePosition);
+/** Returns the element for a notice. It is a button if it has a position in a file, or offers a retry. */
+function noticeElement({ sentence, ...rest }: NonNullable<ReportUpdate['notice']>): HTMLElement {
+  const retryLabel = 'line' in rest ? undefined : rest.retryLabel;
+  const element = document.createElement('line' in rest || retryLabel ? 'button' : 'span');
   element.textContent = sentence;
+  if ('line' in rest) Object.assign(element.dataset, rest);
+  if (retryLabel) {
+    element.dataset.ask = 'retry';
+    element.append(' ', Object.assign(document.createElement('u'), { textContent: retryLabel }));
+  }
   return element;
 }

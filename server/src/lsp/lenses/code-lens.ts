@@ -3,11 +3,12 @@
  * without a title. The client then asks for the title with `codeLens/resolve`.
  */
 
-import type { CancellationToken, CodeLens, CodeLensParams, Command } from 'vscode-languageserver';
+import type { CancellationToken, CodeLens, CodeLensParams } from 'vscode-languageserver';
 import { tr, translate } from '#core/base';
 import { hasOnlyComments, isEmptyTopologyFile } from '#core/editor';
 import { statusMarks } from '#core/model';
 import { isScenarioName } from '#core/workspace';
+import type { LensNote } from '../../protocol/lens-note';
 import { commands } from '../../protocol/requests';
 import { moveRangeThroughEdits } from '../documents/carry';
 import type { LastGoodState, OpenDocument, Reading } from '../documents/document';
@@ -25,6 +26,9 @@ import { sizingLensRows } from './sizing';
 import { fitVerdict, lensVerdict, type VerdictSlot } from './verdict-lens';
 
 const syntaxError = tr('The file has a syntax error');
+
+/** The number of lines below a verdict's lens in which its note may stand. */
+const maxNoteDistance = 20;
 
 /** The data of an unresolved lens. */
 interface LensData {
@@ -73,10 +77,11 @@ export async function resolveCodeLens(
   const data = readData(lens.data);
   const document = data && session.documents.get(data.uri);
   if (document === undefined || data === undefined) return lens;
-  const command = await (data.plan === undefined
-    ? verdictCommand(session, document, data, token)
-    : planCommand(session, document, { question: data.plan, room: data.room }, token));
-  if (command !== undefined) return { ...lens, command };
+  const { command, ...rest } =
+    data.plan === undefined
+      ? await resolvedVerdict(session, document, data, lens.range.start.line, token)
+      : { command: await planCommand(session, document, { question: data.plan, room: data.room }, token) };
+  if (command !== undefined) return { ...lens, ...rest, command };
   if (!session.documents.read(document).hasSyntaxError) return lens;
   // A file that was opened with a syntax error has no earlier answer. VS Code would show "no commands" for its
   // lenses, so name the error instead. The second of two verdict lenses does not repeat it.
@@ -84,16 +89,32 @@ export async function resolveCodeLens(
   return { ...lens, command: { title: data.half === 'other' ? '…' : title, command: '' } };
 }
 
-async function verdictCommand(
+/** Returns the command of a verdict's lens. Bad news also gets a note, except on capacity, whose sections have theirs. */
+async function resolvedVerdict(
   session: Session,
   document: OpenDocument,
-  { uri, cluster, half: slot = 'alone', room: maxColumns }: LensData,
+  data: LensData,
+  line: number,
   token: CancellationToken,
-): Promise<Command | undefined> {
+): Promise<Pick<CodeLens, 'command' | 'data'>> {
+  const { uri, cluster, half: slot = 'alone', room: maxColumns } = data;
   const verdict = await lensVerdict(session, document, cluster, token);
-  if (verdict === undefined) return undefined;
+  if (verdict === undefined) return {};
   const { title, tab } = fitVerdict(verdict, slot, maxColumns);
-  return { title, command: commands.showReport, arguments: [uri, tab] };
+  const command = { title, command: commands.showReport, arguments: [uri, tab] };
+  const { status, titles } = verdict;
+  if (slot === 'other' || tab === 'capacity' || status === 'ok' || status === 'unknown') return { command };
+  // The note stands after the cluster's first key, because a long comment would push it out of sight.
+  const nextLines = document
+    .getText()
+    .split('\n', line + maxNoteDistance)
+    .slice(line);
+  const distance = Math.max(
+    0,
+    nextLines.findIndex((text) => /^\w/.test(text)),
+  );
+  const note: LensNote = { status, text: titles[0] ?? title, linesAbove: -distance };
+  return { command, data: { ...data, note } };
 }
 
 /** Returns a command lens above the first line, for a scenario or an empty file. */

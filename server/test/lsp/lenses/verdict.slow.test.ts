@@ -26,6 +26,18 @@ async function opened(rto: string, refreshSupport: boolean) {
 }
 
 describe('language server: the overall verdict', () => {
+  it('gives bad news a coloured note after the first key', async () => {
+    const client = await LanguageClient.ready({});
+    client.openAt(
+      uri,
+      `# One store.\n${['pd', 'tidb', 'tikv'].map((role) => `${role}_servers: [{ host: a }]\n`).join('')}`,
+    );
+    const [lens = {}] = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
+    const { command, data } = await client.request<CodeLens>('codeLens/resolve', lens);
+    assert.deepEqual(data.note, { status: 'failed', text: command?.title, linesAbove: -1 });
+    await client.stop();
+  });
+
   const rows = [
     ['2 min', /^✓ Survives any one zone$/],
     // This is more than an election and its retries take, so only a simulation shows that it is missed.
