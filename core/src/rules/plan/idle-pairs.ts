@@ -22,7 +22,14 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
   const unpricedRole = prices.list ? undefined : roles.find((role) => !prices.nodes.has(role));
   // The plan can give the size of the data with several keys. `dataFrom` names the key that is used.
   const dataKey = workload.dataFrom ?? 'data';
+  const usesS3 = keepsBackups(plan) || cluster.instances.some(({ tiflashMode }) => tiflashMode === 'write');
+  const servicePrices = [prices.traffic, ...(usesS3 ? [prices.s3] : [])];
   const overriddenRows: readonly Row[] = [
+    [
+      prices.nodes.has('node') && servicePrices.every((price) => price?.at !== prices.list?.at),
+      ['prices.list'],
+      'prices.node',
+    ],
     [
       workload.data !== undefined,
       otherSizeKeys.filter((key) => key !== dataKey).map((key) => `workload.${key}`),
