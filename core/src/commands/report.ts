@@ -1,9 +1,12 @@
 /** Collects the data of a report: the findings of the files, and the answers of the commands for each cluster. */
 
+import { restartSteps } from '../answers/judge/outage-first';
+import { usualDowntime } from '../answers/objectives/failures';
 import { judgingObjectives } from '../answers/objectives/objectives';
 import { noSpareStore } from '../answers/size/listed';
 import { surviving } from '../answers/survive/survive';
 import { render } from '../base/messages/message';
+import { rendered } from '../base/messages/rendered';
 import { toEnd } from '../base/steps';
 import { type Analysis, withFindingsOf } from '../check/analyse';
 import { toCheckResult } from '../check/check';
@@ -17,6 +20,7 @@ import { filesOf } from '../input/cluster/described-in';
 import { describeCluster } from '../model/description/describe';
 import { seenNodes } from '../model/description/seen-nodes';
 import type { CheckedFile } from '../model/results/check-result';
+import type { NextStep } from '../model/results/next-step';
 import type { ClusterReport, MadeBy, ReportData } from '../model/results/report';
 import type { Warned } from '../model/results/results';
 import { topologyOf } from '../model/results/topology';
@@ -149,6 +153,8 @@ function* clusterReport(
     !size.result.unread &&
     withFileErrors(size.result).outcome.headline.includes(size.result.outcome.headline);
   const order = keepsSizeHeadline ? orderFix(cluster, analysis, size.result.needs)?.fix : undefined;
+  const [restart] =
+    survive?.now?.next ?? rendered<readonly NextStep[]>(described ? restartSteps(described) : [], language);
   const noSpareWarning = described && noSpareStore(described);
   return {
     id: clusterId(cluster),
@@ -167,6 +173,10 @@ function* clusterReport(
     ...(order && { order }),
     ...(noSpareWarning && { noSpare: render(noSpareWarning, language) }),
     survive,
+    ...(described &&
+      survive &&
+      hasValidFiles && { downtime: render(usualDowntime(described, survive), language) }),
+    ...(restart && { restart }),
     ...(verdictParts && { overall: overallVerdict(verdictParts, cluster, analysis, language) }),
     ...(verdictParts && judgements.length > 0 && { objectives: verdictParts.objectives }),
     file,

@@ -5,8 +5,10 @@ import { type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
+import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
-import { headlineOf, nowCondition } from '../../model/results/outcome';
+import type { NextStep } from '../../model/results/next-step';
+import { type AnswerOutcome, type Headline, headlineOf, nowCondition } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import { trouble, withCheck } from '../../model/results/verdict';
 import { abbreviatedList } from '../conditions/name-lists';
@@ -120,4 +122,27 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
       next: nextStepsFrom(endState),
     },
   };
+}
+
+/** Returns the steps that start the stores and PD members that are down, in a cluster that still serves. */
+export function restartSteps(cluster: Description): readonly Unrendered<NextStep>[] {
+  if (absentNodes(cluster).silent.size === 0) return [];
+  const shares = { noQuorumShare: 0, noCopyShare: 0, missingCopyShare: 1 };
+  return nextStepsFrom({
+    cluster,
+    domains: [],
+    service: { pd: 'quorum', tidb: 1 },
+    obstacles: [],
+    ...shares,
+  });
+}
+
+/** Returns true if a verdict's headline only says that nodes are down or leaving. */
+export function isAboutAbsentNodes({
+  headline,
+  conditions = [],
+}: Headline & Partial<AnswerOutcome>): boolean {
+  return conditions.some(
+    ({ what, reason }) => (what === 'states' || what === nowCondition) && reason === headline,
+  );
 }

@@ -25,7 +25,7 @@ import { ifBySubnet } from '../conditions/likely';
 import { limitChecks } from '../conditions/limits';
 import { unknownIfGuessed } from '../objectives/capacity';
 import type { Judgement } from '../objectives/judgement';
-import type { NamedObjectiveJudgement } from '../objectives/objectives';
+import { goalNames, type NamedObjectiveJudgement } from '../objectives/objectives';
 import { memoryCheck } from './memory-check';
 import { isEnough, type Order } from './order';
 import { diskCheck } from './verdict/disks';
@@ -40,8 +40,8 @@ const messages = {
     short: tr('{scope} is limited by {resource}'),
   },
   missed: {
-    ...tr('The cluster misses objectives.{objective}, whatever its capacity'),
-    short: tr('Misses objectives.{objective}'),
+    ...tr('The cluster misses {goal}, whatever its capacity'),
+    short: tr('Misses {goal}'),
   },
   noLoad: tr('Cannot tell what it needs: the workload is unknown'),
   hardware: {
@@ -216,7 +216,10 @@ function objectiveCheck(
 ): Check {
   const what = `objectives.${objective}`;
   if (status === 'missed')
-    return { what, trouble: trouble('failed', why, message(messages.missed, { objective })) };
+    return {
+      what,
+      trouble: trouble('failed', why, message(messages.missed, { goal: message(goalNames[objective]) })),
+    };
   if (objective === 'restore' && status === 'unknown') {
     const source = missing === 'hardware' ? 'hardware.tikv.disks' : 'workload.data';
     return { what, trouble: trouble('unknown', why), rests: [{ sources: [source] }] };

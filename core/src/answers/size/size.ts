@@ -33,7 +33,7 @@ import { judgeLatency } from '../objectives/latency';
 import { judgingObjectives } from '../objectives/objectives';
 import { additionsOf } from './additions';
 import { assumptionsOf } from './assumption-list';
-import { billOf, totalOf } from './bill';
+import { billOf, priceFacts, totalOf } from './bill';
 import { bottleneckOf } from './bottleneck';
 import { countedInputs, countersOf, defaultHorizon } from './count-nodes';
 import { capacityFigures, existingNodeFigures } from './figures/capacity';
@@ -46,7 +46,7 @@ import { forecastOf, growthOf } from './growth';
 import { headroomOf } from './headroom';
 import { lastingOrdersOf, lastingShareOf, safeCountsOf, withLasting } from './lasting';
 import { limitCurve } from './limit-curve';
-import { costOf, machineInputs } from './machines';
+import { costOf, machineInputs, machineTypeOf } from './machines';
 import { measureNext } from './measure-next';
 import { needOf, ordersOf } from './needs';
 import type { Order } from './order';
@@ -134,6 +134,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     ...needOf(order, counters, horizon, today),
     safeCount: safeCounts[index] ?? order.count.mid,
     costPerMonth: costOf(order.component, subject, orders),
+    ...machineTypeOf(order, subject),
   }));
   const latency = judgeLatency(described);
   const additions = additionsOf(needs, subject, today);
@@ -168,6 +169,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     bill,
     ...(currencyOf(subject.plan) !== 'USD' && { currency: currencyOf(subject.plan) }),
     costPerMonth: bill.length === 0 ? null : totalOf(bill),
+    ...priceFacts(described),
     additions,
     measureNext: measureNext(described, needs, horizon),
     bottleneck: bottleneckOf(uses, needs, today),

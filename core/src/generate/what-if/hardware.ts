@@ -4,6 +4,7 @@
  * scaled in proportion.
  */
 
+import { followsHardware } from '../../answers/size/bill';
 import { scaleObserved } from '../../answers/size/observed';
 import { type Message, message, type Template, tr, verbatim } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
@@ -111,7 +112,10 @@ function sizeControl(
         range !== undefined && message(messages[resource]),
         ...limitChanges.notes,
         shrinks && message(messages.shrinks),
-        distinctSizes.length > 0 && (plan?.prices.nodes.size ?? 0) > 0 && message(messages.priceUnchanged),
+        distinctSizes.length > 0 &&
+          (plan?.prices.nodes.size ?? 0) > 0 &&
+          !followsHardware(plan, 'tikv') &&
+          message(messages.priceUnchanged),
       ];
       // A measured share of today's disks becomes bytes, so that larger disks do not seem to hold more data.
       const isUseRelative = resource === 'disk' && plan?.observed.storeUsed?.value.dimension === 'share';

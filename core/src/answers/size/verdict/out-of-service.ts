@@ -21,6 +21,10 @@ const messages = {
     short: tr('Bring back or replace {nodes} now'),
   },
   later: tr('Bring back or replace {nodes} by {when}'),
+  downUntil: {
+    ...tr('Bring back {nodes} now: the others last until {when}'),
+    short: tr('Bring back {nodes} now'),
+  },
   enoughWithoutThem: tr('The nodes in service are enough. Down: {nodes}'),
   down: tr('Down: {nodes}'),
   nodes: tr('{count} {name}'),
@@ -76,7 +80,10 @@ export function dueReplacement(
   const args = { nodes: nodesText(due), when: monthName({ month, date: null }) };
   // Say that the remaining nodes are too few only if the load is known.
   const now = due.every(({ because }) => because !== null) ? messages.now : messages.now.short;
-  return { month, sentence: message(month === 0 ? now : messages.later, args) };
+  const later = due.every(({ outOfService: absent }) => absent?.down === absent?.count)
+    ? messages.downUntil
+    : messages.later;
+  return { month, sentence: message(month === 0 ? now : later, args) };
 }
 
 /** Returns the verdict's condition about nodes that are out of service, or none if they cause no warning or failure. */
