@@ -23,6 +23,7 @@ export {
   type Design,
   type DesignResult,
   type ObjectiveCost,
+  printLikelihood,
   shownDesigns,
 } from './results/design-result';
 export { hasKnownDisks, isInS3 } from './results/disk-fill';

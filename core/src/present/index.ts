@@ -4,8 +4,8 @@ export { type Baseline, baselineOf, readBaseline, withoutBaselineFindings } from
 export { changeDocument, changeHeadings, maxLinksPerStep, stepFacts } from './change-document';
 export { sarif } from './sarif';
 export { changeSummary } from './summaries/change';
-export { type DesignSummaryOptions, designSummary, machineSize } from './summaries/design';
-export { serviceCosts } from './summaries/design/bill';
+export { type DesignSummaryOptions, designSummary, machineSize, priceSourceText } from './summaries/design';
+export { purchaseNotes, serviceCosts } from './summaries/design/bill';
 export { designComparisonFigures, designNames, designTitle } from './summaries/design-comparison';
 export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';

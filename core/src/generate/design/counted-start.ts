@@ -1,8 +1,9 @@
 /** Handles `new` when the user gives no number of machines. The search behind `design` then finds that number. */
 
-import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { type Message, message, render, type Template, tr } from '../../base/messages/message';
 import { toEnd } from '../../base/steps';
 import { flowText } from '../../base/text/edit/render';
+import type { Headline } from '../../model/results/outcome';
 import {
   type Answers,
   maxStarterMachines,
@@ -17,6 +18,7 @@ import { exampleZone } from '../new/layout';
 import { questions } from '../new/questions';
 import { defaultCopies } from '../new/wishes';
 import { designNewCluster } from './new-cluster';
+import { designOutcome, doubtsOf, risksOf } from './outcome';
 import { readWish } from './wish';
 
 const messages = {
@@ -24,15 +26,17 @@ const messages = {
     'The QPS decides the number of machines. Leave out --machines, or add workload.qps to the plan and run `regionwise size`.',
   ),
   zones: tr('On Kubernetes, the QPS decides the number of Pods only in three zones or more. Add --zones 3.'),
+  cheapest: tr('This is the cheapest cluster. `regionwise design` compares it with a recommended one.'),
   nothing: tr('No cluster is enough. {what}: {reason}'),
 };
 
 /**
- * The files, or a problem. `flag` is the command-line flag that caused the problem. It is omitted if the message
+ * The files with the verdict on their cluster, or a problem.
+ * `flag` is the command-line flag that caused the problem. It is omitted if the message
  * already names the flag.
  */
 export type CountedStart =
-  | { readonly files: NewFiles }
+  | { readonly files: NewFiles; readonly outcome: Headline; readonly notes: readonly string[] }
   | { readonly flag?: string; readonly problem: Message };
 
 /**
@@ -86,7 +90,15 @@ export function startFromDesign(
   if (!wish.ok) return { problem: wish.problem };
   const { found, rejected } = toEnd(designNewCluster(wish.result));
   const [topology, plan] = (found?.files ?? []).map((file) => ({ name: file.path, text: file.text }));
-  if (topology !== undefined && plan !== undefined) return { files: [topology, plan] };
+  if (found !== undefined && topology !== undefined && plan !== undefined) {
+    const risks = risksOf(wish.result, found);
+    const notes = [...risks, ...doubtsOf(found), ...(risks.length > 0 ? [message(messages.cheapest)] : [])];
+    return {
+      files: [topology, plan],
+      outcome: designOutcome(wish.result, found),
+      notes: [...new Set(notes.map((note) => render(note, language)))],
+    };
+  }
   const { what = '', reason = '' } = rejected[0] ?? {};
   return { flag: qps === undefined ? 'data' : 'qps', problem: message(messages.nothing, { what, reason }) };
 }

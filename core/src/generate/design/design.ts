@@ -47,6 +47,7 @@ import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './recomme
 import { isSound, lastingDesign, nearestDesign, soundDesign } from './recommend/recommend';
 import { smallLayouts } from './small-layouts';
 import { type DesignOptions, readWish, survivedLevelOf, type Wish, withPlanChanges } from './wish';
+import { workloadText } from './workload-text';
 
 const messages = {
   noData: tr(
@@ -176,7 +177,7 @@ function* searchDesigns(task: Task): Steps<Designed> {
   const attempt = yield* search(wish);
   const { found: cheapest } = attempt;
   if (cheapest === undefined) return { result: yield* noDesign(task, attempt), files: [] };
-  const { onlyCheapest, from, language, horizon } = wish.options;
+  const { onlyCheapest, from, language, horizon, written = 'least-regret' } = wish.options;
   yield 0.3;
   const soundAttempt = onlyCheapest ? attempt : yield* soundDesign(wish, cheapest, search);
   const recommended = soundAttempt.found ?? (yield* nearestDesign(wish, cheapest, search));
@@ -207,10 +208,14 @@ function* searchDesigns(task: Task): Steps<Designed> {
     ...(yield* closeReadsOffer(wish, cheapest, search)),
   ];
   const renderText = (one: Message) => render(one, language);
+  const writtenDesign = { cheapest, 'least-regret': recommended, safer }[written] ?? recommended;
   return {
     result: {
       ...earlyResult,
       designs,
+      ...(writtenDesign !== recommended && {
+        written: { name: written, ...judgementOf(wish, writtenDesign) },
+      }),
       // If the verdict is not `ok`, the first note says why, so the offers go after it.
       notes: earlyResult.notes.toSpliced(
         earlyResult.outcome.status === 'ok' ? 0 : 1,
@@ -291,17 +296,13 @@ function* noDesign({ wish, search }: Task, attempt: Attempt): Steps<DesignResult
 /** Returns the result without the parts that need further searches. */
 function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign): Steps<DesignResult> {
   const { wish } = task;
-  const { language, horizon, onlyCheapest } = wish.options;
-  const renderText = (one: Message) => render(one, language);
-  const { design, cluster, findings } = recommended;
-  // This finding reports a key of the plan that has no effect.
-  const isUnusedKey = ({ code }: (typeof findings)[number]) => code === 'plan/idle-key';
-  const doubts = [...(onlyCheapest ? [] : risksOf(wish, recommended)), ...doubtsOf(recommended)];
+  const { language, horizon } = wish.options;
   return {
     schema,
-    outcome: designOutcome(wish, recommended),
+    ...judgementOf(wish, recommended),
     ok: true,
-    summary: renderText(sentenceOf(wish, recommended)),
+    summary: render(sentenceOf(wish, recommended), language),
+    workload: render(workloadText(recommended.cluster.demand), language),
     horizon,
     designs: [
       yield* designOf('cheapest', task, cheapest),
@@ -312,25 +313,38 @@ function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign):
     priceSources: priceSourcesOf(wish),
     rejected: [],
     instead: [],
+    guesses: [],
+  };
+}
+
+/** Returns the verdict on one design, with its notes and assumptions. */
+function judgementOf(wish: Wish, found: FoundDesign): Omit<NonNullable<DesignResult['written']>, 'name'> {
+  const { language, horizon, onlyCheapest } = wish.options;
+  const renderText = (one: Message) => render(one, language);
+  const { design, cluster, findings } = found;
+  // This finding reports a key of the plan that has no effect.
+  const isUnusedKey = ({ code }: (typeof findings)[number]) => code === 'plan/idle-key';
+  const doubts = [...(onlyCheapest ? [] : risksOf(wish, found)), ...doubtsOf(found)];
+  return {
+    outcome: designOutcome(wish, found),
     doubts: [...new Set(doubts.map(renderText))],
     notes: [
       ...new Set(
         [
           ...doubts,
           ...(design.costUnit === 'relative' ? [message(relativeCostsNote)] : []),
-          ...trafficNotes(wish, recommended, horizon),
+          ...trafficNotes(wish, found, horizon),
           ...speedNotes(cluster, horizon),
-          ...recommended.notes,
+          ...found.notes,
           ...leaderNotes(design, cluster),
-          ...closeReadsNotes(wish, recommended),
+          ...closeReadsNotes(wish, found),
           ...catalogueNotes(wish, design),
           ...findings.filter(isUnusedKey).map((finding) => finding.message),
         ].map(renderText),
       ),
     ],
-    guesses: [],
     assumptions: [
-      ...billAssumptions(recommended).map(renderText),
+      ...billAssumptions(found).map(renderText),
       ...new Set(sizeAssumptions(cluster, horizon).map(renderText)),
       ...(design.costUnit === 'relative' ? [renderText(message(costPoints))] : []),
       renderText(message(messages.futures, { count: futureCount, share: printLikelihood(recommendedShare) })),

@@ -1,5 +1,5 @@
 /**
- * Builds the verdict on the recommended design, and lists the risks of a design. A design without risks is called
+ * Builds the verdict on a design, and lists its risks. A design without risks is called
  * sound: its machines are fit for their use, and it is likely to last the horizon.
  */
 
@@ -30,8 +30,11 @@ const messages = {
   enough: tr('Today’s nodes meet the plan'),
   priced: tr('{headline}, for {cost}'),
   summary: tr('{headline}. The cluster costs {cost}.'),
-  unlikelyToLast: tr('The best design is only {share} likely to last {horizon} months'),
-  unfit: tr('The best design has machines that are not for production'),
+  unlikelyToLast: [
+    tr('{nodes} are only {share} likely to last {horizon} months'),
+    tr('The design is only {share} likely to last {horizon} months'),
+  ],
+  unfit: tr('The design has machines that are not for production'),
   forTests: tr('For tests, not for production: {headline}'),
   testMachines: tr('A cluster for tests, not for production'),
   short: tr('It is only {share} likely to last {horizon} months. The main risk is {name} {resource}.'),
@@ -101,7 +104,10 @@ export function designOutcome(wish: Wish, found: FoundDesign): AnswerOutcome {
       ? trouble('warning', ...(warningHeadlines.length > 0 ? warningHeadlines : headlines))
       : undefined;
   const likelihood = holdingShareOf(cluster, horizon);
-  const unlikelyHeadline = message(messages.unlikelyToLast, { share: printLikelihood(likelihood), horizon });
+  const nodes = nodesOf(design, 'count');
+  const unlikelyHeadlines = messages.unlikelyToLast.map((template) =>
+    message(template, { nodes, share: printLikelihood(likelihood), horizon }),
+  );
   // The headlines for machines that are not fit for production. The wording is milder if the user accepts such
   // machines, for example for a test cluster.
   const unfitHeadlines =
@@ -112,8 +118,8 @@ export function designOutcome(wish: Wish, found: FoundDesign): AnswerOutcome {
           message(messages.testMachines),
         ];
   const soundness = [
+    { what: 'lasts', trouble: warningIf(likelihood < recommendedShare, ...unlikelyHeadlines) },
     { what: 'production', trouble: warningIf(gradeProblemsOf(wish, found).length > 0, ...unfitHeadlines) },
-    { what: 'lasts', trouble: warningIf(likelihood < recommendedShare, unlikelyHeadline) },
   ];
   const checks = [
     ...(onlyCheapest ? [] : soundness),
@@ -133,27 +139,29 @@ export function designOutcome(wish: Wish, found: FoundDesign): AnswerOutcome {
   return rendered(verdictOf(checks, headlines), language);
 }
 
-/** Returns headlines for the design, from the longest to the shortest. */
-function headlinesOf(
-  { nodes: designNodes, survives: level }: FoundDesign['design'],
-  { options }: Wish,
-): [Message, ...Message[]] {
-  const growsTodaysCluster = options.from !== undefined;
-  // Leave companions out of a new cluster's headline. That headline says that the listed nodes survive a failure,
-  // which is not true of monitoring.
-  const added = designNodes.filter(
-    (one) => one.added > 0 && (growsTodaysCluster || !isCompanion(one.component)),
-  );
-  const nodes = listOf(
-    [...groupBy(added, ({ component }) => (growsTodaysCluster ? component : roleOf(component)))].map(
+/**
+ * Lists all nodes of a design, or only the added ones. The list of all nodes leaves out the companions, because a
+ * headline says that these nodes survive a failure, which is not true of monitoring.
+ */
+function nodesOf({ nodes }: FoundDesign['design'], which: 'count' | 'added'): Message {
+  const listed = nodes.filter((one) => one[which] > 0 && (which === 'added' || !isCompanion(one.component)));
+  return listOf(
+    [...groupBy(listed, ({ component }) => (which === 'added' ? component : roleOf(component)))].map(
       ([component, componentNodes]) =>
         message(messages.nodes, {
-          count: sum(componentNodes.map((one) => one.added)),
+          count: sum(componentNodes.map((one) => one[which])),
           name: componentNames[component],
         }),
     ),
   );
-  if (growsTodaysCluster) return [message(added.length === 0 ? messages.enough : messages.add, { nodes })];
+}
+
+/** Returns headlines for the design, from the longest to the shortest. */
+function headlinesOf(design: FoundDesign['design'], { options }: Wish): [Message, ...Message[]] {
+  const { survives: level } = design;
+  const nodes = nodesOf(design, options.from ? 'added' : 'count');
+  if (options.from)
+    return [message(design.nodes.some(({ added }) => added > 0) ? messages.add : messages.enough, { nodes })];
   if (level === 'none') return [message(messages.carries, { nodes }), nodes];
   return [
     message(messages.survives, { nodes, level }),

@@ -19,6 +19,7 @@ import { currencyOf, pricesOf } from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
 import { planCodes } from '../../input/formats/plan/reader';
 import { readParsed } from '../../input/formats/read';
+import type { Design } from '../../model/results/design-result';
 import { levelWord } from '../../model/results/names';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { hasTiFlashTables } from '../../model/sizing/subject';
@@ -45,6 +46,8 @@ export interface DesignOptions {
   readonly from?: readonly InputFile[] | undefined;
   /** True to return only the design that is cheapest under the middle estimates. This skips most of the computation. */
   readonly onlyCheapest?: boolean;
+  /** The design whose files will be written. The result then has a verdict on it too. */
+  readonly written?: Design['name'] | undefined;
 }
 
 /** The uses that a machine may be fit for, best first. */

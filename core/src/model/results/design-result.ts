@@ -23,6 +23,11 @@ export interface DesignResult extends Warned {
   readonly designs: readonly Design[];
   /** The name of the design to order, which `outcome`, `summary` and `notes` describe. Null without a design. */
   readonly recommended: 'cheapest' | 'least-regret' | null;
+  /** The verdict and the notes on the design whose files are written. Absent if that is the recommended one. */
+  readonly written?: Pick<Design, 'name'> &
+    Pick<DesignResult, 'outcome' | 'doubts' | 'notes' | 'assumptions'>;
+  /** Sentences on the data, the queries and their growth. Absent without a design. */
+  readonly workload?: string;
   /** The cost that each objective of the plan adds to the cheapest design. */
   readonly objectiveCosts: readonly ObjectiveCost[];
   /**
@@ -201,7 +206,8 @@ export function printLikelihood(holds: number): Printed {
   return printShare(Math.floor(100 * holds) / 100);
 }
 
-/** Returns the designs in display order, with the recommended one first. */
-export function shownDesigns({ designs, recommended }: DesignResult): Design[] {
-  return designs.toSorted((a, b) => Number(b.name === recommended) - Number(a.name === recommended));
+/** Returns the designs in display order: the written one, the recommended one, and then the others. */
+export function shownDesigns({ designs, recommended, written }: DesignResult): Design[] {
+  const rank = ({ name }: Design) => [recommended, written?.name].indexOf(name);
+  return designs.toSorted((a, b) => rank(b) - rank(a));
 }

@@ -62,7 +62,7 @@ export function designTitle(design: Design, { designs, recommended }: DesignResu
   return format(survives === 'region' ? messages.region : messages.zone);
 }
 
-/** Returns one row for each design, the recommended one first. The other rows show how they differ from the first. */
+/** Returns one row for each design, in display order. The other rows show how they differ from the first. */
 export function comparisonOf(result: DesignResult, format: Format): Table {
   const designs = shownDesigns(result);
   const [first] = designs;

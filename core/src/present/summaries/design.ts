@@ -1,6 +1,6 @@
 /**
- * Builds the summary of the `design` command: what to buy, where to place it and what it costs. The recommended
- * design is shown in full, and the others in folded sections.
+ * Builds the summary of the `design` command: what to buy, where to place it and what it costs. The written design,
+ * or else the recommended one, is shown in full, and the others in folded sections.
  */
 
 import { shellWord } from '../../answers/actions/shell';
@@ -44,7 +44,8 @@ const messages = {
   limit: tr('{label}: {text}.'),
   five: tr('Five replicas keep their majority if any two machines fail.'),
   sentence: tr('{text}.'),
-  written: tr('{folder} has the design “{name}”. For the design above, add --choose recommended.'),
+  written: tr('the design “{name}” in {folder}'),
+  notRecommended: tr('To write the recommended design instead, add --choose recommended.'),
   others: tr('the other designs'),
   rejected: tr('Rejected'),
   rejectedContents: tr('what was rejected'),
@@ -55,6 +56,7 @@ const messages = {
   change: tr('Give the new nodes in {folder} their real addresses, and plan the steps.'),
   guess: tr('Guess: {sentence}'),
   guesses: tr('Smaller guesses'),
+  recommendedGuesses: tr('Guesses of the recommended design'),
   guessesContents: tr('smaller guesses'),
   relax: tr('Change the plan as one of the lines above says.'),
 };
@@ -67,18 +69,17 @@ export interface DesignSummaryOptions extends SummaryOptions {
   readonly input: readonly string[];
   /** The folder that the files were written to. Undefined if none were written. */
   readonly output?: string | undefined;
-  /** The design whose files were written. Default: the cheapest. */
-  readonly chosen?: Design['name'] | undefined;
   /** The path of the existing topology that the design extends, as given with `--from`. */
   readonly from?: string | undefined;
 }
 
-export function designSummary(result: DesignResult, options: DesignSummaryOptions): Summary {
-  const { language, output, chosen = 'cheapest' } = options;
+export function designSummary(answer: DesignResult, options: DesignSummaryOptions): Summary {
+  const { language, output } = options;
   const format = formatIn(language);
-  const [recommended, ...otherDesigns] = shownDesigns(result);
-  const otherWrittenDesign =
-    output === undefined ? undefined : otherDesigns.find(({ name }) => name === chosen);
+  const result = { ...answer, ...answer.written };
+  const [leading, ...otherDesigns] = shownDesigns(result);
+  // The guesses are weighed for the recommended design, so they are no notes on another.
+  const guessNoteCount = result.written ? 0 : maxGuessNotes;
   const rejectedSection: Section = {
     id: 'rejected',
     title: format(messages.rejected),
@@ -90,7 +91,7 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
   const objectiveCosts = result.objectiveCosts.map(({ text }) => format(messages.sentence, { text }));
   // If no design is possible, show the first reason, and the changes to the plan that would help (`result.instead`).
   const parts =
-    recommended === undefined
+    leading === undefined
       ? {
           subject: [],
           notes: [
@@ -104,31 +105,26 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
         }
       : {
           subject: [
-            options.from ?? format(messages.recommended),
-            format(messages.replicas, { replicas: recommended.replicas }),
+            output === undefined
+              ? (options.from ?? format(messages.recommended))
+              : format(messages.written, { name: designTitle(leading, result, format), folder: output }),
+            format(messages.replicas, { replicas: leading.replicas }),
           ],
-          table: tableOf(recommended, format),
+          table: tableOf(leading, format),
           comparison: comparisonOf(result, format),
           notes: [
-            ...(otherWrittenDesign
-              ? [
-                  format(messages.written, {
-                    folder: output ?? '',
-                    name: designTitle(otherWrittenDesign, result, format),
-                  }),
-                ]
-              : []),
+            ...(result.written ? [format(messages.notRecommended)] : []),
             // The doubts are the notes that explain why the verdict is not a tick, so they come early.
             ...result.doubts,
             ...result.instead,
-            ...guesses.slice(0, maxGuessNotes).map((sentence) => format(messages.guess, { sentence })),
-            ...billNotes(recommended, language),
+            ...guesses.slice(0, guessNoteCount).map((sentence) => format(messages.guess, { sentence })),
+            ...billNotes(leading, language),
             ...result.notes.filter((note) => !result.doubts.includes(note)),
             ...result.priceSources.map((source) => format(priceSourceText, { ...source })),
-            ...simulatedRemark(recommended, language),
-            ...durationRemark(recommended.durations, language),
+            ...simulatedRemark(leading, language),
+            ...durationRemark(leading.durations, language),
             ...(objectiveCosts.length === 0 ? [] : [objectiveCosts.join(punctuation(language).sentence)]),
-            ...limitRemark(recommended, result, format),
+            ...limitRemark(leading, result, format),
           ].map((text) => ({ text })),
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
             ? [nextStep(result, options, format)]
@@ -137,9 +133,9 @@ export function designSummary(result: DesignResult, options: DesignSummaryOption
             ...otherDesigns.map((design) => otherDesignSection(design, result, language)),
             {
               id: 'guesses',
-              title: format(messages.guesses),
+              title: format(result.written ? messages.recommendedGuesses : messages.guesses),
               contents: format(messages.guessesContents),
-              items: guesses.slice(maxGuessNotes),
+              items: guesses.slice(guessNoteCount),
             },
             rejectedSection,
           ],

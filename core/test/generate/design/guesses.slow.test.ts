@@ -49,7 +49,7 @@ describe('the guesses of a design', () => {
     const stores = grown?.nodes.find(({ component }) => component === 'tikv')?.count;
     assert.equal(
       guesses(planOf('data: 5 TB', 'formulas: { compression_ratio: 0.4 }'))[0]?.sentence,
-      `The data does not grow (workload.growth). With 30 % a year, it takes ${stores} TiKV.`,
+      `The data does not grow (workload.growth). With 30 % a year, it takes at least ${stores} TiKV.`,
     );
   });
 

@@ -123,7 +123,7 @@ describe('the recommended design', function () {
     const { outcome, notes, instead } = designed(plan, { onlyCheapest: false }).result;
     assert.deepEqual(
       [outcome.status, outcome.headline],
-      ['warning', 'The best design has machines that are not for production'],
+      ['warning', 'The design has machines that are not for production'],
     );
     assert.match(notes[0] ?? '', /^TiKV has 4 cores .* even for tests\. Production takes 16 cores/);
     assert.match(instead.join(), /^With `catalogue: generic`/);
@@ -137,7 +137,7 @@ describe('the recommended design', function () {
     const { result } = designed(plan, { onlyCheapest: false });
     const [best, cheapest] = shownDesigns(result);
     assert.ok(best && cheapest && best.costPerMonth <= enough - 100 && best.holds > cheapest.holds);
-    assert.match(result.outcome.headline, /^The best design is only [67]\d % likely to last 12 months$/);
+    assert.match(result.outcome.headline, / PD are only [67]\d % likely to last 12 months$/);
     assert.match(result.instead.join(), new RegExp(`^With a budget of ${Math.ceil(enough)} USD`));
   });
 

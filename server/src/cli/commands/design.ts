@@ -6,6 +6,7 @@ import { builtInCatalogues, environments } from '#core/input';
 import type { DesignResult } from '#core/model';
 import { designNames, designSummary } from '#core/present';
 import { designPage } from '../../report/design/page';
+import { designRequest } from '../../report/design/request';
 import { type Call, type Command, type Flag, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readInput } from '../files/read';
@@ -15,6 +16,7 @@ import { writePage } from '../files/write-report';
 import { allFlag, formatFlag, htmlFlag } from '../flags';
 import { cliMessages } from '../messages';
 import { AnswerPrinter } from '../output/print-answer';
+import { printWarnings } from '../output/warnings';
 import { Progress } from '../progress';
 import { horizonFlag, readHorizonFlag } from '../time-flag';
 import { readWorkloadFlags, workloadFlags } from '../workload-flags';
@@ -22,7 +24,7 @@ import { readWorkloadFlags, workloadFlags } from '../workload-flags';
 const messages = {
   onePlan: tr('`design` reads one plan file, not {paths}. Give today’s topology with --from.'),
   platformWithFrom: tr('--from keeps the platform of its topology. Leave out --platform.'),
-  chooseWithoutOutput: tr('--choose says which design to write. Add --output DIR.'),
+  chooseWithoutOutput: tr('--choose says which design to write. Add --output DIR or --format markdown.'),
   noSafer: tr('No safer design was found, so nothing was written. Leave out --choose.'),
 } as const;
 
@@ -95,9 +97,9 @@ export const design: Command = {
       type: 'text',
       values: ['recommended', ...Object.keys(designNames)],
       placeholder: 'DESIGN',
-      about: tr('the design that --output writes: recommended, cheapest (default) or safer'),
+      about: tr('recommended, cheapest or safer (default: cheapest with --output, else recommended)'),
     },
-    formatFlag('text', 'json'),
+    formatFlag('text', 'json', 'markdown'),
     htmlFlag,
     allFlag,
   ],
@@ -114,8 +116,10 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const horizon = readHorizonFlag(call);
   if (isRefusal(horizon)) return horizon;
   if (fromPath !== undefined && flags.has('platform')) return refuse(message(messages.platformWithFrom));
-  const chosenName = flags.text('choose')?.replace('recommended', recommendedName);
-  if (chosenName !== undefined && outputFolder === undefined)
+  const isRequest = flags.text('format') === 'markdown';
+  const choice = flags.text('choose') ?? (outputFolder === undefined ? 'recommended' : 'cheapest');
+  const chosenName = choice === 'cheapest' || choice === 'safer' ? choice : recommendedName;
+  if (flags.has('choose') && outputFolder === undefined && !isRequest)
     return refuse(message(messages.chooseWithoutOutput));
   // Read no dumps: they describe the running cluster, and are not part of the files that are written.
   const readWithoutDumps = (operands: readonly string[]) => readInput(operands, terminal, undefined, false);
@@ -145,6 +149,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     platform: platforms.find((one) => one === flags.text('platform')),
     horizon,
     from: todayInput?.files,
+    written: outputFolder === undefined ? undefined : chosenName,
   });
   // The arguments that state the requirements. The summary repeats them in the commands that it suggests.
   const requirementArguments = [
@@ -158,23 +163,23 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
       input: requirementArguments,
       output: outputFolder,
       from: fromPath,
-      chosen: result.designs.find(({ name }) => name === chosenName)?.name,
     }),
   );
   const answer = toEnd(steps, (fractionDone, preview?: DesignResult) => {
     progress.report(fractionDone);
     // A preview is the result so far. Skip it if files will be written: if writing fails, the command must print only
     // the error.
-    if (preview !== undefined && (outputFolder ?? htmlPath) === undefined) printer.preview(preview);
+    if (preview !== undefined && !isRequest && (outputFolder ?? htmlPath) === undefined)
+      printer.preview(preview);
   });
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer.result;
-  const chosenIndex = result.designs.findIndex(({ name }) => name === chosenName);
+  const foundIndex = result.designs.findIndex(({ name }) => name === chosenName);
+  if (result.ok && foundIndex < 0 && chosenName === 'safer') return refuse(message(messages.noSafer));
+  // If the recommended design is the cheapest one, it has no entry of its own. The cheapest has index 0.
+  const chosenIndex = Math.max(0, foundIndex);
   if (outputFolder !== undefined) {
-    if (result.ok && chosenIndex < 0 && chosenName === 'safer') return refuse(message(messages.noSafer));
-    // `chosenIndex` is -1 without `--choose`. It is also -1 if the recommended design is the cheapest one, and so has
-    // no entry of its own. In both cases, write the cheapest design, which has index 0.
-    const files = (answer.result.files[Math.max(0, chosenIndex)] ?? []).map(({ path, text }) => ({
+    const files = (answer.result.files[chosenIndex] ?? []).map(({ path, text }) => ({
       path: pathIn(outputFolder, path),
       text,
     }));
@@ -189,12 +194,15 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
       input: requirementArguments,
       output: outputFolder,
       from: fromPath,
-      chosen: result.designs[chosenIndex]?.name,
     });
     const problem = await writePage(html, htmlPath, terminal.cwd);
     if (problem !== undefined) return refuse(problem);
     terminal.err(`${render(message(cliMessages.written, { path: htmlPath }), language)}\n`);
   }
-  printer.finish(result);
+  const chosen = result.designs[chosenIndex];
+  if (isRequest && chosen !== undefined) {
+    printWarnings(result, call);
+    terminal.out(designRequest(chosen, result, language));
+  } else printer.finish(result);
   return result.ok ? exitCode.clean : exitCode.findings;
 }

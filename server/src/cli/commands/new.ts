@@ -8,7 +8,7 @@ import {
   startFromDesign,
   survivals,
 } from '#core/generate';
-import { toJson } from '#core/model';
+import { formatOutcome, type Headline, toJson } from '#core/model';
 import {
   type Call,
   type Command,
@@ -23,6 +23,7 @@ import { pathIn } from '../files/spelling';
 import { writeNewFiles } from '../files/write-new';
 import { formatFlag } from '../flags';
 import { cliMessages } from '../messages';
+import { wrapParagraph } from '../text/screen';
 
 /**
  * The `new` command builds its files from the answers to a few questions. Each flag gives one answer, and is named
@@ -108,9 +109,16 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
   if (path !== undefined) return refuse(message(cliMessages.newWithPath, { path }));
   const output = flags.text('output') ?? '-';
   const isPrinted = output === '-';
-  const newFiles = filesFrom(flags, { language, ...(isPrinted ? {} : { name: basename(output) }) });
-  if (isRefusal(newFiles)) return newFiles;
+  const start = filesFrom(flags, { language, ...(isPrinted ? {} : { name: basename(output) }) });
+  if (isRefusal(start)) return start;
+  const { files: newFiles, outcome, notes = [] } = start;
+  const verdictLines = outcome
+    ? [formatOutcome(outcome), ...notes.flatMap((note) => wrapParagraph(note, {}))]
+    : [];
+  const verdict = verdictLines.map((line) => `${line}\n`).join('');
   if (isPrinted) {
+    // The standard output is the file, so a warning goes to the standard error.
+    if (outcome && outcome.status !== 'ok') terminal.err(verdict);
     const isJson = flags.text('format') === 'json';
     terminal.printFileText(
       isJson ? toJson({ schema: 'regionwise/new/1', files: newFiles }) : newFiles[0].text,
@@ -120,17 +128,21 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
   const files = newFiles.map(({ name, text }) => ({ path: pathIn(dirname(output), name), text }));
   const problem = await writeNewFiles(files, terminal.cwd);
   if (problem !== undefined) return refuse(problem);
+  terminal.out(verdict);
   for (const { path } of files) terminal.out(`${render(message(cliMessages.written, { path }), language)}\n`);
   return exitCode.clean;
 }
 
-/** Returns the new files. Each question is answered by its flag, or else by the suggested value. */
-function filesFrom(flags: FlagValues, options: StarterOptions): NewFiles | Refusal {
+/** Returns the new files, with a verdict if they are a design. A question without a flag gets its suggested answer. */
+function filesFrom(
+  flags: FlagValues,
+  options: StarterOptions,
+): { files: NewFiles; outcome?: Headline; notes?: readonly string[] } | Refusal {
   const flagEntries = answerFlags.map(({ name }) => [name, flags.text(name)]);
   // If a workload is given without `--machines`, `startFromDesign` chooses the machines as the `design` command does.
   // Otherwise it returns undefined.
   const designedStart = startFromDesign(Object.fromEntries(flagEntries), options);
-  if (designedStart !== undefined && 'files' in designedStart) return designedStart.files;
+  if (designedStart !== undefined && 'files' in designedStart) return designedStart;
   if (designedStart !== undefined) {
     const { flag, problem } = designedStart;
     return refuse(
@@ -141,7 +153,7 @@ function filesFrom(flags: FlagValues, options: StarterOptions): NewFiles | Refus
   const answers: Record<string, string> = {};
   for (;;) {
     const step = beginCluster(answers, options);
-    if ('files' in step) return step.files;
+    if ('files' in step) return { files: step.files };
     const { id, problem, suggested } = step.question;
     if (problem !== undefined) return refuse(message(cliMessages.wrongAnswer, { flag: `--${id}`, problem }));
     answers[id] = flags.text(id) ?? suggested;

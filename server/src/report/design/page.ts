@@ -14,6 +14,7 @@ import {
   machineSize,
 } from '#core/present';
 import type { InputFile } from '#core/workspace';
+import { copyButton } from '../command';
 import { drawCluster } from '../drawing';
 import { formStyle, liveParts } from '../form';
 import type { View } from '../links';
@@ -23,11 +24,13 @@ import { pageStyle } from '../style';
 import { statusSign, summaryBlock, tableBlock } from '../summary';
 import { designWords } from './names';
 import { designPlot, plotStyle } from './plot';
+import { designRequest } from './request';
 
 export const designsTitle = tr('Designs');
 
 const messages = {
   write: tr('Write this design'),
+  copyRequest: tr('Copy the purchase request'),
   costsMore: tr('costs {share} more'),
   costsLess: tr('costs {share} less'),
   order: tr('What to buy: {name}'),
@@ -79,6 +82,7 @@ main { max-width: 1440px; }
 .design .risks .sign { font-size: 10px; }
 .design header small { display: block; }
 .write { width: 100%; padding: 6px 12px; border: 1px solid var(--link); border-radius: 6px; color: var(--link); font-weight: 600; }
+.design .act { width: 100%; margin-top: 6px; text-align: center; }
 .write:disabled { opacity: .5; cursor: progress; }
 .leading .write { border-color: var(--vscode-contrastBorder, transparent);
   background: var(--vscode-button-background, var(--link)); color: var(--vscode-button-foreground, var(--bg)); }
@@ -147,8 +151,9 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
   const { table, comparison, ...summary } = designSummary(result, { ...options, input: input ?? [] });
   const risksOnCards = designs.flatMap(({ risks }) => risks);
   // If the verdict is not a tick, show the reason (the first note) and the advice (`instead`) before the buttons.
-  const needsExplanation = firstDesign !== undefined && result.outcome.status !== 'ok';
-  const explanations = needsExplanation ? [...result.notes.slice(0, 1), ...result.instead] : [];
+  const { outcome, notes } = result.written ?? result;
+  const needsExplanation = firstDesign !== undefined && outcome.status !== 'ok';
+  const explanations = needsExplanation ? [...notes.slice(0, 1), ...result.instead] : [];
   // Leave out the notes that the page shows in another form. A live page has a switch for prices, which replaces the
   // note on relative costs.
   const redundantNotes = [
@@ -210,7 +215,7 @@ function designCard(
   const buttonAttribute = !isLive ? html` hidden` : designFiles === undefined ? html` disabled` : undefined;
   return html`<section class="design ${index === 0 ? 'leading' : design.name}" aria-label="${name}">
 <header><h3>${name}</h3><p class="cost">${cost}</p>${difference}</header>
-<div><button type="button" class="write" id="write-${design.name}" data-design="${index}"${buttonAttribute}>${format(messages.write)}</button></div>
+<div><button type="button" class="write" id="write-${design.name}" data-design="${index}"${buttonAttribute}>${format(messages.write)}</button>${copyButton(designRequest(design, result, language), format(messages.copyRequest), language)}</div>
 <dl>${facts}</dl>
 <ul class="risks">${risks}</ul>
 <table><tbody>${nodes}</tbody></table>

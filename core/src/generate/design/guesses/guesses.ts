@@ -21,10 +21,10 @@ import { type OpenGuess, openGuesses } from './open-guesses';
 
 const messages = {
   nodes: tr('{count} {name}'),
-  more: tr('it takes {nodes}'),
+  more: tr('it takes at least {nodes}'),
   traffic: tr('traffic costs {usd} USD a month more'),
-  both: tr('it takes {nodes}, and traffic costs {usd} USD a month more'),
-  none: tr('it takes no more nodes'),
+  both: tr('it takes at least {nodes}, and traffic costs {usd} USD a month more'),
+  none: tr('the design has less to spare'),
 };
 
 /** A guess with its effect. `names` are the formulas or inputs that a measurement would make certain. */
@@ -111,6 +111,7 @@ function needsOf({ cluster, design }: DesignedCluster, demand: Demand, month: nu
   };
 }
 
+/** Words the effect. Its counts are by the middle figures, so a design that is likely to last may need more. */
 function effectOf(lacking: readonly Message[], extraTrafficCost: number): Message {
   const nodes = listOf(lacking);
   const [ifNodesLack, ifNodesSuffice] =

@@ -54,7 +54,7 @@ export function billNotes(design: Design, language: Language): string[] {
 }
 
 /** Returns a sentence on what to buy in which month, or none if everything is bought at once. */
-function purchaseNotes(
+export function purchaseNotes(
   { purchases: [firstPurchase, ...laterPurchases] }: Design,
   language: Language,
 ): string[] {

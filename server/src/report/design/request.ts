@@ -1,0 +1,130 @@
+/** Formats a design as a purchase request in Markdown, for its card and for `design --format markdown`. */
+
+import { formatIn, type Language, printNumber, punctuation, sum, tr } from '#core/base';
+import { type Design, type DesignResult, printLikelihood, resourceNames } from '#core/model';
+import {
+  componentName,
+  inlineMarkdown,
+  leftColumn,
+  machineSize,
+  priceSourceText,
+  purchaseNotes,
+  rightColumn,
+  serviceCosts,
+  tableMarkdown,
+} from '#core/present';
+import { designWords } from './names';
+
+const messages = {
+  title: tr('Purchase request: a new TiDB cluster'),
+  grownTitle: tr('Purchase request: more machines for a TiDB cluster'),
+  priced: tr('Machines to buy: {count}, for {cost} USD a month in all.'),
+  unpriced: tr('Machines to buy: {count}.'),
+  item: tr('Item'),
+  role: tr('Role'),
+  count: tr('Count'),
+  cost: tr('USD a month'),
+  total: tr('Total'),
+  why: tr('Why'),
+  survives: tr('The service continues if any one {level} fails.'),
+  lasts: tr('The cluster is {share} likely to last {horizon} months.'),
+  alternatives: tr('Alternatives'),
+  alternative: tr('{name}: {cost} for the whole cluster, {share} likely to last.'),
+  changes: tr('What could change this'),
+  estimated: tr('The counts rest on estimates. A heavier workload needs more machines.'),
+  risk: tr('The main risk is {name} {resource}.'),
+  notForProduction: tr('Some machines are not what TiDB’s documentation asks for in production.'),
+  ownPrices: tr('The prices are those that the requester entered.'),
+  noPrices: tr('No prices were given, so the machines need a quotation.'),
+};
+
+/** Returns the request: every machine to buy with its price, the workload, the other designs, and the risks. */
+export function designRequest(design: Design, result: DesignResult, language: Language): string {
+  const format = formatIn(language);
+  const { horizon, workload = '', priceSources } = result;
+  const { isNew, count, cost } = purchaseOf(design);
+  const isPriced = design.costUnit === 'USD';
+  const paragraph = (...sentences: string[]) =>
+    inlineMarkdown(sentences.join(punctuation(language).sentence));
+  const list = (items: readonly string[]) => items.map((item) => `- ${inlineMarkdown(item)}`).join('\n');
+  const alternatives = result.designs
+    .filter((other) => other !== design)
+    .map((other) =>
+      format(messages.alternative, {
+        ...designWords(other, result, language),
+        share: printLikelihood(other.holds),
+      }),
+    );
+  const blocks = [
+    `# ${format(isNew ? messages.title : messages.grownTitle)}`,
+    `**${format(isPriced ? messages.priced : messages.unpriced, { count, cost: printNumber(cost) })}**`,
+    ...(count === 0 ? [] : [itemTable(design, language)]),
+    ...purchaseNotes(design, language).map(inlineMarkdown),
+    `## ${format(messages.why)}`,
+    paragraph(workload, ...promisesOf(design, horizon, language)),
+    ...(alternatives.length === 0 ? [] : [`## ${format(messages.alternatives)}`, list(alternatives)]),
+    `## ${format(messages.changes)}`,
+    paragraph(
+      format(messages.estimated),
+      ...design.shortages.slice(0, 1).map(({ component, resource }) =>
+        format(messages.risk, {
+          name: componentName(component, language),
+          resource: format(resourceNames[resource]),
+        }),
+      ),
+      ...(design.isForProduction ? [] : [format(messages.notForProduction)]),
+    ),
+    priceSources.length > 0
+      ? list(priceSources.map((source) => format(priceSourceText, { ...source })))
+      : format(isPriced ? messages.ownPrices : messages.noPrices),
+  ];
+  return `${blocks.join('\n\n')}\n`;
+}
+
+/** Returns sentences on what the design survives, and on how likely it is to last. */
+function promisesOf({ survives, holds }: Design, horizon: number, language: Language): string[] {
+  const format = formatIn(language);
+  return [
+    ...(survives === 'none' ? [] : [format(messages.survives, { level: survives })]),
+    format(messages.lasts, { share: printLikelihood(holds), horizon }),
+  ];
+}
+
+/** Returns the machines to buy and their monthly cost. The cost of a new cluster includes its traffic and storage. */
+function purchaseOf({ nodes, costPerMonth }: Design) {
+  const isNew = nodes.every(({ added, count }) => added === count);
+  const items = nodes
+    .filter(({ added }) => added > 0)
+    .map((group) => ({
+      group,
+      count: Math.ceil(((group.machines ?? group.count) * group.added) / group.count),
+      cost: (group.costPerMonth * group.added) / group.count,
+    }));
+  return {
+    isNew,
+    items,
+    count: sum(items.map(({ count }) => count)),
+    cost: isNew ? costPerMonth : sum(items.map(({ cost }) => cost)),
+  };
+}
+
+function itemTable(design: Design, language: Language): string {
+  const format = formatIn(language);
+  const purchase = purchaseOf(design);
+  const columns = [
+    ...[messages.item, messages.role].map((title) => leftColumn(format(title))),
+    rightColumn(format(messages.count)),
+    ...(design.costUnit === 'USD' ? [rightColumn(format(messages.cost))] : []),
+  ];
+  const rows = [
+    ...purchase.items.map(({ group, count, cost }) => [
+      (count === 0 ? '' : group.machine + punctuation(language).colon) + machineSize(group, format),
+      componentName(group.component, language),
+      printNumber(count),
+      printNumber(cost),
+    ]),
+    ...(purchase.isNew ? serviceCosts(design, format) : []).map(({ name, cost }) => [name, '', '', cost]),
+    [format(messages.total), '', printNumber(purchase.count), printNumber(purchase.cost)],
+  ];
+  return tableMarkdown({ columns, rows: rows.map((row) => row.slice(0, columns.length)) }, language);
+}
