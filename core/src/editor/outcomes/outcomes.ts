@@ -6,7 +6,13 @@
 import { majority } from '../../base/facts/majority';
 import { roleName } from '../../base/facts/roles';
 import { type Format, formatIn, type Language, type Template, tr } from '../../base/messages/message';
-import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
+import {
+  naturalByteFamily,
+  printBytes,
+  printDuration,
+  printNumber,
+  printShare,
+} from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import { isDownState } from '../../input/cluster/shown';
 import { idsIn } from '../../model/results/absences';
@@ -268,6 +274,7 @@ function templateOf(store: SimulatedStore, state: OutcomeState): Template {
 function messageArgumentsOf(store: SimulatedStore) {
   const { before, after, fullAtMs } = store;
   const printCount = (value: number) => printNumber(Math.round(value));
+  const family = naturalByteFamily(store.capacityBytes);
   return {
     state: after.state,
     before: printShare(diskFill(store, 'before')),
@@ -281,9 +288,9 @@ function messageArgumentsOf(store: SimulatedStore) {
     leadersAfter: printCount(after.leaders),
     peersBefore: printCount(before.peers),
     peersAfter: printCount(after.peers),
-    usedBefore: printBytes(before.usedBytes),
-    usedAfter: printBytes(after.usedBytes),
-    capacity: printBytes(store.capacityBytes),
+    usedBefore: printBytes(before.usedBytes, family),
+    usedAfter: printBytes(after.usedBytes, family),
+    capacity: printBytes(store.capacityBytes, family),
   };
 }
 

@@ -32,6 +32,7 @@ const messages = {
   disk: tr('{name} disk not checked'),
   machine: tr('{name} with {cores} cores, {memory}'),
   cores: tr('{name} with {cores} cores'),
+  request: tr('{name} requests {requested} cores, with no limit'),
   anyMachine: tr('{name} machine not checked'),
   headroom: tr('headroom {share}'),
   cost: tr('simple queries'),
@@ -173,7 +174,7 @@ function rowsOf(cluster: Description): ChipRow[] {
 const machineRoles = ['tikv', 'tiflash', 'tidb', 'pd', 'tiproxy', 'ticdc', 'monitoring'] as const;
 
 /** Returns the rows for the disk, memory and cores of each component. A machine's size applies to all components on it. */
-function hardwareRows({ nodes, hardware, demand: { sheet } }: Description): ChipRow[] {
+function hardwareRows({ nodes, hardware, demand: { sheet, subject } }: Description): ChipRow[] {
   return machineRoles.flatMap((role): ChipRow[] => {
     const roleNodes = nodes.filter((node) => node.role === role);
     const machines = new Set(roleNodes.map(({ machine }) => machine));
@@ -189,7 +190,11 @@ function hardwareRows({ nodes, hardware, demand: { sheet } }: Description): Chip
     const [cores, memory] = ['cores', 'memory'].map(
       (resource) => sheet.value(`${role}_node_${resource}`)?.mid,
     );
+    // A Pod without a limit can use more than it requests. Its chip names the figure of the file, and what is missing.
+    const { cpuCores, requested } = subject.shapes[role];
+    const requestLabel = cpuCores === undefined && requested.cpuCores > 0 ? messages.request : undefined;
     const args = {
+      requested: printNumber(requested.cpuCores),
       name: roleName(role),
       cores: printNumber(cores ?? 0),
       memory: printBytes(memory ?? 0, naturalByteFamily(memory ?? 0)),
@@ -204,13 +209,13 @@ function hardwareRows({ nodes, hardware, demand: { sheet } }: Description): Chip
       ],
       [
         `hardware.${role}.memory`,
-        message(cores && memory ? messages.machine : messages.anyMachine, args),
+        message(requestLabel ?? (cores && memory ? messages.machine : messages.anyMachine), args),
         ['capacity'],
         [...keysFor('memory'), ...coreKeys],
       ],
       [
         `hardware.${role}.cpu`,
-        message(cores ? messages.cores : messages.anyMachine, args),
+        message(requestLabel ?? (cores ? messages.cores : messages.anyMachine), args),
         ['capacity'],
         ['hardware', ...keysFor('cpu')],
       ],

@@ -17,7 +17,7 @@ import type { Sourced } from '../../input/cluster/source';
 import { type PlanEntry, planNodeAt } from '../../input/formats/plan/entries';
 import type { Plan } from '../../input/formats/plan/plan';
 import { typedEntry } from '../../input/formats/plan/typed';
-import { machineOf } from '../../model/sizing/components';
+import { componentNames, machineOf } from '../../model/sizing/components';
 import { choice } from '../new/question';
 import { type FieldDefinition, textField } from './field';
 import {
@@ -81,16 +81,44 @@ function hardwareByComponent({ instances }: Cluster) {
   );
   return components.map((component) => {
     const { role } = component;
-    const owned = machinesByComponent.get(component) ?? [];
+    const owned: Instance[][] = machinesByComponent.get(component) ?? [];
     // Always ask for the disks of stores. For PD, TiCDC and monitoring, ask only if a machine belongs to the
     // component.
     const keepsData = isStore(role) || (owned.length > 0 && role !== 'tidb' && role !== 'tiproxy');
     const diskUsers = keepsData ? instances.filter((one) => one.role === role) : [];
-    return { ...component, diskUsers, machines: owned, clusterMachineCount: machines.length };
+    const name: string = component.name;
+    return {
+      ...component,
+      name,
+      id: `hardware.${role}`,
+      isByHost: false,
+      diskUsers,
+      machines: owned,
+      clusterMachineCount: machines.length,
+    };
   });
 }
 
 type ComponentHardware = ReturnType<typeof hardwareByComponent>[number];
+
+/**
+ * Splits TiFlash on S3 into Write Nodes and Compute Nodes, which have different machines. The plan has one section for
+ * all of TiFlash, so their sizes are written for each host. Pods have no host, and are not split.
+ */
+function byTiflashMode(component: ComponentHardware): ComponentHardware[] {
+  const { id, diskUsers, machines } = component;
+  const computes = ({ tiflashMode }: Instance) => tiflashMode === 'compute';
+  if (!diskUsers.some(computes) || diskUsers.every(computes) || diskUsers.some(({ host }) => !host))
+    return [component];
+  return [false, true].map((isCompute) => ({
+    ...component,
+    id: isCompute ? `${id}Compute` : id,
+    name: componentNames[isCompute ? 'tiflash-compute' : 'tiflash-write'],
+    isByHost: true,
+    diskUsers: diskUsers.filter((one) => computes(one) === isCompute),
+    machines: machines.filter((processes) => processes.some(computes) === isCompute),
+  }));
+}
 
 /** Returns the questions about each component's machine, and about its disk if it stores data. */
 export function hardwareQuestions({ cluster, plan }: PlannedCluster): PlanQuestion[] {
@@ -110,7 +138,7 @@ export function hardwareFields({ cluster, plan }: PlannedCluster): FieldDefiniti
   const sortedComponents = hardwareByComponent(cluster).toSorted(
     (a, b) => Number(a.role === 'tiflash') - Number(b.role === 'tiflash'),
   );
-  return sortedComponents.flatMap((component) => {
+  return sortedComponents.flatMap(byTiflashMode).flatMap((component) => {
     const { role, name, machines, diskUsers } = component;
     // `values` has the present value of each machine or disk. A fixed field is read-only.
     const field = (
@@ -191,7 +219,10 @@ function disksOf(stores: readonly Instance[]) {
   return { paths, isShared: multiStoreMachines.length > 0 && paths.length === 0 };
 }
 
-function diskQuestion({ role, name, diskUsers }: ComponentHardware, plan: Plan | undefined): PlanQuestion {
+function diskQuestion(
+  { id, role, name, diskUsers, isByHost }: ComponentHardware,
+  plan: Plan | undefined,
+): PlanQuestion {
   const { paths, isShared } = disksOf(diskUsers);
   const sizes = isStore(role) ? ['500 GB', '1 TB', '2 TB', '4 TB'] : ['100 GB', '200 GB', '500 GB', '1 TB'];
   const title = isShared ? messages.sharedDisk : messages.disk;
@@ -199,10 +230,12 @@ function diskQuestion({ role, name, diskUsers }: ComponentHardware, plan: Plan |
   // In the plan, `hosts.MACHINE` overrides `hardware.ROLE`. So if a machine already has a size under `hosts`, the
   // answer must go there. All other stores get the group key `undefined`, and their size goes under `hardware`.
   const storesByHost = groupBy(withoutSize.length > 0 ? withoutSize : diskUsers, (store) =>
-    plan?.hosts.get(machineOf(store))?.disks.some(({ size }) => size) ? machineOf(store) : undefined,
+    isByHost || plan?.hosts.get(machineOf(store))?.disks.some(({ size }) => size)
+      ? machineOf(store)
+      : undefined,
   );
   return {
-    id: `hardware.${role}.disk`,
+    id: `${id}.disk`,
     title: filled(paths.length > 0 ? messages.disks : title, { name, paths: paths.join(', ') }),
     choices: [...sizes.map((size) => choice(size)), unknownChoice()],
     suggested: isStore(role) ? '2 TB' : unknownAnswer,
@@ -261,7 +294,7 @@ function machineQuestion(component: ComponentHardware, plan: Plan | undefined): 
       : choice(`${cores} cores, ${memory}`, filled(messages.shape, { cores, memory }));
   });
   return {
-    id: `hardware.${role}.memory`,
+    id: `${component.id}.memory`,
     title: filled(isPod ? messages.pod : messages.machine, { name }),
     choices: [...choices, unknownChoice()],
     suggested: choices[shapes.findIndex(([, gib]) => gib === typicalGiB)]?.value ?? '',
@@ -304,7 +337,7 @@ function coresQuestion(component: ComponentHardware, plan: Plan | undefined): Pl
  */
 function answerScope(
   resource: 'cpu' | 'memory',
-  { role, machines, clusterMachineCount }: ComponentHardware,
+  { role, machines, clusterMachineCount, isByHost }: ComponentHardware,
   plan: Plan | undefined,
 ) {
   const machinesWithoutValue = machines.filter(
@@ -321,7 +354,7 @@ function answerScope(
     affectedMachines.some(isShared) &&
     !plan?.hardware.get(role)?.[resource];
   const withHostSection = affectedMachines.filter(
-    (processes) => hasSizeInHosts(processes) || (!writesDefault && isShared(processes)),
+    (processes) => isByHost || hasSizeInHosts(processes) || (!writesDefault && isShared(processes)),
   );
   const targets = [
     ...(withHostSection.length === affectedMachines.length

@@ -5,7 +5,7 @@
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
-import { printBytes } from '../../base/units/print';
+import { naturalByteFamily, printBytes } from '../../base/units/print';
 import { partName } from '../../model/results/names';
 import type { OverallWhy, RegionWhy, StoreWhy, WhyResult } from '../../model/results/why-result';
 import type { Summary, SummaryFigure, Table } from '../summary';
@@ -71,7 +71,8 @@ function regionFigures({ regions }: OverallWhy, language: Language): SummaryFigu
 }
 
 function storeFacts({ address, id, state, capacityBytes, availableBytes }: StoreWhy): string[] {
-  const disk = `${printBytes(capacityBytes - availableBytes)} / ${printBytes(capacityBytes)}`;
+  const family = naturalByteFamily(capacityBytes);
+  const disk = `${printBytes(capacityBytes - availableBytes, family)} / ${printBytes(capacityBytes, family)}`;
   return [address, `id ${id}`, state, ...(capacityBytes === 0 ? [] : [disk])];
 }
 

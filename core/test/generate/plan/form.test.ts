@@ -14,6 +14,16 @@ const twoEach = [1, 2, 3].flatMap((host) =>
 );
 const topologies = {
   ...pasted,
+  'two kinds of TiFlash': () => [
+    {
+      path: 'topology.yaml',
+      text: `tikv_servers: [{ host: k }]
+tiflash_servers:
+  - { host: w, config: { flash.disaggregated_mode: tiflash_write } }
+  - { host: c, config: { flash.disaggregated_mode: tiflash_compute } }
+`,
+    },
+  ],
   'two stores each': () => [{ path: 'topology.yaml', text: `tikv_servers:\n${twoEach.join('')}` }],
 };
 
@@ -50,6 +60,12 @@ describe('the form for sizing', () => {
       '',
       { 'workload.qps': '40,000', 'workload.growth': '5G/day', dataKind: 'data' },
       'workload:\n  qps: 40000\n  growth: 5 GB/day\n',
+    ],
+    [
+      '',
+      { 'hardware.tiflash.memory': '16c', 'hardware.tiflashCompute.memory': '32c' },
+      'hosts:\n  w:\n    cpu: 16\n  c:\n    cpu: 32\n',
+      'two kinds of TiFlash',
     ],
     ['', { 'objectives.survive': 'zone' }, 'objectives:\n  survive: zone\n'],
     ['', { [machine]: '16c 64G' }, 'hardware:\n  tikv:\n    cpu: 16\n    memory: 64 GiB\n'],

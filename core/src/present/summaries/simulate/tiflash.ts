@@ -15,7 +15,6 @@ const messages = {
   noBucket: tr('no node reaches S3'),
   unknown: tr('unknown'),
   unplaced: tr('the location of its nodes is unknown'),
-  notAffected: tr('not affected'),
   some: tr('{left} of {count} left'),
   ofKind: tr('{left} of {count} {nodes} left'),
 };
@@ -27,7 +26,7 @@ export const tiflashNodeNames: Readonly<Record<Exclude<SimulatedStore['role'], '
   'tiflash-compute': tr('Compute Nodes'),
 };
 
-/** Returns TiFlash's state at the moment with the fewest running nodes. Returns undefined if the cluster has no TiFlash. */
+/** Returns TiFlash's state at the moment with the fewest running nodes. Returns undefined if no TiFlash is affected. */
 export function tiflashValue(result: SimulateResult, language: Language): Value | undefined {
   const format = formatIn(language);
   const { stores, absences } = result;
@@ -60,7 +59,7 @@ export function tiflashValue(result: SimulateResult, language: Language): Value 
   // `perhapsFailed` lists the nodes whose location is unknown, so that they may be in the failed domain.
   if (nodes.some(({ address }) => result.perhapsFailed.includes(address)))
     return { text: format(messages.unknown), status, note: format(messages.unplaced) };
-  if (fewestRunning.length === nodes.length) return { text: format(messages.notAffected) };
+  if (fewestRunning.length === nodes.length) return undefined;
   const text = format(messages.some, { left: fewestRunning.length, count: nodes.length });
   return { text, note: countsByKind.length > 1 ? note : undefined };
 }
