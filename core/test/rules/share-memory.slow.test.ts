@@ -55,7 +55,7 @@ describe('findings on memory sit on the line that was typed', () => {
       'one cache for all',
       withCache('60GB'),
       documented,
-      /^warning 60GB The block cache is 94 % .* on 3 machines\.[^\n]*$/,
+      /^warning 60GB The block cache is 94 % .* on each of 3 machines\.[^\n]*$/,
     ],
     ['a cache without a unit', withCache('30'), documented, /^warning 30 TiKV reads .* as 30 bytes[^\n]*$/],
     ['megabytes without a unit', withCache('30720'), documented, /^warning 30720 TiKV reads[^\n]*$/],
@@ -72,7 +72,7 @@ describe('findings on memory sit on the line that was typed', () => {
       'defaults on shared machines',
       exampleTopology({ version: 'v8.5.0' }),
       machines(64),
-      /^information 10\.0\.1\.1 .* allow 99\.2 GiB on 2 machines[^\n]*$/,
+      /^information 10\.0\.1\.1 .* allow 99\.2 GiB on each of 2 machines.* Try .*block-cache\.capacity: \d+GiB[^\n]*$/,
     ],
     [
       'a Pod that is too small',

@@ -1,10 +1,11 @@
 /** Reports a machine whose processes need more memory than it has, or whose memory limits add up to more. */
 
 import { tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import { printBytes } from '../../base/units/print';
 import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
-import { divideMemoryFix } from './memory/divide-memory';
+import { dividedSettings, divideMemoryFix } from './memory/divide-memory';
 import { memoryShortages } from './memory/shortages';
 import { shortageScopeText } from './memory/where';
 
@@ -15,6 +16,7 @@ const messages = {
   allowed: tr(
     'The memory limits allow {bytes} on {where}, but only {memory} are available. Lower the block cache, `tidb_server_memory_limit` or TiFlash’s limit.',
   ),
+  divided: tr('The memory limits allow {bytes} on {where}, but only {memory} are available. Try {settings}.'),
 };
 
 export const memoryOnMachine: Rule = {
@@ -26,13 +28,16 @@ export const memoryOnMachine: Rule = {
       // These shortages have the same cause, and the first is the worst.
       const [{ budget, mainConsumer, settingAt, bytes, availableBytes, status }] = shortages;
       const doesNeedExceedMemory = status === 'failed';
+      const settings = doesNeedExceedMemory ? [] : dividedSettings(cluster, budget);
+      const ifAllowed = settings.length > 0 ? messages.divided : messages.allowed;
       yield {
         // Point at the main consumer's memory setting, or at its instance if no file has that setting.
         at: settingAt ?? mainConsumer.instance.head,
         severity: doesNeedExceedMemory ? 'warning' : 'information',
-        template: doesNeedExceedMemory ? messages.needed : messages.allowed,
+        template: doesNeedExceedMemory ? messages.needed : ifAllowed,
         args: {
           where: shortageScopeText(shortages),
+          settings: listOf(settings),
           bytes: printBytes(bytes, 'binary'),
           memory: printBytes(availableBytes, 'binary'),
         },

@@ -11,6 +11,7 @@ import type { Plan } from '../../../input/formats/plan/plan';
 import { memoryBudgetsOf } from '../../../model/budgets/memory/loaded';
 import { divideToEqualFill } from '../../../model/capacity/level-out';
 import { describeCluster } from '../../../model/description/describe';
+import { scopeName } from '../../../model/sizing/components';
 import { defaultCacheShare, partitionedShare } from '../../../model/sizing/memory/cache-bytes';
 import {
   type BudgetedProcess,
@@ -23,7 +24,7 @@ import { deferredFix } from '../../messages';
 import { scalarSetting } from '../../settings';
 import { cacheKey, defaultCacheShareOf, limitKeys, usageLimitKey } from './settings';
 import type { MemoryShortage } from './shortages';
-import { type NewSize, processLimitKey, writeSizes } from './write-sizes';
+import { type NewSize, processLimitKey, textOf, writeSizes } from './write-sizes';
 
 const titles = {
   shared: tr('Share the memory out among the processes'),
@@ -34,7 +35,7 @@ const titles = {
  * How much of a machine's memory all processes may use together. The fix tries these fractions in order. The first is
  * the default limit of a single process, and the others are needed for small machines.
  */
-const machineShares = [0.8, 0.9, 0.65, 0.5];
+const machineShares = [0.8, 0.9, 0.65, 0.5] as const;
 
 /** The default memory limit of a process, as a fraction of the memory that it sees. */
 const defaultLimitShares = { tikv: 0.75, others: 0.8 };
@@ -101,6 +102,15 @@ export function dividedMemory(
       return sizes;
   }
   return [];
+}
+
+/** Returns the values that the fix tries first, each with its role and key. Empty if one is too small to work. */
+export function dividedSettings(cluster: Cluster, budget: MemoryBudget): string[] {
+  const sizes = sizesForMachine(cluster, budget, machineShares[0]);
+  if (sizes.some(({ bytes }) => bytes < minSizeBytes)) return [];
+  return [
+    ...new Set(sizes.map((size) => `${scopeName(size.instance.role)} \`${size.key}: ${textOf(size)}\``)),
+  ];
 }
 
 /**

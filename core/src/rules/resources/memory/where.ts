@@ -2,14 +2,14 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import type { MemoryShortage } from './shortages';
 
 const messages = {
-  machines: tr('{count} machines'),
-  pods: tr('{count} Pods'),
+  machines: tr('each of {count} machines'),
+  pods: tr('each of {count} Pods'),
   worst: tr('{scope} (the worst of {count})'),
   tenants: tr('{where}, counting other clusters'),
 };
 
 /**
- * Describes where memory is short: `10.0.1.3`, `9 machines` if all have the same figures, or else `10.0.1.3 (the worst
+ * Describes where memory is short: `10.0.1.3`, `each of 9 machines` if all have the same figures, or else `10.0.1.3 (the worst
  * of 9)`.
  */
 export function shortageScopeText(
