@@ -89,7 +89,7 @@ const messages = {
   'repair-off': tr('{setting} stops all repair'),
   'no-room': tr('the disks have no room for the repair'),
   'no-tiflash-room': tr('the TiFlash disks have no room for the repair'),
-  'fills-disk': tr('the repair fills a disk to PD’s limit'),
+  'fills-disk': tr('the repair fills a disk until it takes no more copies'),
 };
 
 /**

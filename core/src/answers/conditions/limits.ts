@@ -4,12 +4,11 @@
  */
 
 import { fewest } from '../../base/collections/fewest';
-import { type NodeShape, testShapes } from '../../base/facts/hardware';
-import { message, type Template, tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { printBytes, printShare } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
-import { leastTiflash, smallStoresOf, smallTiflashOf } from '../../model/capacity/limit/small-stores';
+import { leastShapes, smallNodesOf } from '../../model/capacity/limit/small-stores';
 import { isBeyond, type Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { resourceNames } from '../../model/results/resource';
@@ -22,15 +21,14 @@ import { hotRegionCheck } from './hot-region';
 const messages = {
   now: tr('{name} needs {use} of its {resource}'),
   later: tr('{name} is limited by {resource} from month {month}'),
-  smallTiflash: {
-    ...tr('TiFlash has less than the {cores} cores and {memory} that are documented as its least'),
-    short: tr('The machines of TiFlash are too small'),
-  },
-  smallTikv: {
-    ...tr('TiKV has less than the {cores} cores and {memory} that even a test needs'),
-    short: tr('The machines of TiKV are too small'),
+  small: {
+    ...tr('{name} has less than the {cores} cores and {memory} that even a test needs'),
+    short: tr('The machines of {name} are too small'),
   },
 };
+
+/** The roles for which TiDB documents a minimum, the stores first. It documents none for monitoring in tests. */
+const rolesWithMinimum = ['tikv', 'tiflash', 'tidb', 'pd', 'ticdc', 'tiproxy'] as const;
 
 type WorkFilter = (work: Pick<Work, 'component' | 'resource'>) => boolean;
 
@@ -128,17 +126,14 @@ function troubleOf({ component, resource, use }: Usage, month: number): Trouble 
  */
 function machinesCheck({ demand: { subject } }: Description): Check | undefined {
   const { cluster, shapes, plan } = subject;
-  const isHardwareKnown = [shapes.tikv, shapes.tiflash].some(
-    (one) => (one.cpuCores ?? one.memoryBytes) !== undefined,
+  const knownRoles = rolesWithMinimum.filter(
+    (role) => (shapes[role].cpuCores ?? shapes[role].memoryBytes) !== undefined,
   );
-  if (!isHardwareKnown || plan?.objectives.survive?.unit === 'nothing') return undefined;
-  const belowMinimumMessage = (template: Template, { cpuCores, memoryBytes }: Omit<NodeShape, 'diskBytes'>) =>
-    message(template, { cores: cpuCores, memory: printBytes(memoryBytes) });
-  const warning = smallStoresOf(cluster)[0]?.isBelowTestMinimum
-    ? belowMinimumMessage(messages.smallTikv, testShapes.tikv)
-    : smallTiflashOf(cluster).length > 0 && belowMinimumMessage(messages.smallTiflash, leastTiflash);
-  return {
-    what: 'least-machines',
-    trouble: warning ? { ...trouble('warning', warning), weight: -2 } : undefined,
-  };
+  if (knownRoles.length === 0 || plan?.objectives.survive?.unit === 'nothing') return undefined;
+  const what = 'least-machines';
+  const smallRole = knownRoles.find((role) => smallNodesOf(cluster, role).length > 0);
+  if (smallRole === undefined) return { what };
+  const { cpuCores, memoryBytes } = leastShapes[smallRole];
+  const args = { name: componentNames[smallRole], cores: cpuCores, memory: printBytes(memoryBytes) };
+  return { what, trouble: { ...trouble('warning', message(messages.small, args)), weight: -2 } };
 }

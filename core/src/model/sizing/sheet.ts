@@ -116,7 +116,7 @@ function fallbackOverrides({ plan, shapes, workload }: Subject): Override[] {
   if (!workload.knowsData || !keepsBackups(plan))
     overrides.push({ name: 'backup_cost', expression: '0 USD/month', source: sources.assumption });
   // PD keeps its present count if the cluster is not required to survive a failure.
-  if ((plan === undefined || plan.objectives.survive?.unit === 'nothing') && shapes.pd.count > 0) {
+  if (plan?.objectives.survive?.unit === 'nothing' && shapes.pd.count > 0) {
     overrides.push({ name: 'pd_count', expression: `${shapes.pd.count}`, source: sources.topology });
   }
   return overrides;

@@ -3,7 +3,7 @@
 import { advisedShapes, testShapes } from '../../base/facts/hardware';
 import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
-import { leastTiflash, smallStoresOf, smallTiflashOf } from '../../model/capacity/limit/small-stores';
+import { leastShapes, smallNodesOf, smallStoresOf } from '../../model/capacity/limit/small-stores';
 import type { Rule } from '../rule';
 
 const messages = {
@@ -22,9 +22,12 @@ export const smallMachine: Rule = {
   check: function* (cluster, context) {
     // Skip test clusters. A cluster counts as production only if its plan requires it to survive some failure.
     if ((context.plan?.objectives.survive?.unit ?? 'nothing') === 'nothing') return;
-    const [smallTiflash, ...others] = smallTiflashOf(cluster);
+    const [smallTiflash, ...others] = smallNodesOf(cluster, 'tiflash');
     if (smallTiflash !== undefined) {
-      const minimum = { cores: leastTiflash.cpuCores, memory: printBytes(leastTiflash.memoryBytes) };
+      const minimum = {
+        cores: leastShapes.tiflash.cpuCores,
+        memory: printBytes(leastShapes.tiflash.memoryBytes),
+      };
       yield {
         at: smallTiflash.head,
         template: messages.tests,

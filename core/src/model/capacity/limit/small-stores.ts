@@ -1,6 +1,6 @@
-/** Finds the TiKV and TiFlash nodes on smaller machines than TiDB's documentation asks for. */
+/** Finds the nodes on smaller machines than TiDB's documentation asks for. */
 
-import { advisedShapes, type NodeShape, testShapes } from '../../../base/facts/hardware';
+import { advisedShapes, type NodeShape, type SizedRole, testShapes } from '../../../base/facts/hardware';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { instancesOf } from '../../sizing/components';
 import { coresOf } from '../../sizing/core-pools';
@@ -38,16 +38,16 @@ export function smallStoresOf(cluster: Cluster): SmallStore[] {
 }
 
 /**
- * The smallest TiFlash machine in TiDB's guide to capacity planning. The documentation's page on hardware is not
- * used, because it asks for 32 cores even in a test cluster.
+ * The smallest documented machine of each role. TiFlash's is from TiDB's guide to capacity planning, because the page
+ * on hardware asks for 32 cores even in a test cluster.
  */
-export const leastTiflash = advisedShapes.textbook.tiflash;
+export const leastShapes: typeof testShapes = { ...testShapes, tiflash: advisedShapes.textbook.tiflash };
 
-/** Returns the TiFlash nodes that have less than `leastTiflash`. */
-export function smallTiflashOf(cluster: Cluster): Instance[] {
-  const nodes = cluster.instances.filter(({ role }) => role === 'tiflash');
+/** Returns the nodes of a role that have less than its entry in `leastShapes`. */
+export function smallNodesOf(cluster: Cluster, role: SizedRole): Instance[] {
+  const nodes = cluster.instances.filter((one) => one.role === role);
   const [cores, memories] = [coresOf(nodes), memoryOf(nodes)];
-  return nodes.filter((_, index) => isBelow(cores[index], memories[index], leastTiflash));
+  return nodes.filter((_, index) => isBelow(cores[index], memories[index], leastShapes[role]));
 }
 
 /** Returns true if the cores or the memory are too small. An unknown value counts as enough. */

@@ -1,0 +1,45 @@
+/** Keeps a tick of `size` from covering a role whose load is unknown. */
+
+import { message, tr } from '../../base/messages/message';
+import { listOf, paragraph } from '../../base/messages/punctuation';
+import type { Unrendered } from '../../base/messages/rendered';
+import { rolesWithUnknownCpu } from '../../model/capacity/load-assumptions';
+import type { Description } from '../../model/description/describe';
+import type { AnswerOutcome } from '../../model/results/outcome';
+import { trouble, withCheck } from '../../model/results/verdict';
+import { componentNames, instancesOf } from '../../model/sizing/components';
+import { knowsLoad } from '../../model/sizing/demand';
+
+const messages = {
+  tiflash: {
+    ...tr('Cannot tell whether TiFlash is enough: its load is unknown'),
+    short: tr('The load of TiFlash is unknown'),
+  },
+  unchecked: tr('The CPU of {names} is not checked, because the load is unknown.'),
+};
+
+/**
+ * Turns a tick into a question mark if nothing at all sizes the TiFlash nodes that run queries. A tick that stays names
+ * the roles whose CPU it leaves out. Any other verdict is kept, because a question mark would hide its advice.
+ */
+export function withUnknownLoad(
+  outcome: Unrendered<AnswerOutcome>,
+  cluster: Description,
+): Unrendered<AnswerOutcome> {
+  if (outcome.status !== 'ok') return outcome;
+  const { demand } = cluster;
+  const isUnsized = (component: 'tiflash' | 'tiflash-compute' | 'ticdc') =>
+    instancesOf(demand.subject.cluster, component).length > 0 && !knowsLoad(demand, component);
+  // A schedule states how many Compute Nodes are needed.
+  const hasSchedule = (demand.subject.plan?.computeNodes.length ?? 0) > 0;
+  if (isUnsized('tiflash') || (isUnsized('tiflash-compute') && !hasSchedule))
+    return withCheck(outcome, {
+      what: 'tiflash-load',
+      trouble: trouble('unknown', message(messages.tiflash)),
+      rests: [{ sources: ['workload.analytics', 'observed.tiflashCpu'] }],
+    });
+  const roles = [...rolesWithUnknownCpu(cluster), ...(['ticdc'] as const).filter(isUnsized)];
+  if (roles.length === 0) return outcome;
+  const unchecked = message(messages.unchecked, { names: listOf(roles.map((role) => componentNames[role])) });
+  return { ...outcome, assumes: outcome.assumes ? paragraph([unchecked, outcome.assumes]) : unchecked };
+}
