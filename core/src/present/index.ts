@@ -32,7 +32,7 @@ export {
   printBudgetBytesRoughly,
   tightestBudgetOf,
 } from './summaries/size-budgets';
-export { horizonMonthsOf, sizeLines } from './summaries/size-lines';
+export { comparisonSection, horizonMonthsOf, sizeLines } from './summaries/size-lines';
 export { roleTable } from './summaries/size-table';
 export { surviveSummary } from './summaries/survive';
 export { whySummary } from './summaries/why';

@@ -41,8 +41,15 @@ export const headroomOf = remembered((cluster: Description): Headroom => {
     data: canScaleData
       ? limitOf(cluster, sheet.value('data')?.mid, startDataBytes, (bytes) => withData(subject, bytes))
       : null,
+    // Writes leave old versions on the disks, but a disk that is past its headroom still serves queries.
     qps: canScaleQps
-      ? limitOf(cluster, sheet.value('qps')?.mid, startQps, (qps) => withQps(subject, plan, qps))
+      ? limitOf(
+          cluster,
+          sheet.value('qps')?.mid,
+          startQps,
+          (qps) => withQps(subject, plan, qps),
+          'disk-space',
+        )
       : null,
   };
 });
@@ -72,6 +79,7 @@ function limitOf(
   today: number | undefined,
   defaultStart: number,
   subjectWith: (value: number) => Subject,
+  ignored?: HeadroomLimit['resource'],
 ): HeadroomLimit | null {
   const trialAt = (value: number) => {
     const demand = value === today ? cluster.demand : demandOf(subjectWith(value));
@@ -81,7 +89,7 @@ function limitOf(
   const first = trialAt(start);
   let [previous, last] = [first, trialAt(2 * start)];
   for (let step = 0; ; step++) {
-    const lines = linesThrough(previous, last);
+    const lines = linesThrough(previous, last).filter(({ usage }) => usage.resource !== ignored);
     const [limitingLine] = lines.toSorted((a, b) => a.quantityAtLimit(1) - b.quantityAtLimit(1));
     if (limitingLine === undefined) return null;
     const maxQuantity = limitingLine.quantityAtLimit(1);

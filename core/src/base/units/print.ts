@@ -69,7 +69,7 @@ export function printBytes(bytes: number, family: ByteFamily = 'decimal', precis
  * binary units, whichever gives a round number.
  */
 export function printUse(bytes: number, totalBytes: number): Message {
-  const total = printBytes(totalBytes, naturalByteFamily(totalBytes));
+  const total = printHardwareBytes(totalBytes);
   return { template: shareOfTotal, args: { share: printShare(bytes / totalBytes, 'rough'), total } };
 }
 
@@ -93,6 +93,11 @@ export function roundUpToPrintedBytes(bytes: number): number {
  */
 export function naturalByteFamily(bytes: number): ByteFamily {
   return bytes % 1e8 === 0 ? 'decimal' : 'binary';
+}
+
+/** Prints the size of a disk or of memory in the units of `naturalByteFamily`. */
+export function printHardwareBytes(bytes: number): string {
+  return printBytes(bytes, naturalByteFamily(bytes));
 }
 
 /** Prints milliseconds in the unit that suits them: `2.5 s`, `42 min`, `11.3 h`, `41 days`, `14.5 months`. */

@@ -4,10 +4,12 @@
  */
 
 import { defaultHorizon } from '../../answers/size/count-nodes';
+import { storageFigures } from '../../answers/size/figures/storage';
 import { type Template, tr } from '../../base/messages/message';
 import {
   naturalByteFamily,
   printBytes,
+  printHardwareBytes,
   printShare,
   printUse,
   roundUpToPrintedBytes,
@@ -22,7 +24,8 @@ import { budgetMark } from '../../model/results/budget';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { type MemoryBudget, worstExcesses } from '../../model/sizing/memory/machines';
 import type { SingleBudget } from '../../model/sizing/own-budget';
-import { namedParts, tightestBudget, usedBytesOf } from '../../present/summaries/size-budgets';
+import { fullestBudget, namedParts, usedBytesOf } from '../../present/summaries/size-budgets';
+import { cacheComparison, storageComparison } from '../../present/summaries/size-lines';
 import type { LensContext, LensFigure } from './figure';
 
 const titles = {
@@ -30,7 +33,8 @@ const titles = {
   diskNeeded: tr('Needs a disk of {bytes}'),
   memory: tr('Memory {share}'),
   limits: tr('Memory limits {share}'),
-  memoryNeeded: tr('Memory ≥ {bytes}'),
+  memoryNeeded: tr('Needs {bytes} of memory'),
+  memoryNeededShort: tr('Memory ≥ {bytes}'),
 };
 
 const notes = {
@@ -60,7 +64,7 @@ interface Budgets {
   s3: SpaceBudget;
 }
 
-/** Returns the budget with the worst status among those that the nodes use in `month`. The fullest wins a tie. */
+/** Returns the budget that stands for the nodes in `month`, as in the table of `size`. */
 export function worstBudget<Resource extends keyof Budgets>(
   described: Description,
   resource: Resource,
@@ -74,7 +78,7 @@ export function worstBudget<Resource extends keyof Budgets>(
     (one): one is Budgets[Resource] =>
       one.resource === resource && one.instances.some(({ id }) => ids.has(id)),
   );
-  return tightestBudget(budgetsOfNodes);
+  return fullestBudget(budgetsOfNodes);
 }
 
 /**
@@ -82,7 +86,7 @@ export function worstBudget<Resource extends keyof Budgets>(
  * is unknown, the lens shows the size to buy.
  */
 export function diskFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
-  const { described, format } = context;
+  const { described, format, language } = context;
   const today = worstBudget(described, 'disk', nodes);
   const atHorizon = worstBudget(described, 'disk', nodes, defaultHorizon);
   // `leastBytes` is the smallest disk that is enough, or 0 if the need is unknown.
@@ -97,6 +101,12 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
   const explain = () => [
     format(sentences.parts, { scope, parts: partsText(context, today, unitFamily) }),
     ...(totalBytes === null ? [format(sentences.diskNeeded, { months: defaultHorizon, bytes })] : []),
+    ...(nodes[0]?.role === 'tikv'
+      ? storageComparison(
+          { profile: described.demand.subject.profile, figures: storageFigures(described, language) },
+          language,
+        )
+      : []),
   ];
   if (totalBytes === null) return [{ status, titles: [format(titles.diskNeeded, { bytes })], explain }];
   const lensTitles = shareTitles(context, titles.disk, usedBytesOf(today), totalBytes);
@@ -109,7 +119,7 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
  * allow.
  */
 export function memoryFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
-  const { described, format } = context;
+  const { described, format, language } = context;
   const today = worstBudget(described, 'memory', nodes);
   const atHorizon = worstBudget(described, 'memory', nodes, defaultHorizon);
   if (today === undefined || atHorizon === undefined || today.parts.length === 0) return [];
@@ -140,11 +150,19 @@ export function memoryFigures(context: LensContext, nodes: readonly Instance[]):
       : [
           format(sentences.later, { months: defaultHorizon, bytes: printRoughly(atHorizon.neededBytes.mid) }),
         ]),
+    ...(nodes[0]?.role === 'tikv' ? cacheComparison(today, language) : []),
   ];
   const bytes = printRoughly(atHorizon.neededBytes.mid);
-  // The available memory is unknown, so show how much is needed.
-  if (totalBytes === null)
-    return today.isComplete ? [{ titles: [format(titles.memoryNeeded, { bytes })], explain }] : [];
+  // The available memory is unknown, so show the size to buy.
+  if (totalBytes === null) {
+    const advised = { bytes: printHardwareBytes(atHorizon.advisedBytes ?? 0) };
+    return [
+      {
+        titles: [titles.memoryNeeded, titles.memoryNeededShort].map((title) => format(title, advised)),
+        explain,
+      },
+    ];
+  }
   const areLimitsTooHigh = today.status === 'warning';
   const note =
     status === today.status
@@ -168,7 +186,7 @@ function memorySentence({ format }: LensContext, budget: MemoryBudget): string {
   const cappedProcess = worstExcesses([budget])[0]?.capped;
   const bytes = cappedProcess?.capBytes ?? totalBytes;
   if (bytes === null) return format(sentences.noMemory, { scope });
-  const total = printBytes(bytes, naturalByteFamily(bytes));
+  const total = printHardwareBytes(bytes);
   if (cappedProcess !== undefined) return format(sentences.cap, { scope: cappedProcess.instance.id, total });
   if (budget.processes.some(({ capBytes }) => capBytes === bytes))
     return format(sentences.cap, { scope, total });

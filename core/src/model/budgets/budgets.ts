@@ -9,11 +9,15 @@ import { lazyBytes } from '../sizing/disk/part';
 import { lazyInterval } from '../sizing/intervals';
 import type { SingleBudget } from '../sizing/own-budget';
 import { spaceBudgetsOf } from './disk/space';
+import { withAdvisedMemory } from './memory/advised';
 import { memoryBudgetsOf } from './memory/loaded';
 
 /** Returns the budgets of the present nodes, `month` months from now: memory first, then disks, each in file order. */
 export function budgetsOf(described: Description, month: number): readonly SingleBudget[] {
-  return [...memoryBudgetsOf(described, month), ...spaceBudgetsOf(described, month)];
+  return [
+    ...withAdvisedMemory(memoryBudgetsOf(described, month), described.demand),
+    ...spaceBudgetsOf(described, month),
+  ];
 }
 
 /** Groups the budgets with equal figures. The groups are in the order of their first budget. */
@@ -31,6 +35,7 @@ export function mergedBudgets(budgets: readonly SingleBudget[]): Budget[] {
   return equalBudgets(budgets).map((group) => {
     const [{ resource, scope, components, totalBytes, limitBytes, neededBytes, leastBytes, status, parts }] =
       group;
+    const [{ advisedBytes }] = group;
     // `of` is the id of the instance that a part belongs to. `end` is the low, middle or high estimate.
     const roundedParts = parts.map(({ name, of, bytes }) => ({
       name,
@@ -47,6 +52,7 @@ export function mergedBudgets(budgets: readonly SingleBudget[]): Budget[] {
       limitBytes: limitBytes && Math.round(limitBytes),
       neededBytes: lazyInterval((end) => (end === 'mid' ? midTotalBytes : Math.round(neededBytes[end]))),
       ...(resource === 'disk' && { leastBytes: leastBytes ?? 0 }),
+      ...(advisedBytes && { advisedBytes }),
       status,
       parts: roundedParts,
     };

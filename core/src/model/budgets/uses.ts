@@ -51,11 +51,13 @@ export function usesOf(cluster: Description, horizon: number): Use[] {
     if (isDeadline && month === null) return [];
     return Number.isFinite(use) && use > 0 ? [{ scope, component, resource, use, limit, month }] : [];
   });
-  // Components that share a machine report the same use, so duplicates are removed.
+  // Components that share a machine report the same use, so duplicates are removed. Each keeps its CPU use, which
+  // tables and lenses show by component.
   return [
     ...groupBy(
       [...uses, ...memoryUses(cluster, horizon)],
-      ({ scope, resource, use }) => `${scope} ${resource} ${use}`,
+      ({ scope, resource, use, component }) =>
+        `${scope} ${resource} ${use} ${resource === 'cpu' && component}`,
     ).values(),
   ]
     .map(([first]) => first)

@@ -55,6 +55,8 @@ export interface Budget {
   readonly neededBytes: Interval;
   /** For a disk: the smallest sufficient size, including its reserve. 0 if the need is unknown. */
   readonly leastBytes?: number;
+  /** For memory of unknown size: the size to buy. It is what TiDB documents for the processes, or more if they need more. */
+  readonly advisedBytes?: number;
   readonly status: OutcomeStatus;
   readonly parts: readonly BudgetPart[];
 }

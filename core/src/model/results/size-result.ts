@@ -63,6 +63,8 @@ export interface SizeResult extends Warned {
   readonly workload: Words;
   /** The ways to end a shortage, the cheapest first. Empty without a shortage, or if nothing was found to end it. */
   readonly remedies: readonly Remedy[];
+  /** The factor by which the data grows until the horizon, by the middle figures. */
+  readonly dataGrowth: number;
   /** A value of the plan that the counts depend on, and that could not be read. The counts then mean nothing. */
   readonly unread?: UnreadValue;
   /** One entry for each role whose measured memory use is in the plan. */
@@ -90,12 +92,20 @@ export interface QuickSizeResult
   extends Warned,
     Pick<
       SizeResult,
-      'profile' | 'uses' | 'budgets' | 'budgetsToday' | 'figures' | 'curve' | 'dataUnit' | 'unread'
+      | 'profile'
+      | 'uses'
+      | 'budgets'
+      | 'budgetsToday'
+      | 'figures'
+      | 'curve'
+      | 'dataUnit'
+      | 'dataGrowth'
+      | 'unread'
     > {
   /** The nodes that are needed, by component. `byMonth` includes at least the month of the horizon. */
   readonly needs: readonly (Pick<
     Need,
-    'component' | 'present' | 'byMonth' | 'because' | 'short' | 'outOfService'
+    'component' | 'each' | 'present' | 'byMonth' | 'because' | 'short' | 'outOfService'
   > & {
     readonly count: Pick<Interval, 'mid'> & Partial<Interval>;
     readonly safeCount?: number | undefined;

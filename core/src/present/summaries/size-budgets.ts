@@ -6,6 +6,7 @@ import { formatIn, type Language, render, tr, translate } from '../../base/messa
 import {
   naturalByteFamily,
   printBytes,
+  printHardwareBytes,
   printInterval,
   printUse,
   roundUpToPrintedBytes,
@@ -26,6 +27,7 @@ type PartName = BudgetPart['name'];
 const messages = {
   of: tr('{used} of {total}'),
   needs: tr('needs ≥ {bytes}'),
+  advised: tr('needs {bytes}'),
   monitoring: tr('Monitoring'),
   memory: tr('Memory of {names}'),
   disk: tr('Disk of {names}'),
@@ -69,18 +71,34 @@ export function tightestBudgetOf(
   );
 }
 
-/** Returns the budget with the worst status. The fullest wins a tie. */
+/** Returns the budget with the worst status. A tie goes to the fullest, or to the largest need if the size is unknown. */
 export function tightestBudget<AnyBudget extends Omit<Budget, 'count'>>(
   budgets: readonly AnyBudget[],
 ): AnyBudget | undefined {
-  const usedShare = ({ neededBytes, totalBytes }: AnyBudget) => neededBytes.mid / (totalBytes ?? 1);
+  const printed = (budget: AnyBudget) =>
+    budget.totalBytes === null
+      ? (budget.advisedBytes ?? budget.neededBytes.mid)
+      : usedBytesOf(budget) / budget.totalBytes;
   const isTighter = (budget: AnyBudget, other: AnyBudget) =>
-    budget.status === other.status
-      ? usedShare(budget) > usedShare(other)
-      : isWorse(budget.status, other.status);
+    budget.status === other.status ? printed(budget) > printed(other) : isWorse(budget.status, other.status);
   return budgets.reduce(
     (tightestSoFar, budget) => (tightestSoFar && !isTighter(budget, tightestSoFar) ? tightestSoFar : budget),
     budgets[0],
+  );
+}
+
+/**
+ * Returns the budget whose use stands for a role. Of disks, this is the fullest one with the worst status of all,
+ * because an emptier disk can be the one that lacks room for a repair.
+ */
+export function fullestBudget<AnyBudget extends Omit<Budget, 'count'>>(
+  budgets: readonly AnyBudget[],
+): AnyBudget | undefined {
+  const tightest = tightestBudget(budgets);
+  if (tightest?.resource !== 'disk' || tightest.totalBytes === null) return tightest;
+  const { status } = tightest;
+  return tightestBudget(
+    budgets.flatMap((budget) => (budget.totalBytes === null ? [] : { ...budget, status })),
   );
 }
 
@@ -114,12 +132,8 @@ export function printBudgetBytesRoughly(budget: Budget, bytes: number): string {
   return printBytes(bytes, unitFamilyOf(budget), 'rough');
 }
 
-/** Formats the size to buy for a machine or disk of unknown size. A disk is rounded up, as in the headline. */
-function printSizeToBuy(budget: Budget, bytes: number): string {
-  return printBudgetBytes(budget, budget.resource === 'disk' ? roundUpToPrintedBytes(bytes) : bytes);
-}
-
-function unitFamilyOf({ resource, totalBytes }: Budget): ByteFamily {
+/** Returns the units in which a budget is printed. */
+export function unitFamilyOf({ resource, totalBytes }: Pick<Budget, 'resource' | 'totalBytes'>): ByteFamily {
   if (totalBytes !== null) return naturalByteFamily(totalBytes);
   return resource === 'memory' ? 'binary' : 'decimal';
 }
@@ -130,33 +144,30 @@ export function usedBytesOf({ parts }: Pick<Budget, 'parts'>): number {
 }
 
 /** Returns a cell such as `73 % of 64 GiB`. If the total is unknown, it shows the size to buy for the horizon. */
-export function budgetUseCell(
-  result: QuickSizeResult,
-  resource: Budget['resource'],
-  component: Component,
-  language: Language,
-): Cell {
-  const budget = tightestBudgetOf(result.budgetsToday, resource, component);
-  if (budget === undefined) return '';
+export function budgetUseCell(result: QuickSizeResult, budget: Budget, language: Language): Cell {
   const status = budgetMark(budget);
-  const bytes =
-    budget.totalBytes === null
-      ? (budgetAtHorizon(result, budget) ?? budget).neededBytes.mid
-      : usedBytesOf(budget);
   const { totalBytes } = budget;
+  const later = budgetAtHorizon(result, budget) ?? budget;
   const text =
     totalBytes && isMainPartKnown(budget)
-      ? render(printUse(bytes, totalBytes), language)
-      : printUsedOfTotal(budget, bytes, language);
+      ? render(printUse(usedBytesOf(budget), totalBytes), language)
+      : later.advisedBytes === undefined
+        ? printUsedOfTotal(budget, later.neededBytes.mid, language)
+        : formatIn(language)(messages.advised, { bytes: printHardwareBytes(later.advisedBytes) });
   return status === 'ok' || status === 'unknown' ? text : { text: `${statusMarks[status]} ${text}`, status };
 }
 
-/** Formats bytes as "used of total", or as the size needed if the total is unknown. */
+/** Formats bytes as "used of total", or as the disk to buy if the total is unknown. */
 function printUsedOfTotal(budget: Budget, bytes: number, language: Language): string {
   const format = formatIn(language);
   const used = isMainPartKnown(budget) ? printBudgetBytes(budget, bytes) : '?';
-  if (budget.resource === 's3' || (used === '?' && budget.totalBytes === null)) return used;
-  if (budget.totalBytes === null) return format(messages.needs, { bytes: printSizeToBuy(budget, bytes) });
+  if (
+    budget.resource === 's3' ||
+    (budget.totalBytes === null && (used === '?' || budget.resource === 'memory'))
+  )
+    return used;
+  if (budget.totalBytes === null)
+    return format(messages.needs, { bytes: printBytes(roundUpToPrintedBytes(bytes)) });
   const total = printBudgetBytes(budget, budget.totalBytes);
   // If both sizes have the same unit, only the total names it.
   const [number = used, unit] = used.split(' ');

@@ -15,20 +15,33 @@ import type { HeadroomLimit, SizeResult } from '../../model/results/size-result'
 import { componentNames } from '../../model/sizing/components';
 import { dataAmount } from '../../model/sizing/data-unit';
 import type { Value } from '../summary';
+import { namedParts, printBudgetBytes, tightestBudgetOf } from './size-budgets';
 
 const messages = {
   takes: tr('The nodes take up to {limits}.'),
   data: tr('{most} ({name}’s {resource})'),
   qps: tr('{most} QPS ({name}’s {resource})'),
+  full: tr('The memory of {scope} is full already. Its largest part: {part}, {bytes} of {total}.'),
   about: tr('about {value}'),
 };
 
 /** Returns a note with the maximum data and QPS, each with its limiting resource. Empty if neither is known. */
 export function headroomNotes(
-  { headroom: { data, qps }, dataUnit }: SizeResult,
+  { headroom: { data, qps }, dataUnit, budgetsToday }: SizeResult,
   language: Language,
 ): Value[] {
   const format = formatIn(language);
+  const exhausted = [data, qps].find((limit) => limit?.resource === 'memory' && limit.most.mid === 0);
+  const budget = exhausted && tightestBudgetOf(budgetsToday, 'memory', exhausted.component);
+  const [largest] = budget ? namedParts(budget, language).sort((a, b) => b.bytes - a.bytes) : [];
+  if (budget?.totalBytes && largest) {
+    const total = printBudgetBytes(budget, budget.totalBytes);
+    return [
+      {
+        text: format(messages.full, { scope: budget.scope, part: largest.label, bytes: largest.text, total }),
+      },
+    ];
+  }
   const describeLimit = (
     limit: HeadroomLimit | null,
     template: Template,

@@ -1,38 +1,47 @@
 /**
- * Builds the lines below the table of the `size` command: storage, memory, S3 and hot data. The first two are compared
- * with the usual rule of thumb, which is what the `textbook` profile computes.
+ * Builds the lines below the table of the `size` command: storage, memory, S3 and hot data. Also compares the first
+ * two with the usual rules of thumb, which the `textbook` profile computes.
  */
 
+import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
-import { printNumber, printShare } from '../../base/units/print';
+import { byteUnitOf, printBytes, printNumber, printShare } from '../../base/units/print';
 import type { Derivation } from '../../engines/formula/derivation';
+import type { Budget } from '../../model/results/budget';
 import type { Figure, QuickSizeResult } from '../../model/results/size-result';
 import { dataAmount } from '../../model/sizing/data-unit';
-import type { SummaryFigure } from '../summary';
+import type { Section, SummaryFigure } from '../summary';
 import {
   budgetAtHorizon,
+  componentName,
   isMainPartKnown,
-  namedParts,
   printBudgetBytes,
   tightestBudgetOf,
+  unitFamilyOf,
 } from './size-budgets';
 
 const messages = {
   storage: tr('Storage'),
-  product: tr('{data} × {replicas} replicas × {factor} = {stored} today'),
-  stored: tr('{stored} on TiKV today, in {replicas} replicas'),
-  converted: tr('{data} take {stored} on TiKV today, in {replicas} replicas'),
-  usualFactor: tr(
-    'the usual factor of {factor} gives {bytes}: it adds a reserve and ignores compression to {share}',
-  ),
-  compressed: tr('the usual factor; with compression to {share} and no reserve it is {bytes}'),
-  measured: tr('measured or set in the plan; the usual factor of {factor} gives {bytes}'),
-  counted: tr('as PD counts it'),
+  stored: tr('{stored} in {replicas} copies today'),
+  converted: tr('{data} take {stored} in {replicas} copies today'),
+  inYear: tr('{today}, {stored} in a year'),
+  inMonths: tr('{today}, {stored} in {months} months'),
   memory: tr('TiKV memory'),
-  limited: tr('{parts}; limit {limit}'),
-  usualCache: tr('the usual rule counts only a cache of {usual}, or {bytes}; here it takes {share}'),
-  sameCache: tr('the usual rule counts only the cache, at {usual}'),
+  machineMemory: tr('Machine memory'),
+  parts: tr('{bytes}: block cache {cache}, the rest {rest}'),
+  sharedBy: tr('{bytes} for {names}'),
+  comparison: tr('Compared with the rules of thumb'),
+  product: tr('Storage is {data} × {replicas} replicas × {factor} = {stored}.'),
+  usualFactor: tr(
+    'The usual factor of {factor} gives {bytes}: it adds a reserve and ignores compression to {share}.',
+  ),
+  compressed: tr('This is the usual factor. With compression to {share} and no reserve, it is {bytes}.'),
+  measured: tr('This is measured or set in the plan. The usual factor of {factor} gives {bytes}.'),
+  counted: tr('This is as PD counts it.'),
+  usualCache: tr(
+    'The usual rule for memory counts only a block cache of {usual}, or {bytes}. Here it takes {share}.',
+  ),
   bucket: tr('{bytes} in {bucket} today'),
   bucketLater: tr('{bytes} in month {month}'),
   hot: tr('Hot data'),
@@ -43,7 +52,7 @@ const messages = {
 /** The default block cache as a fraction of the machine's memory. Source: TiKV, `storage.block-cache.capacity`. */
 const defaultCacheShare = 0.45;
 
-/** Returns the lines. A line with nothing to report is undefined. A line's `note` compares it with the rule of thumb. */
+/** Returns the lines. A line with nothing to report is undefined. */
 export function sizeLines(
   result: QuickSizeResult,
   language: Language,
@@ -63,6 +72,72 @@ export function horizonMonthsOf({ needs }: QuickSizeResult): number {
 
 function storageLine(result: QuickSizeResult, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
+  const { dataUnit, dataGrowth } = result;
+  const [data, replicated, stored] = ['logical', 'replicated', 'provisioned'].map(
+    (name) => figureNamed(result, `storage.${name}`)?.value,
+  );
+  if (!data || !replicated || !stored) return undefined;
+  const today = format(dataUnit.kind === 'sizeOnDisk' ? messages.stored : messages.converted, {
+    data: dataAmount(data, dataUnit),
+    replicas: printNumber(replicated / data),
+    stored: printBytes(stored, dataUnit.family),
+  });
+  const months = horizonMonthsOf(result);
+  const later = { today, months, stored: printBytes(stored * dataGrowth, dataUnit.family) };
+  return {
+    label: format(messages.storage),
+    text: dataGrowth === 1 ? today : format(months === 12 ? messages.inYear : messages.inMonths, later),
+  };
+}
+
+/** Returns the line on TiKV's memory. If other processes share the machine, the line is about the machine. */
+function memoryLine({ budgetsToday }: QuickSizeResult, language: Language): SummaryFigure | undefined {
+  const format = formatIn(language);
+  const budget = tightestBudgetOf(budgetsToday, 'memory', 'tikv');
+  if (budget === undefined || !isMainPartKnown(budget)) return undefined;
+  const { components, neededBytes, parts } = budget;
+  const storeCount = parts.filter(({ name }) => name === 'block-cache').length;
+  const isShared = components.length > 1 || storeCount > 1;
+  const names = components
+    .map((one) => (one === 'tikv' && storeCount > 1 ? `${storeCount} ` : '') + componentName(one, language))
+    .join(' + ');
+  const bytes = printBudgetBytes(budget, neededBytes.mid);
+  // The parts are in the unit of the total, which names it once.
+  const { size } = byteUnitOf(neededBytes.mid, unitFamilyOf(budget));
+  const inUnit = (value: number) => printNumber(Number((value / size).toFixed(1)));
+  return {
+    label: format(isShared ? messages.machineMemory : messages.memory),
+    text: format(messages.parts, {
+      bytes: isShared ? format(messages.sharedBy, { bytes, names }) : bytes,
+      cache: inUnit(blockCacheBytes(budget)),
+      rest: inUnit(neededBytes.mid - blockCacheBytes(budget)),
+    }),
+  };
+}
+
+function blockCacheBytes({ parts }: Pick<Budget, 'parts'>): number {
+  return sum(parts.map(({ name, bytes }) => (name === 'block-cache' ? bytes.mid : 0)));
+}
+
+/** Returns the section that compares storage and TiKV's memory with the rules of thumb. */
+export function comparisonSection(
+  result: QuickSizeResult,
+  language: Language,
+): Section & { items: string[] } {
+  const budget = tightestBudgetOf(result.budgetsToday, 'memory', 'tikv');
+  return {
+    id: 'rules-of-thumb',
+    title: formatIn(language)(messages.comparison),
+    items: [...storageComparison(result, language), ...(budget ? cacheComparison(budget, language) : [])],
+  };
+}
+
+/** Returns a text that compares the storage with the usual factor. Empty if the amount of data is unknown. */
+export function storageComparison(
+  result: Pick<QuickSizeResult, 'profile' | 'figures'>,
+  language: Language,
+): string[] {
+  const format = formatIn(language);
   const isTextbook = result.profile === 'textbook';
   const [data, replicated, provisioned, provisionedByOtherProfile] = [
     'logical',
@@ -71,8 +146,7 @@ function storageLine(result: QuickSizeResult, language: Language): SummaryFigure
     // The suffix `@profile` selects a figure's value under that profile.
     isTextbook ? 'provisioned@physical' : 'provisioned@textbook',
   ].map((name) => figureNamed(result, `storage.${name}`));
-  if (!data?.value || !replicated || !provisioned || !provisionedByOtherProfile) return undefined;
-  const { kind } = result.dataUnit;
+  if (!data?.value || !replicated || !provisioned || !provisionedByOtherProfile) return [];
   const factorOf = ({ value }: Figure) => printNumber(value / replicated.value);
   const compression = findInDerivation(
     (isTextbook ? provisionedByOtherProfile : provisioned).derivation,
@@ -93,54 +167,22 @@ function storageLine(result: QuickSizeResult, language: Language): SummaryFigure
     : provisionedByOtherProfile.value === provisioned.value
       ? messages.counted
       : ifGiven;
-  return {
-    label: format(messages.storage),
-    text: format(
-      kind === 'data' ? messages.product : kind === 'sizeOnDisk' ? messages.stored : messages.converted,
-      {
-        data: kind === 'data' ? textWithoutRange(data) : dataAmount(data.value, result.dataUnit),
-        replicas: printNumber(replicated.value / data.value),
-        factor: factorOf(provisioned),
-        stored: textWithoutRange(provisioned),
-      },
-    ),
-    note: template && format(template, comparison),
-  };
+  const product = format(messages.product, {
+    data: textWithoutRange(data),
+    replicas: printNumber(replicated.value / data.value),
+    factor: factorOf(provisioned),
+    stored: textWithoutRange(provisioned),
+  });
+  return [template ? product + punctuation(language).sentence + format(template, comparison) : product];
 }
 
-function memoryLine({ budgetsToday }: QuickSizeResult, language: Language): SummaryFigure | undefined {
-  const format = formatIn(language);
-  const budget = tightestBudgetOf(budgetsToday, 'memory', 'tikv');
-  if (budget === undefined || !isMainPartKnown(budget)) return undefined;
-  // Omit parts below a thousandth of the total, such as the queries of an idle store, to keep the line short.
-  const parts = namedParts(budget, language).filter(({ bytes }) => bytes > budget.neededBytes.mid / 1000);
-  // Print all parts in the unit of the first part, and name the unit only once.
-  const [first] = parts;
-  const bytesPerUnit = first ? first.bytes / Number.parseFloat(first.text.replaceAll(',', '')) : 1;
-  const texts = parts.map(
-    ({ label, text, bytes }, index) =>
-      `${label} ${index === 0 ? text : printNumber(Number((bytes / bytesPerUnit).toPrecision(2)))}`,
-  );
-  const cache = parts.find(({ name }) => name === 'block-cache');
-  const total = budget.totalBytes;
-  const share = cache && total ? printShare(cache.bytes / total) : undefined;
-  const partsText = texts.join(punctuation(language).comma);
-  const defaultShareText = printShare(defaultCacheShare);
-  const defaultCacheSize = printBudgetBytes(budget, (total ?? 0) * defaultCacheShare);
-  return {
-    label: format(messages.memory),
-    text:
-      budget.limitBytes === null
-        ? partsText
-        : format(messages.limited, { parts: partsText, limit: printBudgetBytes(budget, budget.limitBytes) }),
-    note:
-      share &&
-      format(share?.text === defaultShareText.text ? messages.sameCache : messages.usualCache, {
-        usual: defaultShareText,
-        bytes: defaultCacheSize,
-        share,
-      }),
-  };
+/** Returns a text that compares the block cache with its default. Empty if the cache or the memory is unknown. */
+export function cacheComparison(budget: Omit<Budget, 'count'>, language: Language): string[] {
+  const [cacheBytes, { totalBytes }] = [blockCacheBytes(budget), budget];
+  if (cacheBytes === 0 || !totalBytes) return [];
+  const bytes = printBytes(totalBytes * defaultCacheShare, unitFamilyOf(budget));
+  const args = { usual: printShare(defaultCacheShare), bytes, share: printShare(cacheBytes / totalBytes) };
+  return [formatIn(language)(messages.usualCache, args)];
 }
 
 function s3Line(result: QuickSizeResult, language: Language): SummaryFigure | undefined {
@@ -174,7 +216,7 @@ function hotDataLine(result: QuickSizeResult, language: Language): SummaryFigure
   return text === '' ? undefined : { label: format(messages.hot), text };
 }
 
-function figureNamed({ figures }: QuickSizeResult, name: string): Figure | undefined {
+function figureNamed({ figures }: Pick<QuickSizeResult, 'figures'>, name: string): Figure | undefined {
   return figures.find((figure) => figure.name === name);
 }
 

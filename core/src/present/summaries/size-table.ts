@@ -8,10 +8,11 @@ import { printNumber, printShare } from '../../base/units/print';
 import { shortageMark } from '../../model/results/outcome';
 import type { Component } from '../../model/results/resource';
 import type { Need, QuickSizeResult, SizeResult } from '../../model/results/size-result';
+import { roleOf } from '../../model/sizing/components';
 import type { Cell, Table } from '../summary';
 import { serviceCosts } from './design/bill';
 import { leftColumn, rightColumn } from './parts';
-import { budgetUseCell, componentName } from './size-budgets';
+import { budgetUseCell, componentName, fullestBudget } from './size-budgets';
 
 const messages = {
   role: tr('Role'),
@@ -22,32 +23,44 @@ const messages = {
   cost: tr('{currency} a month'),
   total: tr('Total'),
   outOfService: tr('+{count} out'),
-  safe: tr('{count} to be safe'),
+  ofCores: tr('{share} of {cores} cores'),
+  shared: tr('shared with {name}'),
 };
 
-/** Returns one row for each role, without prices. CPU, memory and disk are today's use on the fullest node. */
+/**
+ * Returns one row for each role, without prices. CPU, memory and disk are today's use on the fullest node.
+ * Memory or a disk that roles share is shown once.
+ */
 export function roleTable(result: QuickSizeResult, language: Language): Table & { components: Component[] } {
-  const { needs, uses, budgetsToday } = result;
+  const { needs, budgetsToday } = result;
   const format = formatIn(language);
   const components = [
     ...new Set([...needs.map((need) => need.component), ...budgetsToday.flatMap((one) => one.components)]),
   ];
+  const budgetOf = (resource: 'memory' | 'disk', component: Component) =>
+    fullestBudget(
+      budgetsToday.filter((one) => one.resource === resource && one.components.includes(component)),
+    );
+  const budgetCell = (resource: 'memory' | 'disk', component: Component): Cell => {
+    const budget = budgetOf(resource, component);
+    if (budget === undefined) return '';
+    const first = components.find(
+      (other) => budget.components.includes(other) && budgetOf(resource, other)?.scope === budget.scope,
+    );
+    return first === undefined || first === component
+      ? budgetUseCell(result, budget, language)
+      : format(messages.shared, { name: componentName(first, language) });
+  };
   const row = (component: Component): Cell[] => {
     const need = needs.find((one) => one.component === component);
-    const cpu = uses.find((use) => use.component === component && use.resource === 'cpu');
     if (result.unread)
       return [componentName(component, language), need ? printNumber(need.present) : '', '?', '', '', ''];
     return [
       componentName(component, language),
       ...(need === undefined ? ['', ''] : countCells(need, language)),
-      cpu === undefined
-        ? ''
-        : {
-            text: render(printShare(cpu.use, 'rough'), language),
-            status: cpu.month === 0 ? 'failed' : undefined,
-          },
-      budgetUseCell(result, 'memory', component, language),
-      budgetUseCell(result, 'disk', component, language),
+      cpuCell(result, component, language),
+      budgetCell('memory', component),
+      budgetCell('disk', component),
     ];
   };
   const columns = [
@@ -90,14 +103,30 @@ export function needsTable(result: SizeResult, language: Language): Table {
   };
 }
 
+/** Returns the cell of the column *CPU*. It names the cores if they are assumed. */
+function cpuCell({ uses, needs, outcome }: QuickSizeResult, component: Component, language: Language): Cell {
+  const cpu = uses.find((use) => use.component === component && use.resource === 'cpu');
+  if (cpu === undefined) return '';
+  const share = printShare(cpu.use, 'rough');
+  const cores = needs.find((need) => need.component === component)?.each.cores;
+  const isAssumed = outcome.conditions.some(({ rests }) =>
+    rests.includes(`hardware.${roleOf(component)}.cpu`),
+  );
+  return {
+    text:
+      isAssumed && cores
+        ? formatIn(language)(messages.ofCores, { share, cores: printNumber(cores) })
+        : render(share, language),
+    status: cpu.month === 0 ? 'failed' : undefined,
+  };
+}
+
 /** Returns the cells of the columns *Has* and *Needs*. *Has* counts only the nodes that are in service. */
 function countCells(need: QuickSizeResult['needs'][number], language: Language): Cell[] {
   // `count` is the needed number of nodes. `short` describes the shortage, and is null if there is none.
-  const { present, outOfService, count, safeCount = 0, because, short } = need;
+  const { present, outOfService, count, because, short } = need;
   // If the load is unknown, `count` only repeats the present number of nodes.
   const isCountKnown = because !== null || short !== null || count.mid !== present;
-  const { low = count.mid, high = count.mid } = count;
-  const range = low === high ? undefined : `${printNumber(low)}–${printNumber(high)}`;
   return [
     outOfService === undefined
       ? printNumber(present)
@@ -109,8 +138,6 @@ function countCells(need: QuickSizeResult['needs'][number], language: Language):
     {
       text: isCountKnown ? printNumber(count.mid) : '?',
       status: short === null ? undefined : shortageMark(short),
-      note:
-        safeCount > count.mid ? formatIn(language)(messages.safe, { count: printNumber(safeCount) }) : range,
     },
   ];
 }

@@ -51,10 +51,10 @@ describe('how likely the nodes last', () => {
     assert.equal(outcome.conditions.find(({ what }) => what === 'repair')?.status, 'ok');
   });
 
-  it('the table shows both the needed and the safe count', () => {
+  it('the table shows only the needed count', () => {
     const result = sized(3, 2, unsure);
     const cell = sizeSummary(result, { language: 'en' }).table?.rows[0]?.[2];
-    assert.equal(typeof cell === 'object' && cell.note, `${result.needs[0]?.safeCount} to be safe`);
+    assert.deepEqual(cell, { text: String(result.needs[0]?.count.mid), status: 'failed' });
   });
 });
 

@@ -14,9 +14,9 @@ const onS3 = `tiflash_servers:
   - { host: x, config: { flash.disaggregated_mode: tiflash_compute, storage.s3.bucket: columns } }
 `;
 
-function summaryOf(plan: string, more = '') {
+function summaryOf(plan: string, more = '', nodes = topology) {
   const files = [
-    { path: 'shop.yaml', text: topology + more },
+    { path: 'shop.yaml', text: nodes + more },
     { path: 'shop.plan.yaml', text: `${plan}\n` },
   ];
   const answer = size(files, { language: 'en' });
@@ -28,7 +28,7 @@ describe('the first screen of size', () => {
   for (const [what, plan, more, cells] of [
     ['all is known', `workload: { data: 2 TB }\n${hardware}`, '', /^5\d % of 64 GiB, 3\d % of 2 TB$/],
     ['the data is unknown', hardware, '', /of 64 GiB, \? of 2 TB$/],
-    ['the hardware is unknown', 'workload: { data: 2 TB }', '', /^\?, needs ≥ 1\.\d+ TB$/],
+    ['the hardware is unknown', 'workload: { data: 2 TB }', '', /^needs 64 GB, needs ≥ 1\.\d+ TB$/],
     [
       'both are too small',
       `workload: { data: 5 TB }\n${hardware}`,
@@ -42,19 +42,78 @@ describe('the first screen of size', () => {
     });
   }
 
-  it('shows the usual rules of thumb beside the calculated figures, with the reason', () => {
-    const [storage, memory] = summaryOf(`workload: { data: 10 TB }\n${hardware}`, cache).figures;
-    assert.match(storage?.text ?? '', /^10 TB × 3 replicas × 0\.4\d+ = 13\.\d TB today$/);
-    assert.match(storage?.note ?? '', /1\.8 gives 54 TB.+compression to 40 %$/);
-    assert.match(memory?.text ?? '', /^block cache 60 GiB, memtables 0\.\d+, .+ system \d/);
-    assert.match(memory?.note ?? '', /45 %, or 28\.8 GiB; here it takes 93\.8 %$/);
-  });
+  const shared = ['pd', 'tidb', 'tikv']
+    .map((role) => `${role}_servers: [{ host: a }, { host: b }, { host: c }]\n`)
+    .join('');
+  const load = 'workload: { data: 200 GB, qps: 5k }\n';
+  const column = ({ table }: ReturnType<typeof summaryOf>, index: number) =>
+    table?.rows.map((row) => toValue(row[index] ?? '').text).join(', ') ?? '';
 
-  it('keeps the usual factor beside a measured size', () => {
-    const [storage] = summaryOf(
-      `workload: { data: 1 TB }\nobserved: { storeUsed: 300 GB }\n${hardware}`,
-    ).figures;
-    assert.match(`${storage?.text} (${storage?.note})`, /= 1\.2 TB today \(measured.+1\.8 gives 5\.4 TB\)$/);
+  // TiDB documents 64, 48 and 16 GB for TiKV, TiDB and PD, which are 128 GB together.
+  for (const [what, more, nodes, cells] of [
+    ['machines of their own', '', topology, 'needs 64 GB, needs 48 GB, needs 16 GB'],
+    ['a cache of 60 GiB', cache, topology, 'needs 128 GiB, needs 48 GB, needs 16 GB'],
+    ['shared machines', '', shared, 'needs 128 GB, shared with TiKV, shared with TiKV'],
+  ] as const)
+    it(`names the memory to buy, and the assumed cores, for ${what}`, () => {
+      const summary = summaryOf(load, more, nodes);
+      assert.equal(column(summary, 4), cells);
+      assert.match(column(summary, 3), /^\d+ % of 16 cores, \d+ % of 16 cores/);
+    });
+
+  // The default cache is 45 % of 64 GiB.
+  for (const [plan, nodes, line] of [
+    [
+      'workload: { sizeOnDisk: 2 TiB, growth: 50 %/year }\n',
+      topology,
+      /Storage 2 TiB in 3 copies today, 3 TiB in a year/,
+    ],
+    [
+      'workload: { innodbSize: 1 TB }\n',
+      topology,
+      /Storage 1 TB in MySQL take [\d.]+ .B in 3 copies today$/m,
+    ],
+    [load, topology, /TiKV memory [\d.]+ GiB: block cache 28\.8, the rest [\d.]+$/],
+    [load, shared, /Machine memory [\d.]+ GiB for PD \+ TiDB \+ TiKV: block cache 28\.8,/],
+  ] as const)
+    it(`has the line ${line}`, () => {
+      const { figures } = summaryOf(plan + hardware, '', nodes);
+      assert.match(figures.map(({ label, text }) => `${label} ${text}`).join('\n'), line);
+    });
+
+  for (const [plan, text] of [
+    [
+      'workload: { data: 10 TB }',
+      /10 TB × 3 replicas × 0\.4\d+ = 13\.\d TB.+1\.8 gives 54 TB.+compression to 40 %/,
+    ],
+    ['workload: { data: 1 TB }\nobserved: { storeUsed: 300 GB }', /= 1\.2 TB.+measured.+1\.8 gives 5\.4 TB/],
+    [load, /45 %, or 28\.8 GiB\. Here it takes 93\.8 %/],
+  ] as const)
+    it(`folds the comparison ${text}`, () => {
+      const { sections } = summaryOf(`${plan}\n${hardware}`, cache);
+      assert.match(sections.find(({ id }) => id === 'rules-of-thumb')?.items?.join() ?? '', text);
+    });
+
+  // The minimums are those for tests in TiDB's "Software and Hardware Requirements".
+  for (const [machine, more, headline] of [
+    ['tidb: { memory: 8 GiB }', '', /^TiDB has less than the 8 cores and 16 GB/],
+    ['pd: { cpu: 2 }', '', /^PD has less than the 4 cores and 8 GB/],
+    ['pd: { cpu: 4, memory: 8 GiB }', '', /^The nodes are enough/],
+    [
+      'tiflash: { cpu: 32 }',
+      'tiflash_servers: [{ host: w }, { host: x }]\n',
+      /^Cannot tell whether TiFlash is enough/,
+    ],
+  ] as const)
+    it(`answers ${headline} for ${machine}`, () =>
+      assert.match(
+        summaryOf(load + hardware.replace('{', `{ ${machine},`), more).outcome.headline,
+        headline,
+      ));
+
+  it('names the block cache, and not PD, if it fills a shared machine', () => {
+    const { notes } = summaryOf(load + hardware, cache, shared);
+    assert.match(notes.map(({ text }) => text).join(), /block cache, 60 GiB of 64 GiB/);
   });
 
   it('has lines for S3 and hot data if the cluster has them', () => {

@@ -15,9 +15,8 @@ import { statusSign } from '../summary';
 const messages = {
   disk: tr('TiKV disk'),
   memory: tr('TiKV memory'),
-  workingMemory: trAs('part of memory', 'work'),
   other: trAs('part of a budget', 'other'),
-  mayTake: tr('may take'),
+  mayTake: tr('for peaks'),
   free: tr('free'),
   tooSmall: tr('{bytes} too small'),
   unknown: tr('size unknown'),
@@ -71,7 +70,7 @@ export function budgetBar(budget: Budget, language: Language, scope?: string): M
 
 /** Returns the segments of a bar. They add up to the available size, or to the needed size if that is larger. */
 function segmentsOf(budget: Budget, language: Language): Segment[] {
-  const { resource, totalBytes, limitBytes, neededBytes } = budget;
+  const { totalBytes, limitBytes, neededBytes } = budget;
   const budgetParts = namedParts(budget, language);
   const partsIn = (shade: Shade) => budgetParts.filter(({ name }) => (shadeOf[name] ?? 'rest') === shade);
   const bytesIn = (shade: Shade) => partsIn(shade).reduce((total, { bytes }) => total + bytes, 0);
@@ -89,8 +88,7 @@ function segmentsOf(budget: Budget, language: Language): Segment[] {
   const segments = shades.map((shade) => {
     if (shade === 'may-take') return segment(shade, messages.mayTake, mayTakeBytes);
     if (shade === 'free') return segment(shade, messages.free, freeBytes - mayTakeBytes);
-    if (shade === 'rest' && partsIn(shade).length > 1)
-      return segment(shade, resource === 'memory' ? messages.workingMemory : messages.other, bytesIn(shade));
+    if (shade === 'rest' && partsIn(shade).length > 1) return segment(shade, messages.other, bytesIn(shade));
     return { shade, label: partsIn(shade)[0]?.label ?? '', bytes: bytesIn(shade) };
   });
   return segments.filter(({ bytes }) => bytes > 0);

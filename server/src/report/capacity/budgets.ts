@@ -8,9 +8,9 @@ import type { Budget, QuickSizeResult } from '#core/model';
 import {
   budgetScope,
   budgetTitle,
+  comparisonSection,
   isMainPartKnown,
   namedParts,
-  type SummaryFigure,
   sizeLines,
   tightestBudgetOf,
 } from '#core/present';
@@ -22,7 +22,6 @@ import { budgetBar } from './bars';
 const messages = {
   details: tr('Calculation'),
   line: tr('{label}: {text}.'),
-  sentence: tr('{text}.'),
 };
 
 /** The maximum number of bars in the collapsed section. A table elsewhere in the tab lists all budgets. */
@@ -64,26 +63,19 @@ export function calculationSection(
 /** Returns the text that explains each main budget, and the figures for storage, S3 and hot data. */
 function calculationTexts(size: QuickSizeResult, language: Language): string[] {
   const format = formatIn(language);
-  const budgetsOfMainBars = mainBudgets(size.budgetsToday);
-  const { storage, s3, hot, memory } = sizeLines(size, language);
+  const { storage, s3, hot } = sizeLines(size, language);
+  const { comma, remark } = punctuation(language);
   const line = (label: string, text: string) => format(messages.line, { label, text });
-  const noteSentences = (figure?: SummaryFigure) =>
-    figure?.note
-      ? [format(messages.sentence, { text: figure.note.replace(/^./, (first) => first.toUpperCase()) })]
-      : [];
   return [
-    ...budgetsOfMainBars.map((budget) => {
+    ...mainBudgets(size.budgetsToday).map((budget) => {
       const parts = namedParts(budget, language).map(({ label, text }) => `${label} ${text}`);
-      const title = `${budgetTitle(budget, language)} · ${budgetScope(budget, language)}`;
-      return [
-        line(title, parts.join(punctuation(language).comma)),
-        ...(budget.resource === 'memory' ? noteSentences(memory) : []),
-      ];
+      return line(`${budgetTitle(budget, language)} · ${budgetScope(budget, language)}`, parts.join(comma));
     }),
     ...[storage, s3, hot].flatMap((figure) =>
-      figure ? [[line(figure.label, figure.text), ...noteSentences(figure)]] : [],
+      figure ? line(figure.label, figure.text + (figure.note ? remark(figure.note) : '')) : [],
     ),
-  ].map((sentences) => sentences.join(punctuation(language).sentence));
+    ...comparisonSection(size, language).items,
+  ];
 }
 
 /**

@@ -1,0 +1,24 @@
+/** Chooses the memory to buy for a machine or Pod whose size no file gives. */
+
+import { cached } from '../../../base/collections/maps';
+import { sum } from '../../../base/collections/sum';
+import { componentOf } from '../../sizing/components';
+import type { Demand } from '../../sizing/demand';
+import type { MemoryBudget } from '../../sizing/memory/machines';
+
+/**
+ * Adds `advisedBytes` to the budgets of unknown size. It is the sum of the sizes that sizing assumes for the processes.
+ * If they need more, it is the next power of two, because memory is sold in such sizes.
+ */
+export function withAdvisedMemory(budgets: readonly MemoryBudget[], { sheet }: Demand): MemoryBudget[] {
+  const bytesByRole = new Map<string, number>();
+  const bytesOf = (role: string) =>
+    cached(bytesByRole, role, () => sheet.value(`${role}_node_memory`)?.mid ?? 0);
+  return budgets.map((budget) => {
+    const { totalBytes, instances, neededBytes } = budget;
+    if (totalBytes !== null) return budget;
+    const assumed = sum(instances.map((one) => (componentOf(one) ? bytesOf(one.role) : 0)));
+    const advisedBytes = neededBytes.mid <= assumed ? assumed : 2 ** Math.ceil(Math.log2(neededBytes.mid));
+    return { advisedBytes, ...budget };
+  });
+}
