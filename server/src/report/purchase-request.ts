@@ -44,7 +44,7 @@ const messages = {
   rises: tr('The bill rises from {cost} to {after} {currency} a month.'),
   noPrices: tr('The cost is unknown, because the plan lacks prices.'),
   why: trAs('heading', 'Why'),
-  lasts: tr('This is enough {until}.'),
+  lasts: tr('After this change, the cluster has enough capacity {until}.'),
   untried: tr('These nodes alone were not shown to end every shortage.'),
   alternatives: tr('Alternatives'),
   alternative: tr('{title} ({facts}).'),

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { analyse } from '#core/check/analyse';
 import { orderFix } from '#core/commands/order-fix';
-import { sizeWithChips } from '#core/commands/size';
+import { size as sizeOf } from '#core/commands/size';
 import { sizeSummary } from '#core/present';
 import { escapeText } from '#server/report/markup';
 import { reportPage } from '#server/report/page';
@@ -25,7 +25,7 @@ const filesOf = (plan: string, text = topology) => [
 ];
 
 function sized(plan: string, language: 'en' | 'zh-cn' = 'en', text = topology) {
-  const answer = sizeWithChips(filesOf(plan, text), { language });
+  const answer = sizeOf(filesOf(plan, text), { language });
   assert.ok(answer.ok);
   return answer.result;
 }
@@ -103,14 +103,14 @@ describe('the purchase request', () => {
   ] as const)
     it(`says what it knows with ${name}`, () => {
       const size = sized(plan);
-      assert.match(purchaseRequest(size, size.chips, 'en'), wanted);
+      assert.match(purchaseRequest(size, 'en'), wanted);
     });
 
   for (const language of ['en', 'zh-cn'] as const)
     it(`is the same behind the button and on the command line, in ${language}`, () => {
       const plan = planOf(growing, prices);
       const size = sized(plan, language);
-      const request = escapeText(purchaseRequest(size, size.chips, language));
+      const request = escapeText(purchaseRequest(size, language));
       assert.ok(overview(plan, language).includes(`data-text="${request}"`));
     });
 
@@ -125,6 +125,6 @@ describe('the purchase request', () => {
     const textAfter = (end: string) => changes.find(({ path }) => path.endsWith(end))?.after;
     const after = sized(textAfter('plan.yaml') ?? plan, 'en', textAfter('topology.yaml'));
     const rise = `from 16,000 to ${after.costPerMonth?.toLocaleString('en')} USD`;
-    assert.ok(purchaseRequest(before, [], 'en').includes(rise), rise);
+    assert.ok(purchaseRequest(before, 'en').includes(rise), rise);
   });
 });

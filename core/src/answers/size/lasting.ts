@@ -32,6 +32,9 @@ const unlikelyToday = tr('The nodes are only {share} likely to be enough today')
 /** If the nodes hold in less than this fraction of the futures, they get a warning even if the middle estimates pass. */
 const doubtfulShare = 0.5;
 
+/** The futures are in no particular order, so this many are enough to name the usual shortage. */
+const futuresForReason = 15;
+
 /** Returns the fraction of the futures in which the nodes are enough. Null if the load or the stores' disks are unknown. */
 export function lastingShareOf(
   cluster: Description,
@@ -126,11 +129,14 @@ export function lastingOrdersOf(cluster: Description, horizon = defaultHorizon):
 /** Returns the resource of a component that runs short most often with the count of the middle estimates. */
 function scarcestResource(likely: LikelyCounts, counter: Counter, month: number): Resource | undefined {
   const { search, component } = counter;
-  const resources = likely.missedBy(counter, likely.middle).flatMap((future) => {
-    const lacks = search.lacks(countsOf(likely.middle, search), future, { month, end: 'mid' });
-    const worst = lacks.find((lack) => lack.component === component);
-    return worst !== undefined && 'resource' in worst ? worst.resource : [];
-  });
+  const resources = likely
+    .missedBy(search, likely.middle)
+    .slice(0, futuresForReason)
+    .flatMap((future) => {
+      const lacks = search.lacks(countsOf(likely.middle, search), future, { month, end: 'mid' });
+      const worst = lacks.find((lack) => lack.component === component);
+      return worst !== undefined && 'resource' in worst ? worst.resource : [];
+    });
   return [...groupBy(resources, (resource) => resource).values()].sort((a, b) => b.length - a.length)[0]?.[0];
 }
 

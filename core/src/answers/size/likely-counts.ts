@@ -24,7 +24,7 @@ const growthStep = 0.15;
 /** A component that still misses too many futures after this many steps is limited by something that nodes do not lift. */
 const maxSteps = 24;
 
-/** The counts that are known to be too few, and to be enough, for one component in one future. */
+/** The counts that are known to be too few, and to be enough, for one search in one future. */
 interface Verdicts {
   readonly short: Counts[];
   readonly enough: Counts[];
@@ -34,7 +34,7 @@ export class LikelyCounts {
   /** The fewest machines that are enough by the middle estimates. */
   readonly middle: FleetCounts;
   private readonly futures: readonly Demand[];
-  private readonly verdicts = new Map<string, Verdicts[]>();
+  private readonly verdicts = new Map<Search, Verdicts[]>();
 
   /** `counters` are those of the components whose count follows from a load. */
   constructor(
@@ -57,11 +57,12 @@ export class LikelyCounts {
     const owned = withPresentMachines(least);
     let fleet = owned;
     for (let step = 0; !this.holds(fleet, share); step++) {
-      const [worst] = this.counters
-        .map((counter) => ({ counter, misses: this.missedBy(counter, fleet).length }))
+      const [worst] = [...this.middle.keys()]
+        .map((search) => ({ search, misses: this.missedBy(search, fleet).length }))
         .sort((a, b) => b.misses - a.misses);
-      if (worst === undefined || step >= maxSteps * this.counters.length) return least;
-      fleet = grown(fleet, worst.counter);
+      if (worst === undefined || step >= maxSteps * this.middle.size) return least;
+      // Components on the same machines miss the same futures, and any of them may be the cause.
+      for (const counter of this.counters) if (counter.search === worst.search) fleet = grown(fleet, counter);
     }
     for (const counter of this.counters) fleet = this.lowered(fleet, counter, owned, share, maxMachines);
     // A component that needs no new machine may do with fewer than it has.
@@ -77,7 +78,7 @@ export class LikelyCounts {
     let holdsNeeded = futureCount - missesLeft;
     // No count helps in a future that overloads PD. If those futures alone are too many, the others decide the counts.
     const beyondPd = this.beyondPd().size <= missesLeft ? this.beyondPd() : undefined;
-    const tests = this.counters.map((counter) => this.missTest(counter, fleet, month));
+    const tests = [...this.middle.keys()].map((search) => this.missTest(search, fleet, month));
     for (const [index, future] of this.futures.entries()) {
       if (beyondPd?.has(future) || tests.some((isMissed) => isMissed(future, index))) missesLeft--;
       else holdsNeeded--;
@@ -86,9 +87,9 @@ export class LikelyCounts {
     return missesLeft >= 0;
   }
 
-  /** Returns the futures in which a component of the fleet has too few nodes at the horizon. */
-  missedBy(counter: Counter, fleet: FleetCounts): Demand[] {
-    return this.futures.filter(this.missTest(counter, fleet, this.horizon));
+  /** Returns the futures in which the components of a search have too few nodes at the horizon. */
+  missedBy(search: Search, fleet: FleetCounts): Demand[] {
+    return this.futures.filter(this.missTest(search, fleet, this.horizon));
   }
 
   /** Returns the futures in which PD's leader is overloaded, whatever the other counts are. */
@@ -124,16 +125,18 @@ export class LikelyCounts {
   }
 
   /**
-   * Returns a function that says whether a component misses a future. More machines of its own never harm a component,
-   * so each result also decides all smaller or larger counts. The load only grows, so a future that is not missed at
-   * the horizon is not missed earlier.
+   * Returns a function that says whether the components of a search miss a future. More machines never do harm, so
+   * each result also decides all smaller or larger counts. The load only grows, so a future that is not missed at the
+   * horizon is not missed earlier.
    */
-  private missTest({ search, component }: Counter, fleet: FleetCounts, month: number) {
+  private missTest(search: Search, fleet: FleetCounts, month: number) {
+    const components = this.counters.flatMap((counter) =>
+      counter.search === search ? counter.component : [],
+    );
     const counts = countsOf(fleet, search);
-    const otherCounts = [...counts].map(([site, count]) => (site.component === component ? '' : count));
-    const byFuture = cached(this.verdicts, `${component} ${otherCounts}`, (): Verdicts[] => []);
+    const byFuture = cached(this.verdicts, search, (): Verdicts[] => []);
     const isShortIn = (future: Demand, when: number) =>
-      search.isShort(counts, component, future, { month: when, end: 'mid' });
+      search.isShort(counts, components, future, { month: when, end: 'mid' });
     return (future: Demand, index: number): boolean => {
       byFuture[index] ??= { short: [], enough: [] };
       const { short, enough } = byFuture[index];

@@ -232,11 +232,25 @@ function monitoringOrder(cluster: Description, demand: Demand, horizon: number):
 }
 
 /** Returns a function that gives an order's count in any month. */
-export function monthlyCount(order: Order, counters: readonly Counter[]): (month: number) => number {
+export function monthlyCount(
+  order: Order,
+  counters: readonly Counter[],
+  horizon: number,
+): (month: number) => number {
   const counter =
     order.because === null ? undefined : counters.find(({ component }) => component === order.component);
   const { raisedFrom = Number.POSITIVE_INFINITY } = order;
-  return (month) => (month < raisedFrom && counter ? counter.count({ month, end: 'mid' }) : order.count.mid);
+  // On shared machines, an earlier month may divide the load differently. Its counts are then no step toward the order.
+  const leadsToOrder = (month: number) =>
+    counters.every(
+      (other) =>
+        other.search !== counter?.search ||
+        other.count({ month, end: 'mid' }) <= other.count({ month: horizon, end: 'mid' }),
+    );
+  return (month) =>
+    month < raisedFrom && counter && leadsToOrder(month)
+      ? counter.count({ month, end: 'mid' })
+      : order.count.mid;
 }
 
 /** Returns an order with its count for each month up to the horizon, and with its sentence. */
@@ -246,7 +260,7 @@ export function needOf(
   horizon: number,
   today?: string,
 ): Omit<Unrendered<Need>, 'costPerMonth' | 'safeCount'> {
-  const countIn = monthlyCount(order, counters);
+  const countIn = monthlyCount(order, counters, horizon);
   // The load only grows, so if two months have equal counts, all months between them have that count too.
   const countsBetween = (from: number, to: number): number[] => {
     if (to - from <= 1 || countIn(from) === countIn(to))

@@ -23,6 +23,7 @@ import { roleOf, scopeName } from '../../model/sizing/components';
 import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditions/assumptions';
 import { ifBySubnet } from '../conditions/likely';
 import { limitChecks } from '../conditions/limits';
+import { withUnknownLoad } from '../conditions/unknown-load';
 import { unknownIfGuessed } from '../objectives/capacity';
 import type { Judgement } from '../objectives/judgement';
 import { goalNames, type NamedObjectiveJudgement } from '../objectives/objectives';
@@ -71,7 +72,7 @@ export function sizeOutcome(
   const enoughHeadline =
     months === undefined ? message(messages.enoughToday) : message(messages.enough, { months });
   const holdsByGuessedZones = (check: Check) => check.trouble?.likelyHolds === true;
-  const outcome = verdictOf(checks, [enoughHeadline]);
+  const outcome = withUnknownLoad(verdictOf(checks, [enoughHeadline]), cluster);
   if (outcome.status !== 'unknown' || !checks.some(holdsByGuessedZones)) return outcome;
   // Some conditions hold only if the zones were guessed correctly from the subnets, so the mark stays unknown. Take the
   // headline from the other conditions.

@@ -6,28 +6,26 @@
 import type { Language } from '../../base/messages/message';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
-import { otherProfile } from '../../engines/formula/catalogue';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { hotDataInputs } from '../../model/capacity/hot-data';
 import type { Description } from '../../model/description/describe';
 import type { QuickSizeResult } from '../../model/results/size-result';
 import { dataUnitOf } from '../../model/sizing/data-unit';
-import { fillSheet } from '../../model/sizing/sheet';
 import { unreadForCounts, withUnread } from '../conditions/unread';
 import { withOutageFirst } from '../judge/outage-first';
 import { firstAdditions } from './additions';
 import { countersOf, defaultHorizon } from './count-nodes';
 import { figureContextOf } from './figures/figure';
 import { figureOf, figureRows } from './figures/rows';
+import { storageFigures } from './figures/storage';
 import { lastingOrdersOf, withLasting } from './lasting';
 import { type CurveOptions, limitCurve } from './limit-curve';
 import { monthlyCount } from './needs';
 import { outOfReach } from './out-of-reach';
 import { judgeOrders } from './size';
 
-/** Matches the figures that are shown below the bars. None of them depends on a node count. */
-const quickFigureNames =
-  /^storage\.(?:logical|replicated|provisioned)$|^memory\.cacheShare$|^tiflash\.hotCacheShare$/;
+/** Matches the figures on caches that are shown below the bars. None of them depends on a node count. */
+const quickFigureNames = /^memory\.cacheShare$|^tiflash\.hotCacheShare$/;
 
 /**
  * Returns a subset of the result of `sizeCluster`. It leaves out what needs further searches:
@@ -47,24 +45,24 @@ export function quickSize(
   if (problem !== undefined) return { ok: false, problem };
   const orders = lastingOrdersOf(described, horizon);
   const additions = orders
-    .flatMap((order) => firstAdditions(order, monthlyCount(order, counters), horizon, today))
+    .flatMap((order) => firstAdditions(order, monthlyCount(order, counters, horizon), horizon, today))
     .sort((a, b) => a.month - b.month);
   // Passing `undefined` for the objectives means that all of them are judged.
   const { outcome, uses } = judgeOrders(described, orders, horizon, undefined, additions);
   const { profile, plan } = demand.subject;
   const unread = unreadForCounts(plan);
-  const comparedProfile = otherProfile(profile);
   const context = figureContextOf(described, language);
   const mainSheet = demand.sheet.with(hotDataInputs(described)).withoutRanges();
-  const comparedSheet = fillSheet(demand.subject, comparedProfile).sheet.withoutRanges();
   const result: Unrendered<QuickSizeResult> = {
     outcome: withUnread(withLasting(outcome, described, orders, horizon), plan),
     ...(unread && { unread }),
     dataUnit: dataUnitOf(demand.subject),
+    dataGrowth: demand.growing.data(horizon, 'mid'),
     profile,
     uses,
-    needs: orders.map(({ component, present, because, short, outOfService, count: { mid } }) => ({
+    needs: orders.map(({ component, each, present, because, short, outOfService, count: { mid } }) => ({
       component,
+      each,
       present,
       because,
       short,
@@ -74,12 +72,12 @@ export function quickSize(
     })),
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
-    figures: figureRows.flatMap((row) => [
-      ...(quickFigureNames.test(row.name) ? figureOf(context, mainSheet, row, '') : []),
-      ...(row.name === 'storage.provisioned'
-        ? figureOf(context, comparedSheet, row, `@${comparedProfile}`)
-        : []),
-    ]),
+    figures: [
+      ...storageFigures(described, language),
+      ...figureRows.flatMap((row) =>
+        quickFigureNames.test(row.name) ? figureOf(context, mainSheet, row, '') : [],
+      ),
+    ],
     curve: unread ? null : limitCurve(described, counters, orders, { ...options, horizon }),
   };
   return { ok: true, result: rendered(withOutageFirst(result, described), language) };

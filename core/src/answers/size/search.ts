@@ -154,9 +154,9 @@ export class Search {
     return { counts, fleet: this.fleetWith(counts), isAccepted: true };
   }
 
-  /** Returns true if a component has too few nodes for its load in a fleet with these counts. */
-  isShort(counts: Counts, component: Component, demand: Demand, outlook: Outlook): boolean {
-    return lacksNodesForLoad(this.fleetWith(counts), this.ownPartOf(demand), outlook, [component]);
+  /** Returns true if any of the components has too few nodes for its load in a fleet with these counts. */
+  isShort(counts: Counts, components: readonly Component[], demand: Demand, outlook: Outlook): boolean {
+    return lacksNodesForLoad(this.fleetWith(counts), this.ownPartOf(demand), outlook, components);
   }
 
   /** Returns the counts with as few machines of one component as `accepts` allows, but no fewer than in `least`. */

@@ -187,6 +187,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     workload: workloadText(subject),
     // A remedy is tried on the files, so the command adds the remedies.
     remedies: [],
+    dataGrowth: described.demand.growing.data(horizon, 'mid'),
     headroom: headroomOf(described),
     durations: durationsOf(described, horizon),
     figures: [],

@@ -7,6 +7,7 @@
 import { speedNotes } from '../../answers/conditions/disk-speed';
 import { firstShortageOf, futureCount, holdingShareOf, shortagesOf } from '../../answers/size/futures';
 import { sizeAssumptions } from '../../answers/size/size';
+import { workloadText } from '../../answers/size/workload-text';
 import { type Message, message, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
@@ -47,7 +48,6 @@ import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './recomme
 import { isSound, lastingDesign, nearestDesign, soundDesign } from './recommend/recommend';
 import { smallLayouts } from './small-layouts';
 import { type DesignOptions, readWish, survivedLevelOf, type Wish, withPlanChanges } from './wish';
-import { workloadText } from './workload-text';
 
 const messages = {
   noData: tr(
@@ -302,7 +302,7 @@ function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign):
     ...judgementOf(wish, recommended),
     ok: true,
     summary: render(sentenceOf(wish, recommended), language),
-    workload: render(workloadText(recommended.cluster.demand), language),
+    workload: render(workloadText(recommended.cluster.demand.subject), language),
     horizon,
     designs: [
       yield* designOf('cheapest', task, cheapest),

@@ -6,7 +6,7 @@
 import { scaleObserved } from '../../answers/size/observed';
 import type { Order } from '../../answers/size/order';
 import { groupBy } from '../../base/collections/maps';
-import { advisedStoreBytes, type SizedRole } from '../../base/facts/hardware';
+import type { SizedRole } from '../../base/facts/hardware';
 import { roleName } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';

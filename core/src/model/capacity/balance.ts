@@ -106,9 +106,14 @@ function scoreCurve(capacityBytes: number, freeBytes: number, lowSpaceRatio: num
 
 /** Returns the bytes at which a store has this score. */
 function bytesAt(curve: ScoreCurve, score: number): number {
-  const next = curve.findIndex((point) => point.score >= score);
+  let next = 0;
+  for (let end = curve.length; next < end; ) {
+    const middle = (next + end) >> 1;
+    if ((curve[middle]?.score ?? score) >= score) end = middle;
+    else next = middle + 1;
+  }
   const from = next > 0 ? curve[next - 1] : undefined;
-  const to = curve.at(next);
-  if (from === undefined || to === undefined) return to?.bytes ?? 0;
+  const to = curve[next];
+  if (from === undefined || to === undefined) return (to ?? from)?.bytes ?? 0;
   return from.bytes + ((to.bytes - from.bytes) * (score - from.score)) / (to.score - from.score);
 }

@@ -21,7 +21,7 @@ import type { CopyRule } from './copy-rules';
 import { singleFailures } from './failures';
 import { type Fleet, type Group, nodeCount } from './fleet';
 import { leastNodes } from './least-nodes';
-import { placedCopies, type StoreWithCopies } from './placed-copies';
+import { maxSkewOf, placedCopies, proportionalCopies, type StoreWithCopies } from './placed-copies';
 import { type Situation, situationOf } from './shares';
 import { isBeyond, type Load, loadsOf, type Usage, usagesBeyond, usagesOf } from './usage';
 
@@ -174,6 +174,8 @@ function usageReader(fleet: Fleet, demand: Demand, outlook: Outlook, usagesIn: t
       if (!keepsRepairRoom(demand.subject.plan))
         return usages.filter(({ resource }) => resource !== 'disk-space');
       if (diskLoads.length === 0) return usages;
+      if (usagesIn === usagesBeyond && hasRoomInAnyBalance(fleet, survivors, situation(), diskLoads))
+        return usages;
       const placed = placedSituation(fleet, survivors, situation(), demand, diskLoads);
       return [
         ...usages,
@@ -221,6 +223,21 @@ function placedSituation(
   const copyBytes = tikvLoad ? tikvLoad.amount / tikvLoad.work.copies : 0;
   const lowSpaceRatio = subject.cluster.replication.lowSpaceRatio.value;
   return withRoomFor(placedCopies(serving, rules, { copyBytes, lowSpaceRatio }), situation);
+}
+
+/** Returns true if unequal disks stay within their limits however PD balances them. This is far cheaper than balancing. */
+function hasRoomInAnyBalance(
+  { rules }: Fleet,
+  serving: readonly Group[],
+  situation: Situation,
+  diskLoads: readonly Load[],
+): boolean {
+  const proportional = proportionalCopies(serving, rules);
+  const skew = maxSkewOf(proportional);
+  return (
+    skew > 1 &&
+    usagesOf(withRoomFor(proportional, situation), diskLoads).every(({ use, limit }) => use * skew < limit)
+  );
 }
 
 /** Sets the `room` of each store, from which the use of its disk is computed, to the copies that it holds. */

@@ -1,6 +1,6 @@
 /** Models where PD puts the copies: while every disk still has room, and when the disks are nearly full. */
 
-import { rememberedPair } from '../../base/collections/remembered';
+import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { balancedBytes } from './balance';
 import type { CopyRule } from './copy-rules';
 import type { Group } from './fleet';
@@ -23,9 +23,20 @@ export interface ScoreInputs {
 }
 
 /** Returns the copies divided in proportion to the disks. The result is the same for any amount of data, so it is cached. */
-const proportionalCopies = rememberedPair((groups: readonly Group[], rules: readonly CopyRule[]) =>
+export const proportionalCopies = rememberedPair((groups: readonly Group[], rules: readonly CopyRule[]) =>
   divideByWeight(storesIn(groups), rules, false),
 );
+
+/**
+ * Returns the factor by which a TiKV store can at most exceed its proportional copies. PD gives a small disk no more
+ * than the largest, so that is the ratio of their sizes.
+ */
+export const maxSkewOf = remembered((stores: readonly StoreOfGroup[]): number => {
+  const weights = stores.flatMap(({ process: store }) =>
+    store.component === 'tikv' ? store.diskWeight : [],
+  );
+  return weights.length === 0 ? 1 : Math.max(...weights) / Math.min(...weights);
+});
 
 /**
  * Returns the copies of each store. PD keeps the copies of a Region as far apart as it can, so a lost store's copies
@@ -38,9 +49,8 @@ export function placedCopies(
   scoreInputs: ScoreInputs,
 ): readonly StoreWithCopies[] {
   const proportional = proportionalCopies(groups, rules);
+  if (maxSkewOf(proportional) === 1) return proportional;
   const tikvStores = proportional.filter(({ process: storeProcess }) => storeProcess.component === 'tikv');
-  if (new Set(tikvStores.map(({ process: storeProcess }) => storeProcess.diskWeight)).size <= 1)
-    return proportional;
   // PD's score does not fill unequal disks in proportion to their size. Compute the bytes at which the scores are
   // equal, and divide the copies again with these bytes as the weights.
   const bytes = balancedBytes(

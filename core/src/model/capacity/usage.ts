@@ -48,7 +48,7 @@ interface PoolInUse {
 
 /** The cache is bounded, because a search for node counts tries thousands of situations. The futures need only a few. */
 const rowsCache = new Map<Situation, ReadonlyMap<Resource, readonly PoolInUse[]>>();
-const maxCachedSituations = 32;
+const maxCachedSituations = 128;
 
 function rowsOf(situation: Situation, resource: Resource): readonly PoolInUse[] {
   if (rowsCache.size > maxCachedSituations) rowsCache.clear();

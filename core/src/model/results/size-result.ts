@@ -108,7 +108,6 @@ export interface QuickSizeResult
     'component' | 'each' | 'present' | 'byMonth' | 'because' | 'short' | 'outOfService'
   > & {
     readonly count: Pick<Interval, 'mid'> & Partial<Interval>;
-    readonly safeCount?: number | undefined;
   })[];
 }
 

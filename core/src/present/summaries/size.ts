@@ -15,7 +15,7 @@ import {
   trAs,
 } from '../../base/messages/message';
 import { listOf, punctuation } from '../../base/messages/punctuation';
-import { printBytes, printNumber } from '../../base/units/print';
+import { printHardwareBytes, printNumber } from '../../base/units/print';
 import { printLikelihood, recommendedShare } from '../../model/results/design-result';
 import type { NextStep } from '../../model/results/next-step';
 import type { AnswerOutcome } from '../../model/results/outcome';
@@ -35,7 +35,7 @@ import {
 import { remedyChoices } from './remedies';
 import { budgetSection, componentName } from './size-budgets';
 import { headroomNotes } from './size-headroom';
-import { horizonMonthsOf, sizeLines } from './size-lines';
+import { comparisonSection, horizonMonthsOf, sizeLines } from './size-lines';
 import { needsTable } from './size-table';
 
 const messages = {
@@ -132,6 +132,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
       },
       nodeSection(result.needs, language),
       budgetSection(result, months, language),
+      comparisonSection(result, language),
       sentenceSection('growth', messages.growth, result.growth),
       sentenceSection('measure', messages.measure, result.measureNext),
       figureSection(result.figures, language),
@@ -252,13 +253,8 @@ export function printNodeHardware(
 ): string {
   return [
     formatIn(language)(messages.cores, { cores: printNumber(cores) }),
-    ...[memoryBytes, diskBytes].filter((bytes) => bytes > 0).map(printAsBought),
+    ...[memoryBytes, diskBytes].filter((bytes) => bytes > 0).map(printHardwareBytes),
   ].join(' · ');
-}
-
-/** Formats bytes in the units in which the size is round: 64 GiB, but 4 TB. */
-function printAsBought(bytes: number): string {
-  return printBytes(bytes, bytes % 2 ** 29 === 0 ? 'binary' : 'decimal');
 }
 
 /** Returns the most urgent next step. The sizing has already checked the counts and locations of new nodes. */

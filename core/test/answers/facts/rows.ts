@@ -92,6 +92,7 @@ const workload: Rows = {
   'tables[].name': { to: 'archive', beside: table, layout: 'with a policy', up: ['size.figure:storage.replicated', 'simulate.copied'] },
   'tables[].rows': { to: 4e11, beside: table, up: moreData },
   'tables[].row': { to: '2 kB', beside: table, up: moreData },
+  'tables[].size': { to: '40 TB', beside: table, up: moreData },
   'tables[].indexes': { to: 40, beside: table, up: moreData },
   'tables[].primary': { to: 'auto_increment', beside: table, up: ['size.figure:table.hotShare', 'simulate.hottest'] },
   'tables[].clustered': { to: false, beside: { ...table, 'workload.tables[].primary': 'random' }, up: ['size.figure:storage.logical', 'simulate.hottest', ...copying] },
@@ -137,6 +138,7 @@ const goals: Rows = {
   'objectives.restore': { to: '10 min', up: ['size.nodes:tikv', 'design.cost', ...missedObjective] },
   'objectives.p99': { to: '0.1 ms', up: ['design.cost', ...missedObjective] },
   'objectives.headroom': { to: '90 %', up: ['size.nodes:tikv', 'design.cost', ...missedObjective] },
+  'objectives.repair': { to: 'replace', beside: { 'workload.data': '30 TB', 'objectives.survive': 'host' }, down: ['size.nodes:tikv'] },
   'objectives.budget': { to: '1 USD/month', idle: true, up: ['design.trouble'] },
   'backups.snapshots': { to: 1000, beside: { 'prices.s3': '1 USD/GB/month' }, up: ['size.cost', 'design.cost'] },
   'backups.log': { to: '1 year', beside: { 'prices.s3': '1 USD/GB/month', 'backups.snapshots': 1 }, up: ['size.cost', 'design.cost'] },
@@ -159,6 +161,7 @@ const surroundings: Rows = {
   // A design takes the prices of its machines from the catalogue.
   ...Object.fromEntries(['node', ...sizedRoles].map((role): [string, Row] =>
     [`prices.${role}`, { to: '1000 USD/h', beside: inTiflash, up: ['size.cost'] }])),
+  'prices.list': { to: 'aws', beside: { 'prices.node': undefined }, up: ['size.cost'] },
   'prices.s3': { to: '10 USD/GB/month', beside: { 'prices.s3': '1 USD/GB/month', 'backups.snapshots': 1 }, up: ['size.cost', 'design.cost'] },
   'prices.traffic': { to: '1 USD/GB', beside: p99, up: ['size.cost', 'design.cost'] },
   'schedule.computeNodes[].hours': { to: '0-24', beside: schedule, layout: 'on S3', up: ['size.cost'] },

@@ -11,12 +11,7 @@ const hiddenUnlessProblem: readonly string[] = ['pd', 'monitoring'];
 
 /** Returns the table, without the components that need no attention. */
 export function rolesTable(size: QuickSizeResult, view: View): Markup {
-  // If the size of a disk or of memory is unknown, the table shows the minimum size that is needed. Keep such budgets
-  // only for TiKV, where that minimum decides what to buy.
-  const budgetsToday = size.budgetsToday.filter(
-    ({ totalBytes, components }) => totalBytes !== null || components.includes('tikv'),
-  );
-  const { columns, rows, components } = roleTable({ ...size, budgetsToday }, view.language);
+  const { columns, rows, components } = roleTable(size, view.language);
   const visibleRows = components.flatMap((component, index) => {
     const row = (rows[index] ?? []).map(toValue);
     if (hiddenUnlessProblem.includes(component) && row.every(({ status }) => status === undefined)) return [];

@@ -1,6 +1,6 @@
 /** Formats a design as a purchase request in Markdown, for its card and for `design --format markdown`. */
 
-import { formatIn, type Language, printNumber, punctuation, sum, tr } from '#core/base';
+import { formatIn, type Language, printNumber, punctuation, sum, tr, trAs } from '#core/base';
 import { type Design, type DesignResult, printLikelihood, resourceNames } from '#core/model';
 import {
   componentName,
@@ -20,12 +20,12 @@ const messages = {
   grownTitle: tr('Purchase request: more machines for a TiDB cluster'),
   priced: tr('Machines to buy: {count}, for {cost} USD a month in all.'),
   unpriced: tr('Machines to buy: {count}.'),
-  item: tr('Item'),
+  item: trAs('line of a bill', 'Item'),
   role: tr('Role'),
-  count: tr('Count'),
+  count: trAs('of items', 'Count'),
   cost: tr('USD a month'),
   total: tr('Total'),
-  why: tr('Why'),
+  why: trAs('heading', 'Why'),
   survives: tr('The service continues if any one {level} fails.'),
   lasts: tr('The cluster is {share} likely to last {horizon} months.'),
   alternatives: tr('Alternatives'),
