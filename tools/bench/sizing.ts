@@ -1,5 +1,7 @@
 import { sizeCluster } from '#core/answers/size/size';
+import { toEnd } from '#core/base/steps';
 import { analyse } from '#core/check/analyse';
+import { WhatIf } from '#core/commands/what-if/what-if';
 import { sizeLenses } from '#core/editor/lenses/size';
 import { formulasByProfile } from '#core/engines/formula/catalogue';
 import { defaultSampling, type Sampling } from '#core/engines/formula/sampling';
@@ -21,6 +23,26 @@ const plan = `version: v8.5.0
 workload: { growth: 30 %/year, qps: 800000, tables: [${tables.join(', ')}] }
 hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
 `;
+
+/** Returns the time to find the remedies for 150 stores whose disks fill within a year. */
+function remediesMs(): number {
+  const workspace = openWorkspace([
+    { path: 'topology.yaml', text: topology({ pd: 5, tidb: 30, tikv: 150 }, -1) },
+    {
+      path: 'topology.plan.yaml',
+      text: plan.replace(
+        /workload: .*/,
+        'workload: { sizeOnDisk: 200 TB, growth: 30 %, qps: 100k }\nprices: { list: aws }',
+      ),
+    },
+  ]);
+  const start = performance.now();
+  const remedies = workspace.clusters.flatMap((cluster) =>
+    toEnd(new WhatIf(workspace, cluster, { language: 'en' }).remedying()),
+  );
+  if (remedies.length === 0) throw new Error('the stores have no remedy');
+  return performance.now() - start;
+}
 
 /** The sizing lenses of a topology with 1,000 instances and a plan. */
 export function measureLenses(): Figure[] {
@@ -73,6 +95,12 @@ export function measureLenses(): Figure[] {
     return timed(one, own.get(one), work);
   };
   return [
+    {
+      name: 'the remedies of 150 stores',
+      unit: 'ms',
+      aim: 1000,
+      values: Array.from({ length: 5 }, remediesMs),
+    },
     {
       name: 'one judgement of the capacity of 100 stores',
       unit: 'ms',

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { cpSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { audit, everyRule } from '../../../server/test/browser/audit';
 import type { Tally } from '../../../tools/ci/tally';
@@ -17,6 +17,17 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
   await tally.step('What if updates when the data slider moves or TiKV nodes are added', async () => {
     cpSync('samples/three-zones/topology.yaml', join(editor.workspace, 'trial/stock.yaml'));
     cpSync('samples/three-zones/topology.plan.yaml', join(editor.workspace, 'trial/stock.plan.yaml'));
+    // The files of the later step are created now, because Quick Open caches the file list.
+    const topology = readFileSync('samples/one-letter/topology.yaml', 'utf8');
+    const plan = readFileSync('samples/one-letter/topology.plan.yaml', 'utf8');
+    writeFileSync(
+      join(editor.workspace, 'trial/short.yaml'),
+      topology.replace('location-label:', 'location-labels:'),
+    );
+    writeFileSync(
+      join(editor.workspace, 'trial/short.plan.yaml'),
+      `${plan.replace('4.5 TB', '6 TB')}prices: { list: aws }\n`,
+    );
     await workbench.closeAll();
     await workbench.openFile('trial/stock.yaml');
     await workbench.showReport('Capacity');
@@ -40,6 +51,28 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     assert.deepEqual(frame && (await audit(frame, everyRule)), []);
     await workbench.clickUntil(button('Undo'), page.locator('body:not(:has(.tab:has-text("Change plan")))'));
     await answered(/TiKV−9\+.*Storage: 2\.4 TB/s).waitFor();
+    await workbench.save();
+    assert.doesNotMatch(editor.log(), /\[error\]/i);
+  });
+
+  await tally.step('a remedy is previewed, and Apply writes it and opens the change plan', async () => {
+    await workbench.closeAll();
+    await workbench.openFile('trial/short.yaml');
+    await workbench.showReport('Capacity');
+    const remedy = workbench
+      .webview()
+      .locator('[data-remedy=nodes]', { hasText: /Add 3 TiKV.*USD a month/s });
+    await remedy.waitFor();
+    await workbench.screenshot('remedies');
+    await workbench.clickUntil(remedy, remedy.and(workbench.webview().locator('[aria-pressed=true]')));
+    await answered(/12 TiKV would last until/).waitFor();
+    await workbench.screenshot('remedy-chosen');
+    const frame = await (await remedy.elementHandle())?.ownerFrame();
+    assert.deepEqual(frame && (await audit(frame, everyRule)), []);
+    await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
+    await workbench.webview().getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
+    await workbench.clickUntil(button('Undo'), page.locator('body:not(:has(.tab:has-text("Change plan")))'));
+    await remedy.waitFor();
     await workbench.save();
     assert.doesNotMatch(editor.log(), /\[error\]/i);
   });

@@ -29,11 +29,18 @@ function setUpFakeServer() {
 }
 
 describe('the stages of a what-if', () => {
-  it('deliver the bars, the verdict and the safe counts of one step', async () => {
+  it('deliver the bars and the verdict of one step', async () => {
     const { move, answer, posted } = setUpFakeServer();
     move(1);
-    await answer(3);
-    assert.deepEqual(posted, ['1 bars', '1 verdict', '1 all']);
+    await answer(2);
+    assert.deepEqual(posted, ['1 bars', '1 verdict']);
+  });
+
+  it('deliver the remedies after the verdict, if no value is changed', async () => {
+    const { requests, answer, posted } = setUpFakeServer();
+    requests.handleInputs({ type: 'inputs', serial: 1, inputs: {} });
+    await answer(2);
+    assert.deepEqual(posted, ['1 verdict', '1 all']);
   });
 
   it('deliver only the bars during a drag, and the rest for its last value', async () => {
@@ -41,8 +48,8 @@ describe('the stages of a what-if', () => {
     move(1, 2, 3);
     await answer(1);
     move(4, 5);
-    await answer(4);
-    assert.deepEqual(posted, ['1 bars', '3 bars', '5 bars', '5 verdict', '5 all']);
+    await answer(3);
+    assert.deepEqual(posted, ['1 bars', '3 bars', '5 bars', '5 verdict']);
   });
 
   it('drop the verdict of a value that has changed since', async () => {

@@ -58,9 +58,9 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
       assert.deepEqual(await audit(frame, everyRule), []);
       await button('Add to topology').click();
       await page.locator('#change-close').click();
-      await shown(/Survives the loss of any one \w+, but the repair fills a disk/);
+      await shown(/Survives the loss of any one \w+/);
       await undo();
-      await shown(/Add 3 TiKV \(6 in all\) now/);
+      await shown(/Add \d+ TiKV \(\d+ in all\) now/);
     },
   );
 }

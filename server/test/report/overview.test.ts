@@ -90,16 +90,16 @@ describe('the purchase request', () => {
     [
       'an order',
       planOf(growing, prices),
-      /\| 3 TiKV \| 32 cores · 256 GiB · 2 TB \| month \d+ \| 3,000 \|.*from 16,000 to 19,000 USD.*\n1\. .*\n2\. .*\n3\. [^\n]*\n$/s,
+      /\| TiKV node with 32 cores, 256 GiB and 2 TB \| 3 \| month \d+ \| 3,000 \|.*## Why.*7 TB.*## Alternatives.*from 16,000 to 19,000 USD/s,
     ],
     ['no price', planOf(growing), /\| month \d+ \|\n.*The cost is unknown/s],
-    ['a disk speed', planOf('data: 7 TB, qps: 60k, growth: 0'), /\nEach TiKV disk needs [^`\n]* IOPS\.\n/],
+    ['a disk speed', planOf('data: 7 TB, qps: 60k, growth: 0'), /Each TiKV disk needs [^`\n]* IOPS\./],
     [
       'nothing to buy',
       planOf(small, prices),
-      /^[^|]*Nothing to order for 12 months: 9 TiKV and 3 TiDB are[^|]*costs 16,000 USD/,
+      /^[^|]*Nothing to order for 12 months: 9 TiKV and 3 TiDB are.*machines of the cluster.*costs 16,000 USD/s,
     ],
-    ['no workload', hardware, /^[^|]*Fill in data and qps[^|#]*$/],
+    ['no workload', hardware, /^[^|]*Fill in data and qps(?!.*Needed by)/s],
   ] as const)
     it(`says what it knows with ${name}`, () => {
       const size = sized(plan);
@@ -108,7 +108,7 @@ describe('the purchase request', () => {
 
   for (const language of ['en', 'zh-cn'] as const)
     it(`is the same behind the button and on the command line, in ${language}`, () => {
-      const plan = planOf(growing, prices);
+      const plan = planOf(small, prices);
       const size = sized(plan, language);
       const request = escapeText(purchaseRequest(size, language));
       assert.ok(overview(plan, language).includes(`data-text="${request}"`));
@@ -117,14 +117,17 @@ describe('the purchase request', () => {
   it('names the price that the files have after the order, and the later date below the headline', () => {
     const plan = planOf('data: 9.5 TB, qps: 5k, growth: 50 %/year', prices);
     const before = sized(plan);
-    assert.match(before.outcome.headline, /^Add 3 TiKV now/);
-    assert.match(sizeSummary(before, { language: 'en' }).explanation ?? '', /^Then add 3 TiKV by month \d+/);
+    assert.match(before.outcome.headline, /^Add 9 TiKV \(18 in all\), the first now/);
+    assert.match(
+      sizeSummary(before, { language: 'en' }).explanation ?? '',
+      /^Start with \d TiKV\. More are needed from month \d+/,
+    );
     const analysis = analyse(filesOf(plan), { language: 'en' });
     const [cluster] = analysis.clusters;
     const changes = (cluster && orderFix(cluster, analysis)?.changes) ?? [];
     const textAfter = (end: string) => changes.find(({ path }) => path.endsWith(end))?.after;
     const after = sized(textAfter('plan.yaml') ?? plan, 'en', textAfter('topology.yaml'));
     const rise = `from 16,000 to ${after.costPerMonth?.toLocaleString('en')} USD`;
-    assert.ok(purchaseRequest(before, 'en').includes(rise), rise);
+    assert.ok(purchaseRequest(before, 'en', 'nodes').includes(rise), rise);
   });
 });

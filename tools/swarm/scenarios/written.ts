@@ -1,7 +1,7 @@
 /** What every result of a scenario with writes must keep. */
 
 import type { SimulateResult } from '#core/model/results/results';
-import type { WrittenResult } from '#core/model/results/writes-result';
+import type { WrittenResult } from '#core/model/results/simulation/writes-result';
 import type { Drawn } from './draw';
 
 type Invariant = (result: SimulateResult & WrittenResult, drawn: Drawn) => boolean;

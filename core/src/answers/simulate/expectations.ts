@@ -14,7 +14,7 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
 import type { Comparison } from '../../input/formats/scenario/scenario';
 import type { ExpectationResult } from '../../model/results/results';
-import type { WrittenResult } from '../../model/results/writes-result';
+import type { WrittenResult } from '../../model/results/simulation/writes-result';
 import { clientOf } from '../../simulator/simulation/client';
 import type { ScriptExpectation } from '../../simulator/simulation/script/script';
 import { type SharePoint, shareAt } from '../../simulator/simulation/shares';

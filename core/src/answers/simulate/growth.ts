@@ -19,7 +19,7 @@ import {
 import { toDecidingLimit } from '../../model/capacity/limit/wording';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type { DecidingLimit } from '../../model/results/resource';
-import type { SeriesPoint } from '../../model/results/writes-result';
+import type { SeriesPoint } from '../../model/results/simulation/writes-result';
 import { componentNames } from '../../model/sizing/components';
 import type { Ending } from './ending';
 

@@ -7,7 +7,7 @@ import { printBytes, printDuration, printShare } from '../../base/units/print';
 import { knowsFill } from '../../model/description/fill';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
-import type { WritesResult, WrittenResult } from '../../model/results/writes-result';
+import type { WritesResult, WrittenResult } from '../../model/results/simulation/writes-result';
 import type { Cause } from '../../simulator/writes/flows';
 import type { Ending } from './ending';
 import { growthHeadline, growthLimit, type WritesHeadline } from './growth';

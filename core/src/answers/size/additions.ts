@@ -6,10 +6,10 @@ import type { Unrendered } from '../../base/messages/rendered';
 import type { Addition, Need } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import type { Subject } from '../../model/sizing/subject';
-import { cents } from './bill';
 import { dateAfter, dateRemark } from './dates';
-import { newNodePrice } from './machines';
 import type { Order } from './order';
+import { cents } from './prices/bill';
+import { newNodePrice } from './prices/machines';
 import type { Step } from './verdict/order-headline';
 
 const messages = {

@@ -15,7 +15,7 @@ import { assumptionTexts } from '../../model/sizing/assumptions';
 import { instancesOf } from '../../model/sizing/components';
 import { hasTiFlashTables, hasWorkload, isDisaggregated, type Subject } from '../../model/sizing/subject';
 import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
-import { unpricedMachineCount } from './machines';
+import { unpricedMachineCount } from './prices/machines';
 
 /** The largest number of Regions with published experience. TiDB's documentation mentions tens of millions. */
 const maxPublishedRegions = 5e7;

@@ -21,6 +21,7 @@ import { countIn, countsOf, LikelyCounts, withPresentMachines } from './likely-c
 import { ordersOf } from './needs';
 import { newNodesOf } from './new-nodes';
 import { isEnough, type Order } from './order';
+import type { Counts } from './sites';
 
 const unlikely = {
   ...tr('The nodes are only {share} likely to last {months} months'),
@@ -124,6 +125,11 @@ export function lastingOrdersOf(cluster: Description, horizon = defaultHorizon):
       : ({ month: raisedFrom, allUp: false, only: 'lasts' } as const);
     return { ...order, count, raisedFrom, because, add, short };
   });
+}
+
+/** Returns the machines at each of a component's sites once the order is bought. */
+export function orderedCountsOf(cluster: Description, { search }: Counter, horizon: number): Counts {
+  return countsOf(searchOf(cluster, `${horizon}`).ordered(), search);
 }
 
 /** Returns the resource of a component that runs short most often with the count of the middle estimates. */

@@ -64,7 +64,10 @@ export class LikelyCounts {
       // Components on the same machines miss the same futures, and any of them may be the cause.
       for (const counter of this.counters) if (counter.search === worst.search) fleet = grown(fleet, counter);
     }
-    for (const counter of this.counters) fleet = this.lowered(fleet, counter, owned, share, maxMachines);
+    // The component that grew most gains least from its last machines, so it gives them back first.
+    const addedTo = (counter: Counter) => countIn(fleet, counter) - countIn(owned, counter);
+    for (const counter of [...this.counters].sort((a, b) => addedTo(b) - addedTo(a)))
+      fleet = this.lowered(fleet, counter, owned, share, maxMachines);
     // A component that needs no new machine may do with fewer than it has.
     for (const counter of this.counters)
       if (countIn(fleet, counter) === countIn(new Map(), counter))

@@ -20,6 +20,8 @@ import type { Outlook } from '../../model/sizing/work';
 import { unknownIfGuessed } from '../objectives/capacity';
 import type { Counter } from './count-nodes';
 import { dateAfter, monthName } from './dates';
+import { orderedCountsOf } from './lasting';
+import { ordersOf } from './needs';
 import type { Order } from './order';
 
 export interface CurveOptions {
@@ -49,9 +51,11 @@ export function limitCurve(
   const orderOf = ({ component }: Counter) => orders.find((order) => order.component === component);
   // Skip the components whose load is unknown. Their orders give no reason for the count, so `because` is null.
   const searchedCounters = counters.filter((counter) => orderOf(counter)?.because !== null);
-  // If some components have too few nodes (`short`), consider only those. The others may look overloaded merely because
-  // they share machines with them.
-  const shortCounters = searchedCounters.filter((counter) => orderOf(counter)?.short);
+  // If some components have too few nodes by the middle estimates, consider only those. The others may look overloaded
+  // merely because they share machines with them.
+  const shortCounters = searchedCounters.filter((counter) =>
+    ordersOf(cluster, horizon).some(({ component, short }) => component === counter.component && short),
+  );
   if (shortCounters.length === 0 && hasUnknownDisks(demand)) return null;
   const candidates = shortCounters.length > 0 ? shortCounters : searchedCounters;
   const deciding = firstReachedLimitOf(
@@ -62,9 +66,7 @@ export function limitCurve(
   // `judged` is the candidate that reaches its limit first, with today's node counts.
   const { judged: presentNodes, usage } = deciding;
   const nodesAfterOrder =
-    shortCounters.length > 0
-      ? withUsages(presentNodes, presentNodes.smallest({ month: horizon, end: 'mid' }).counts)
-      : undefined;
+    orderOf(presentNodes)?.short && withUsages(presentNodes, orderedCountsOf(cluster, presentNodes, horizon));
   const points = (hasGrowth(demand) ? monthsOf(deciding, horizon) : [0]).map((month) => {
     const useAt = (end: Outlook['end'], nodes = presentNodes) =>
       highestUseOf(nodes, usage, demand, { month, end });

@@ -11,8 +11,8 @@ const messages = {
   data: tr('The database has {data}.'),
   dataByShare: tr('The database has {data} and grows by {share} a year.'),
   dataByAmount: tr('The database has {data} and grows by {bytes} a day.'),
-  queries: tr('It serves up to {qps} queries a second.'),
-  queriesByShare: tr('It serves up to {qps} queries a second, and {share} more each year.'),
+  queries: tr('It serves up to {qps} queries per second.'),
+  queriesByShare: tr('It serves up to {qps} queries per second, and {share} more each year.'),
   survives: tr('It must keep serving if any one {level} fails.'),
 };
 

@@ -1,8 +1,8 @@
 /** Computes the prospects of a cluster for *What if*: what it survives, how long it lasts and what it costs. */
 
 import { judgingObjectives } from '../../answers/objectives/objectives';
-import { monthlyPrice } from '../../answers/size/bill';
 import { noSpareStore } from '../../answers/size/listed';
+import { monthlyPrice } from '../../answers/size/prices/bill';
 import { quickSize } from '../../answers/size/quick-size';
 import { survivalOutcome } from '../../answers/survive/survive';
 import { type Language, render } from '../../base/messages/message';

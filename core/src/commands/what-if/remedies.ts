@@ -3,14 +3,14 @@
  * offered only if `size` then finds no shortage. So the price and the date are those that the edited files give.
  */
 
-import { cents, followsHardware, monthlyPrice, oneTimePrice } from '../../answers/size/bill';
 import { defaultHorizon } from '../../answers/size/count-nodes';
 import { dateAfter } from '../../answers/size/dates';
 import { lastingOrdersOf } from '../../answers/size/lasting';
-import { newNodePrice, machineTypeOf } from '../../answers/size/machines';
 import { ordersOf } from '../../answers/size/needs';
 import { machineText, type Order } from '../../answers/size/order';
 import { capacityConditions, isShortage, lacksCapacity } from '../../answers/size/outcome';
+import { cents, followsHardware, monthlyPrice, oneTimePrice } from '../../answers/size/prices/bill';
+import { machineTypeOf, newNodePrice } from '../../answers/size/prices/machines';
 import { quickSize } from '../../answers/size/quick-size';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -220,7 +220,8 @@ class RemedySearch {
       const [count, price] = [addedNodes([order]), newNodePrice(order, subject)];
       const type = machineTypeOf(order, subject);
       const args = {
- ...type,       name: componentNames[order.component],
+        ...type,
+        name: componentNames[order.component],
         machine: machineText(order.each, familiesOf(from.cluster, from.plan)),
       };
       return {

@@ -1,6 +1,6 @@
 /** Builds the lens that shows the monthly cost of a cluster's nodes. */
 
-import { monthlyPrice } from '../../answers/size/bill';
+import { monthlyPrice } from '../../answers/size/prices/bill';
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { printNumber } from '../../base/units/print';
 import type { Cluster } from '../../input/cluster/cluster';

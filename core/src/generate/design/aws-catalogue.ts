@@ -1,6 +1,6 @@
 /** Lists the machines of `catalogue: aws`: EC2 instances with gp3 volumes or local disks. */
 
-import { tiflashSpeed, tikvMibps, type Volume, volumeCost } from '../../answers/size/aws-prices';
+import { tiflashSpeed, tikvMibps, type Volume, volumeCost } from '../../answers/size/prices/aws-prices';
 import { awsInstances, gp3, hoursPerMonth, localDisks } from '../../base/facts/aws';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { tidbGigabytes } from './catalogue';

@@ -1,6 +1,6 @@
 /** Writes the files of a candidate, which is a proposed new cluster, and reads them back into a `Description`. */
 
-import { awsOfferFor } from '../../answers/size/aws-prices';
+import { awsOfferFor } from '../../answers/size/prices/aws-prices';
 import { hoursPerMonth } from '../../base/facts/aws';
 import { companionRoles } from '../../base/facts/hardware';
 import { podShareOf } from '../../base/facts/pod-share';

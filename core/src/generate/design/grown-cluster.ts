@@ -4,9 +4,9 @@
  */
 
 import { addNodes } from '../../answers/size/add-nodes';
-import { awsOfferFor } from '../../answers/size/aws-prices';
-import { listedCosts } from '../../answers/size/machines';
 import { ordersOf } from '../../answers/size/needs';
+import { awsOfferFor } from '../../answers/size/prices/aws-prices';
+import { listedCosts } from '../../answers/size/prices/machines';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { hoursPerMonth } from '../../base/facts/aws';

@@ -1,6 +1,6 @@
 /** Computes the cost of each objective, by comparing two cheapest designs: one with the objective and one without it. */
 
-import { cents, costIn } from '../../answers/size/bill';
+import { cents, costIn } from '../../answers/size/prices/bill';
 import { sum } from '../../base/collections/sum';
 import { formatIn, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';

@@ -1,6 +1,6 @@
 /** Builds the notes about the prices of the built-in AWS catalogue. */
 
-import { tikvMibps } from '../../answers/size/aws-prices';
+import { tikvMibps } from '../../answers/size/prices/aws-prices';
 import { awsInstances, awsOrigins, awsRegion } from '../../base/facts/aws';
 import { formatIn, type Message, message, tr, trAs } from '../../base/messages/message';
 import type { Design, PriceSource } from '../../model/results/design-result';

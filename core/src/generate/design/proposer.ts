@@ -4,7 +4,7 @@
  */
 
 import { modelledLatency } from '../../answers/objectives/latency';
-import { serviceLines, totalOf } from '../../answers/size/bill';
+import { serviceLines, totalOf } from '../../answers/size/prices/bill';
 import { fewestInSteps } from '../../base/collections/fewest';
 import { cached } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';

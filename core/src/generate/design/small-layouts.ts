@@ -3,8 +3,8 @@
  * run all components, or a test cluster. A layout is offered only if it is likely to last the horizon.
  */
 
-import { serviceLines, totalOf } from '../../answers/size/bill';
 import { holdingShareOf } from '../../answers/size/futures';
+import { serviceLines, totalOf } from '../../answers/size/prices/bill';
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { recommendedShare } from '../../model/results/design-result';

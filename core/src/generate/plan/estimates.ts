@@ -3,7 +3,7 @@
  * user clicks a chip or names the plan key.
  */
 
-import { unpricedMachineCount } from '../../answers/size/machines';
+import { unpricedMachineCount } from '../../answers/size/prices/machines';
 import { roleName } from '../../base/facts/roles';
 import { filled, message, type Template, tr } from '../../base/messages/message';
 import { parseQuantity } from '../../base/units/parse-quantity';

@@ -1,6 +1,6 @@
 /** Defines the form fields for the prices of a cluster: no prices, the list prices of AWS, or custom prices. */
 
-import { machineTypesOf } from '../../answers/size/machines';
+import { machineTypesOf } from '../../answers/size/prices/machines';
 import { awsOrigins, awsRegion } from '../../base/facts/aws';
 import { filled, tr, verbatim } from '../../base/messages/message';
 import { mapAt, entries as pairsOf } from '../../base/text/tree/walk';

@@ -4,8 +4,8 @@
  * scaled in proportion.
  */
 
-import { followsHardware } from '../../answers/size/bill';
 import { scaleObserved } from '../../answers/size/observed';
+import { followsHardware } from '../../answers/size/prices/bill';
 import { type Message, message, type Template, tr, verbatim } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';

@@ -18,7 +18,7 @@ import type { OutageResult } from './simulation/lasting';
 import type { DrAutoSyncResult } from './simulation/replication-result';
 import type { SimulatedStore } from './simulation/store-result';
 import type { TiflashResult } from './simulation/tiflash-result';
-import type { WrittenResult } from './writes-result';
+import type { WrittenResult } from './simulation/writes-result';
 
 export interface ShareRange {
   readonly low: number;

@@ -13,7 +13,7 @@ import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
 import { hasKnownDisks } from '../../model/results/disk-fill';
 import type { SimulateResult } from '../../model/results/results';
-import type { SeriesPoint, WriteLimit, WritesResult } from '../../model/results/writes-result';
+import type { SeriesPoint, WriteLimit, WritesResult } from '../../model/results/simulation/writes-result';
 import type { SummaryFigure, Value } from '../summary';
 
 const messages = {

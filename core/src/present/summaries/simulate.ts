@@ -10,7 +10,7 @@ import { markOf } from '../../model/results/outcome';
 import type { SimulateResult } from '../../model/results/results';
 import { usualDowntimeMs } from '../../model/results/simulation/downtime';
 import { lastingErrors } from '../../model/results/simulation/lasting';
-import type { WritesResult } from '../../model/results/writes-result';
+import type { WritesResult } from '../../model/results/simulation/writes-result';
 import type { Summary, SummaryFigure, Value } from '../summary';
 import { blockedRepair } from './blocked-repair';
 import { type SummaryOptions, summaryOf } from './parts';

@@ -1,6 +1,6 @@
 /** Builds the main table of the `size` command: the nodes that each role has and needs, and how full they are. */
 
-import { costIn } from '../../answers/size/bill';
+import { costIn } from '../../answers/size/prices/bill';
 import { serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { sum } from '../../base/collections/sum';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';

@@ -1,8 +1,8 @@
 /** Builds the summary of the `size` command, with one row for each component. */
 
-import { priceAfterOrder } from '../../answers/size/bill';
 import { monthName } from '../../answers/size/dates';
 import { isEnough, newLocationsText } from '../../answers/size/order';
+import { priceAfterOrder } from '../../answers/size/prices/bill';
 import { dueReplacement } from '../../answers/size/verdict/out-of-service';
 import { groupBy } from '../../base/collections/maps';
 import {
@@ -284,7 +284,8 @@ function nextSteps(
   ];
   const memory = outcome.conditions.find(({ what }) => what === 'memory');
   // One of several remedies is not the next step for everybody.
-  if (remedies.some(({ kind }) => kind !== 'nodes') && replacementSentence === undefined) return [];
+  if (remedies.some(({ kind }) => kind !== 'nodes') && !needs.some(({ outOfService }) => outOfService))
+    return [];
   if (memory?.status === 'failed' && !needs.some(({ short, because }) => short && because === 'memory'))
     return [{ title: format(messages.memoryFirst), commands: [] }];
   if (orders.length > 0) return [{ title: titles.join(punctuation(language).sentence), commands: [] }];

@@ -7,7 +7,7 @@
 
 import type { Node } from '../../model/description/nodes';
 import { type Service, stopsService } from '../../model/results/service';
-import type { SeriesPoint } from '../../model/results/writes-result';
+import type { SeriesPoint } from '../../model/results/simulation/writes-result';
 import type { StoreFigures } from '../pd/store-figures';
 import type { World } from '../pd/world';
 import type { WriteRefusal } from '../writes/spread';

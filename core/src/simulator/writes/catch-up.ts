@@ -5,7 +5,7 @@
 
 import { cached } from '../../base/collections/maps';
 import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
-import type { CatchUp } from '../../model/results/writes-result';
+import type { CatchUp } from '../../model/results/simulation/writes-result';
 import type { World } from '../pd/world';
 import type { Piece, Pieces } from './pieces';
 

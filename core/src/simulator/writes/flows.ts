@@ -5,7 +5,7 @@
 
 import { cached } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import type { WriteLimit } from '../../model/results/writes-result';
+import type { WriteLimit } from '../../model/results/simulation/writes-result';
 import type { World } from '../pd/world';
 import type { Costs } from './costs';
 import type { Gates } from './gates';

@@ -1,7 +1,7 @@
 /** Records the total writes that were offered, accepted and refused, and which Region was hot. */
 
 import { sum } from '../../base/collections/sum';
-import type { SeriesPoint } from '../../model/results/writes-result';
+import type { SeriesPoint } from '../../model/results/simulation/writes-result';
 import type { World } from '../pd/world';
 import type { Costs } from './costs';
 import type { Disk } from './disk';

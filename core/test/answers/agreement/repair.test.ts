@@ -81,7 +81,7 @@ describe('the room for a repair', () => {
   // Six machines, each with two stores on disks of their own. 12 × 700 GB fit on 11 stores, and not on 10.
   const losses = [
     [600, '', 'enough, no finding'],
-    [700, '', 'enough, warning'],
+    [700, '', 'short, warning'],
     [700, 'survive: store', 'enough, no finding'],
     [700, 'survive: host', 'short, warning'],
     [750, '', 'short, warning'],

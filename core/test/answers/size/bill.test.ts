@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { awsOfferFor } from '#core/answers/size/aws-prices';
-import { costIn, priceAfterOrder } from '#core/answers/size/bill';
+import { awsOfferFor } from '#core/answers/size/prices/aws-prices';
+import { costIn, priceAfterOrder } from '#core/answers/size/prices/bill';
 import { check } from '#core/check/check';
 import { read } from '../../generate/plan/pasted';
 

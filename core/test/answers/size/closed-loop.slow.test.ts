@@ -101,16 +101,10 @@ function oneFewer(need: Order): Order {
 }
 
 function capacityFindings(files: readonly InputFile[]): string[] {
-  return (
-    resultOf(check(files))
-      .files.flatMap(({ findings }) => findings)
-      .filter(({ code }) => /objective|low-space|no-room|too-few-stores|more-than-stores/.test(code))
-      // The counts rely on the room in other zones, which PD uses only after it has filled a disk in the same zone.
-      .filter(({ message }) => !message.includes('the repair fills'))
-      // They keep room for a machine and for a domain of the objective, and not for a rack between the two.
-      .filter(({ message }) => !message.startsWith('If rack'))
-      .map(({ code, message }) => `${code}: ${message}`)
-  );
+  return resultOf(check(files))
+    .files.flatMap(({ findings }) => findings)
+    .filter(({ code }) => /objective|low-space|no-room|too-few-stores|more-than-stores/.test(code))
+    .map(({ code, message }) => `${code}: ${message}`);
 }
 
 interface Workload {

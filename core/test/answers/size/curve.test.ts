@@ -39,9 +39,9 @@ describe('the curve of the limit that decides', () => {
     });
   }
 
-  it('crosses its limit before the order, because the copies of a lost store stay in its zone', () => {
+  it('crosses its limit in the month of the first order', () => {
     const { outcome, curve } = sized('data: 1 TB, growth: 10 GB/day');
-    assert.match(`${outcome.headline} ${curve?.sentence}`, /by July 2027.+from March 2027\.$/);
+    assert.match(`${outcome.headline} ${curve?.sentence}`, /by March 2027.+from March 2027\.$/);
   });
 
   for (const [data, sentence] of [

@@ -21,12 +21,15 @@ const hardware = 'hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
 const unsure = `workload: { data: { low: 3 TB, mid: 4 TB, high: 8 TB }, qps: 40k }\n${hardware}`;
 
 describe('how likely the nodes last', () => {
-  it('the safe count is the smallest that is enough in 80 % of the futures', () => {
+  it('the safe counts are the smallest that together are enough in 80 % of the futures', () => {
     const [tikv, tidb] = sized(3, 2, unsure).needs;
     assert.ok(tikv && tidb && tikv.safeCount > tikv.count.mid && tidb.safeCount > tidb.count.mid);
     const holds = (stores: number, servers: number) => (sized(stores, servers, unsure).lasts ?? 0) >= 0.8;
-    assert.deepEqual([holds(tikv.safeCount, 40), holds(tikv.safeCount - 1, 40)], [true, false]);
-    assert.deepEqual([holds(60, tidb.safeCount), holds(60, tidb.safeCount - 1)], [true, false]);
+    assert.deepEqual(
+      [holds(tikv.safeCount, tidb.safeCount), holds(tikv.safeCount - 1, tidb.safeCount)],
+      [true, false],
+    );
+    assert.equal(holds(tikv.safeCount, tidb.safeCount - 1), false);
   });
 
   it('warns below 50 %, unless nodes are ordered anyway', () => {
@@ -35,7 +38,8 @@ describe('how likely the nodes last', () => {
       const { lasts, outcome } = sized(stores, servers, unsure);
       return [(lasts ?? 1) < 0.5, outcome.conditions.find(({ what }) => what === 'lasts')?.status];
     };
-    assert.deepEqual(statusWith(tikv, tidb), [true, 'warning']);
+    assert.deepEqual(statusWith(tikv, tidb), [false, 'ok']);
+    assert.deepEqual(statusWith(tikv - 1, tidb), [true, 'warning']);
     assert.deepEqual(statusWith(3, 2), [true, 'ok']);
     assert.deepEqual(statusWith(30, 20), [false, 'ok']);
   });

@@ -51,12 +51,12 @@ describe('TiKV stores needed', () => {
       `objectives: { survive: none }\n${used(0.7)}`,
       4,
     ],
-    // 6 × 0.5 = 3 TB: four are left of six when a zone fails, and PD puts all three copies there.
+    // 6 × 0.5 = 3 TB fit on the four stores that a zone leaves. But a lost store's 0.5 TB fill the other store of its zone.
     [
       'a zone of three that PD may make up for',
       { tikv: 6, zones: 3 },
       `objectives: { survive: zone }\n${used(0.5)}`,
-      6,
+      9,
     ],
     // 6 × 0.6 = 3.6 TB on 4 × 0.79 = 3.16: too little; with nine stores six are left.
     ['a fuller one', { tikv: 6, zones: 3 }, `objectives: { survive: zone }\n${used(0.6)}`, 9],

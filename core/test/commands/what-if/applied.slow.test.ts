@@ -123,8 +123,8 @@ describe('What if, once it is applied', function () {
         const { needs, figures, ...whole } = quick;
         assert.deepEqual({ ...sized.result, ...whole }, sized.result);
         assert.deepEqual(
-          needs.map(({ count, safeCount }) => [count.mid, safeCount]),
-          sized.result.needs.map(({ count, safeCount }) => [count.mid, safeCount]),
+          needs.map(({ count }) => count.mid),
+          sized.result.needs.map(({ count }) => count.mid),
         );
         assert.deepEqual(first, { ok: true, result: sized.result.budgetsToday });
         assert.deepEqual(compared.result.budgets, sized.result.budgetsToday);

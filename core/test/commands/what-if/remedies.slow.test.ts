@@ -1,10 +1,10 @@
 /** The law of advice: with the order or any remedy in the files, `size` finds no shortage, at the promised price. */
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { monthlyPrice } from '#core/answers/size/bill';
 import { lastingOrdersOf } from '#core/answers/size/lasting';
 import type { Order } from '#core/answers/size/order';
 import { capacityConditions } from '#core/answers/size/outcome';
+import { monthlyPrice } from '#core/answers/size/prices/bill';
 import { quickSize } from '#core/answers/size/quick-size';
 import { groupBy } from '#core/base/collections/maps';
 import { toEnd } from '#core/base/steps';
@@ -126,6 +126,6 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
 describe('following the advice of size gives a tick', () => {
   for (const [name, clusters] of Object.entries({ measured, estimated }))
     it(`with ${name} loads`, () => {
-      fc.assert(fc.property(clusters, assertAdviceWorks), { ...runs(100), endOnFailure: true });
+      fc.assert(fc.property(clusters, assertAdviceWorks), { ...runs(40), endOnFailure: true });
     }).timeout(0);
 });

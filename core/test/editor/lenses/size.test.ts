@@ -37,7 +37,7 @@ function opened({ args, files: given }: FixtureInput) {
     plan,
     language,
     args.get('today'),
-    args.has('safe') ? lensRaisedOrders(cluster, plan) : [],
+    args.has('futures') ? lensRaisedOrders(cluster, plan) : [],
   ).filter(({ section }) => (args.get('only') ?? section.role).split(',').includes(section.role));
   return { analysis, files, cluster, plan, rows, language } as const;
 }

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { costIn, serviceLines } from '#core/answers/size/bill';
+import { costIn, serviceLines } from '#core/answers/size/prices/bill';
 import { sum } from '#core/base/collections/sum';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';

@@ -135,17 +135,18 @@ describe('the nodes to add', () => {
       '1 tidb z2, 1 tidb z3',
     ],
     ['leave a TiDB in another zone', { ...six, tidb: [3, 0, 0] }, stored('data: 1 GB') + zone, '1 tidb z2'],
+    // With only two machines in a zone, one of them would get all of the zone's data after a loss.
     [
       'go to the tier that is full',
       { tikv: [1, 1, 1], cold: [1, 1, 1], sql: tiers },
       tables(100, 900),
-      '1 tikv z1 hdd, 1 tikv z2 hdd, 1 tikv z3 hdd',
+      '2 tikv z1 hdd, 2 tikv z2 hdd, 2 tikv z3 hdd',
     ],
     [
       'are whole machines',
       { tikv: [1, 1, 1], storesPerMachine: 2 },
       stored('data: 2 TB'),
-      '2 tikv z1 ssd, 2 tikv z2 ssd, 2 tikv z3 ssd',
+      '4 tikv z1 ssd, 4 tikv z2 ssd, 4 tikv z3 ssd',
     ],
     // 300,000 peers in a zone, on the three stores that one failure leaves.
     [
@@ -167,7 +168,8 @@ describe('the nodes to add', () => {
   it('give the same total however many stores there are today', () => {
     const counts = [1, 3, 9, 30].map((each) => {
       const files = filesOf(
-        { tikv: [each, each, each] },
+        // Spare stores would save TiDB servers, because the likelihood to last is that of both together.
+        { tikv: [each, each, each], tidb: [30, 30, 30] },
         `workload: { data: 1 TB, qps: 80000, reads: 30 % }${zone}`,
       ).map((file) => ({
         ...file,

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert';
 import { simulate } from '#core/index';
 import type { SimulateResult } from '#core/model/results/results';
-import type { SeriesPoint, WritesResult } from '#core/model/results/writes-result';
+import type { SeriesPoint, WritesResult } from '#core/model/results/simulation/writes-result';
 
 export const [hourMs, dayMs] = [3_600_000, 86_400_000];
 

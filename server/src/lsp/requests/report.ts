@@ -23,12 +23,8 @@ export async function report(
   );
   if (builtReport !== undefined) return toReportPage(builtReport, fileUrisByPath(session, document));
   if (token.isCancellationRequested) return null;
-  const hasNoCluster = document.latestReading?.kind === 'none';
-  return noReport(
-    session,
-    params.uri,
-    hasNoCluster ? 'it has no cluster' : 'its job was stopped or replaced',
-  );
+  if (document.latestReading?.kind === 'none') return null;
+  return noReport(session, params.uri, 'its job was stopped or replaced');
 }
 
 /** Logs why a document has no report, and returns the empty answer. */

@@ -26,7 +26,6 @@ const messages = {
   cost: tr('USD a month'),
   total: tr('Total'),
   why: trAs('heading', 'Why'),
-  survives: tr('The service continues if any one {level} fails.'),
   lasts: tr('The cluster is {share} likely to last {horizon} months.'),
   alternatives: tr('Alternatives'),
   alternative: tr('{name}: {cost} for the whole cluster, {share} likely to last.'),
@@ -61,7 +60,7 @@ export function designRequest(design: Design, result: DesignResult, language: La
     ...(count === 0 ? [] : [itemTable(design, language)]),
     ...purchaseNotes(design, language).map(inlineMarkdown),
     `## ${format(messages.why)}`,
-    paragraph(workload, ...promisesOf(design, horizon, language)),
+    paragraph(workload, format(messages.lasts, { share: printLikelihood(design.holds), horizon })),
     ...(alternatives.length === 0 ? [] : [`## ${format(messages.alternatives)}`, list(alternatives)]),
     `## ${format(messages.changes)}`,
     paragraph(
@@ -79,15 +78,6 @@ export function designRequest(design: Design, result: DesignResult, language: La
       : format(isPriced ? messages.ownPrices : messages.noPrices),
   ];
   return `${blocks.join('\n\n')}\n`;
-}
-
-/** Returns sentences on what the design survives, and on how likely it is to last. */
-function promisesOf({ survives, holds }: Design, horizon: number, language: Language): string[] {
-  const format = formatIn(language);
-  return [
-    ...(survives === 'none' ? [] : [format(messages.survives, { level: survives })]),
-    format(messages.lasts, { share: printLikelihood(holds), horizon }),
-  ];
 }
 
 /** Returns the machines to buy and their monthly cost. The cost of a new cluster includes its traffic and storage. */

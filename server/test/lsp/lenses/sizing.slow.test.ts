@@ -42,11 +42,16 @@ describe('language server: sizing', () => {
     assert.match((await lenses(monitor)).join('\n'), /prometheus: \{\} ▲ Disk [\d,]+ % of 1 GiB/);
   });
 
-  it('names the safe count once the futures are judged, and does not wait for them', async () => {
-    const tidb = async () => (await lenses(uri)).find((lens) => lens.startsWith('tidb_servers'));
-    assert.equal(await tidb(), 'tidb_servers: ✓ 3 are enough');
-    while (!(await tidb())?.includes('safe')) await new Promise((resume) => setTimeout(resume, 20));
-    assert.match((await tidb()) ?? '', /^tidb_servers: ✓ 3 are enough \(\d to be safe\)$/);
+  it('raises the count once the futures are judged', async () => {
+    client.openAt(
+      'file:///d/topology.plan.yaml',
+      'workload: { data: 2.65 TB, growth: 30 %, qps: 10k }\nhardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }\n',
+    );
+    const doubtful = client.openAt('file:///d/topology.yaml', healthy);
+    const tikv = async () => (await lenses(doubtful)).find((lens) => lens.startsWith('tikv_servers')) ?? '';
+    for (let tries = 0; tries < 500 && !(await tikv()).includes('Needs'); tries++)
+      await new Promise((resume) => setTimeout(resume, 20));
+    assert.match(await tikv(), /^tikv_servers: ▲ Needs \d, has 3$/);
   });
 
   it('appears above each section, below the verdict on the first line', async () => {

@@ -1,6 +1,6 @@
 /** Describes the defaults behind the disk sizes and the traffic of a design, each with the plan key that overrides it. */
 
-import { costIn } from '../../../answers/size/bill';
+import { costIn } from '../../../answers/size/prices/bill';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
 import type { Interval } from '../../../base/units/quantity';

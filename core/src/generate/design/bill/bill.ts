@@ -3,7 +3,7 @@
  * relative cost that follows from their cores, memory and disk.
  */
 
-import { billOf, costIn, machineLine, totalOf } from '../../../answers/size/bill';
+import { billOf, costIn, machineLine, totalOf } from '../../../answers/size/prices/bill';
 import type { Description } from '../../../model/description/describe';
 import type { Design, DesignNodes } from '../../../model/results/design-result';
 import type { Wish } from '../wish';

@@ -3,7 +3,7 @@
  * cost.
  */
 
-import { costIn } from '../../../answers/size/bill';
+import { costIn } from '../../../answers/size/prices/bill';
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
 import { costMessage, type FoundDesign, type Search } from '../attempt';

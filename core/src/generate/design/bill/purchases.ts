@@ -3,9 +3,9 @@
  * machines that are enough until that quarter ends. A step is the cluster after one purchase.
  */
 
-import { cents } from '../../../answers/size/bill';
 import { countersOf } from '../../../answers/size/count-nodes';
 import { allowedMisses, holdingShareOf } from '../../../answers/size/futures';
+import { cents } from '../../../answers/size/prices/bill';
 import { sum } from '../../../base/collections/sum';
 import type { Steps } from '../../../base/steps';
 import { hasGrowth } from '../../../model/capacity/limit/deciding';

@@ -3,8 +3,8 @@
  * Its effect is what the cluster needs if the guess turns out at its high end.
  */
 
-import { cents } from '../../../answers/size/bill';
 import { countersOf } from '../../../answers/size/count-nodes';
+import { cents } from '../../../answers/size/prices/bill';
 import { sum } from '../../../base/collections/sum';
 import { type Language, type Message, message, render, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';

@@ -4,8 +4,8 @@
  * again with that guess fixed at its middle value.
  */
 
-import { cents } from '../../../answers/size/bill';
 import { allowedMisses } from '../../../answers/size/futures';
+import { cents } from '../../../answers/size/prices/bill';
 import { formatIn, tr } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
 import { printShare } from '../../../base/units/print';

@@ -1,6 +1,6 @@
 /** Describes a store before and after a simulation. */
 
-import type { CatchUp } from '../writes-result';
+import type { CatchUp } from './writes-result';
 
 export type StoreState = 'Up' | 'Disconnected' | 'Down' | 'Offline' | 'Tombstone';
 

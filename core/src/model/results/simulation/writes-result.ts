@@ -3,8 +3,8 @@
  * actually stored. All other byte figures are for one uncompressed copy.
  */
 
-import type { Words } from '../../base/messages/rendered';
-import type { DecidingLimit } from './resource';
+import type { Words } from '../../../base/messages/rendered';
+import type { DecidingLimit } from '../resource';
 
 /** The limit that keeps the cluster from accepting all writes. */
 export type WriteLimit =

@@ -3,21 +3,21 @@
  * orders. A shared machine counts once.
  */
 
-import { groupBy } from '../../base/collections/maps';
-import { remembered, rememberedPair } from '../../base/collections/remembered';
-import { sum } from '../../base/collections/sum';
-import { hoursPerMonth } from '../../base/facts/aws';
-import { companionRoles, isCompanion } from '../../base/facts/hardware';
-import type { GivenValue } from '../../engines/formula/sheet';
-import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { followsHardware, hasMachinePrices, type Plan, statedPrice } from '../../input/formats/plan/plan';
-import type { Component, NodeMachine } from '../../model/results/size-result';
-import { sources } from '../../model/sizing/assumptions';
-import { componentOf, instancesOf, machineOf, roleOf } from '../../model/sizing/components';
-import { givenValue } from '../../model/sizing/given';
-import type { Subject } from '../../model/sizing/subject';
+import { groupBy } from '../../../base/collections/maps';
+import { remembered, rememberedPair } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
+import { hoursPerMonth } from '../../../base/facts/aws';
+import { companionRoles, isCompanion } from '../../../base/facts/hardware';
+import type { GivenValue } from '../../../engines/formula/sheet';
+import type { Cluster, Instance } from '../../../input/cluster/cluster';
+import { followsHardware, hasMachinePrices, type Plan, statedPrice } from '../../../input/formats/plan/plan';
+import type { Component, NodeMachine } from '../../../model/results/size-result';
+import { sources } from '../../../model/sizing/assumptions';
+import { componentOf, instancesOf, machineOf, roleOf } from '../../../model/sizing/components';
+import { givenValue } from '../../../model/sizing/given';
+import type { Subject } from '../../../model/sizing/subject';
+import type { Order } from '../order';
 import { type AwsOffer, awsOfferFor, awsOfferForNodes } from './aws-prices';
-import type { Order } from './order';
 
 /** A group of `count` equal machines, each of which runs the components in `runs`. */
 interface PricedMachines {

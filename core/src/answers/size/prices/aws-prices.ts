@@ -3,10 +3,10 @@
  * price includes some IOPS and bandwidth for free.
  */
 
-import { sum } from '../../base/collections/sum';
-import { awsInstances, gp3, hoursPerMonth } from '../../base/facts/aws';
-import { advisedShapes, sizedRoles } from '../../base/facts/hardware';
-import type { Instance } from '../../input/cluster/cluster';
+import { sum } from '../../../base/collections/sum';
+import { awsInstances, gp3, hoursPerMonth } from '../../../base/facts/aws';
+import { advisedShapes, sizedRoles } from '../../../base/facts/hardware';
+import type { Instance } from '../../../input/cluster/cluster';
 
 export interface Volume {
   readonly gigabytes: number;

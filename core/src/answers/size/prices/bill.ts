@@ -3,18 +3,18 @@
  * (S3, traffic, backups). The commands `size` and `design`, the lenses, the report and *What if* all use it.
  */
 
-import { sum } from '../../base/collections/sum';
-import { awsOrigins, awsRegion } from '../../base/facts/aws';
-import { message, tr } from '../../base/messages/message';
-import { paragraph } from '../../base/messages/punctuation';
-import type { Unrendered } from '../../base/messages/rendered';
-import { exactly } from '../../base/units/quantity';
-import { followsHardware, hasMachinePrices, pricesOf } from '../../input/formats/plan/plan';
-import { backupSheet } from '../../model/capacity/durations';
-import type { Description } from '../../model/description/describe';
-import type { BillLine, SizeResult } from '../../model/results/size-result';
-import { lazyInterval } from '../../model/sizing/intervals';
-import { defaultHorizon } from './count-nodes';
+import { sum } from '../../../base/collections/sum';
+import { awsOrigins, awsRegion } from '../../../base/facts/aws';
+import { message, tr } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
+import type { Unrendered } from '../../../base/messages/rendered';
+import { exactly } from '../../../base/units/quantity';
+import { followsHardware, hasMachinePrices, pricesOf } from '../../../input/formats/plan/plan';
+import { backupSheet } from '../../../model/capacity/durations';
+import type { Description } from '../../../model/description/describe';
+import type { BillLine, SizeResult } from '../../../model/results/size-result';
+import { lazyInterval } from '../../../model/sizing/intervals';
+import { defaultHorizon } from '../count-nodes';
 import { listedCosts, purchasePrices } from './machines';
 
 export { followsHardware };

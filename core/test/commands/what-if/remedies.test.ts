@@ -1,0 +1,58 @@
+import { strict as assert } from 'node:assert';
+import { check, simulate, size, survive, why } from '#core/index';
+import { threeZones } from '../../three-zones';
+
+// Six stores of 2 TB hold 1 TB each. If one is lost, PD moves its copies to the other store of its zone, which fills.
+// A third store in each zone, or disks of 3 TB, leave room. So does replacing the store instead.
+const planWith = (rest: string, repair = 'in-place') =>
+  threeZones(`workload: { sizeOnDisk: 6 TB, qps: 1k, growth: 0 }
+hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
+objectives: { survive: host, repair: ${repair} }
+${rest}`);
+
+describe('the remedies for a repair that fills a disk', () => {
+  // biome-ignore format: One row a line is easier to check.
+  const rows = [
+    ['no prices', '', [['nodes', null], ['machines', null], ['objective', null]]],
+    ['a price for each node', 'prices: { node: 1000 USD/month }', [['nodes', 3000], ['machines', null], ['objective', 0]]],
+  ] as const;
+  for (const [name, prices, expected] of rows)
+    it(`are in order with ${name}`, () => {
+      const answer = size(planWith(prices));
+      assert.ok(answer.ok);
+      assert.deepEqual(
+        answer.result.remedies.map(({ kind, costPerMonth }) => [kind, costPerMonth]),
+        expected,
+      );
+    });
+
+  it('keep a one-time price out of the monthly cost', () => {
+    const answer = size(planWith('prices: { node: 9000 USD }'));
+    assert.ok(answer.ok);
+    const nodes = answer.result.remedies.find(({ kind }) => kind === 'nodes');
+    assert.deepEqual([nodes?.costOnce, nodes?.costPerMonth ?? 0], [27_000, 0]);
+  });
+});
+
+describe('objectives.repair', () => {
+  const fail = 'machine=10.0.1.11';
+  for (const [repair, mark] of [
+    ['in-place', 'warning'],
+    ['replace', 'ok'],
+  ] as const)
+    it(`${repair} gives the mark ${mark} in every command`, () => {
+      const files = planWith('', repair);
+      const answers = [size(files), survive(files), simulate(files, { fail }), why(files, { fail })];
+      assert.deepEqual(
+        answers.map((answer) => answer.ok && answer.result.outcome.status),
+        [mark, mark, mark, mark],
+      );
+      const checked = check(files);
+      assert.ok(checked.ok);
+      const findings = checked.result.files.flatMap((file) => file.findings);
+      assert.equal(
+        findings.some(({ code }) => /no-room|objective-missed|too-few-nodes/.test(code)),
+        mark === 'warning',
+      );
+    });
+});
