@@ -95,10 +95,11 @@ describe('nodes for the CPU', () => {
   const rows: readonly (readonly [why: string, plan: string, tidb: number, tikv: number])[] = [
     // 60 % of 20 cores are 12, of 30 cores 18; a node gives 8. Two TiKV of three have a copy less to write.
     ['as measured', 'observed: { qps: 1000, tidbCpu: 60 %, tikvCpu: 60 % }', 3, 3],
+    // Four TiDB would be exactly at their limit, so the error of the measurement makes them unlikely to last.
     [
       'with twice the queries',
       'workload: { qps: 2000 }\nobserved: { qps: 1000, tidbCpu: 60 %, tikvCpu: 60 % }',
-      4,
+      5,
       6,
     ],
     [
