@@ -168,6 +168,17 @@ function planUnit(unit: string): Fraction | undefined {
   return /^[A-Z]b$/.test(unit) ? undefined : planUnits.get(`${letter.toUpperCase()}${binary ? 'iB' : 'B'}`);
 }
 
+/** A plan also takes full-width characters, and separators between the thousands. */
+function plainDigits(text: string): string {
+  return text
+    .normalize('NFKC')
+    .trim()
+    .replace(/ +/g, ' ')
+    .replace(/^[+-]?[1-9]\d{0,2}(?:(?:,\d{3})+|(?: \d{3})+|(?:\.\d{3}){2,})(?![\d,])/, (integer) =>
+      integer.replace(/[,. ]/g, ''),
+    );
+}
+
 const definitions: Readonly<Record<string, Definition>> = {
   kubernetes: {
     ours: parseKubernetesQuantity,
@@ -192,7 +203,7 @@ const definitions: Readonly<Record<string, Definition>> = {
     reference: (text) =>
       withUnit(
         /^\s*([+-]?(?:\d[\d_]*(?:\.\d+)?|\.\d+)(?:[eE][+-]?\d+)?)\s*([a-zA-Z]*)\s*$/,
-        text,
+        plainDigits(text),
         (unit, number) =>
           unit === '' && Number(number.replaceAll('_', '')) === 0 ? [1n, 1n] : planUnit(unit),
       ),

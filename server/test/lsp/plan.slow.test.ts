@@ -43,11 +43,12 @@ describe('language server: a plan for a topology', () => {
     assert.deepEqual(creating(await client.actionsAt(uri, 'tikv_servers')), []);
   });
 
-  for (const [folder, comment, isOffered] of [
-    ['missed', '', true],
-    ['silenced', '# regionwise-disable-next-line plan/objective-missed\n', false],
+  // The lens still shows the shortage if the finding is silenced, so its section still offers the remedies.
+  for (const [folder, comment] of [
+    ['missed', ''],
+    ['silenced', '# regionwise-disable-next-line plan/objective-missed\n'],
   ] as const)
-    it(`${isOffered ? 'offers' : 'does not offer'} more TiKV on their section for a ${folder} objective`, async () => {
+    it(`offers more TiKV on their section for a ${folder} objective`, async () => {
       const plan = `workload: { data: 4 TB }\nhardware: { tikv: { disk: 1 TB } }\n${comment}objectives: { survive: host }\n`;
       files.set(`file:///${folder}/topology.plan.yaml`, plan);
       const uri = client.openAt(`file:///${folder}/topology.yaml`, healthy);
@@ -56,7 +57,7 @@ describe('language server: a plan for a topology', () => {
         (await client.actionsAt(uri, section)).find(({ title }) => /^Add \d+ TiKV/.test(title));
       assert.equal(await adding('pd_servers'), undefined);
       client.apply((await adding('tikv_servers'))?.edit ?? {});
-      assert.equal(client.text(uri).length > healthy.length, isOffered);
+      assert.ok(client.text(uri).length > healthy.length);
       assert.equal(await adding('tikv_servers'), undefined);
     });
 

@@ -66,9 +66,11 @@ export function judgeShortfalls(
  */
 export function judgeReserve(
   cluster: Description,
-  { usages, shortfalls }: Capacity,
+  { usages, shortfalls: allShortfalls }: Capacity,
   month: number,
 ): Judgement {
+  // A repair that fills one disk and then goes on elsewhere is a warning of its own, and misses no objective.
+  const shortfalls = allShortfalls.filter(({ isFirstTarget }) => !isFirstTarget);
   const isDisk = ({ resource }: Usage) => resource === 'disk-space';
   // A slow restore is judged by its own objective.
   const nodeShortfalls = shortfalls.filter(

@@ -88,6 +88,8 @@ export function standardSpelling(typed: string, dimension: DimensionName, contex
   const times = (allowsMultiplier && multiplier.exec(rest)?.[0]) || '';
   const unit = standardUnit(rest.slice(times.length).trim(), dimension, context);
   const amount = number + times.replace(/^w$/i, '万').replace(/^.illion/, ' $&');
+  // Two numbers, as in `4 2TB`, must never be joined into one.
+  if (/^[\d_.,]/.test(unit)) return text;
   return /^[\p{L}%]/u.test(unit) ? `${amount} ${unit}` : amount + unit;
 }
 

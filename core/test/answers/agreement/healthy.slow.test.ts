@@ -33,7 +33,7 @@ const rows: readonly (readonly [title: string, layout: Layout, marks: Marks])[] 
   [
     'three zones of two stores: a repair sends all copies of one to the other, 50 + 50 %',
     { zones: [2, 2, 2] },
-    { check: 'resources/no-room-after-loss', size: 'repair warning', loss: 'repair warning' },
+    { check: 'resources/no-room-after-loss', size: 'nodes warning, repair warning', loss: 'repair warning' },
   ],
   ['the same at 35 %', { zones: [2, 2, 2], full: 35 }, tick],
   [

@@ -47,7 +47,7 @@ describe('the headline of size on disks', () => {
     [
       'data: 3 TB, growth: 50 %/year',
       disks('1 TB'),
-      'failed: Add 3 TiKV now: no disk space to repair a lost store',
+      'failed: Add 6 TiKV (15 in all), the first now: no disk space to repair a lost store',
     ],
     [
       'data: 2 TB',

@@ -82,20 +82,25 @@ describe('Regions', () => {
 
 describe('stores needed', () => {
   const rows: readonly (readonly [string, string, number])[] = [
-    ['the text’s 20 TB at 0.4 on 4,096 GiB, below 80 %: nine', 'compression_ratio: 0.4', 9],
+    [
+      'the text’s 20 TB at 0.4 on 4,096 GiB, below 80 %: nine, and one more in each zone',
+      'compression_ratio: 0.4',
+      12,
+    ],
     ['without compression: 18, and one more in each zone', 'compression_ratio: 1', 21],
   ];
   for (const [title, formula, expected] of rows) {
     it(title, () => {
       const plan = `workload: { data: 20 TB }\nhardware: { tikv: { disk: 4096 GiB } }\n${plainFormulas.replace('compression_ratio: 1', formula)}`;
-      // One more than the data needs, so that PD can rebuild a lost store; then the next multiple of three.
+      // PD rebuilds a lost store within its zone, so each zone has one more than its copy of the data needs.
       assert.equal(value(sized(topology(3, 3), plan), 'tikv.count'), expected);
     });
   }
 
   it('are the same in every zone', () => {
     const plan = `workload: { data: 40 TB }\nhardware: { tikv: { disk: 4 TB } }\n${plainFormulas}`;
-    assert.equal(value(sized(topology(6, 3), plan), 'tikv.count'), 39);
+    // 40 TB on disks with 3.16 TB of room are 13 stores in each zone, and one may fail.
+    assert.equal(value(sized(topology(6, 3), plan), 'tikv.count'), 42);
   });
 
   it('never fall as the data grows', () => {

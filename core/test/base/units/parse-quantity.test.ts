@@ -124,3 +124,8 @@ describe('a text that is no quantity', () => {
     });
   }
 });
+
+describe('two numbers in one figure', () => {
+  for (const text of ['4 2TB', '1 50 GB', '1 .5 TB', '0 0'])
+    it(`${text} is not read as one number`, () => assert.equal(parseQuantity(text, 'bytes').ok, false));
+});

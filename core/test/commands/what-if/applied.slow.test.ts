@@ -86,7 +86,10 @@ describe('What if, once it is applied', function () {
         const present = Object.fromEntries(
           again.controls().flatMap((one) => (one.present === null ? [] : [[one.key, one.present]])),
         );
-        assert.deepEqual({ ...present, ...wanted }, present);
+        // Data that is measured on each store is written with four digits.
+        const { data, ...exact } = wanted;
+        if (data !== undefined) assert.ok(Math.abs((present.data ?? 0) / data - 1) < 1e-3);
+        assert.deepEqual({ ...present, ...exact }, present);
         assert.deepEqual(again.changes(present), { ok: true, result: [] });
         // Only the line of a value, of a setting that follows it, or of a node that leaves may go.
         const mayChange =

@@ -22,7 +22,13 @@ function assertHolds(files: readonly InputFile[], level: string, horizon?: numbe
     [],
   );
   assert.equal(survived.result.safety?.answer, 'safe');
-  assert.deepEqual(sized.result.additions, []);
+  // The cheapest design is enough by the middle estimates. It gets an order only if it is unlikely to last.
+  const { needs, additions, lasts } = sized.result;
+  assert.deepEqual(
+    needs.filter(({ short }) => short !== null && short.only !== 'lasts'),
+    [],
+  );
+  assert.equal(additions.length > 0, (lasts ?? 1) < 0.5);
 }
 
 describe('design', function () {

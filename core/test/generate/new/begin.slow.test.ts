@@ -134,7 +134,7 @@ describe('a new cluster', () => {
     [{ ...three, zones: 'a b {c}' }, 'zones', /“\{c\}” is not a name/],
     [{ ...three, zones: '2' }, 'survive', /three zones.*can survive the loss of a machine/],
     [{ ...three, machines: '2', zones: '1', survive: 'machine' }, 'survive', /three machines/],
-    [{ ...three, data: '500' }, 'data', /like 500 GB/],
+    [{ ...three, data: '500' }, 'data', /no unit; did you mean “500 GB”/],
     [{ ...three, data: '0 GB' }, 'data', /like 500 GB/],
     [{ ...three, data: '10 TB' }, 'data', /\d+ machines are enough/],
   ];

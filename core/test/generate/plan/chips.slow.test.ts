@@ -21,7 +21,11 @@ describe('the chips for a firm answer', () => {
     'zones and racks': [`hosts, ${workload}`, machines],
     'one subnet': [`hosts, ${workload}`, machines],
     'no labels': [workload, machines],
-    'all components': [`hosts, ${workload}, workload.cdc`, `${machines}, ticdc.memory`],
+    'all components': [
+      `hosts, ${workload}, workload.cdc`,
+      `${machines}, ticdc.memory`,
+      'observed.tiflashCpu',
+    ],
     TidbCluster: [`sites, ${workload}`, 'tikv.cpu, tidb.memory'],
     'Operator v2': [workload, 'tikv.memory, tidb.memory'],
     'Operator v2 without zones': [workload, 'tikv.memory, tidb.memory'],

@@ -1,8 +1,11 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
+import { ordersOf } from '#core/answers/size/needs';
 import { render } from '#core/base/messages/message';
+import { openCluster } from '#core/commands/answer';
 import { simulate } from '#core/commands/simulate';
 import { size } from '#core/commands/size';
+import { describeCluster } from '#core/model/description/describe';
 import { runs } from '../../../../tools/mocha/runs';
 import { resultOf } from '../../answers/survive/three-zones';
 import { filesOf, leadersInFirstZone, type Shape, tiers } from './clusters';
@@ -165,17 +168,17 @@ describe('the nodes to add', () => {
     });
   }
 
-  it('give the same total however many stores there are today', () => {
+  it('give the same total by the middle estimates, however many stores there are today', () => {
     const counts = [1, 3, 9, 30].map((each) => {
       const files = filesOf(
-        // Spare stores would save TiDB servers, because the likelihood to last is that of both together.
-        { tikv: [each, each, each], tidb: [30, 30, 30] },
+        { tikv: [each, each, each] },
         `workload: { data: 1 TB, qps: 80000, reads: 30 % }${zone}`,
       ).map((file) => ({
         ...file,
         text: file.text.replace('disk: 1 TB', 'disks: [{ size: 1 TB, iops: 3000, bandwidth: 125 MB/s }]'),
       }));
-      return resultOf(size(files, { language })).needs[0]?.count.mid;
+      const { cluster, plan } = resultOf(openCluster(files, { language }));
+      return ordersOf(describeCluster(cluster, plan))[0]?.count.mid;
     });
     assert.equal(new Set(counts).size, 1, counts.join());
   });

@@ -51,7 +51,7 @@ describe('language server: sizing', () => {
     const tikv = async () => (await lenses(doubtful)).find((lens) => lens.startsWith('tikv_servers')) ?? '';
     for (let tries = 0; tries < 500 && !(await tikv()).includes('Needs'); tries++)
       await new Promise((resume) => setTimeout(resume, 20));
-    assert.match(await tikv(), /^tikv_servers: ▲ Needs \d, has 3$/);
+    assert.match(await tikv(), /^tikv_servers: ▲ Needs 9, has 6$/);
   });
 
   it('appears above each section, below the verdict on the first line', async () => {

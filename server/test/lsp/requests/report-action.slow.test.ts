@@ -55,8 +55,7 @@ describe('language server: the buttons of a report', () => {
     assert.ok('rollout' in (await act(uri, action)), 'the change plan opens');
     client.apply((await act(uri, action)).edit);
     const { html } = await client.request<ReportAnswer>('regionwise/report', { uri });
-    // With two stores in a zone, the repair of one doubles the other. That is a warning, and no order.
-    assert.match(html, /the repair fills a disk/);
+    assert.doesNotMatch(html, /the repair fills a disk/);
     assert.doesNotMatch(html, /Add \d+ TiKV/);
     assert.match((await act(uri, action)).message ?? '', /have changed/);
   });

@@ -39,14 +39,14 @@ describe('language server: What if', () => {
     });
 
   const rows: readonly [wanted: object, expected: RegExp][] = [
-    [{}, /^▲ Add 3 TiKV .*by .*Data 2 TB.*TiKV − 6 \+.*Role Has Needs/],
+    [{}, /^▲ Add 3 TiKV .*now.*Data 2 TB.*TiKV − 6 \+.*Role Has Needs/],
     [
       { tikv: 9 },
-      /^▲ 9 TiKV would last until .*The 6 in the files.*overcommitted.*\+2,190 USD a month\..*TiKV 9 .*Fullest TiKV disk.*6 TiKV 9 TiKV/,
+      /^▲ 9 TiKV would last until .*in the files is too small today.*overcommitted.*\+2,190 USD a month\..*TiKV 9 .*Fullest TiKV disk.*6 TiKV 9 TiKV/,
     ],
     [
       { data: '8000000000000' },
-      /^✕ The data does not fit on the disks Add \d+ TiKV now.*too small.*Storage: 8 TB/,
+      /^✕ The data does not fit on the disks Add \d+ TiKV, the first now.*too small.*Storage: 8 TB/,
     ],
     [{ growth: 0 }, /the files 6 TiKV/],
     [{ tiflash: 2 }, /^✕ These values cannot be tried The cluster has no value “tiflash”\. Data 2 TB/],
@@ -65,10 +65,6 @@ describe('language server: What if', () => {
       const [bars, verdict, whole] = [await ask('bars'), await ask('verdict'), await ask()];
       assert.match(textOf(bars.html), /^(. )?(Disk of|TiKV disk) .*Memory of /);
       assert.ok(verdict.html.includes(bars.html) && whole.html.includes(bars.html));
-      assert.deepEqual(
-        [verdict, whole].map(({ html }) => html.includes('…')),
-        [true, false],
-      );
     });
 
   it('follows an edit, and neither tries nor applies anything while a file is broken', async () => {

@@ -14,7 +14,7 @@ const store = (at: number) =>
 const topology = `server_configs: { pd: { replication.location-labels: [zone, host] } }
 pd_servers: [{ host: 10.0.1.1, data_dir: /data1/pd }, { host: 10.0.2.2, data_dir: /data1/pd }, { host: 10.0.2.3, data_dir: /data1/pd }]
 tidb_servers: [{ host: 10.0.3.1 }, { host: 10.0.3.2 }]
-tiflash_servers: [{ host: 10.0.4.1, data_dir: /data1/tiflash }]
+tiflash_servers: [${[1, 2, 3].map((at) => `{ host: 10.0.4.${at}, data_dir: /data1/tiflash }`)}]
 tiproxy_servers: [{ host: 10.0.5.1 }]
 tikv_servers:
 ${[1, 2, 3].map(store).join('\n')}
@@ -29,10 +29,19 @@ const values: Readonly<Record<string, string>> = {
   'objectives.rto': '1 s',
   'hardware.tidb.cpu': '4',
   'hardware.tikv.cpu': '4',
+  'hardware.tiflash.disks[].iops': '10',
+  'hardware.tiflash.disks[].bandwidth': '2 MB/s',
   'network.host': '3 ms',
   'network.zone': '9 ms',
   'workload.tables[].primary': 'auto_increment',
   'workload.tables[].partitions': '8000',
+};
+
+/** The failures to simulate for the keys that only change a time. */
+const failures: Readonly<Record<string, string>> = {
+  'objectives.rto': 'zone=z0',
+  'hardware.tiflash.disks[].iops': 'machine=10.0.4.1',
+  'hardware.tiflash.disks[].bandwidth': 'machine=10.0.4.1',
 };
 
 const names: Readonly<Record<string, string>> = {
@@ -69,7 +78,7 @@ function printed(tree: Tree | string, indent: string): string {
 }
 
 /** The numbers and the findings. An assumption that repeats the key is no effect. */
-function answers(keys: Readonly<Record<string, string>>, isPlayed: boolean, text: string) {
+function answers(keys: Readonly<Record<string, string>>, fail: string | undefined, text: string) {
   const files = [
     { path: 'a.yaml', text },
     { path: 'a.plan.yaml', text: planWith(keys) },
@@ -94,7 +103,7 @@ function answers(keys: Readonly<Record<string, string>>, isPlayed: boolean, text
     () => others,
     sized,
     () => survive(files, options),
-    () => isPlayed && simulate(files, { ...options, fail: 'zone=z0', seed: 1 }),
+    () => fail && simulate(files, { ...options, fail, seed: 1 }),
   ];
   // One answer that differs is enough, so each is worked out when it is first compared.
   const texts = new Map<number, string>();
@@ -127,7 +136,13 @@ function besides(path: string): Record<string, string> {
       'workload.tables[].row': '1 kB',
     };
   return /\.(iops|bandwidth)$/.test(path) && path.includes('disks')
-    ? { [path.replace(/\w+$/, 'size')]: '2 TB' }
+    ? {
+        [path.replace(/\w+$/, 'size')]: '2 TB',
+        ...(path.includes('tiflash') && {
+          ...besides('workload.tables'),
+          'workload.tables[].tiflash': '2',
+        }),
+      }
     : {};
 }
 
@@ -139,13 +154,13 @@ describe('every key of a plan changes an answer, or is reported as having no eff
     it(path, () => {
       const others = { ...usual, ...besides(path) };
       const value = path.startsWith('workload.statements') ? '100 %' : (values[path] ?? example);
-      const isPlayed = path === 'objectives.rto';
+      const fail = failures[path];
       // `proxy` asks for what this cluster has already.
       const text = path === 'proxy' ? topology.replace(/^tiproxy_servers.*\n/m, '') : topology;
-      const id = `${isPlayed}${text}${planWith(others)}`;
-      const before = known.get(id) ?? answers(others, isPlayed, text);
+      const id = `${fail}${text}${planWith(others)}`;
+      const before = known.get(id) ?? answers(others, fail, text);
       known.set(id, before);
-      const after = answers({ ...others, [path]: value }, isPlayed, text);
+      const after = answers({ ...others, [path]: value }, fail, text);
       const isTold = after.idle > 0;
       assert.equal(
         after.answers.every((answer, index) => answer() === before.answers[index]?.()),
