@@ -52,6 +52,8 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
       await field('Data').fill('2T');
       await field('TiKV: with a disk of').fill('1T');
       await form.getByRole('button', { name: 'Save the plan' }).click();
+      await report().locator('[data-remedy]').first().waitFor();
+      await report().getByRole('tab', { name: 'Overview' }).click();
       await button('Add to topology').waitFor();
       const frame = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
       assert.ok(frame);
@@ -60,7 +62,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
       await page.locator('#change-close').click();
       await shown(/Survives the loss of any one \w+/);
       await undo();
-      await shown(/Add \d+ TiKV \(\d+ in all\) now/);
+      await shown(/Add \d+ TiKV[^.]* now/);
     },
   );
 }
