@@ -128,6 +128,7 @@ export { noRoomAfterLoss } from './resources/no-room-after-loss';
 export { observedMemoryRule } from './resources/observed-memory';
 export { regionHeartbeats } from './resources/region-heartbeats';
 export { regionsPerStore } from './resources/regions-per-store';
+export { smallOtherDisk } from './resources/small-disk';
 export { smallMachine } from './resources/small-machine';
 export { storeTooLarge } from './resources/store-too-large';
 export { unequalDisks } from './resources/unequal-disks';

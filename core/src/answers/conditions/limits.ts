@@ -8,7 +8,7 @@ import { message, tr } from '../../base/messages/message';
 import { printBytes, printShare } from '../../base/units/print';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
-import { leastShapes, smallNodesOf } from '../../model/capacity/limit/small-stores';
+import { leastShapes, rolesWithMinimum, smallNodesOf } from '../../model/capacity/limit/small-stores';
 import { isBeyond, type Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { resourceNames } from '../../model/results/resource';
@@ -26,9 +26,6 @@ const messages = {
     short: tr('The machines of {name} are too small'),
   },
 };
-
-/** The roles for which TiDB documents a minimum, the stores first. It documents none for monitoring in tests. */
-const rolesWithMinimum = ['tikv', 'tiflash', 'tidb', 'pd', 'ticdc', 'tiproxy'] as const;
 
 type WorkFilter = (work: Pick<Work, 'component' | 'resource'>) => boolean;
 

@@ -42,6 +42,7 @@ const messages = {
   overloadedAllUp: tr('The nodes cannot carry the load'),
   unfinished: tr('An operation does not end'),
   late: { ...tr('Recovery takes up to {got} (goal {wanted})'), short: tr('Recovery takes up to {got}') },
+  lostWrites: tr('Confirmed writes may be lost'),
   unknownLocations: {
     ...tr('Cannot tell: the location of {roles} is unknown'),
     short: tr('Cannot tell: locations are unknown'),
@@ -111,7 +112,11 @@ export function simulateOutcome(
       : [{ what: 'expect', trouble: missedExpectation && trouble('failed', missedExpectation) }]),
     ...objectives.map(({ name, ok, got, wanted }) => ({
       what: `objectives.${name}`,
-      trouble: ok ? undefined : trouble('failed', message(messages.late, { got, wanted })),
+      trouble: ok
+        ? undefined
+        : name === 'rpo'
+          ? lostWritesTrouble(lossConditions)
+          : trouble('failed', message(messages.late, { got, wanted })),
     })),
   ];
   const isOnlyAboutWrites = writes?.status === 'ok' && ending.failures.length === 0;
@@ -138,6 +143,12 @@ export function lossOutcome(
     survives,
   );
   return withOutageFirst({ outcome }, cluster).outcome;
+}
+
+/** Returns why `rpo` is missed. If the simulation had to guess where the copies are, that is as unknown as the quorums. */
+function lostWritesTrouble(lossConditions: readonly Check[]): Check['trouble'] {
+  const quorums = lossConditions.find(({ what }) => what === 'quorums')?.trouble;
+  return quorums?.status === 'unknown' ? quorums : trouble('failed', message(messages.lostWrites));
 }
 
 /** Returns a function that raises the weight of the condition with this name, so that it wins a tie for the headline. */

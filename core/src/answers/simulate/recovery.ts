@@ -84,6 +84,14 @@ function wasInSync(ending: Ending): boolean {
   return drAutoSyncOf(ending)?.primaryLost?.mayLoseWrites === false;
 }
 
+/** Returns true if confirmed writes may be gone: a majority of their copies has crashed, or a recovery gave it up. */
+export function mayHaveLostWrites(ending: Ending): boolean {
+  const { forced = 0, emptied = 0 } = recoveredOf(ending) ?? {};
+  const { lastPeriod, failures } = ending;
+  const hasMajorityCrashed = lastPeriod.noQuorum > 0 && failures.some(({ how }) => how.kind === 'crash');
+  return emptied > 0 || lastPeriod.lost > 0 || ((forced > 0 || hasMajorityCrashed) && !wasInSync(ending));
+}
+
 export function recoveryMessages(ending: Ending): Message[] {
   const recovered = recoveredOf(ending);
   if (recovered === undefined) return [];

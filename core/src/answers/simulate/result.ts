@@ -3,11 +3,11 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { roleName } from '../../base/facts/roles';
+import { message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration } from '../../base/units/print';
 import { assumedDiskBytes } from '../../model/description/data';
-import type { Description } from '../../model/description/describe';
 import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
 import type { Absence } from '../../model/results/absences';
@@ -35,7 +35,7 @@ import { operationMessages, operationResults } from './operations';
 import { offlineByStore, outageOf } from './outage';
 import { type Objectives, type SimulationFigures, simulateOutcome } from './outcome';
 import { partialFailureMessages } from './partial-failures';
-import { recoveredOf, recoveryMessages } from './recovery';
+import { mayHaveLostWrites, recoveredOf, recoveryMessages } from './recovery';
 import { repairOf } from './repair-result';
 import { drAutoSyncOf, replicationMessages } from './replication';
 import { tiflashOnS3Result } from './s3/tiflash-result';
@@ -62,7 +62,7 @@ export function simulationResultOf(
           stores.map(({ after }) => after),
         )
       : undefined;
-  const objectives = objectivesOf(script.start, client.longestMs ?? Number.POSITIVE_INFINITY);
+  const objectives = objectivesOf(ending, client.longestMs ?? Number.POSITIVE_INFINITY);
   const operations = operationResults(ending);
   const writesResult = writesResultOf(ending);
   const expect = expectationResults(ending, unavailable, writesResult);
@@ -250,15 +250,22 @@ function absencesOf({ stage, operations }: Ending): Absence[] {
   return [...faultAbsences, ...bucketAbsences, ...operationAbsences];
 }
 
-function objectivesOf({ demand }: Description, downtimeMs: number): Objectives {
-  const wanted = demand.subject.plan?.objectives.rto?.value.mid;
-  if (wanted === undefined) return [];
+/** Judges the plan's objectives on recovery. Nothing bounds the age of lost writes, so any loss misses `rpo`. */
+function objectivesOf(ending: Ending, downtimeMs: number): Objectives {
+  const { rto, rpo } = ending.script.start.demand.subject.plan?.objectives ?? {};
+  const keepsWrites = !mayHaveLostWrites(ending);
   return [
-    {
+    rto && {
       name: 'rto',
-      wanted: printDuration(wanted),
+      wanted: printDuration(rto.value.mid),
       got: printDuration(downtimeMs),
-      ok: downtimeMs <= wanted,
+      ok: downtimeMs <= rto.value.mid,
     },
-  ];
+    rpo && {
+      name: 'rpo',
+      wanted: printDuration(rpo.value.mid),
+      got: keepsWrites ? printDuration(0) : message(tr('a loss of unknown size')),
+      ok: keepsWrites,
+    },
+  ].filter((objective) => objective !== undefined);
 }

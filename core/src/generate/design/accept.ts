@@ -115,7 +115,7 @@ export function* acceptOrRefuse(
     .flat()
     .filter(({ code }) => horizon >= defaultHorizon || code !== 'plan/objective-missed')
     // The catalogue may have only small machines, so they are no reason to refuse. The verdict warns about them.
-    .filter(({ code }) => code !== 'resources/small-machine');
+    .filter(({ code }) => code !== 'resources/small-machine' && code !== 'resources/small-disk');
   const blockingFinding = findings.find(
     ({ severity, code }) => severity === 'error' || (severity === 'warning' && !knownCodes.has(code)),
   );

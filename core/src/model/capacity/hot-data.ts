@@ -10,6 +10,7 @@ import type { Description } from '../description/describe';
 import { sources } from '../sizing/assumptions';
 import { givenValue } from '../sizing/given';
 import { times } from '../sizing/intervals';
+import { copiesServingReads } from '../sizing/memory/hot-reads';
 import { idleNeeds } from '../sizing/memory/process-needs';
 import { placedFleetOf } from './assumed-domains';
 import { processesOf } from './fleet';
@@ -50,12 +51,6 @@ export function hotDataInputs(cluster: Description): [string, GivenValue][] {
 
 function atMost({ low, mid, high }: Interval, max = Number.POSITIVE_INFINITY): Interval {
   return { low: Math.min(low, max), mid: Math.min(mid, max), high: Math.min(high, max) };
-}
-
-/** Returns how many copies of a Region serve reads. Source: TiDB documentation, follower-read. */
-function copiesServingReads(replicaRead: string | undefined, copies: number): number {
-  if (replicaRead === 'follower') return Math.max(1, copies - 1);
-  return replicaRead === 'leader-and-follower' || replicaRead?.startsWith('closest') ? copies : 1;
 }
 
 /**

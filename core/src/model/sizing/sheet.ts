@@ -16,6 +16,7 @@ import { changefeedOverrides } from './companions';
 import { planOverrides } from './given';
 import { inputsOf, statedBy } from './inputs';
 import { measuredCores, measuredFormulas } from './measured-formulas';
+import { hotReadOverrides } from './memory/hot-reads';
 import type { Subject } from './subject';
 import { analyticOverrides } from './tiflash/queries';
 
@@ -57,6 +58,7 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
     ...(profile === 'physical' ? measuredCores(subject) : []),
     ...diskOverrides,
     ...statedQueries(subject),
+    ...hotReadOverrides(subject),
     ...changefeedOverrides(subject),
     ...analyticOverrides(plan),
     ...fallbackOverrides(subject),

@@ -49,7 +49,7 @@ export function workloadInputs(
   setInput('new_data', newData(plan, data?.value.mid ?? 0), sources.plan);
   const tables = sizedTables(plan?.workload.tables ?? [], data?.value.mid, sizes);
   const qps = plan?.workload.qps ?? plan?.observed.qps;
-  const fromTables = tableInputs(tables, regionBytes);
+  const fromTables = tableInputs(tables, sizes, plan?.workload.tableCount?.value.mid);
   for (const [name, input] of fromTables.given) given.set(name, input);
   assumptions.push(...fromTables.assumptions);
   if (qps !== undefined) setInput('qps', qps.value, sources.plan);

@@ -19,6 +19,7 @@ import { detailSection, leftColumn, markedValue, rightColumn } from './parts';
 const messages = {
   expectations: tr('Expectations and objectives'),
   got: tr('{text}: got {got}'),
+  lostWrites: tr('lost writes <= {wanted} (objectives.{name}): got {got}'),
   objective: tr('downtime <= {wanted} (objectives.{name}): got {got}'),
   events: tr('Events'),
   oneEvent: tr('1 event'),
@@ -78,7 +79,10 @@ export function simulateSections(result: SimulateResult, language: Language): Se
   const format = formatIn(language);
   const { verdict, events, stores, load, scenario, seed } = result;
   const objectives = verdict.objectives.map(({ ok, ...args }) =>
-    markedValue(ok ? 'ok' : 'failed', format(messages.objective, args)),
+    markedValue(
+      ok ? 'ok' : 'failed',
+      format(args.name === 'rpo' ? messages.lostWrites : messages.objective, args),
+    ),
   );
   const printEventTime = (ms: number) =>
     scenario === undefined || (result.writes !== undefined && ms >= maxClockMs)

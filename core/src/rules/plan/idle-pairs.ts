@@ -5,6 +5,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { otherSizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan, Table } from '../../input/formats/plan/plan';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
+import { totalDiskBytes } from '../../model/sizing/measured';
 import { isClustered } from '../../model/sizing/tables/bytes';
 import { type IdleKey, reasons } from './idle-reasons';
 
@@ -77,6 +78,11 @@ function missingKeyRows(cluster: Cluster, plan: Plan, unpricedRole: string | und
     [!hasQueries && observed.ingest === undefined, ['prices.traffic', 'backups.log'], 'workload.qps'],
     [!hasData, ['workload.growth', 'backups.snapshots', 'backups.log'], 'workload.data'],
     [!hasData && workload.hotData?.value.dimension === 'share', ['workload.hotData'], 'workload.data'],
+    [
+      observed.storeUsed?.value.dimension === 'share' && totalDiskBytes(cluster) === undefined,
+      ['observed.storeUsed'],
+      'hardware.tikv.disk',
+    ],
     [failures.levels.size === 0, ['failures.repair'], 'failures.host'],
     [unpricedRole !== undefined && !prices.nodes.has('node'), priceKeys, `prices.${unpricedRole}`],
   ];

@@ -26,6 +26,7 @@ export type Layout =
   | 'in regions'
   | 'on S3'
   | 'pinned to NUMA'
+  | 'no merges'
   | 'no TiProxy'
   | 'one replica'
   | 'with a policy';
@@ -61,6 +62,7 @@ export function topologyOf(layout: Layout | undefined, without?: string): string
       pd: {
         'replication.location-labels': levels,
         'replication.max-replicas': layout === 'one replica' ? 1 : 3,
+        ...(layout === 'no merges' && { 'schedule.max-merge-region-size': 0 }),
       },
       tidb: { 'instance.max_connections': 5000, 'disaggregated-tiflash': layout === 'on S3' },
       ...(layout === 'on S3' && {

@@ -70,13 +70,12 @@ const workload: Rows = {
   innodbSize: { from: '2 TB', to: '40 TB', beside: noData, up: moreData },
   exportSize: { from: '1 TB', to: '30 TB', beside: noData, up: moreData },
   sizeOnDisk: { from: '2 TB', to: '30 TB', beside: noData, up: moreData },
-  hotData: { from: '1 %', to: '100 %', up: ['size.figure:memory.forHotData'], down: ['size.figure:memory.cacheShare'] },
+  hotData: { from: '1 %', to: '100 %', up: ['size.figure:memory.forHotData', 'size.figure:tikv.diskTraffic'], down: ['size.figure:memory.cacheShare'] },
   growth: { to: '2000 %/year', beside: { ...noQueries, 'workload.growth': '1 %/year' }, up: ['size.nodes:tikv', 'size.trouble', 'simulate.written', 'design.cost', 'check.findings'] },
   qps: { to: 600_000, up: ['size.nodes:tidb', 'simulate.written', ...tikvCpu, ...overload] },
   qpsGrowth: { to: '2000 %/year', up: ['size.nodes:tidb', 'size.trouble', 'design.cost', 'check.findings'] },
   connections: { to: 500_000, up: ['size.nodes:tidb', 'design.cost', ...overload] },
-  // TiDB caps its caches of schemas and statistics, and PD merges the Regions of small tables.
-  tableCount: { to: 5e6, up: ['size.memory:tidb'] },
+  tableCount: { to: 200_000, layout: 'no merges', up: ['size.memory:tidb', 'size.figure:regions.count', ...copying] },
   cdc: { to: 1e6, up: ['size.nodes:ticdc', 'design.cost', ...unmetDemand] },
   reads: { to: '0 %', beside: busy, up: [...tikvCpu, 'simulate.written'] },
   'statements.pointGet': { ...allInPlaceOf('write'), down: [...tikvCpu, 'simulate.written'] },
@@ -134,7 +133,7 @@ const goals: Rows = {
   'hosts.*.labels.*': { to: 'z2', beside: p99, up: [...shortage, 'survive.trouble'] },
   // Only a simulation knows times, and `size` and `survive` run none.
   'objectives.rto': { to: '1 s', up: ['design.cost', 'simulate.trouble', 'change.trouble', 'check.findings'] },
-  'objectives.rpo': { to: '0', beside: { 'objectives.survive': undefined }, layout: 'one replica', up: missedObjective },
+  'objectives.rpo': { to: '0', beside: { 'objectives.survive': undefined }, layout: 'one replica', up: [...missedObjective, 'simulate.trouble'] },
   'objectives.restore': { to: '10 min', up: ['size.nodes:tikv', 'design.cost', ...missedObjective] },
   'objectives.p99': { to: '0.1 ms', up: ['design.cost', ...missedObjective] },
   'objectives.headroom': { to: '90 %', up: ['size.nodes:tikv', 'design.cost', ...missedObjective] },
@@ -193,26 +192,24 @@ const slowTikv: Effect[] = [
   { up: overload, down: ['simulate.written'] },
   { beside: noQueries, up: ['size.figure:restore.time', ...copying] },
 ];
-const smallScratchDisk: Effect = { up: ['size.trouble', 'change.risks'] };
 
 /** What too few cores, too small a disk and too slow a disk do to each role. A design reads the catalogue instead. */
 // biome-ignore format: One row a line is easier to check.
 const weakMachines: Readonly<Record<SizedRole, { cores: Effect; space: Effect; speed: Effect[] }>> = {
   tikv: { cores: { up: overload }, space: { up: overload }, speed: slowTikv },
   tiflash: { cores: { up: overload }, space: { up: overload }, speed: [{ up: ['simulate.tiflashRepair'] }] },
-  tidb: { cores: { up: overload }, space: smallScratchDisk, speed: [idle] },
-  pd: { cores: { up: ['size.trouble', 'change.risks'] }, space: { up: ['check.findings'] }, speed: [idle] },
+  tidb: { cores: { up: overload }, space: { up: shortage }, speed: [idle] },
+  pd: { cores: { up: shortage }, space: { up: shortage }, speed: [idle] },
   tiproxy: { cores: { up: shortage }, space: idle, speed: [idle] },
-  ticdc: { cores: { up: shortage }, space: smallScratchDisk, speed: [idle] },
-  // The CPU of Prometheus is not modelled. Its cores only describe the machine to buy.
-  monitoring: { cores: { down: ['size.cores:monitoring'] }, space: smallScratchDisk, speed: [idle] },
+  ticdc: { cores: { up: shortage }, space: { up: shortage }, speed: [idle] },
+  monitoring: { cores: { up: shortage, down: ['size.cores:monitoring'] }, space: { up: shortage }, speed: [idle] },
 };
 
 /** Returns the rows for the machines of a role under `parent`. */
 function machineRows(parent: string, role: SizedRole): Rows {
   const { cores, space, speed } = weakMachines[role];
   const beside = role === 'tiflash' ? analytics : role === 'ticdc' ? { 'workload.cdc': 20_000 } : {};
-  const small = role === 'tikv' || role === 'tiflash' ? '100 GB' : '1 GB';
+  const small = role === 'tikv' || role === 'tiflash' ? '100 GB' : '100 MB';
   const withDisks = (...disks: object[]) => ({
     ...beside,
     [`${parent}.disk`]: undefined,

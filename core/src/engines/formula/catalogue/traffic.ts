@@ -236,10 +236,18 @@ export const trafficFormulas: readonly Formula[] = [
     source: assumedSource,
   },
   {
+    name: 'hot_miss_share',
+    unit: 'share',
+    expression: '0 %',
+    title: tr('Reads of hot data that miss the block caches'),
+    explanation: tr('The hot data is taken to fit, unless workload.hotData gives its size.'),
+    source: assumedSource,
+  },
+  {
     name: 'disk_reads',
     unit: '/s',
     expression:
-      'qps * (point_share + range_share + read_share) * cold_share * max(1 - block_caches / data, 0)',
+      'qps * (point_share + range_share + read_share) * (cold_share * max(1 - block_caches / data, 0) + (1 - cold_share) * hot_miss_share)',
     title: tr('Reads that miss the block caches'),
     explanation: tr(
       'The block caches hold a part of the data. Reading any other data fetches a block from disk.',

@@ -19,6 +19,7 @@ import { storeDisks } from '../../description/store-disks';
 import { holdsRegions } from '../../description/stores';
 import { sources } from '../../sizing/assumptions';
 import { instancesOf } from '../../sizing/components';
+import { nonRegionPartsReader } from '../../sizing/disk/own-parts';
 import { bytesIn, type DiskPart, type Factor, lazyBytes } from '../../sizing/disk/part';
 import { componentsOf, type SingleBudget } from '../../sizing/own-budget';
 import { bucketParts, diskPartsReader } from './instance-parts';
@@ -58,6 +59,14 @@ export function spaceBudgetsOf(cluster: Description, month: number): readonly Sp
     };
     return [...usedDisks(cluster).flatMap(budgetOf), ...bucketBudgets(cluster, month)];
   });
+}
+
+/** Returns only the budgets of the disks without a store. They need no placement, so they are cheap enough for a keystroke. */
+export function storelessBudgetsOf(cluster: Description, month: number): SpaceBudget[] {
+  const partsOf = nonRegionPartsReader(cluster.demand, month);
+  return usedDisks(cluster).flatMap((disk) =>
+    disk.instances.some(holdsRegions) ? [] : diskBudget(cluster, disk, partsOf),
+  );
 }
 
 /** Copies a budget for another disk of the same size, whose only instance has the same parts. */

@@ -43,6 +43,9 @@ export function smallStoresOf(cluster: Cluster): SmallStore[] {
  */
 export const leastShapes: typeof testShapes = { ...testShapes, tiflash: advisedShapes.textbook.tiflash };
 
+/** The roles in the order in which small machines are reported, the stores first. */
+export const rolesWithMinimum = ['tikv', 'tiflash', 'tidb', 'pd', 'ticdc', 'tiproxy', 'monitoring'] as const;
+
 /** Returns the nodes of a role that have less than its entry in `leastShapes`. */
 export function smallNodesOf(cluster: Cluster, role: SizedRole): Instance[] {
   const nodes = cluster.instances.filter((one) => one.role === role);

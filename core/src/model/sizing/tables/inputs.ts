@@ -10,7 +10,7 @@ import { givenValue, type Inputs } from '../given';
 import { sumIntervals, times } from '../intervals';
 import { indexedRowBytes, isClustered, tableBytes, typicalRowBytes } from './bytes';
 import { hotTables } from './hot-table';
-import type { SizedTable } from './regions';
+import type { RegionLimits, SizedTable } from './regions';
 
 const messages = {
   hotRowId: tr(
@@ -19,7 +19,14 @@ const messages = {
   unsized: tr('Tables without rows and row, such as {table}, share the data that the other tables leave.'),
 };
 
-export function tableInputs(tables: readonly SizedTable[], regionBytes: number): Inputs {
+/** `tableCount` is the number of all tables, of which `tables` may list only some. */
+export function tableInputs(
+  tables: readonly SizedTable[],
+  { regionBytes, mergeBytes }: RegionLimits,
+  tableCount = 0,
+): Inputs {
+  // TiDB gives each table a Region, which it keeps unless PD merges Regions across tables.
+  const unlistedRegions = mergeBytes ? 0 : Math.max(0, tableCount - tables.length);
   const parts = tables.flatMap(({ rows, indexes }) => [rows, indexes]);
   // Small partitions and splits by key count make more Regions than the bytes alone would fill.
   const extraRegions = Math.floor(sum(parts.map(({ regions, bytes }) => regions - bytes / regionBytes)));
@@ -28,7 +35,7 @@ export function tableInputs(tables: readonly SizedTable[], regionBytes: number):
   return {
     given: [
       ['extra_regions', givenValue(extraRegions, sources.plan)],
-      ['table_regions', givenValue(Math.round(sum(tables.map(minRegions))), sources.plan)],
+      ['table_regions', givenValue(Math.round(sum(tables.map(minRegions)) + unlistedRegions), sources.plan)],
       ['row_bytes', meanOverRows(tables, ({ row }) => row?.value)],
       ['indexed_row_bytes', meanOverRows(tables, indexedRowBytes)],
       ['hot_share', givenValue(hottestTable?.share ?? 0, sources.plan)],
