@@ -37,8 +37,8 @@ function remediesMs(): number {
     },
   ]);
   const start = performance.now();
-  const remedies = workspace.clusters.flatMap((cluster) =>
-    toEnd(new WhatIf(workspace, cluster, { language: 'en' }).remedying()),
+  const remedies = workspace.clusters.flatMap(
+    (cluster) => toEnd(new WhatIf(workspace, cluster, { language: 'en' }).remedying()).tried,
   );
   if (remedies.length === 0) throw new Error('the stores have no remedy');
   return performance.now() - start;

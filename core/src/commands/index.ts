@@ -12,4 +12,5 @@ export { sizeDescribed } from './size';
 export { type CapacityHeadline, filesHeadline } from './what-if/headline';
 export { priceTag } from './what-if/price-tag';
 export type { Prospects } from './what-if/prospects';
+export { remedyFields } from './what-if/remedies';
 export { WhatIf, type WhatIfResult } from './what-if/what-if';

@@ -15,7 +15,7 @@ import { describeCluster } from '../model/description/describe';
 import type { SizeResult } from '../model/results/size-result';
 import type { InputFile } from '../workspace/files';
 import { type AnswerOptions, answerOn, openCluster } from './answer';
-import { type RemedyOptions, remediesOf } from './what-if/remedies';
+import { type RemedyOptions, remediesOf, remedyFields } from './what-if/remedies';
 
 type TimeOptions = Pick<SizeOptions, 'horizon' | 'today'>;
 
@@ -59,7 +59,7 @@ export function withRemedies(result: SizeResult, draft: Draft, options: RemedyOp
   if (!lacksCapacity(result.outcome)) return result;
   return {
     ...result,
-    remedies: toEnd(remediesOf(withoutDumps(draft) ?? draft, options)).map(({ remedy }) => remedy),
+    ...remedyFields(toEnd(remediesOf(withoutDumps(draft) ?? draft, options))),
   };
 }
 

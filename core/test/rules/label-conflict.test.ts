@@ -21,7 +21,7 @@ spec:
 `;
 
 function planned(topology: string, hosts: string, ...dumps: InputFile[]): InputFile[] {
-  const plan = `workload: { data: 100 GB }\nhardware: { default: { disk: 1 TB } }\nhosts: { ${hosts} }\n`;
+  const plan = `workload: { data: 100 GB, qps: 100 }\nhardware: { default: { cpu: 16, disk: 1 TB } }\nhosts: { ${hosts} }\n`;
   return [{ path: 'topology.yaml', text: topology }, { path: 'topology.plan.yaml', text: plan }, ...dumps];
 }
 

@@ -48,6 +48,7 @@ const messages = {
   untried: tr('These nodes alone were not shown to end every shortage.'),
   alternatives: tr('Alternatives'),
   alternative: tr('{title} ({facts}).'),
+  locations: tr('The locations of some machines are not confirmed.'),
   doubts: tr('What could change this'),
 };
 
@@ -85,13 +86,16 @@ export function purchaseRequest(size: SizeResult, language: Language, kind?: Rem
       ]
     : [
         size.answer === outcome.headline ? undefined : size.answer,
-        size.additions.length > 0 ? format(messages.untried) : undefined,
+        size.noRemedy ?? (size.additions.length > 0 ? format(messages.untried) : undefined),
       ];
   // The first sentence of a note states a fact. The others advise the DBA, and are of no use to a buyer.
   const doubts = [...size.measureNext.slice(0, 1).map(({ sentence }) => sentence), ...(size.notes ?? [])].map(
     (text) => (sentencesOf(text)[0] ?? text).trimEnd(),
   );
-  const unknown = remedy && outcome.conditions.find(({ status }) => status === 'unknown')?.reason;
+  const unknown = remedy && outcome.conditions.find(({ status }) => status === 'unknown');
+  const unknownText = unknown?.rests.some((key) => /^(hosts|sites)/.test(key))
+    ? format(messages.locations)
+    : unknown?.reason && unknown.reason + punctuation(language).stop;
   const paragraphs = [
     ...head,
     purchaseTable(remedy?.purchases ?? orderedNodes(size, language), currency, language),
@@ -100,10 +104,7 @@ export function purchaseRequest(size: SizeResult, language: Language, kind?: Rem
     ...(lacksCapacity(outcome) || size.additions.length > 0
       ? []
       : section(messages.machines, purchaseTable(presentNodes(size, language), currency, language))),
-    ...section(
-      messages.doubts,
-      prose(unknown && unknown + punctuation(language).stop, ...doubts, outcome.assumes),
-    ),
+    ...section(messages.doubts, prose(unknownText, size.ifFaster, ...doubts, outcome.assumes)),
     prose(priceSentence(size, remedy, language), size.priceSource),
   ];
   return `${paragraphs.filter(Boolean).join('\n\n')}\n`;

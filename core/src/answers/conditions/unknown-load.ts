@@ -1,6 +1,7 @@
 /** Keeps a tick of `size` from covering a role whose load is unknown. */
 
-import { message, tr } from '../../base/messages/message';
+import type { SizedRole } from '../../base/facts/hardware';
+import { type Message, message, tr } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { rolesWithUnknownCpu } from '../../model/capacity/load-assumptions';
@@ -15,12 +16,17 @@ const messages = {
     ...tr('Cannot tell whether TiFlash is enough: its load is unknown'),
     short: tr('The load of TiFlash is unknown'),
   },
+  queries: {
+    ...tr('The data fits, but the load of {names} is unknown'),
+    short: tr('The load of {names} is unknown'),
+  },
   unchecked: tr('The CPU of {names} is not checked, because the load is unknown.'),
 };
 
 /**
- * Turns a tick into a question mark if nothing at all sizes the TiFlash nodes that run queries. A tick that stays names
- * the roles whose CPU it leaves out. Any other verdict is kept, because a question mark would hide its advice.
+ * Turns a tick into a question mark if the load of TiDB or TiKV is unknown, or if nothing at all sizes the TiFlash nodes
+ * that run queries. A tick that stays names the roles whose CPU it leaves out. Any other verdict is kept, because a
+ * question mark would hide its advice.
  */
 export function withUnknownLoad(
   outcome: Unrendered<AnswerOutcome>,
@@ -38,8 +44,29 @@ export function withUnknownLoad(
       trouble: trouble('unknown', message(messages.tiflash)),
       rests: [{ sources: ['workload.analytics', 'observed.tiflashCpu'] }],
     });
+  const servers = serversWithoutLoad(cluster);
+  if (servers.length > 0) {
+    const template = demand.subject.workload.knowsData ? messages.queries : messages.queries.short;
+    return withCheck(outcome, {
+      what: 'query-load',
+      trouble: trouble('unknown', message(template, { names: namesOf(servers) })),
+      rests: [{ sources: ['workload.qps'] }],
+    });
+  }
   const roles = [...rolesWithUnknownCpu(cluster), ...(['ticdc'] as const).filter(isUnsized)];
   if (roles.length === 0) return outcome;
-  const unchecked = message(messages.unchecked, { names: listOf(roles.map((role) => componentNames[role])) });
+  const unchecked = message(messages.unchecked, { names: namesOf(roles) });
   return { ...outcome, assumes: outcome.assumes ? paragraph([unchecked, outcome.assumes]) : unchecked };
+}
+
+/** Returns those of TiDB and TiKV for which the plan gives neither the queries nor the measured CPU. */
+export function serversWithoutLoad(cluster: Description): SizedRole[] {
+  const { workload, plan } = cluster.demand.subject;
+  return rolesWithUnknownCpu(cluster).filter(
+    (role) => (role === 'tidb' || role === 'tikv') && !workload.knowsQueries && !plan?.observed[`${role}Cpu`],
+  );
+}
+
+function namesOf(roles: readonly SizedRole[]): Message {
+  return listOf(roles.map((role) => componentNames[role]));
 }

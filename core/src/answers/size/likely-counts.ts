@@ -5,6 +5,7 @@
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { nodeCount } from '../../model/capacity/fleet';
 import { exceedsAnyLimit } from '../../model/capacity/judge';
@@ -68,6 +69,7 @@ export class LikelyCounts {
     const addedTo = (counter: Counter) => countIn(fleet, counter) - countIn(owned, counter);
     for (const counter of [...this.counters].sort((a, b) => addedTo(b) - addedTo(a)))
       fleet = this.lowered(fleet, counter, owned, share, maxMachines);
+    fleet = this.traded(fleet, owned, share);
     // A component that needs no new machine may do with fewer than it has.
     for (const counter of this.counters)
       if (countIn(fleet, counter) === countIn(new Map(), counter))
@@ -108,6 +110,38 @@ export class LikelyCounts {
       );
     return new Set(this.futures.filter(isOverloaded));
   });
+
+  /**
+   * Lowers the total by a trade. All components share the futures that may be missed, so a few more machines of one can
+   * save many of another.
+   */
+  private traded(start: FleetCounts, least: FleetCounts, share: number): FleetCounts {
+    const totalOf = (fleet: FleetCounts) => sum(this.counters.map((counter) => countIn(fleet, counter)));
+    let best = start;
+    for (const saver of this.counters)
+      for (const helper of this.counters) {
+        const maxSaving = countIn(best, saver) - countIn(least, saver);
+        if (
+          helper.search === saver.search ||
+          maxSaving < 2 ||
+          this.missedBy(helper.search, best).length === 0
+        )
+          continue;
+        const maxTotal = totalOf(best) + maxSaving;
+        for (
+          let more = grown(best, helper);
+          totalOf(more) < maxTotal && countIn(more, helper) < maxMachines;
+          more = grown(more, helper)
+        ) {
+          const trial = [saver, helper].reduce(
+            (fleet, counter) => this.lowered(fleet, counter, least, share, maxMachines),
+            more,
+          );
+          if (totalOf(trial) < totalOf(best)) best = trial;
+        }
+      }
+    return best;
+  }
 
   private lowered(
     fleet: FleetCounts,

@@ -67,12 +67,12 @@ export function isEnough(needs: readonly Order[]): boolean | undefined {
 }
 
 /** Returns true if the data fits with all nodes up, but the copies to rebuild after a failure do not. */
-export function lacksRepairRoom({ because, short }: Order): boolean {
+export function lacksRepairRoom({ because, short }: Pick<Order, 'component' | 'because' | 'short'>): boolean {
   return because === 'disk-space' && short?.allUp === false && short.only !== 'lasts';
 }
 
 /** Returns what is lost in the failure that decides the order: `store`, `machine`, or a level such as `zone`. */
-export function decidingLossOf({ short }: Order): string {
+export function decidingLossOf({ short }: Pick<Order, 'component' | 'because' | 'short'>): string {
   return short?.lost ?? 'store';
 }
 
@@ -171,7 +171,10 @@ function totalText({ component, count: { mid } }: Order): Message {
 }
 
 /** Returns sentences on why and from when the nodes are too few. */
-export function orderReasons(order: Order, today: string | undefined): Message[] {
+export function orderReasons(
+  order: Pick<Order, 'component' | 'because' | 'short'>,
+  today: string | undefined,
+): Message[] {
   const { component, because, short } = order;
   if (because === null) return [message(messages.fromFormula)];
   if (because === 'failures' || short === null) return [message(messages.failures)];

@@ -12,6 +12,7 @@ import type { Usage } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import {
   type AnswerOutcome,
+  type Condition,
   headlineOf,
   type OutcomeStatus,
   shortageMark,
@@ -270,5 +271,9 @@ export function isShortage(status: OutcomeStatus): boolean {
 
 /** Returns true if a condition of capacity fails or warns. */
 export function lacksCapacity({ conditions }: AnswerOutcome): boolean {
-  return conditions.some(({ what, status }) => capacityConditions.includes(what) && isShortage(status));
+  return conditions.some(isLackOfCapacity);
+}
+
+export function isLackOfCapacity({ what, status }: Condition): boolean {
+  return capacityConditions.includes(what) && isShortage(status);
 }

@@ -56,7 +56,7 @@ import { costOf, machineInputs, machineTypeOf } from './prices/machines';
 import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
 import { sizeLossChecks } from './verdict/losses';
 import type { Step } from './verdict/order-headline';
-import { workloadText } from './workload-text';
+import { fasterGrowthText, workloadText } from './workload-text';
 
 export interface SizeOptions {
   readonly language: Language;
@@ -149,6 +149,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
   ];
   const bill = billOf(described, horizon);
   const unread = unreadForCounts(subject.plan);
+  const ifFaster = unread ? undefined : fasterGrowthText(described, additions[0]?.month ?? 0, today);
   const result: Unrendered<SizeResult> = {
     schema: 'regionwise/size/1',
     outcome: withUnread(withLasting(outcome, described, orders, horizon), subject.plan),
@@ -185,6 +186,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     memoryUse: observedMemory(described).map(({ at: _, availableBytes: __, isRisk: ___, ...use }) => use),
     dataUnit: dataUnitOf(subject),
     workload: workloadText(subject),
+    ...(ifFaster && { ifFaster }),
     // A remedy is tried on the files, so the command adds the remedies.
     remedies: [],
     dataGrowth: described.demand.growing.data(horizon, 'mid'),

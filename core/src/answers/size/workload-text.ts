@@ -1,11 +1,20 @@
 /** Describes the workload of a plan in sentences, for a purchase request. */
 
+import { fewest } from '../../base/collections/fewest';
 import { type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import { printNumber, printShare } from '../../base/units/print';
+import { exactly } from '../../base/units/quantity';
+import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { exceedsAnyLimit, needsNodes } from '../../model/capacity/judge';
+import { withoutGuessedDisks } from '../../model/capacity/stated-disks';
+import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 import { dataAmount, dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
+import { demandOf } from '../../model/sizing/demand';
+import type { Growth } from '../../model/sizing/growing';
 import type { Subject } from '../../model/sizing/subject';
+import { dateAfter, monthName } from './dates';
 
 const messages = {
   data: tr('The database has {data}.'),
@@ -13,6 +22,8 @@ const messages = {
   dataByAmount: tr('The database has {data} and grows by {bytes} a day.'),
   queries: tr('It serves up to {qps} queries per second.'),
   queriesByShare: tr('It serves up to {qps} queries per second, and {share} more each year.'),
+  fasterByShare: tr('With {share} growth a year, the shortage begins by {when}.'),
+  fasterByAmount: tr('With {bytes} of growth a day, the shortage begins by {when}.'),
   survives: tr('It must keep serving if any one {level} fails.'),
 };
 
@@ -39,4 +50,30 @@ export function workloadText(subject: Subject): Message {
     survive && survive.unit !== 'nothing' && message(messages.survives, { level: levelWord(survive.value) }),
   ];
   return paragraph(sentences.flatMap((sentence) => sentence || []));
+}
+
+/** Says when today's nodes run short with 1.5 times the growth of the data. Undefined unless that is before `dueMonth`. */
+export function fasterGrowthText(
+  cluster: Description,
+  dueMonth: number,
+  today: string | undefined,
+): Message | undefined {
+  const { subject } = cluster.demand;
+  const { plan } = subject;
+  if (plan?.workload.growth === undefined || dueMonth <= 1) return undefined;
+  const { value } = plan.workload.growth;
+  const rate = 1.5 * value.mid;
+  const growth = { ...plan.workload.growth, value: { ...value, ...exactly(rate) } } as Growth;
+  const faster = withoutGuessedDisks(
+    demandOf({ ...subject, plan: { ...plan, workload: { ...plan.workload, growth } } }),
+  );
+  const isShortIn = (month: number) =>
+    exceedsAnyLimit(placedFleetOf(cluster), faster, { month, end: 'mid' }, needsNodes);
+  const month = fewest(isShortIn, dueMonth - 1, dueMonth - 1);
+  if (month === undefined) return undefined;
+  return message(value.dimension === 'byteRate' ? messages.fasterByAmount : messages.fasterByShare, {
+    share: printShare(rate),
+    bytes: printInDataUnit(rate * 86_400, dataUnitOf(subject)),
+    when: monthName({ month, date: dateAfter(today, month) }),
+  });
 }

@@ -109,7 +109,7 @@ function requiredLevel(cluster: Description): FailureLevel | undefined {
  * Returns all levels, including those coarser than the objective. If the cluster survives a loss today, it must still
  * do so after a change.
  */
-function judgedLevels(cluster: Description): FailureLevel[] {
+export function judgedLevels(cluster: Description): FailureLevel[] {
   const required = requiredLevel(cluster);
   return [...(required ? [required] : []), ...levelsFrom(levelsOf(cluster), undefined)];
 }

@@ -3,7 +3,8 @@
  * files as they are, and `after` is for the values tried in *What if*.
  */
 
-import { formatIn, type Language, tr, translate } from '../../base/messages/message';
+import { orderReasons } from '../../answers/size/order';
+import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { Condition, Headline } from '../../model/results/outcome';
 import { isWorse } from '../../model/results/verdict';
@@ -45,7 +46,19 @@ export function filesHeadline(
   const { status, headline } = sizeHeadline(prospects);
   const lasting = lastingOf(prospects, language);
   const datedText = status === 'ok' ? datedHeadline(lasting, false, language) : undefined;
-  return { status, headline: datedText ?? headline, about: joinAsSentences([prospects.noSpare], language) };
+  return {
+    status,
+    headline: datedText ?? headline,
+    about: joinAsSentences([firstShortage(prospects.size, language), prospects.noSpare], language),
+  };
+}
+
+/** Says why the nodes that are due first are needed. */
+function firstShortage(size: Prospects['size'], language: Language): string | undefined {
+  const shortNeeds = size?.unread ? [] : (size?.needs.filter(({ short }) => short !== null) ?? []);
+  const [first] = shortNeeds.sort((a, b) => (a.short?.month ?? 0) - (b.short?.month ?? 0));
+  const [reason] = first ? orderReasons(first, size?.curve?.points[0]?.date ?? undefined) : [];
+  return reason && render(reason, language);
 }
 
 /**

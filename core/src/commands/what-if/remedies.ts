@@ -8,13 +8,14 @@ import { dateAfter } from '../../answers/size/dates';
 import { lastingOrdersOf } from '../../answers/size/lasting';
 import { ordersOf } from '../../answers/size/needs';
 import { machineText, type Order } from '../../answers/size/order';
-import { capacityConditions, isShortage, lacksCapacity } from '../../answers/size/outcome';
+import { capacityConditions, isLackOfCapacity, isShortage, lacksCapacity } from '../../answers/size/outcome';
 import { cents, followsHardware, monthlyPrice, oneTimePrice } from '../../answers/size/prices/bill';
 import { machineTypeOf, newNodePrice } from '../../answers/size/prices/machines';
 import { quickSize } from '../../answers/size/quick-size';
+import { relievesDisk } from '../../answers/size/verdict/disks';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { localized, message, render, tr } from '../../base/messages/message';
+import { localized, type Message, message, render, tr } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Steps } from '../../base/steps';
@@ -37,7 +38,7 @@ import { describeCluster } from '../../model/description/describe';
 import { type Condition, markOf } from '../../model/results/outcome';
 import { type Purchase, type Remedy, type RemedyKind, remedyKinds } from '../../model/results/remedy';
 import type { Component } from '../../model/results/resource';
-import type { QuickSizeResult } from '../../model/results/size-result';
+import type { QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import { familiesOf } from '../../model/sizing/families';
@@ -49,6 +50,16 @@ const messages = {
   noGrowth: tr('without growth'),
   typed: tr('{name} node with {machine} ({machineType})'),
   node: tr('{name} node with {machine}'),
+  remains: tr('More or larger nodes were not found to end the shortage. This remains: {reason}.'),
+  timestamps: tr(
+    'No purchase ends the shortage, because one PD hands out all timestamps. Split the workload over several clusters.',
+  ),
+  hotRegion: tr(
+    'No purchase ends the shortage, because one Region takes all inserts of a table. Change the table’s key.',
+  ),
+  untried: tr(
+    'The order could not be tried on these files. `regionwise design --from` plans a larger cluster.',
+  ),
 };
 
 /** A remedy that adds more nodes than this is a new design, and is not tried. */
@@ -63,6 +74,15 @@ export interface RemedyOptions extends ProspectOptions {
 export interface TriedRemedy {
   readonly remedy: Remedy;
   readonly draft: Draft;
+}
+
+export interface Remedies extends Pick<SizeResult, 'noRemedy'> {
+  readonly tried: readonly TriedRemedy[];
+}
+
+/** Returns the fields that the remedies add to the result of `size`. */
+export function remedyFields({ tried, ...rest }: Remedies): Pick<SizeResult, 'remedies' | 'noRemedy'> {
+  return { remedies: tried.map(({ remedy }) => remedy), ...rest };
 }
 
 /** A draft with the steps that led to it. Each step has the draft from which it started. */
@@ -82,9 +102,13 @@ const addedNodes = (orders: readonly Order[]) => sum(orders.map(({ count, presen
  * Returns at most one remedy of each kind, the cheapest first and `objective` last. `start` must have no dump of the
  * stores, which would override the edits. A kind that saves nothing against more nodes is left out.
  */
-export function* remediesOf(start: Draft, options: RemedyOptions): Steps<TriedRemedy[]> {
+export function* remediesOf(start: Draft, options: RemedyOptions): Steps<Remedies> {
   const before = quickSize(described(start), options);
-  if (!before.ok || !lacksCapacity(before.result.outcome)) return [];
+  if (!before.ok || !lacksCapacity(before.result.outcome)) return { tried: [] };
+  const none = (why: Message) => ({ tried: [], noRemedy: render(why, options.language) });
+  if (markOf(before.result, 'hot-region') === 'failed') return none(message(messages.hotRegion));
+  if (before.result.uses.some(({ resource, month }) => resource === 'timestamps' && month !== null))
+    return none(message(messages.timestamps));
   const search = new RemedySearch(start, before.result, options);
   const byNodes = search.judged('nodes', search.unchanged);
   const found = byNodes ? [byNodes] : [];
@@ -95,17 +119,21 @@ export function* remediesOf(start: Draft, options: RemedyOptions): Steps<TriedRe
     const [cost, costOfNodes] = [tried?.remedy.costPerMonth, byNodes?.remedy.costPerMonth];
     if (tried !== undefined && !(cost && costOfNodes && cost >= costOfNodes)) found.push(tried);
   }
+  if (found.length === 0) return none(search.obstacle);
   const priceOf = ({ costPerMonth, costOnce }: Remedy) => costOnce ?? costPerMonth ?? Number.MAX_VALUE;
-  return found.sort(
+  found.sort(
     ({ remedy: a }, { remedy: b }) =>
       Number(a.kind === 'objective') - Number(b.kind === 'objective') ||
       priceOf(a) - priceOf(b) ||
       remedyKinds.indexOf(a.kind) - remedyKinds.indexOf(b.kind),
   );
+  return { tried: found };
 }
 
 class RemedySearch {
   readonly unchanged: Attempt;
+  /** Why the last attempt that was judged is no remedy. */
+  obstacle = message(messages.untried);
   private readonly horizon: number;
 
   constructor(
@@ -160,16 +188,22 @@ class RemedySearch {
       orders.length === 0
         ? withoutNodes
         : withStep(withoutNodes, orderStep(withoutNodes.draft, orders), orders);
-    if (attempt === undefined || attempt.steps.length === 0) return undefined;
+    if (attempt === undefined) return undefined;
     const { draft } = attempt;
     const after = quickSize(described(draft), this.options);
-    if (!after.ok || lacksCapacity(after.result.outcome)) return undefined;
-    // While nodes are missing, `size` does not judge the objectives. One that is only unknown afterwards is not worse.
+    if (!after.ok) return undefined;
+    // While nodes are missing, `size` judges neither the objectives nor a missing load. A condition that only appears
+    // afterwards as unknown is therefore not worse.
     const isWorseNow = ({ what, status }: Condition) =>
-      isWorse(status, markOf(this.before, what) ?? (what.startsWith('objectives.') ? 'unknown' : 'ok'));
+      isWorse(
+        status,
+        markOf(this.before, what) ?? (/^objectives\.|^(query|tiflash)-load$/.test(what) ? 'unknown' : 'ok'),
+      );
     const errorCount = ({ cluster, workspace }: Draft) => clusterErrors(cluster, workspace).length;
-    if (after.result.outcome.conditions.some(isWorseNow) || errorCount(draft) > errorCount(this.start))
-      return undefined;
+    const remaining = after.result.outcome.conditions.find((one) => isLackOfCapacity(one) || isWorseNow(one));
+    if (remaining !== undefined)
+      this.obstacle = message(messages.remains, { reason: remaining.reason ?? '' });
+    if (remaining !== undefined || errorCount(draft) > errorCount(this.start)) return undefined;
     return { draft, remedy: rendered(this.remedyOf(kind, attempt, after.result), this.options.language) };
   }
 
@@ -182,7 +216,9 @@ class RemedySearch {
     );
     const costOnce =
       isPriced && (oneTimePrice(described(draft)) ?? 0) - (oneTimePrice(described(this.start)) ?? 0);
-    const isUnknown = capacityConditions.some((what) => markOf(after, what) === 'unknown');
+    const isUnknown = [...capacityConditions, 'query-load', 'tiflash-load'].some(
+      (what) => markOf(after, what) === 'unknown',
+    );
     return {
       kind,
       title: localized((language) =>
@@ -255,7 +291,11 @@ class RemedySearch {
     const smallMachines = budgetsOf(described(draft), this.horizon).filter(
       ({ status, resource, components }) =>
         isShortage(status) &&
-        (resource === 'memory' || !orders.some(({ component }) => components.includes(component))),
+        (resource === 'memory' ||
+          !relievesDisk(
+            orders.map(({ component }) => component),
+            components,
+          )),
     );
     return (
       addedNodes(orders) +

@@ -26,7 +26,7 @@ import { unanswerable } from '../../workspace/unanswerable';
 import type { Workspace } from '../../workspace/workspace';
 import { type CapacityHeadline, filesHeadline, triedHeadline } from './headline';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
-import { remediesOf, type TriedRemedy } from './remedies';
+import { type Remedies, remediesOf } from './remedies';
 
 const fragmentProblem = tr(
   'This file describes only a part of a cluster. Try other values in its whole topology.',
@@ -77,7 +77,7 @@ export class WhatIf {
     readonly draft: Draft;
   }[] = [];
 
-  private remedyCache: readonly TriedRemedy[] | undefined;
+  private remedyCache: Remedies | undefined;
 
   constructor(
     workspace: Workspace,
@@ -95,8 +95,8 @@ export class WhatIf {
   );
 
   /** Returns the remedies for the files' shortage of capacity. The list is empty if they have none. */
-  *remedying(): Steps<readonly TriedRemedy[]> {
-    if (this.problem !== undefined) return [];
+  *remedying(): Steps<Remedies> {
+    if (this.problem !== undefined) return { tried: [] };
     this.remedyCache ??= yield* remediesOf(this.draftWithoutDumps(), this.options);
     return this.remedyCache;
   }
@@ -157,7 +157,7 @@ export class WhatIf {
   private *drafting(wanted: Wanted): Steps<Result<{ readonly start: Draft; readonly draft: Draft }>> {
     if (this.problem !== undefined) return { ok: false, problem: this.problem };
     if (wanted.remedy !== undefined) {
-      const tried = (yield* this.remedying()).find(({ remedy }) => remedy.kind === wanted.remedy);
+      const tried = (yield* this.remedying()).tried.find(({ remedy }) => remedy.kind === wanted.remedy);
       // A remedy that the files no longer need, as after *Apply*, changes nothing.
       if (tried) return { ok: true, result: { start: this.draftWithoutDumps(), draft: tried.draft } };
     }

@@ -6,6 +6,7 @@
  * - `short` says when the current nodes become too few, and is null if they last.
  */
 
+import { serversWithoutLoad } from '../../answers/conditions/unknown-load';
 import { defaultHorizon } from '../../answers/size/count-nodes';
 import { dateAfter, monthName } from '../../answers/size/dates';
 import { noSpareStore, sizingForLenses } from '../../answers/size/listed';
@@ -13,16 +14,20 @@ import { decidingLossOf, lacksRepairRoom, needSentence, type Order } from '../..
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { message, render, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import { shortageMark } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { Component, OutOfService } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
+import { roleOf } from '../../model/sizing/components';
+import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
 import type { LensContext, LensFigure } from './figure';
 
 const titles = {
   one: tr('1 is enough'),
   enough: tr('{present} are enough'),
   noSpare: tr('{present} are enough but cannot rebuild a store'),
+  noLoad: tr('Load unknown'),
   needs: tr('Needs {count}, has {present}'),
   guessed: tr('May need {count}, has {present}'),
   outOfService: tr('{needs} (+{count} out)'),
@@ -92,7 +97,7 @@ export function countFigures(
     outOfService === undefined
       ? figureOfAllNodes
       : inServiceFigure(context, order, outOfService, figureOfAllNodes);
-  if (nodesInSection === order.present) return [figure];
+  if (nodesInSection === order.present || figure.titles[0] === format(titles.noLoad)) return [figure];
   // The component's nodes are in several sections, so the title says that the count is a total.
   const totalTitles = figure.titles.map((needs) => format(titles.total, { needs }));
   return [{ ...figure, titles: [...totalTitles, ...figure.titles.slice(-1)] }];
@@ -143,10 +148,20 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
  * meant for uncertain growth.
  */
 function enoughFigure(
-  { described, format }: LensContext,
+  { described, format, language }: LensContext,
   { component, present }: Order,
   explain: () => string[],
 ): LensFigure {
+  const lacksLoad = serversWithoutLoad(described).includes(roleOf(component));
+  if (lacksLoad || (component === 'tiflash' && !knowsTiflashCpu(described.demand.subject.plan)))
+    return {
+      status: 'unknown',
+      titles: [format(titles.noLoad)],
+      explain: () => [
+        ...uncheckedLoad(described).map((sentence) => render(sentence, language)),
+        ...explain(),
+      ],
+    };
   const enough = format(present === 1 ? titles.one : titles.enough, { present });
   const noSpareSentence = component === 'tikv' ? noSpareStore(described) : undefined;
   if (noSpareSentence === undefined)

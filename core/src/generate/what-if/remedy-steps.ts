@@ -146,6 +146,8 @@ const largerSizes: Readonly<Record<Upgrade, readonly number[]>> = {
   cpu: [8, 16, 32],
 };
 
+const binaryDiskSizes = [256, 512, 1024, 1536, 2048, 3072, 4096].map((gib) => gib * 2 ** 30);
+
 /** Returns the steps that give all nodes of a role more of one resource, the smallest first. */
 export function upgradeSteps(
   draft: Draft,
@@ -161,7 +163,7 @@ export function upgradeSteps(
   if (present === undefined || control?.refusal !== undefined) return [];
   const print = (size: number) => (resource === 'cpu' ? printNumber(size) : sizeYaml(size));
   // Nobody replaces hardware for a few percent more.
-  return largerSizes[resource]
+  return (resource === 'disk' && present % 2 ** 30 === 0 ? binaryDiskSizes : largerSizes[resource])
     .filter((size) => size > 1.1 * present)
     .map((size) => () => {
       const written = control?.write(size);

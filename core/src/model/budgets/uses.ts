@@ -49,7 +49,11 @@ export function usesOf(cluster: Description, horizon: number): Use[] {
     // `isDeadline` marks the brief load of queries that must finish in time. That load is left out if the queries
     // always meet their deadline, because it does not show how busy the nodes usually are.
     if (isDeadline && month === null) return [];
-    return Number.isFinite(use) && use > 0 ? [{ scope, component, resource, use, limit, month }] : [];
+    const isEstimated =
+      resource === 'cpu' && !(`${roleOf(component)}Cpu` in (demand.subject.plan?.observed ?? {}));
+    return Number.isFinite(use) && use > 0
+      ? [{ scope, component, resource, use, limit, month, ...(isEstimated && { isEstimated }) }]
+      : [];
   });
   // Components that share a machine report the same use, so duplicates are removed. Each keeps its CPU use, which
   // tables and lenses show by component.

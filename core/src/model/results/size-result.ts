@@ -63,6 +63,10 @@ export interface SizeResult extends Warned {
   readonly workload: Words;
   /** The ways to end a shortage, the cheapest first. Empty without a shortage, or if nothing was found to end it. */
   readonly remedies: readonly Remedy[];
+  /** Why a shortage has no remedy. */
+  readonly noRemedy?: Words;
+  /** When the first shortage comes if the data grows half as fast again. Absent if that is no earlier. */
+  readonly ifFaster?: Words;
   /** The factor by which the data grows until the horizon, by the middle figures. */
   readonly dataGrowth: number;
   /** A value of the plan that the counts depend on, and that could not be read. The counts then mean nothing. */
@@ -297,6 +301,8 @@ export interface Use {
   readonly limit: number;
   /** The month in which the use exceeds its limit. 0 is today. Null if that does not happen within the horizon. */
   readonly month: number | null;
+  /** True for a use of CPU that follows from the workload, and not from a measurement. */
+  readonly isEstimated?: true;
 }
 
 export interface Bottleneck extends Use {

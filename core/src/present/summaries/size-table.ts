@@ -3,7 +3,7 @@
 import { costIn } from '../../answers/size/prices/bill';
 import { serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { sum } from '../../base/collections/sum';
-import { formatIn, type Language, render, tr } from '../../base/messages/message';
+import { formatIn, type Language, message, render, tr } from '../../base/messages/message';
 import { printNumber, printShare } from '../../base/units/print';
 import { shortageMark } from '../../model/results/outcome';
 import type { Component } from '../../model/results/resource';
@@ -24,6 +24,7 @@ const messages = {
   total: tr('Total'),
   outOfService: tr('+{count} out'),
   ofCores: tr('{share} of {cores} cores'),
+  about: tr('about {share}'),
   shared: tr('shared with {name}'),
 };
 
@@ -116,7 +117,7 @@ function cpuCell({ uses, needs, outcome }: QuickSizeResult, component: Component
     text:
       isAssumed && cores
         ? formatIn(language)(messages.ofCores, { share, cores: printNumber(cores) })
-        : render(share, language),
+        : render(cpu.isEstimated && cpu.use >= 0.01 ? message(messages.about, { share }) : share, language),
     status: cpu.month === 0 ? 'failed' : undefined,
   };
 }

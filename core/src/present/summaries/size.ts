@@ -50,6 +50,7 @@ const messages = {
   limit: tr('Limited by'),
   billed: tr('The bill is that of month {month}.'),
   ordered: tr('With the new nodes, the bill is {cost} {currency} a month.'),
+  once: tr('The machines cost {cost} {currency} once, which is in no monthly sum.'),
   later: tr('Start with {nodes}. More are needed from {when}.'),
   some: tr('{more} {name}'),
   lasts: tr('These nodes are {share} likely to last {months} months.'),
@@ -118,7 +119,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
         : []),
       ...(profile === 'physical' ? [] : [format(messages.profile, { profile })]),
     ],
-    explanation: scheduleSentence(result, language),
+    explanation: result.noRemedy ?? scheduleSentence(result, language),
     choices: remedyChoices(result, language),
     table: needsTable(result, language),
     figures: Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
@@ -186,13 +187,16 @@ function scheduleSentence({ additions, outcome }: SizeResult, language: Language
   return formatIn(language)(messages.later, { nodes, when: monthName(second[0]) });
 }
 
-/** Returns up to two notes: which month the bill is for (if it grows), and what it is with the new nodes. */
+/** Returns the notes on the bill: its month (if it grows), the one-time prices, and its total with the new nodes. */
 function billNotes(result: SizeResult, format: Format): string[] {
   const grows =
     result.forecast.length > 0 && result.bill.some(({ costPerMonth: { low, high } }) => low < high);
   const costWithNewNodes = priceAfterOrder(result);
   return [
     ...(grows ? [format(messages.billed, { month: horizonMonthsOf(result) })] : []),
+    ...(result.oneTimeCost
+      ? [format(messages.once, { cost: printNumber(result.oneTimeCost), currency: result.currency ?? 'USD' })]
+      : []),
     ...(costWithNewNodes === undefined
       ? []
       : [

@@ -18,7 +18,7 @@ const messages = {
     'If {failure} is lost, PD cannot rebuild all of its copies: the other {name} disks would pass {ratio}. Add nodes or disks. For planned work, raise `max-store-down-time`.',
   ),
   'fills-disk': tr(
-    'If {failure} is lost, the repair fills a {name} disk to PD’s limit of {ratio}. PD rebuilds a copy where it is furthest from the others, so a few stores get most copies. Add nodes or disks.',
+    'If {failure} is lost, the repair fills a {name} disk to {ratio}, where PD stops filling it. PD rebuilds a copy where it is furthest from the others, so a few stores get most copies. Add nodes or disks.',
   ),
 };
 

@@ -25,7 +25,7 @@ export const smallOtherDisk: Rule = {
       if (status !== 'failed' || node === undefined || totalBytes === null) continue;
       const family = naturalByteFamily(totalBytes);
       yield {
-        at: node.head,
+        at: node.resources.diskBytes?.at ?? node.head,
         template: tr(
           'The disk of {id} has {total}, but its logs, temporary files and metrics need {size}. Give it a larger disk.',
         ),

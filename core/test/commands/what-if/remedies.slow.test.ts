@@ -109,7 +109,7 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
       `fewer ${order.component} do`,
     );
 
-  const remedies = toEnd(new WhatIf(workspace, cluster, { language }).remedying());
+  const remedies = toEnd(new WhatIf(workspace, cluster, { language }).remedying()).tried;
   assert.equal(remedies.length > 0, before.shortages.length > 0, 'a shortage has a remedy');
   for (const { remedy, draft } of remedies) {
     const after = asked(draft.files);

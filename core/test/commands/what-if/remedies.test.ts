@@ -56,3 +56,51 @@ describe('objectives.repair', () => {
       );
     });
 });
+
+describe('the answer of size', () => {
+  const sized = (workload: string, hardware = '') => {
+    const answer = size(
+      threeZones(
+        `workload: { ${workload} }\nhardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB }, ${hardware} }`,
+      ),
+    );
+    assert.ok(answer.ok);
+    return answer.result;
+  };
+
+  for (const [workload, why] of [
+    ['data: 1 TB, qps: 3000k', /one PD hands out all timestamps/],
+    [
+      'qps: 200k, reads: 0 %, tables: [{ name: t, rows: 1e9, row: 200 B, primary: auto_increment }]',
+      /one Region takes all inserts/,
+    ],
+  ] as const)
+    it(`says why nothing helps with ${workload}`, () => {
+      const { remedies, noRemedy = '' } = sized(workload);
+      assert.deepEqual(remedies, []);
+      assert.match(noRemedy, why);
+    });
+
+  it('grows a disk that more nodes do not relieve', () => {
+    assert.match(
+      sized('data: 1 TB, qps: 80k', 'tidb: { disk: 8 GB }').remedies[0]?.title ?? '',
+      /TiDB disks to 200 GB/,
+    );
+  });
+
+  it('has no tick without the queries, but still has remedies', () => {
+    assert.deepEqual(
+      ['', 'qps: 1k'].map((qps) => sized(`data: 100 GB, ${qps}`).outcome.status),
+      ['unknown', 'ok'],
+    );
+    assert.deepEqual(
+      sized('sizeOnDisk: 6 TB').remedies.map(({ status }) => status),
+      ['unknown', 'unknown', 'unknown'],
+    );
+  });
+
+  // After a repair, one store holds 4 TB / 3 of its usable 1.58 TB. At 60 % a year, that factor of 1.19 takes 4.4 months.
+  it('dates the shortage for a faster growth', () => {
+    assert.match(sized('sizeOnDisk: 4 TB, qps: 1k, growth: 40 %').ifFaster ?? '', /60 % .* month 5/);
+  });
+});

@@ -1,7 +1,7 @@
 import { lacksCapacity } from '#core/answers';
 import { render } from '#core/base';
 import type { Analysis } from '#core/check';
-import { sizeDescribed, WhatIf } from '#core/commands';
+import { remedyFields, sizeDescribed, WhatIf } from '#core/commands';
 import { type Wanted, whatIfKeys } from '#core/generate';
 import { type Cluster, clusterId } from '#core/input';
 import type { Remedy, SizeResult } from '#core/model';
@@ -63,10 +63,10 @@ export function* whatIf(
   const filesSize = comparison.ok ? comparison.result.before.size : null;
   if (filesSize === null || !lacksCapacity(filesSize.outcome))
     return parts + remediesPart(undefined, view).text;
-  const found = yield* remedies(analysis, { path, language, cluster: id });
+  const found = remedyFields(yield* trial.remedying());
   if (cached.size === undefined) {
     const size = sizeDescribed(cluster, analysis.plans.get(cluster), language, { today: analysis.today });
-    cached.size = size.ok ? { ...size.result, remedies: found } : undefined;
+    cached.size = size.ok ? { ...size.result, ...found } : undefined;
   }
   return parts + remediesPart(cached.size, view, wanted.remedy).text;
 }
@@ -74,7 +74,7 @@ export function* whatIf(
 /** Returns the remedies for a cluster's shortage of capacity. */
 export function* remedies(analysis: Analysis, params: ClusterParams): Generator<unknown, Remedy[]> {
   const trial = trialOf(analysis, params)?.trial;
-  return trial === undefined ? [] : (yield* trial.remedying()).map(({ remedy }) => remedy);
+  return trial === undefined ? [] : (yield* trial.remedying()).tried.map(({ remedy }) => remedy);
 }
 
 function trialOf(analysis: Analysis, { path, language, cluster: id }: ClusterParams): Trial | undefined {

@@ -49,5 +49,5 @@ function remedyList(
     translate(copyRequestLabel, language),
     language,
   );
-  return html`<div class="remedies" role="group" aria-label="${translate(label, language)}">${cards}</div><p class="acts">${copy}</p>`;
+  return html`<div class="remedies" role="group" aria-label="${translate(label, language)}">${cards}</div>${size.noRemedy && html`<p>${prose(size.noRemedy)}</p>`}<p class="acts">${copy}</p>`;
 }

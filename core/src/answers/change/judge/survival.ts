@@ -11,6 +11,7 @@ import type { Description } from '../../../model/description/describe';
 import { withStores } from '../../../model/description/with-stores';
 import type { ClusterState } from '../../actions/action';
 import { survivalClasses } from '../../judge/data-classes';
+import { judgedLevels } from '../../size/worsened';
 import { safetyQuestion } from '../../survive/question';
 import { answeringSafety } from '../../survive/survive';
 import { describeEndOfChange } from '../end';
@@ -33,14 +34,14 @@ export function survivalJudge(runbook: Runbook): (state: ClusterState, ids: Read
     const question = safetyQuestion(cluster, { require: level });
     return question.ok ? toEnd(answeringSafety(cluster, question.result)) : undefined;
   };
-  const { plan, description } = sides.wanted;
-  const levelNames = new Set([plan?.objectives.survive?.value, description.levels[0], 'host']);
-  const levels = [...levelNames]
-    .filter((level) => level !== undefined)
-    .map((level) => ({
-      level,
-      isSurvivedAtEnds: once(() => startAndEnd().every((end) => survivalAt(end, level)?.answer === 'safe')),
-    }));
+  const levels = [
+    ...new Set(
+      judgedLevels(sides.wanted.description).map(({ level, isMachine }) => (isMachine ? 'host' : level)),
+    ),
+  ].map((level) => ({
+    level,
+    isSurvivedAtEnds: once(() => startAndEnd().every((end) => survivalAt(end, level)?.answer === 'safe')),
+  }));
   const flawsIn = (cluster: Description) =>
     levels.flatMap(({ level, isSurvivedAtEnds }): Flaw[] => {
       const result = survivalAt(cluster, level);

@@ -90,6 +90,13 @@ export function diskCheck(
   };
 }
 
+/** Returns true if more nodes of the `ordered` components take data off a disk. Each TiDB and PD needs its space anyway. */
+export function relievesDisk(ordered: readonly Component[], onDisk: readonly Component[]): boolean {
+  return ordered.some(
+    (component) => component !== 'tidb' && component !== 'pd' && onDisk.includes(component),
+  );
+}
+
 /** Returns a note on how to state the unknown disks in the plan. */
 export function unknownDiskNotes(cluster: Description, horizon: number): Message[] {
   const keys = missingKeys(cluster, horizon);
@@ -114,8 +121,7 @@ function smallDiskTrouble(
 ): Trouble | undefined {
   const fullDisksInMonth = (month: number) =>
     spaceBudgetsOf(cluster, month).filter(
-      ({ status, components }) =>
-        status === 'failed' && !orderedComponents.some((ordered) => components.includes(ordered)),
+      ({ status, components }) => status === 'failed' && !relievesDisk(orderedComponents, components),
     );
   const [first] = fullDisksInMonth(horizon);
   if (first === undefined) return undefined;

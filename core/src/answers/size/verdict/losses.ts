@@ -11,7 +11,7 @@ import { levelChecks, lossName } from '../../survive/outcome';
 
 const messages = {
   'fills-disk': {
-    ...tr('From month {month}, the repair of a lost {level} fills a disk to PD’s limit'),
+    ...tr('From month {month}, the repair of a lost {level} fills a disk'),
     short: tr('Repair fills a disk from month {month}'),
   },
   'no-room': {
