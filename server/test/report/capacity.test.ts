@@ -89,7 +89,7 @@ describe('the capacity in the report', () => {
   for (const [workload, words, isOutgrown] of bars)
     it(`labels at most five parts on each bar with ${workload}, and has no legend`, () => {
       const page = reportPage(reportData(topologyText(3, 2), { plan: planOf(workload) }));
-      const part = /class="tried-bars".*?class="tried-curve"/s.exec(page)?.[0] ?? '';
+      const part = /class="tried-bars".*?class="tried-(curve|folds)"/s.exec(page)?.[0] ?? '';
       const drawn = part.match(/<svg class="gauge.*?<\/svg>/g) ?? [];
       assert.equal(drawn.length, 2);
       for (const bar of drawn) {

@@ -119,7 +119,8 @@ export function* remediesOf(start: Draft, options: RemedyOptions): Steps<Remedie
     const [cost, costOfNodes] = [tried?.remedy.costPerMonth, byNodes?.remedy.costPerMonth];
     if (tried !== undefined && !(cost && costOfNodes && cost >= costOfNodes)) found.push(tried);
   }
-  if (found.length === 0) return none(search.obstacle);
+  const isHot = (markOf(before.result, 'hot-region') ?? 'ok') !== 'ok' && search.obstacle.what === 'machines';
+  if (found.length === 0) return none(isHot ? message(messages.hotRegion) : search.obstacle.why);
   const priceOf = ({ costPerMonth, costOnce }: Remedy) => costOnce ?? costPerMonth ?? Number.MAX_VALUE;
   found.sort(
     ({ remedy: a }, { remedy: b }) =>
@@ -133,7 +134,7 @@ export function* remediesOf(start: Draft, options: RemedyOptions): Steps<Remedie
 class RemedySearch {
   readonly unchanged: Attempt;
   /** Why the last attempt that was judged is no remedy. */
-  obstacle = message(messages.untried);
+  obstacle: { readonly what?: string; readonly why: Message } = { why: message(messages.untried) };
   private readonly horizon: number;
 
   constructor(
@@ -202,7 +203,10 @@ class RemedySearch {
     const errorCount = ({ cluster, workspace }: Draft) => clusterErrors(cluster, workspace).length;
     const remaining = after.result.outcome.conditions.find((one) => isLackOfCapacity(one) || isWorseNow(one));
     if (remaining !== undefined)
-      this.obstacle = message(messages.remains, { reason: remaining.reason ?? '' });
+      this.obstacle = {
+        what: remaining.what,
+        why: message(messages.remains, { reason: remaining.reason ?? '' }),
+      };
     if (remaining !== undefined || errorCount(draft) > errorCount(this.start)) return undefined;
     return { draft, remedy: rendered(this.remedyOf(kind, attempt, after.result), this.options.language) };
   }
