@@ -10,6 +10,7 @@ import type { Place } from '../base/text/tree/node';
 import type { LabelConstraint } from '../engines/placement/model/rule';
 import type { Cluster } from '../input/cluster/cluster';
 import type { ConstraintPlaces, PlacedWord, WrittenRule } from '../input/cluster/placement';
+import { spellingPoints } from '../input/cluster/slips/spelling';
 import type { RuleContext } from './context';
 import { choiceFix, listed } from './messages';
 import { ruleSets, type SetKind } from './placement-sets';
@@ -150,7 +151,10 @@ function unknownValue(
   values: readonly string[],
 ): Violation {
   const sameButForCase = values.find((other) => other.toLowerCase() === value.toLowerCase());
-  const suggestion = sameButForCase ?? nearest(value, values);
+  const misspelt = values.filter((other) => spellingPoints(value.toLowerCase(), other.toLowerCase()) > 0);
+  const suggestions = [
+    sameButForCase ?? (misspelt.length > 0 ? misspelt : nearest(value, values)) ?? [],
+  ].flat();
   const effect = isExclusion
     ? messages.excludesNothing
     : matchesNoStore
@@ -159,8 +163,8 @@ function unknownValue(
   return {
     at,
     template: sameButForCase === undefined ? messages.valueNowhere : messages.valueCase,
-    args: { key, value, near: suggestion ?? '', effect: message(effect), known: listed(values) },
-    fixes: suggestion === undefined ? [] : suggestionFix(at, suggestion),
+    args: { key, value, near: suggestions[0] ?? '', effect: message(effect), known: listed(values) },
+    fixes: suggestions.flatMap((suggestion) => suggestionFix(at, suggestion)),
     severity: matchesNoStore ? 'error' : 'warning',
   };
 }

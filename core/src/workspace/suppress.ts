@@ -7,7 +7,7 @@ import type { ParsedFile } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
 
 /** A predicate that is true if a finding is silenced in its file. */
-export type Silenced = (finding: Finding) => boolean;
+export type Silenced = (finding: Pick<Finding, 'code' | 'at'>) => boolean;
 
 /** Returns the predicate for a file. A comment may list several codes. A comment without a code silences every code. */
 export function readSuppressions(parsed: ParsedFile, lines: LineIndex): Silenced {

@@ -24,6 +24,7 @@ import { applyPlans } from './plans';
 import { nearestSetting, type SettingsByPath } from './settings';
 import { applyState } from './state';
 import { Stopwatch } from './stopwatch';
+import { withSuspectLabels } from './suspect-labels';
 import { withTenants } from './tenants';
 
 /** A single file with its syntax tree (`parsed`), and with the clusters, plan or rules that were read from it (`read`). */
@@ -110,7 +111,7 @@ function readInput(file: InputFile, previous?: AnalysedFile): AnalysedFile {
  */
 export function openWorkspace(
   files: readonly InputFile[],
-  options: VersionOptions = {},
+  options: VersionOptions & { readonly today?: string | undefined } = {},
   previous?: Workspace,
   stopwatch = new Stopwatch(),
 ): Workspace {
@@ -162,10 +163,8 @@ export function openWorkspace(
     analysed.filter(({ dump }) => dump === undefined || !supersededDumps.has(dump)),
   );
   // Apply the plans, then the load of other clusters on the same machines (tenants), and then the dumps.
-  const { clusters, plans, findings } = applyState(
-    withTenants(applyPlans(withPlacement.clusters, planFiles, scenarios)),
-    dumps,
-  );
+  const running = applyState(withTenants(applyPlans(withPlacement.clusters, planFiles, scenarios)), dumps);
+  const { clusters, plans, findings } = withSuspectLabels(running, analysed, settings, options.today);
   return {
     files: analysed,
     clusters,

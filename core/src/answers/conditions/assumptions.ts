@@ -18,6 +18,7 @@ import { mustPodsBeApart } from '../../model/description/pods-apart';
 import type { Service } from '../../model/results/service';
 import type { Assumption } from '../../model/results/verdict';
 import { scopeName } from '../../model/sizing/components';
+import { threeZones } from './placement';
 
 const messages = {
   withSource: tr('{clause} (`{source}`)'),
@@ -54,7 +55,9 @@ export function assumedFacts({ standings }: Description, ...facts: Fact[]): Assu
 
 /** Returns the assumptions about where the copies are and which of them are available. */
 export function quorumAssumptions(cluster: Description): Assumption[] {
+  const clause = message(messages.withSource, { clause: message(threeZones), source: 'sites' });
   return [
+    ...(cluster.demand.subject.cluster.hasUnnamedZones ? [{ sources: ['sites'], clause }] : []),
     ...assumedFacts(cluster, 'replicas', 'policies', 'storeStates', 'storeLabels', 'locationLabels', 'rules'),
     ...ownNodeAssumptions(cluster, 'tikv'),
   ];

@@ -21,6 +21,8 @@ export type LossCondition = (typeof lossConditions)[number];
 /** The state of a cluster after one loss, as computed by the formulas or by a simulation. */
 export interface AfterLoss {
   readonly quorums: Quorums;
+  /** True if the state rests on zones that no file names, so that no failure is certain. */
+  readonly isGuess?: true;
   readonly service: Service;
   /**
    * Whether TiFlash answers queries. `if-apart` means yes, assuming that its replicas were set with LOCATION LABELS, so
@@ -106,7 +108,12 @@ export function breachesOf(cluster: Description, after: AfterLoss): Breach[] {
   } satisfies Record<LossCondition, BreachDetails | undefined>;
   return lossConditions.flatMap((what) => {
     const breach = breaches[what];
-    return breach === undefined ? [] : { what, ...breach };
+    if (breach === undefined) return [];
+    return {
+      what,
+      ...breach,
+      status: after.isGuess && breach.status === 'failed' ? 'unknown' : breach.status,
+    };
   });
 }
 

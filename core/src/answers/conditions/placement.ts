@@ -1,6 +1,7 @@
 /** Decides whether the quorums after a failure depend on labels or settings that are unknown. */
 
 import { type Message, message, tr } from '../../base/messages/message';
+import { isZoneLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 
@@ -8,7 +9,10 @@ const messages = {
   storeLabels: tr('the stores’ labels keep the copies apart'),
   policies: tr('the placement policies keep the copies apart'),
   locationLabels: tr('location-labels lists {level}'),
+  suspect: tr('the suspect label {level}={value} is right'),
 };
+
+export const threeZones = tr('the Nodes are in three zones');
 
 /**
  * Returns the condition under which a failure domain holds only one copy of each Region. It is worded to follow "if".
@@ -16,14 +20,36 @@ const messages = {
  * copies.
  */
 export function placementProviso(
-  { standings }: Description,
+  cluster: Description,
   storeCount: number,
   level: string,
 ): Message | undefined {
+  const { standings, demand } = cluster;
+  const suspect = demand.subject.cluster.suspectLabels?.find(
+    ({ key }) => levelWord(key).toLowerCase() === level.toLowerCase(),
+  );
+  if (suspect !== undefined) return message(messages.suspect, { value: suspect.value, level });
+  if (restsOnUnnamedZones(cluster, storeCount, level)) return message(threeZones);
   if (storeCount < 2) return undefined;
   if (standings.storeLabels === 'unknown') return message(messages.storeLabels);
   if (standings.policies === 'unknown') return message(messages.policies);
   return standings.locationLabels === 'unknown' ? message(messages.locationLabels, { level }) : undefined;
+}
+
+/**
+ * Returns true if the effect of a loss depends on zones that are only placeholders: a zone is lost, or several stores
+ * that one zone could hold.
+ */
+export function restsOnUnnamedZones(
+  { demand: { subject } }: Description,
+  storeCount: number,
+  level: string,
+): boolean {
+  return (
+    subject.cluster.hasUnnamedZones === true &&
+    (isZoneLevel(level) ||
+      (storeCount > 1 && storeCount <= Math.ceil(subject.stores / 2) && subject.stores > subject.replicas))
+  );
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Computes the state of a cluster after one loss. `breachesOf` later decides which conditions that state breaks. */
 
 import { sum } from '../../base/collections/sum';
+import { message } from '../../base/messages/message';
 import { keepsRepairRoom } from '../../input/formats/plan/plan';
 import { roomAfter } from '../../model/capacity/room-after';
 import { loadAfter, usagesWithAllNodes } from '../../model/capacity/serving-load';
@@ -16,7 +17,13 @@ import { holdsRegions } from '../../model/description/stores';
 import { busiestFirst, type Overload } from '../../model/results/overload';
 import type { Outlook } from '../../model/sizing/work';
 import type { AfterLoss, Quorums, RepairObstacle } from '../conditions/breaches';
-import { labelsMayPreventOutage, levelOfPath, placementProviso } from '../conditions/placement';
+import {
+  labelsMayPreventOutage,
+  levelOfPath,
+  placementProviso,
+  restsOnUnnamedZones,
+  threeZones,
+} from '../conditions/placement';
 import { tiflashAfter } from '../conditions/tiflash';
 import { failedCopyBounds } from './copies/rule-parts';
 import { copiesToBreakQuorum } from './copies/shares';
@@ -55,6 +62,22 @@ export function afterLoss(
     repair: repairAfter(main, failed),
     ...servingAfter(main, failed),
   };
+  const lostStores = new Set([
+    ...main.down,
+    ...[main.alreadyFailed, ...failed].flatMap(({ stores }) => stores),
+  ]).size;
+  if (failed.some(({ path }) => restsOnUnnamedZones(main.cluster, lostStores, levelOfPath(path))))
+    return {
+      ...after,
+      isGuess: true,
+      quorums: { ...after.quorums, onlyIf: message(threeZones) },
+      likely: () => [
+        {
+          after: { ...after, quorums: { ...after.quorums, onlyIf: undefined } },
+          paths: failed.map(({ path }) => path),
+        },
+      ],
+    };
   if (!failed.some(({ likely }) => likely)) return after;
   // The zone of some nodes is only guessed from their subnet. `likely` computes the states for the case that the guess
   // is right. The zone of a TiKV is never guessed, so the quorums stay the same.

@@ -198,6 +198,10 @@ export interface Cluster {
   readonly replicaRead?: Sourced<string>;
   /** The failure that the cluster must survive, from its plan. */
   readonly survive?: SurviveObjective;
+  /** The labels of zones or racks that look like slips, without those whose finding the user has silenced. */
+  readonly suspectLabels?: readonly Label[];
+  /** True if the Pods' zones are placeholders, because the manifest spreads them over zones that no file names. */
+  readonly hasUnnamedZones?: true;
   /** Undefined unless the cluster runs on Kubernetes. */
   readonly kubernetes?: KubernetesIdentity;
   readonly parts?: readonly ClusterPart[];

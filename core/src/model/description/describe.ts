@@ -15,7 +15,7 @@ import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
 import { asRunning, dumpedCommandsOf } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { RunningRegions } from '../../input/cluster/running';
-import { podsWithAssumedZone } from '../../input/formats/operator/domains';
+import { podsWithAssumedZone, withUnnamedZones } from '../../input/formats/operator/domains';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
 import { unlistedInstance } from '../../input/formats/pd/apply';
 import { memberOf } from '../../input/formats/pd/match';
@@ -168,7 +168,7 @@ export function describeAnew(
 ): Description {
   const standings = standingsOf(written);
   // Merge the dumps into the cluster, and fill in likely values for what an import did not see.
-  const cluster = likelyCluster(withDumpedMembers(asRunning(written)), standings);
+  const cluster = withUnnamedZones(likelyCluster(withDumpedMembers(asRunning(written)), standings));
   const statedConfig = pdConfigOf(cluster);
   const version = cluster.version.value;
   const schedulers = schedulersOf(cluster);

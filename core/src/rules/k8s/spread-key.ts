@@ -1,9 +1,9 @@
 import { groupBy } from '../../base/collections/maps';
-import { nearest } from '../../base/findings/nearest';
 import { type Template, tr } from '../../base/messages/message';
 import type { TopologyKey } from '../../input/cluster/pod-set';
 import { choiceFix, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
+import { nearestStandardLabel } from './node-labels';
 import { podSetsOf } from './pod-sets';
 
 /**
@@ -18,15 +18,6 @@ const nodeLabelByShortName: Readonly<Record<string, string>> = {
   az: 'topology.kubernetes.io/zone',
   region: 'topology.kubernetes.io/region',
 };
-
-/** The standard location labels of Nodes. Source: kubernetes.io/docs/reference/labels-annotations-taints. */
-const standardLabels = [
-  'kubernetes.io/hostname',
-  'topology.kubernetes.io/zone',
-  'topology.kubernetes.io/region',
-  'failure-domain.beta.kubernetes.io/zone',
-  'failure-domain.beta.kubernetes.io/region',
-];
 
 export const spreadKey: Rule = {
   code: 'k8s/spread-key',
@@ -69,10 +60,4 @@ function* checkTopologyKeys(keys: readonly TopologyKey[], template: Template): G
       fixes: choiceFix(tr('Change it to {meant}'), { meant }, edits),
     };
   }
-}
-
-/** Returns the standard label nearest to an unknown key under `kubernetes.io/`. Other keys may be custom labels. */
-function nearestStandardLabel(key: string): string | undefined {
-  if (standardLabels.includes(key) || !/^(?:[\w.-]+\.)?kubernetes\.io\//.test(key)) return undefined;
-  return nearest(key, standardLabels);
 }

@@ -1,36 +1,41 @@
+import { editDistance } from '../../base/collections/nearest-words';
 import { tr } from '../../base/messages/message';
+import { standardLabels } from '../k8s/node-labels';
+import { replaceWord } from '../label-edits';
+import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
 import { onKubernetes } from '../settings';
 
 /** The labels that Kubernetes or the cloud puts on every Node, and the short names that TiDB Operator translates. */
-const knownNodeLabels = new Set([
-  'region',
-  'zone',
-  'host',
-  'topology.kubernetes.io/region',
-  'topology.kubernetes.io/zone',
-  'failure-domain.beta.kubernetes.io/region',
-  'failure-domain.beta.kubernetes.io/zone',
-  'kubernetes.io/hostname',
-]);
+const knownNodeLabels = ['region', 'zone', 'host', ...standardLabels];
 
 export const unknownToNodes: Rule = {
   code: 'labels/unknown-to-nodes',
-  severity: 'information',
+  severity: 'warning',
   title: tr('A location label that Nodes do not have by themselves'),
   needs: ['pd'],
   check: function* (cluster, context) {
     if (!onKubernetes(cluster)) return;
     for (const { name, at } of context.locations.levels) {
-      if (knownNodeLabels.has(name)) continue;
-      yield {
-        at,
-        template: tr(
-          'Nodes have no label {level} unless you set it: a store on a Node without it gets none, and PD isolates nothing by it. Label every Node that may run TiKV.',
-        ),
-        args: { level: name },
-        topic: 'labels/unknown-to-nodes',
-      };
+      if (knownNodeLabels.includes(name)) continue;
+      const meant = knownNodeLabels.find((label) => editDistance(name.toLowerCase(), label) <= 1);
+      yield meant !== undefined
+        ? {
+            at,
+            template: tr('Nodes have no label {level}, so PD isolates nothing by it. Did you mean {meant}?'),
+            args: { level: name, meant },
+            fixes: choiceFix(tr('Change it to {meant}'), { meant }, [replaceWord(at, name, meant)]),
+            topic: 'labels/unknown-to-nodes',
+          }
+        : {
+            severity: 'information',
+            at,
+            template: tr(
+              'Nodes have no label {level} unless you set it: a store on a Node without it gets none, and PD isolates nothing by it. Label every Node that may run TiKV.',
+            ),
+            args: { level: name },
+            topic: 'labels/unknown-to-nodes',
+          };
     }
   },
 };

@@ -2,7 +2,7 @@ import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { isRegionKey, unnamedZoneSpread } from '../../input/formats/operator/domains';
+import { isRegionKey, unnamedZoneSpread, unnamedZones } from '../../input/formats/operator/domains';
 import { isZoneKey } from '../../input/formats/operator/scheduling';
 import { setPlanKey } from '../../input/formats/plan/edit';
 import type { Plan } from '../../input/formats/plan/plan';
@@ -105,7 +105,7 @@ function checkUnnamedZones(cluster: Cluster, plan: Plan | undefined): Violation[
     role !== 'tikv' || labels.some(({ key }) => isZoneKey(key));
   if (spread === undefined || cluster.instances.every(hasZoneIfStore)) return [];
   const region = levels.some(isRegionKey) ? { region: 'region-1' } : {};
-  const sites = ['zone-a', 'zone-b', 'zone-c'].map((zone) => ({ zone, ...region }));
+  const sites = unnamedZones.map((zone) => ({ zone, ...region }));
   const fixes = choiceFix(messages.listSites, {}, setPlanKey(cluster.path, plan, 'sites', sites));
   return [{ at: spread.at, template: messages.unnamedZones, fixes }];
 }

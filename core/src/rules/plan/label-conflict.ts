@@ -2,13 +2,15 @@
 
 import { tr } from '../../base/messages/message';
 import { statedLabels } from '../../input/formats/operator/domains';
-import { related } from '../messages';
+import { replaceWord } from '../label-edits';
+import { choiceFix, related } from '../messages';
 import type { Rule } from '../rule';
 
 const messages = {
   conflict: tr(
     'The plan gives {host} the {key} {planned}, but {instance} has the label {key}={own}. The answers go by that label. Correct the one that is wrong.',
   ),
+  rename: tr('Change {value} to {meant}'),
   own: tr('The label of {instance}'),
 };
 
@@ -37,6 +39,9 @@ export const labelConflict: Rule = {
           template: messages.conflict,
           args: { host: hostName, key, planned: plannedLabel.value, instance: id, own: value },
           related: [related(valueAt, messages.own, { instance: id })],
+          fixes: choiceFix(messages.rename, { value: plannedLabel.value, meant: value }, [
+            replaceWord(plannedLabel.valueAt, plannedLabel.value, value),
+          ]),
         };
       }
     }

@@ -90,6 +90,7 @@ export function withTodaysPodLocations(
  * Zone names do not always help: they are not enough if PD has levels besides zone and host.
  */
 export function wouldSitesLocateStores(cluster: Cluster): boolean {
+  if (cluster.hasUnnamedZones) return true;
   const spreadsOverUnnamedZones = cluster.kubernetes?.podSets.some(
     (set) => set.role === 'tikv' && unnamedZoneSpread(set),
   );
@@ -99,6 +100,27 @@ export function wouldSitesLocateStores(cluster: Cluster): boolean {
     spreadsOverUnnamedZones === true &&
     countPodsWithZone(withSites(cluster, [{ zone: 'any', at: cluster.place }])) > countPodsWithZone(cluster)
   );
+}
+
+/** The names that stand for the zones of a manifest until the plan's `sites` names them. */
+export const unnamedZones = ['zone-a', 'zone-b', 'zone-c'];
+
+/**
+ * Puts the Pods into three zones, if the manifest spreads them by zone and no file names a zone. Placement rules and dumps
+ * have real names, which the placeholders would not match.
+ */
+export function withUnnamedZones(cluster: Cluster): Cluster {
+  const { kubernetes, running, placement, instances, place } = cluster;
+  if (!kubernetes || running || placement || instances.some(({ labels }) => zoneLabel(labels)))
+    return cluster;
+  if (!wouldSitesLocateStores(cluster)) return cluster;
+  return {
+    ...withSites(
+      cluster,
+      unnamedZones.map((zone) => ({ zone, at: place })),
+    ),
+    hasUnnamedZones: true,
+  };
 }
 
 /**

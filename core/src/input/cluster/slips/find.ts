@@ -1,0 +1,88 @@
+/** Finds the label values of a cluster and its plan that are probably slips of the hand. */
+
+import { groupBy } from '../../../base/collections/maps';
+import { rememberedEach } from '../../../base/collections/remembered';
+import type { Cluster, Instance, Label } from '../cluster';
+import { isMachineLevel } from '../level-names';
+import { subnetOf } from '../subnets';
+import { type LabelSlip, type Sighting, SlipJudge } from './judge';
+import { spellingPoints } from './spelling';
+
+/** Returns the slips, those of the coarsest level first. TiKV's values are the measure for those of the other roles. */
+export function labelSlipsOf({ instances, replication }: Cluster): readonly LabelSlip[] {
+  const levels = [...new Set(replication.locationLabels.value.map((level) => level.toLowerCase()))];
+  if (levels.length === 0) return [];
+  const fingerprints = cachedFingerprints(instances, levels.join(), fingerprintOf);
+  if (withoutSlips.has(fingerprints)) return [];
+  const byRole = groupBy(
+    instances.filter((one) => labelsOf(one).length > 0),
+    ({ role }) => role,
+  );
+  const slips = levels.flatMap((level, depth) => {
+    const path = levels.slice(0, depth + 1);
+    const namesMachines = isMachineLevel(level);
+    const stores = sightingsOf(byRole.get('tikv') ?? [], path, []);
+    const ofStores = new SlipJudge(stores, [], namesMachines).slips();
+    const trusted = namesMachines
+      ? []
+      : stores.filter(({ labels }) => !ofStores.some((slip) => slip.labels.includes(labels[0])));
+    const ofOthers = [...byRole].flatMap(([role, nodes]) => {
+      const judged = role === 'tikv' ? [] : sightingsOf(nodes, path, trusted);
+      return judged.length === 0 ? [] : new SlipJudge(judged, trusted, namesMachines).slips();
+    });
+    return [...ofStores, ...ofOthers];
+  });
+  if (slips.length === 0) withoutSlips.add(fingerprints);
+  return slips;
+}
+
+/** Gives the same array as last time if no address or label has changed, which is true after most keystrokes. */
+const cachedFingerprints = rememberedEach<Instance, string>();
+const withoutSlips = new WeakSet<readonly string[]>();
+
+function fingerprintOf(instance: Instance): string {
+  let text = `${instance.role} ${instance.host?.value}`;
+  for (const { key, value } of labelsOf(instance)) text += ` ${key}=${value}`;
+  return text;
+}
+
+function labelsOf({ labels, plannedDomains }: Instance): readonly Label[] {
+  return plannedDomains ? [...labels, ...plannedDomains] : labels;
+}
+
+/**
+ * Returns the value that each machine has for the last level of `path`. A node without the coarser labels takes them from
+ * one of the `stores`. A machine with two values is left to the rule `labels/machine-split`.
+ */
+function sightingsOf(
+  instances: readonly Instance[],
+  path: readonly string[],
+  stores: readonly Sighting[],
+): Sighting[] {
+  const byMachine = new Map<string, Sighting | undefined>();
+  for (const instance of instances) {
+    const coarser = path.map((level) =>
+      labelsOf(instance).find(({ key, value }) => value !== '' && key.toLowerCase() === level),
+    );
+    const label = coarser.pop();
+    if (label === undefined) continue;
+    const name = label.value.toLowerCase();
+    const parent = coarser.includes(undefined)
+      ? (
+          stores.find((store) => store.name === name) ??
+          stores.find((store) => spellingPoints(name, store.name))
+        )?.parent
+      : coarser.map((one) => one?.value.toLowerCase()).join('\n');
+    if (parent === undefined) continue;
+    const machine = instance.host?.value ?? instance.id;
+    const earlier = byMachine.get(machine);
+    if (!byMachine.has(machine))
+      byMachine.set(machine, { name, parent, subnet: subnetOf(instance), labels: [label] });
+    else
+      byMachine.set(
+        machine,
+        earlier?.name === name ? { ...earlier, labels: [...earlier.labels, label] } : undefined,
+      );
+  }
+  return [...byMachine.values()].filter((sighting) => sighting !== undefined);
+}
