@@ -63,7 +63,7 @@ function typeOf(type: ValueType, node: KeyNode): { readonly [key: string]: Json 
         ...(type.pattern === undefined ? {} : { pattern: type.pattern.source }),
       };
     case 'map':
-      return objectOf(node);
+      return type.orName ? { anyOf: [{ type: ['string', 'number'] }, objectOf(node)] } : objectOf(node);
     case 'list': {
       const list = { type: 'array', ...(node.item === undefined ? {} : { items: nodeOf(node.item) }) };
       return type.words === undefined ? list : { anyOf: [{ enum: type.words }, list] };

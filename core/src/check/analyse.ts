@@ -34,6 +34,7 @@ import {
 } from '../workspace/workspace';
 import { crossClusterFindings } from './cross-cluster';
 import { withHabitsJoined } from './habits';
+import { scaleOutFindings } from './scale-out';
 import { scenarioFindings } from './scenarios';
 import { settingsFindings } from './settings-findings';
 import { dependsOnTemplate } from './templates';
@@ -121,16 +122,23 @@ export function withFindingsOf(paths: ReadonlySet<string>, analysis: Analysis): 
 
 /**
  * Runs the rules on a cluster. A scale-out file is checked together with its base, the topology that it extends.
- * Findings in the base are dropped here, because the base's own check reports them.
  */
 function clusterFindings(cluster: Cluster, { clusters, plans }: Workspace, tryEdits: Trial): Finding[] {
-  const ruleFindings = runRulesOn(cluster, { clusters, plan: plans.get(cluster), tryEdits });
+  const isBase = ({ kind, root }: Cluster) => kind !== cluster.kind && root === cluster.root;
+  const base = cluster.kind === 'tiup-scale-out' ? clusters.find(isBase) : undefined;
+  const basePlan = base && plans.get(base);
+  // Measurements were made on the old nodes, so a plan with any does not describe the larger cluster.
+  const plan =
+    plans.get(cluster) ?? (Object.keys(basePlan?.observed ?? {}).length === 0 ? basePlan : undefined);
+  const ruleFindings = runRulesOn(cluster, { clusters, plan, tryEdits });
   const findings =
     cluster.running === undefined
       ? ruleFindings
       : ruleFindings.map((finding) => withoutFixesUnfitForDumps(finding, cluster));
   if (cluster.kind !== 'tiup-scale-out') return findings;
-  return findings.filter((finding) => finding.at.block.path === cluster.path);
+  return scaleOutFindings(cluster, findings, () =>
+    base ? runRulesOn(base, { clusters, plan: basePlan }) : [],
+  );
 }
 
 /**
@@ -161,12 +169,14 @@ function suppliedByBasePredicate(
   { clusters }: Workspace,
 ): (finding: Finding) => boolean {
   const clustersOfFile = clusters.filter(
-    (cluster) => cluster.path === path && cluster.kind === 'tidbcluster',
+    (cluster) => cluster.path === path && (cluster.kind === 'tidbcluster' || cluster.isPatch),
   );
   const isPatch =
     clustersOfFile.length > 0 &&
     clustersOfFile.every(
-      (part) => part.fragment && clusters.some((other) => !other.fragment && isSameObject(part, other)),
+      (part) =>
+        part.isPatch ||
+        (part.fragment && clusters.some((other) => !other.fragment && isSameObject(part, other))),
     );
   return isPatch ? isAboutMissingField : () => false;
 }

@@ -49,9 +49,12 @@ export function toCheckResult(analysis: Analysis, offered = offeredFixesOf(analy
       ),
       ms: Math.round((analysis.ms.get(file.path) ?? 0) * 1000) / 1000,
     }));
+  const partPaths = new Set(analysis.clusters.flatMap(({ fragment, path }) => (fragment ? path : [])));
+  const fragments = files.flatMap(({ path }) => (partPaths.has(path) ? path : []));
   return {
     schema: 'regionwise/check/1',
     files,
+    ...(fragments.length > 0 && { fragments }),
     summary: { files: files.length, ...countBySeverity(files), silenced: analysis.silenced, ms: 0 },
   };
 }

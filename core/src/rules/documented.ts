@@ -7,6 +7,7 @@ import { readerCodes } from '../input/formats/codes';
 import { dumpDescribed } from '../input/formats/pd/codes';
 import { catalogue } from './catalogue';
 import { updateCodes } from './k8s/update-codes';
+import { summaryCodes } from './summaries';
 
 /** The codes of findings that involve several files. */
 export const acrossFiles: readonly Described[] = [
@@ -22,6 +23,7 @@ export const acrossFiles: readonly Described[] = [
 /** All codes that have a page: those of the rules, and those reported while files are read or compared. */
 export const documentedRules: readonly Described[] = [
   ...catalogue,
+  ...summaryCodes,
   ...updateCodes,
   ...acrossFiles,
   ...readerCodes,

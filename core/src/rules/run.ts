@@ -12,6 +12,7 @@ import { catalogue } from './catalogue';
 import { type RuleContext, ruleContext, type Trial } from './context';
 import { beyondLimit } from './replicas/beyond-limit';
 import type { Rule, Violation } from './rule';
+import { withSummaries } from './summaries';
 import { withVersionCheckedFixes } from './version-fixes';
 
 /** The inputs of the rules besides the cluster itself. */
@@ -49,7 +50,7 @@ export function runRulesOn(
       findings.push(ruleFailed(rule.code, thrown, cluster.place));
     }
   }
-  return findings;
+  return withSummaries(findings, cluster, plan);
 }
 
 /** Returns true if a TiDB Operator 2 fragment has a group for each of the components in `needs`. */

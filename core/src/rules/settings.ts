@@ -3,8 +3,7 @@
 import { cached } from '../base/collections/maps';
 import { remembered, rememberedEach } from '../base/collections/remembered';
 import type { MapNode, Place, ScalarNode } from '../base/text/tree/node';
-import { booleanOf } from '../base/text/tree/scalar';
-import { asMap, asScalar, mapAt, textAt } from '../base/text/tree/walk';
+import { asMap, asScalar } from '../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../input/cluster/cluster';
 import { componentMaps, sharedConfig } from '../input/config/component-maps';
 import type { Found } from '../input/formats/keys';
@@ -96,12 +95,6 @@ export function isTiUP(cluster: Cluster): boolean {
 /** Returns true if any version of TiDB Operator runs the cluster. */
 export function onKubernetes(cluster: Cluster): boolean {
   return cluster.kubernetes !== undefined;
-}
-
-/** Returns true if the manifest sets `acrossK8s`, so that other members and stores run in other Kubernetes clusters. */
-export function spansKubernetesClusters(cluster: Cluster): boolean {
-  const spec = mapAt(asMap(cluster.root), 'spec');
-  return booleanOf(textAt(spec, 'acrossK8s'), 'kubernetes') === true;
 }
 
 /** Returns the key of a role's section, or the cluster's own place if there is no such section. */

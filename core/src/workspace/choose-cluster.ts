@@ -16,6 +16,12 @@ const messages = {
   fragment: tr(
     '{path} describes only a part of a cluster ({missing} is missing). Add the file of the whole cluster.',
   ),
+  patch: tr(
+    '{path} is a Kustomize patch. Pipe in the merged manifest, as in `kubectl kustomize . | regionwise survive -`.',
+  ),
+  scaleOut: tr(
+    '{path} is named as a scale-out file. Put its topology beside it, or rename it if it is the whole cluster.',
+  ),
   several: tr('The files describe several clusters. Choose one with --cluster NAME (or its path): {names}.'),
   unknown: tr('There is no cluster “{name}”. Available: {names}.'),
 } as const;
@@ -36,7 +42,13 @@ export function chooseCluster(workspace: Workspace, name: string | undefined): R
     const args = { path: firstFragment.path, missing: firstFragment.missing.join(', ') };
     const fragmentFiles = workspace.files.filter(({ path }) => path === firstFragment.path);
     const problem = unanswerable(firstFragment, workspace) ?? syntaxRefusal(fragmentFiles);
-    return problem === undefined ? refused(messages.fragment, args) : { ok: false, problem };
+    const isOnlyNamed = firstFragment.kind === 'tiup-scale-out' && args.missing === '';
+    const template = firstFragment.isPatch
+      ? messages.patch
+      : isOnlyNamed
+        ? messages.scaleOut
+        : messages.fragment;
+    return problem === undefined ? refused(template, args) : { ok: false, problem };
   }
   if (clusters.length === 0) {
     // `adviceForUnreadableFile` recognises Helm values or a list of Pods, and says what to pass instead.

@@ -8,6 +8,7 @@ import { tr } from '../base/messages/message';
 import type { Directive, ParsedFile } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import type { ReadResult } from '../input/formats/read';
+import { isScaleOutName } from '../input/formats/tiup/detect';
 import { joinScaleOut } from '../input/formats/tiup/scale-out';
 import { baseDirective, baseNotFound } from './files';
 import { joinKubernetes } from './join-kubernetes';
@@ -35,18 +36,27 @@ export function joinClusters(files: readonly ReadFile[]): Joined {
   const clusters: Cluster[] = [];
   for (const file of files) {
     for (const cluster of file.read.clusters) {
-      if (cluster.kind !== 'tiup-scale-out') {
+      const isOnlyNamed = cluster.kind === 'tiup' && !cluster.fragment && isScaleOutName(cluster.path);
+      if (cluster.kind !== 'tiup-scale-out' && !isOnlyNamed) {
         clusters.push(cluster);
         continue;
       }
       const directive = baseDirective(file.parsed);
       const base = findBase(file, files, directive);
       if (base === undefined && directive !== undefined) findings.push(baseNotFound(directive, noBase));
-      clusters.push(base === undefined ? cluster : joinScaleOut(cluster, base));
+      const part: Cluster = isOnlyNamed ? { ...cluster, kind: 'tiup-scale-out', fragment: true } : cluster;
+      if (base === undefined) clusters.push(part);
+      else clusters.push(isOnlyNamed && repeats(cluster, base) ? cluster : joinScaleOut(part, base));
     }
   }
   // `markPatchesAsFragments` turns each manifest that only patches another into a fragment.
-  return { clusters: markPatchesAsFragments(joinKubernetes(clusters, basesOf(files))), findings };
+  return { clusters: markPatchesAsFragments(joinKubernetes(clusters, basesOf(files)), files), findings };
+}
+
+/** Returns true if a file lists most nodes of `base` again. It is then the whole cluster, whatever its name says. */
+function repeats({ instances }: Cluster, base: Cluster): boolean {
+  const ids = new Set(instances.map(({ id }) => id));
+  return 2 * base.instances.filter(({ id }) => ids.has(id)).length > base.instances.length;
 }
 
 /** Returns the paths that other files name as their base. A base describes an earlier state of its cluster. */
@@ -69,7 +79,9 @@ function findBase(
 ): Cluster | undefined {
   const basePath = directive === undefined ? undefined : resolvePath(file.parsed.path, directive.value);
   const candidates = files.filter(({ parsed }) =>
-    basePath === undefined ? sameFolder(parsed.path, file.parsed.path) : parsed.path === basePath,
+    basePath === undefined
+      ? sameFolder(parsed.path, file.parsed.path) && !isScaleOutName(parsed.path)
+      : parsed.path === basePath,
   );
   const topologies = candidates
     .flatMap(({ read }) => read.clusters)

@@ -12,8 +12,10 @@ import { hasPrometheusOf } from '../input/formats/operator/monitors';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { isSettings } from '../input/formats/settings/read';
 import { mayBeManifest, mayBeOurs } from '../input/formats/sniff';
+import { isScaleOutName } from '../input/formats/tiup/detect';
 import { baseDirective, type InputFile } from './files';
 import type { ReadFile } from './join';
+import { isKustomization } from './overlays';
 import { resolvePath, sameFolder, withSlashes } from './paths';
 import { planPath } from './plans';
 import { analyseFile } from './workspace';
@@ -117,13 +119,18 @@ export function mayBelong(name: string): boolean {
 export function isWorthReading(name: string, text: string): boolean {
   if (text.length > maxCharacters) return false;
   if (isPlacementName(name)) return mayBeOurs(name, text);
-  return isPlanName(name) || mayBeManifest(text) || /\b[a-z]+_servers["']?[ \t]*:/.test(text);
+  return (
+    isPlanName(name) ||
+    isKustomization(name) ||
+    mayBeManifest(text) ||
+    /\b[a-z]+_servers["']?[ \t]*:/.test(text)
+  );
 }
 
 /**
  * Returns the other files of the folder that concern the cluster of `mainFile`, judging by their content:
  * - the cluster's other manifests, its TidbMonitor, and the base of a scale-out file;
- * - the plans of those files;
+ * - the plans of those files, and `kustomization.yaml`;
  * - the cluster's rules and policies;
  * - the scale-out files for machines that those plans list.
  */
@@ -136,7 +143,8 @@ export function relatedByContent<F extends ReadFile>(mainFile: ReadFile, others:
   return siblings.filter(
     (file) =>
       [clusterFiles, placementFiles, scaleOutFiles].some((files) => files.includes(file)) ||
-      planPaths.has(file.parsed.path.toLowerCase()),
+      planPaths.has(file.parsed.path.toLowerCase()) ||
+      (isKustomization(file.parsed.path) && mainFile.read.clusters.some(({ kubernetes }) => kubernetes)),
   );
 }
 
@@ -148,7 +156,7 @@ function scaleOutFilesFor<F extends ReadFile>(
   clusterFiles: readonly ReadFile[],
   siblings: readonly F[],
 ): readonly F[] {
-  const scaleOutFiles = siblings.filter(({ read }) => read.kind === 'tiup-scale-out');
+  const scaleOutFiles = siblings.filter(isScaleOut);
   if (scaleOutFiles.length === 0) return [];
   const planPaths = new Set(clusterFiles.map(lowerCasePlanPath));
   const presentHosts = new Set(clusterFiles.flatMap(hostsOf));
@@ -171,7 +179,7 @@ function hostsOf({ read }: ReadFile): string[] {
 function clusterFilesFor<F extends ReadFile>(mainFile: ReadFile, siblings: readonly F[]): readonly F[] {
   const { kind, clusters } = mainFile.read;
   if (baseDirective(mainFile.parsed) !== undefined) return [];
-  if (kind === 'tiup-scale-out' || isPlacement(mainFile)) return siblings.filter(describesCluster);
+  if (isScaleOut(mainFile) || isPlacement(mainFile)) return siblings.filter(describesCluster);
   const topologiesOfPlan =
     kind === 'plan'
       ? siblings.filter((file) => lowerCasePlanPath(file) === mainFile.parsed.path.toLowerCase())
@@ -211,8 +219,12 @@ function placementFor<F extends ReadFile>(
 }
 
 /** Returns true if a file describes all or part of a cluster. A scale-out file does not count. */
-function describesCluster({ read }: ReadFile): boolean {
-  return read.clusters.length > 0 && read.kind !== 'tiup-scale-out';
+function describesCluster(file: ReadFile): boolean {
+  return file.read.clusters.length > 0 && !isScaleOut(file);
+}
+
+function isScaleOut({ read, parsed }: ReadFile): boolean {
+  return read.kind === 'tiup-scale-out' || (read.kind === 'tiup' && isScaleOutName(parsed.path));
 }
 
 function isPlacement({ read }: ReadFile): boolean {

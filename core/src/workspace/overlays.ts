@@ -1,21 +1,42 @@
 /** Detects TidbCluster manifests that are patches of another manifest. */
 
+import type { ParsedFile } from '../base/text/tree/node';
+import { asMap, asScalar, find, itemsAt } from '../base/text/tree/walk';
 import type { Cluster } from '../input/cluster/cluster';
+import { resolvePath } from './paths';
+
+export function isKustomization(path: string): boolean {
+  return /(?:^|\/)kustomization\.ya?ml$/i.test(path);
+}
 
 /**
- * Marks patches as fragments, because a patch does not describe a whole cluster. A manifest counts as a patch if it has
- * no version but another manifest of the same TidbCluster has one.
+ * Marks patches as fragments, because a patch does not describe a whole cluster. A `kustomization.yaml` says which files
+ * are patches. A manifest that none lists is a patch if it has no version but another of the same TidbCluster has one.
  */
-export function markPatchesAsFragments(clusters: readonly Cluster[]): readonly Cluster[] {
-  const isWholeTidbCluster = ({ kind, fragment }: Cluster) => kind === 'tidbcluster' && !fragment;
-  const statesVersion = (cluster: Cluster) =>
-    isWholeTidbCluster(cluster) && cluster.version.origin === 'file';
-  if (!clusters.some(statesVersion)) return clusters;
+export function markPatchesAsFragments(
+  clusters: readonly Cluster[],
+  files: readonly { readonly parsed: ParsedFile }[],
+): readonly Cluster[] {
+  const kustomizations = files.flatMap(({ parsed }) => (isKustomization(parsed.path) ? parsed : []));
+  const patches = kustomizations.flatMap((file) => pathsUnder(file, 'patches', 'patchesStrategicMerge'));
+  const resources = kustomizations.flatMap((file) => pathsUnder(file, 'resources'));
+  const isWholeWith = ({ kind, fragment, version, path }: Cluster, origin: string) =>
+    kind === 'tidbcluster' && !fragment && version.origin === origin && !patches.includes(path);
   return clusters.map((cluster) => {
-    if (!isWholeTidbCluster(cluster) || cluster.version.origin !== 'default') return cluster;
-    const isPatch = clusters.some((other) => statesVersion(other) && isSameObject(cluster, other));
-    return isPatch ? { ...cluster, fragment: true } : cluster;
+    if (cluster.kubernetes && patches.includes(cluster.path))
+      return { ...cluster, fragment: true, isPatch: true };
+    if (!isWholeWith(cluster, 'default') || resources.includes(cluster.path)) return cluster;
+    const hasBase = clusters.some((other) => isWholeWith(other, 'file') && isSameObject(cluster, other));
+    return hasBase ? { ...cluster, fragment: true } : cluster;
   });
+}
+
+/** Returns the files in some lists of a kustomization. An item is a path, or a map with a `path`. */
+function pathsUnder({ path, documents }: ParsedFile, ...keys: string[]): string[] {
+  return documents
+    .flatMap(({ root }) => keys.flatMap((key) => itemsAt(asMap(root), key)))
+    .flatMap((item) => asScalar(find(asMap(item), 'path')?.value ?? item)?.text ?? [])
+    .map((name) => resolvePath(path, name));
 }
 
 /** Returns true if two files describe the same TidbCluster. An empty namespace matches, since patches often omit it. */

@@ -63,6 +63,8 @@ function topology({ zone, host, zones, hosts, storesPerHost, style }: Shape): st
   return `server_configs:
   pd:
     replication.location-labels: [zone, host]
+  tikv:
+    storage.block-cache.capacity: 8GB
 pd_servers:
 ${list}tidb_servers:
 ${list}tikv_servers:

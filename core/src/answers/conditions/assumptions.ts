@@ -57,7 +57,7 @@ export function assumedFacts({ standings }: Description, ...facts: Fact[]): Assu
 export function quorumAssumptions(cluster: Description): Assumption[] {
   const clause = message(messages.withSource, { clause: message(threeZones), source: 'sites' });
   return [
-    ...(cluster.demand.subject.cluster.hasUnnamedZones ? [{ sources: ['sites'], clause }] : []),
+    ...(cluster.hasUnnamedZones ? [{ sources: ['sites'], clause }] : []),
     ...assumedFacts(cluster, 'replicas', 'policies', 'storeStates', 'storeLabels', 'locationLabels', 'rules'),
     ...ownNodeAssumptions(cluster, 'tikv'),
   ];

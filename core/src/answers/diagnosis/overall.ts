@@ -20,7 +20,7 @@ import { schedulersWhy } from './schedulers';
 const messages = {
   nothing: tr('PD makes no operator because nothing is missing: all {count} Regions fulfil their rules.'),
   nothingListed: tr('PD makes no operator for the Regions in the dump: all {count} fulfil their rules.'),
-  nothingMade: tr('Nothing blocks PD. Every copy that the rules ask for has a place.'),
+  nothingMade: tr('Every copy that the rules ask for has a place.'),
   balancing: tr('All {count} Regions fulfil their rules. PD balances: {names}.'),
   balancingListed: tr('All {count} Regions in the dump fulfil their rules. PD balances: {names}.'),
   helped: tr('PD makes operators for {helped} of {count} Regions. None is stuck.'),

@@ -36,6 +36,7 @@ import { offlineByStore, outageOf } from './outage';
 import { type Objectives, type SimulationFigures, simulateOutcome } from './outcome';
 import { partialFailureMessages } from './partial-failures';
 import { mayHaveLostWrites, recoveredOf, recoveryMessages } from './recovery';
+import { failureRemarks } from './remarks';
 import { repairOf } from './repair-result';
 import { drAutoSyncOf, replicationMessages } from './replication';
 import { tiflashOnS3Result } from './s3/tiflash-result';
@@ -104,6 +105,7 @@ export function simulationResultOf(
   const recovery = recoveredOf(ending);
   const silentDomains = failures.filter(silences).flatMap(({ domains }) => domains);
   const failure = [...new Set(failures.map(({ subject }) => subject))].join(',');
+  const remarks = failureRemarks(ending, stores);
   const result: SimulationFigures = {
     schema: 'regionwise/simulate/1',
     cluster: cluster.name,
@@ -111,6 +113,7 @@ export function simulationResultOf(
     ...(script.file === undefined ? {} : { scenario: script.file.path }),
     seed: script.seed,
     failure,
+    ...(remarks.length > 0 && { remarks }),
     failedNames: selectorNames(ending, failure),
     ...(healsMs === undefined ? {} : { healsMs }),
     horizonMs: ending.horizonMs,

@@ -91,7 +91,9 @@ const searchOf = remembered((cluster: Description, horizonKey: string) => {
   );
   const likely = new LikelyCounts(cluster, counters, horizon);
   const ordered = once(() =>
-    lacksInputs(cluster, orders) ? likely.middle : likely.fewestFor(doubtfulShare, likely.middle),
+    lacksInputs(cluster, orders)
+      ? likely.middle
+      : likely.withoutSpareServers(likely.fewestFor(doubtfulShare, likely.middle), doubtfulShare),
   );
   const counterOf = ({ component }: Order) => counters.find((counter) => counter.component === component);
   // The first month in which the machines of the middle estimates fall short in most futures.
@@ -111,13 +113,15 @@ export function lastingOrdersOf(cluster: Description, horizon = defaultHorizon):
   return orders.map((order): Order => {
     const counter = counterOf(order);
     const mid = counter === undefined ? 0 : countIn(ordered(), counter);
-    if (counter === undefined || mid <= order.count.mid) return order;
-    const count = lazyInterval((end) => (end === 'low' ? order.count.low : Math.max(mid, order.count[end])));
+    if (counter === undefined || mid === order.count.mid) return order;
+    const count = lazyInterval((end) =>
+      end === 'mid' ? mid : (end === 'low' ? Math.min : Math.max)(mid, order.count[end]),
+    );
     const raisedFrom = doubtfulMonth();
     const because = order.short
       ? order.because
       : (scarcestResource(likely, counter, horizon) ?? order.because);
-    if (mid <= order.present) return { ...order, count, raisedFrom, because };
+    if (mid <= order.present) return { ...order, count, raisedFrom, because, add: [], short: null };
     const add = newNodesOf(cluster, countsOf(ordered(), counter.search), order.component);
     const isShortEarlier = order.short !== null && order.short.month <= raisedFrom;
     const short = isShortEarlier

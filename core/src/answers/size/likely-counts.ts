@@ -77,6 +77,25 @@ export class LikelyCounts {
     return fleet;
   }
 
+  /**
+   * Drops the new TiDB servers that a fleet can spare. On shared machines, the sites differ and new stores relieve TiDB
+   * too, so it may need fewer than by the middle estimates.
+   */
+  withoutSpareServers(start: FleetCounts, share: number): FleetCounts {
+    let fleet = start;
+    for (const search of [...start.keys()].filter(({ components }) => components.length > 1)) {
+      const isEnoughInMiddle = search.acceptsIn(this.cluster.demand, { month: this.horizon, end: 'mid' });
+      for (const site of search.sites.filter(({ component }) => component === 'tidb'))
+        for (let count = (countsOf(fleet, search).get(site) ?? 0) - 1; count >= site.present; count--) {
+          const counts = new Map(countsOf(fleet, search)).set(site, count);
+          const smaller = new Map(fleet).set(search, counts);
+          if (!isEnoughInMiddle(counts) || !this.holds(smaller, share)) break;
+          fleet = smaller;
+        }
+    }
+    return fleet;
+  }
+
   /** Returns true if a fleet is enough in at least the fraction `share` of the futures. Stops as soon as that is known. */
   holds(fleet: FleetCounts, share: number, month = this.horizon): boolean {
     let missesLeft = allowedMisses(share);

@@ -249,7 +249,10 @@ export function monthlyCount(
     );
   return (month) =>
     month < raisedFrom && counter && leadsToOrder(month)
-      ? counter.count({ month, end: 'mid' })
+      ? Math.min(
+          counter.count({ month, end: 'mid' }),
+          order.raisedFrom === undefined ? Number.POSITIVE_INFINITY : order.count.mid,
+        )
       : order.count.mid;
 }
 

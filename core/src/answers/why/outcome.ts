@@ -31,6 +31,10 @@ const messages = {
   rules: tr('Cannot tell: PD’s placement rules are unknown'),
   rulesRefused: tr('PD would refuse some rules, and goes on without them'),
   nothingBlocks: tr('Nothing blocks PD’s scheduling'),
+  unseen: {
+    ...tr('Nothing in the files blocks PD, but the running cluster was not seen'),
+    short: tr('Only the files were seen'),
+  },
   waits: tr('The lost copies wait for {failure} to return'),
   survives: tr('Survives the loss of {failure}'),
   fails: { ...tr('If {failure} fails, {why}'), short: tr('One failure can stop the service') },
@@ -93,6 +97,7 @@ export function whyOutcome(
       troubleIf(service.pd === 'unknown', 'unknown', messages.unknown),
     rests: [...locationAssumptions, ...pdAssumptions(cluster)],
   };
+  const isUnseen = overall !== undefined && domains.length === 0 && cluster.dumps.length === 0;
   const scheduling = {
     what: 'scheduling',
     trouble:
@@ -104,8 +109,13 @@ export function whyOutcome(
         stuck > 0 ? messages.stuck : messages.blocked,
       ) ??
       troubleIf(store !== undefined && dependsOnUnknownRules(cluster, store), 'unknown', messages.rules) ??
-      troubleIf(cluster.refusedRules.length > 0, 'warning', messages.rulesRefused),
-    rests: [...locationAssumptions, ...quorumAssumptions(cluster)],
+      troubleIf(cluster.refusedRules.length > 0, 'warning', messages.rulesRefused) ??
+      troubleIf(isUnseen, 'unknown', messages.unseen),
+    rests: [
+      ...locationAssumptions,
+      ...quorumAssumptions(cluster),
+      ...(isUnseen ? [{ sources: ['--state'] }] : []),
+    ],
   };
   const room = {
     what: 'room',

@@ -191,6 +191,8 @@ export interface Cluster {
   readonly root: YamlNode | undefined;
   /** True for a part of a cluster, such as a patch or a scale-out file without its topology. Cluster-wide rules skip it. */
   readonly fragment: boolean;
+  /** True for a fragment that a `kustomization.yaml` lists as a patch. */
+  readonly isPatch?: true;
   /** The sections that are missing for a whole cluster. Applies to fragments, and to files that list only stores. */
   readonly missing: readonly string[];
   readonly place: Place;

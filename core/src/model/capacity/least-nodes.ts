@@ -2,6 +2,7 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { isWithinZone } from '../../input/cluster/level-names';
+import { needsNoSpare } from '../../input/formats/plan/trial-cluster';
 import { maxStatedReplicas } from '../description/tiflash/replicas';
 import type { Component } from '../results/size-result';
 import { carriesLoad } from '../sizing/companions';
@@ -15,8 +16,7 @@ import { hasTiflashQueries } from '../sizing/tiflash/queries';
 export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, number> => {
   // `shapes` has the present number of nodes of each role.
   const { cluster, plan, shapes, workload, replicas } = subject;
-  // One spare node is needed, unless the plan asks to survive no failure.
-  const spare = plan?.objectives.survive?.unit === 'nothing' ? 0 : 1;
+  const spare = needsNoSpare(subject) ? 0 : 1;
   const minCounts = new Map<Component, number>([
     ['tikv', workload.knowsData ? 1 : shapes.tikv.count || Math.ceil(replicas)],
   ]);

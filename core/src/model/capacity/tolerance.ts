@@ -2,6 +2,7 @@
 
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { unstatedSurvival } from '../../input/cluster/survive-objective';
+import { needsNoSpare } from '../../input/formats/plan/trial-cluster';
 import type { Description } from '../description/describe';
 import { levelKeys } from '../description/failures/levels';
 import { nodesByRole } from '../description/failures/nodes-by-role';
@@ -36,7 +37,8 @@ export function toleranceOf(cluster: Description): Tolerance {
 function wantedTolerance({ demand, nodes, levels, unknownLabels }: Description): Tolerance {
   const { value: levelToSurvive, unit } =
     demand.subject.plan?.objectives.survive ?? unstatedSurvival.machines;
-  if (unit === 'nothing' || unit === 'process') return { unit, keys: [] };
+  if (needsNoSpare(demand.subject)) return { unit: 'nothing', keys: [] };
+  if (unit === 'process') return { unit, keys: [] };
   const wantedLevel = levelToSurvive.toLowerCase();
   const isWanted = (key = '') => [key, levelWord(key)].some((name) => name.toLowerCase() === wantedLevel);
   // Accept a level in `unknownLabels` without counting its domains. Such a label's values are set on the Kubernetes

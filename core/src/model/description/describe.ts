@@ -75,6 +75,8 @@ export interface Description {
   readonly levels: readonly string[];
   /** The location labels whose values are only on the Kubernetes Nodes, and in no file. */
   readonly unknownLabels: readonly string[];
+  /** True if the zones of the Pods are three placeholders. */
+  readonly hasUnnamedZones: boolean;
   /**
    * The rules whose isolation level cannot be checked, because it depends on `unknownLabels`. They are listed here
    * unchanged. Everywhere else in the description, their isolation level is removed.
@@ -272,6 +274,7 @@ export function describeAnew(
     nodes,
     levels: config.replication.locationLabels,
     unknownLabels: unknownLabelKeys,
+    hasUnnamedZones: cluster.hasUnnamedZones === true,
     openIsolation,
     view,
     stores,

@@ -12,6 +12,8 @@ export interface CheckResult {
   readonly warnings?: readonly string[];
   /** The files on the command line that are of no known kind. They were not checked. */
   readonly notUnderstood?: readonly string[];
+  /** The files that describe only a part of a cluster. The rules that need the whole cluster did not run on them. */
+  readonly fragments?: readonly string[];
   /** With `--fix`: the findings that were fixed. `files` has the remaining ones. */
   readonly fixed?: readonly FixedResult[];
   /**

@@ -166,6 +166,8 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly failure: string;
   /** The readable names of the failed domains, such as `z2` or `h7`. */
   readonly failedNames: readonly string[];
+  /** Sentences on a name that stands for several places, and on where the leaders go. */
+  readonly remarks?: readonly Words[];
   /** The time at which the last failure ends. Absent if a failure is permanent. */
   readonly healsMs?: number;
   readonly horizonMs: number;

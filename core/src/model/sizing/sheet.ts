@@ -10,6 +10,7 @@ import { allInputs, formulasByProfile, type Profile } from '../../engines/formul
 import { constantExpression } from '../../engines/formula/formula';
 import { defaultSampling, type Sampling } from '../../engines/formula/sampling';
 import { type Override, Sheet } from '../../engines/formula/sheet';
+import { needsNoSpare } from '../../input/formats/plan/trial-cluster';
 import { sources } from './assumptions';
 import { keepsBackups } from './backups/inputs';
 import { changefeedOverrides } from './companions';
@@ -101,7 +102,7 @@ function statedQueries({ plan }: Subject): Override[] {
  * Returns the overrides for values that the plan omits. For example, an unknown load is assumed to use no cores and to
  * write only the new data.
  */
-function fallbackOverrides({ plan, shapes, workload }: Subject): Override[] {
+function fallbackOverrides({ cluster, plan, shapes, workload }: Subject): Override[] {
   const overrides: Override[] = [];
   if (!workload.knowsQueries) {
     const zeroLoad = { tikv_cores_needed: '0 cores', tidb_traffic: '0 B/s', disk_reads: '0 / 1 s' };
@@ -118,7 +119,7 @@ function fallbackOverrides({ plan, shapes, workload }: Subject): Override[] {
   if (!workload.knowsData || !keepsBackups(plan))
     overrides.push({ name: 'backup_cost', expression: '0 USD/month', source: sources.assumption });
   // PD keeps its present count if the cluster is not required to survive a failure.
-  if (plan?.objectives.survive?.unit === 'nothing' && shapes.pd.count > 0) {
+  if (needsNoSpare({ cluster, plan }) && shapes.pd.count > 0) {
     overrides.push({ name: 'pd_count', expression: `${shapes.pd.count}`, source: sources.topology });
   }
   return overrides;

@@ -122,6 +122,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
     subject: [cluster, scenario ?? title],
     figures: allFigures.filter((candidate) => !overflowFigures.includes(candidate)),
     notes: [
+      ...(result.remarks ?? []).map((text) => ({ text })),
       ...(writes?.growth ? [{ text: writes.growth.sentence }] : []),
       ...(writes?.notes ?? []).map((text) => ({ text })),
       ...(result.tiflash?.notes ?? []).map((text) => ({ text })),

@@ -9,11 +9,12 @@ import { naturalByteFamily, printBytes } from '../../base/units/print';
 import { partName } from '../../model/results/names';
 import type { OverallWhy, RegionWhy, StoreWhy, WhyResult } from '../../model/results/why-result';
 import type { Summary, SummaryFigure, Table } from '../summary';
-import { leftColumn, markedValue, type SummaryOptions, summaryOf } from './parts';
+import { commandForSameCluster, leftColumn, markedValue, type SummaryOptions, summaryOf } from './parts';
 import { regionAmount, whySections } from './why-sections';
 
 const messages = {
   without: tr('without {failed}'),
+  collect: tr('Save the dumps of the running cluster with these commands, and ask again with `--state`.'),
   well: tr('Placed as the rules ask'),
   helped: tr('PD is repairing'),
   stuck: tr('Stuck'),
@@ -40,16 +41,23 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
       language,
     ),
   });
+  // Without dumps, the figures of a healthy cluster would only describe the generated Regions.
+  const isUnseen = verdict.ok && result.outcome.conditions.some(({ rests }) => rests.includes('--state'));
+  const collect = {
+    title: formatIn(language)(messages.collect),
+    commands: [commandForSameCluster(result, options, 'collect')],
+  };
   return summaryOf(result, options, {
     subject: [
       cluster,
       ...(failedDomains.length > 0 ? [failedDomainsText] : []),
       ...(store ? storeFacts(store) : overall ? [] : [question]),
     ],
-    figures: overall ? regionFigures(overall, language) : store ? storeFigures(store, language) : [],
+    figures:
+      overall && !isUnseen ? regionFigures(overall, language) : store ? storeFigures(store, language) : [],
     ...(region && { table: peerTable(region, language) }),
     notes: [{ text: verdict.sentence }],
-    next,
+    next: isUnseen ? [collect] : next,
     isUrgent: true,
     sections: whySections(result, language),
   });

@@ -127,7 +127,15 @@ function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined
   const { key, pair } = entry;
   const candidates = entry.value?.kind === 'map' ? [...sectionsOf(component)] : keysOf(component);
   const meantWithSection = keyWithSection(key, candidates);
-  const meant = meantWithSection ?? nearest(key, candidates);
+  const nearestKey = nearest(key, candidates);
+  // The same name in another section is likelier than a similar name, unless that is only one letter off.
+  const name = key.slice(key.lastIndexOf('.') + 1);
+  const mayBeMisplaced =
+    name.includes('-') &&
+    isCatalogueComplete(component, key) &&
+    !(nearestKey && isNearMatch(key, nearestKey));
+  const meant =
+    meantWithSection ?? (mayBeMisplaced ? keyWithSection(name, candidates) : undefined) ?? nearestKey;
   if (isBeforeCatalogue(config)) return likelyTypo(config, entry, meant);
   // Where the catalogue is incomplete, a key that resembles no known key may well exist.
   if (meant === undefined && !isCatalogueComplete(component, key)) return undefined;

@@ -9,6 +9,7 @@ import { findSetting } from '../settings';
 export const duplicateLevel: Rule = {
   code: 'labels/duplicate-level',
   severity: 'information',
+  onFragments: true,
   title: tr('A location label is listed twice'),
   check: function* (cluster, context) {
     for (const { pair } of findSetting(cluster, context, 'pd', 'replication.location-labels')) {

@@ -14,6 +14,9 @@ const messages = {
   moreStoresThanReplicas: tr(
     'PD has no `replication.location-labels`: TiDB Operator labels none of the {count} stores, and PD may put two copies of a Region on one Node or in one zone.',
   ),
+  ownNodes: tr(
+    'PD has no `replication.location-labels`: TiDB Operator labels none of the {count} stores, and PD may put two copies of a Region in one zone.',
+  ),
   fewStores: tr(
     'PD has no `replication.location-labels`. With {count} stores for {replicas} replicas each store holds a copy anyway. Set them now if the cluster will grow, because PD reads them from the file only at its first start.',
   ),
@@ -45,10 +48,13 @@ export function missingOnKubernetes(cluster: Cluster, context: RuleContext): Vio
       topic,
     };
   }
+  const [stores, secondSet] = podSetsOf(cluster, 'tikv');
+  const ifMoreStores =
+    stores?.scheduling.mustBeApart && !secondSet ? messages.ownNodes : messages.moreStoresThanReplicas;
   return {
     at,
     severity: storeCount > replicas ? 'warning' : 'information',
-    template: storeCount > replicas ? messages.moreStoresThanReplicas : messages.fewStores,
+    template: storeCount > replicas ? ifMoreStores : messages.fewStores,
     args: { count: storeCount, replicas },
     related: [related(countPlace(cluster, 'tikv'), messages.stores)],
     topic,

@@ -9,7 +9,7 @@ import { coarserByMachines } from './nesting';
 
 /**
  * Reports stores that share a machine but have different location labels. PD then believes that they are on different
- * machines. The severity is lower for TiFlash, and for a trial cluster, which has all its stores on one machine.
+ * machines. The severity is lower for TiFlash, and if all stores are on one machine.
  */
 export const machineSplit: Rule = {
   code: 'labels/machine-split',
@@ -19,9 +19,9 @@ export const machineSplit: Rule = {
   varyingArgs: ['store', 'value', 'other', 'expected', 'machine'],
   check: function* (cluster, context) {
     const tiflash = context.ofRole('tiflash');
-    const isTrialCluster = !cluster.fragment && onOneMachine([...context.tikv, ...tiflash]);
+    const imitatesMachines = !cluster.fragment && onOneMachine([...context.tikv, ...tiflash]);
     for (const stores of [context.tikv, tiflash]) {
-      const lowerSeverity = isTrialCluster ? 'information' : stores === tiflash ? 'warning' : undefined;
+      const lowerSeverity = imitatesMachines ? 'information' : stores === tiflash ? 'warning' : undefined;
       for (const listedStores of byMachine(stores)) {
         if (listedStores.length < 2) continue;
         // Skip the second entry of a store that is listed twice. The mistake there is the address, not the labels, and
@@ -37,7 +37,7 @@ export const machineSplit: Rule = {
         )) {
           // A trial cluster imitates several machines by giving its stores different labels, so do not offer to make
           // them equal.
-          const fixes = isTrialCluster ? [] : (found.fixes ?? []);
+          const fixes = imitatesMachines ? [] : (found.fixes ?? []);
           yield lowerSeverity === undefined ? found : { ...found, severity: lowerSeverity, fixes };
         }
       }

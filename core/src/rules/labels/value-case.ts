@@ -11,6 +11,7 @@ import type { Rule, Violation } from '../rule';
 export const valueCase: Rule = {
   code: 'labels/value-case',
   severity: 'warning',
+  onFragments: true,
   title: tr('Label values that differ in case only'),
   check: function* (_, context) {
     for (const group of sameButForCase(context)) yield* checkGroup(group);

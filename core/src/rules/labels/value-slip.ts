@@ -19,6 +19,7 @@ const messages = {
 export const valueSlip: Rule = {
   code: 'labels/value-slip',
   severity: 'warning',
+  onFragments: true,
   title: tr('A label value that looks like a typo'),
   check: function* (cluster) {
     for (const { labels, meant, subnet } of labelSlipsOf(cluster)) {

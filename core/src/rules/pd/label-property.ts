@@ -13,6 +13,7 @@ import { insteadOfRejectLeader } from './instead-of-label-property';
 export const labelProperty: Rule = {
   code: 'pd/label-property',
   severity: 'warning',
+  onFragments: true,
   title: tr('label-property has been deprecated since v5.2'),
   check: function* (cluster, context) {
     const { value: version, at, origin: versionOrigin } = cluster.version;

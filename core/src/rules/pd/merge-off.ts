@@ -14,6 +14,7 @@ const mergeSettings = [
 export const mergeOff: Rule = {
   code: 'pd/merge-off',
   severity: 'warning',
+  onFragments: true,
   title: tr('Empty Regions are never merged'),
   check: function* (cluster, context) {
     for (const { key, defaultValue } of mergeSettings) {

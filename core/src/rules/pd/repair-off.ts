@@ -17,6 +17,7 @@ const repairSettings = [
 export const repairOff: Rule = {
   code: 'pd/repair-off',
   severity: 'warning',
+  onFragments: true,
   title: tr('PD never rebuilds a lost copy'),
   check: function* (cluster, context) {
     for (const { key, field, offValue, defaultText } of repairSettings) {

@@ -11,6 +11,7 @@ const minDownTimeMs = 10 * 60_000;
 export const shortDownTime: Rule = {
   code: 'pd/short-down-time',
   severity: 'warning',
+  onFragments: true,
   title: tr('A store counts as lost after a few minutes'),
   check: function* ({ replication }) {
     const { maxStoreDownTimeMs: time } = replication;

@@ -1,7 +1,8 @@
 import { tr } from '../../base/messages/message';
+import { spansKubernetesClusters } from '../../input/cluster/across-kubernetes';
 import { survivedLevel } from '../labels/levels';
 import type { Rule } from '../rule';
-import { countPlace, spansKubernetesClusters } from '../settings';
+import { countPlace } from '../settings';
 
 export const singleMember: Rule = {
   code: 'pd/single-member',

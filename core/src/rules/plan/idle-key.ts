@@ -141,7 +141,11 @@ function keysWithoutTarget({ plan, hasRole, hasS3, hasLevel }: Facts): IdleKey[]
     for (const section of ['hardware', 'prices']) addIf(!hasRole(role), section, role, reasons.role);
     addIf(!hasRole(role), 'observed', `${role}Memory`, reasons.role);
   }
-  for (const key of ['catalogue', 'sharing', 'environment'])
+  for (const key of [
+    'catalogue',
+    'sharing',
+    ...(plan.environment?.value === 'production' ? [] : ['environment']),
+  ])
     idle.push({ path: [key], reason: reasons.onlyDesign });
   addIf(true, 'objectives', 'budget', reasons.onlyDesign);
   addIf(!hasS3 && !keepsBackups(plan), 'prices', 's3', reasons.s3);

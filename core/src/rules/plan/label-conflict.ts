@@ -17,6 +17,7 @@ const messages = {
 export const labelConflict: Rule = {
   code: 'plan/label-conflict',
   severity: 'error',
+  onFragments: true,
   title: tr('The plan contradicts the labels of an instance'),
   check: function* ({ instances }, { plan }) {
     const reportedPlaces = new Set<unknown>();

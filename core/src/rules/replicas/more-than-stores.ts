@@ -1,8 +1,9 @@
 import { tr } from '../../base/messages/message';
+import { spansKubernetesClusters } from '../../input/cluster/across-kubernetes';
 import { usesDrAutoSync } from '../labels/levels';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { countPlace, onKubernetes, spansKubernetesClusters } from '../settings';
+import { countPlace, onKubernetes } from '../settings';
 
 export const moreThanStores: Rule = {
   code: 'replicas/more-than-stores',

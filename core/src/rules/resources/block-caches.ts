@@ -4,6 +4,7 @@ import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
+import { defaultCacheViolations } from './memory/defaults';
 import { divideMemoryFix } from './memory/divide-memory';
 import { defaultCacheShareOf } from './memory/settings';
 import { memoryShortages } from './memory/shortages';
@@ -23,6 +24,7 @@ export const blockCaches: Rule = {
   severity: 'error',
   title: tr('Block caches beyond the memory of the machine'),
   check: function* (cluster, context) {
+    yield* defaultCacheViolations(cluster, context);
     for (const shortages of memoryShortages(cluster, context.plan, 'caches')) {
       // These shortages have the same cause, and the first is the worst.
       const [{ budget, mainConsumer, settingAt, bytes: cacheBytes, availableBytes }] = shortages;

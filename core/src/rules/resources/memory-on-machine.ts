@@ -5,6 +5,7 @@ import { listOf } from '../../base/messages/punctuation';
 import { printBytes } from '../../base/units/print';
 import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
+import { defaultLimitViolations } from './memory/defaults';
 import { dividedSettings, divideMemoryFix } from './memory/divide-memory';
 import { memoryShortages } from './memory/shortages';
 import { shortageScopeText } from './memory/where';
@@ -24,6 +25,7 @@ export const memoryOnMachine: Rule = {
   severity: 'warning',
   title: tr('The processes of a machine may take more than its memory'),
   check: function* (cluster, context) {
+    yield* defaultLimitViolations(cluster, context);
     for (const shortages of memoryShortages(cluster, context.plan, 'processes')) {
       // These shortages have the same cause, and the first is the worst.
       const [{ budget, mainConsumer, settingAt, bytes, availableBytes, status }] = shortages;

@@ -15,6 +15,7 @@ const minMachines = 3;
 export const besideTiKV: Rule = {
   code: 'tiflash/beside-tikv',
   severity: 'information',
+  onFragments: true,
   title: tr('TiFlash on a machine of TiKV'),
   check: function* (cluster, { byHost, ofRole }) {
     if (!isTiUP(cluster) || byHost.all.length < minMachines) return;

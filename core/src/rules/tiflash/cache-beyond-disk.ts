@@ -13,6 +13,7 @@ const capacityKey = 'storage.remote.cache.capacity';
 export const cacheBeyondDisk: Rule = {
   code: 'tiflash/cache-beyond-disk',
   severity: 'warning',
+  onFragments: true,
   title: tr('A cache larger than its disk'),
   varyingArgs: ['store'],
   check: function* (cluster, context) {

@@ -6,6 +6,7 @@ import { tiflashNodes } from './disaggregation';
 export const mixedArchitectures: Rule = {
   code: 'tiflash/mixed-architectures',
   severity: 'error',
+  onFragments: true,
   title: tr('Coupled TiFlash together with Write and Compute Nodes'),
   check: function* (cluster, context) {
     // A coupled node both stores data and answers queries. Write and Compute Nodes are the disaggregated ones.

@@ -20,6 +20,7 @@ const removeTitle = tr(
 export const s3Credentials: Rule = {
   code: 'tiflash/s3-credentials',
   severity: 'warning',
+  onFragments: true,
   title: tr('S3 credentials in plain text'),
   check: function* (cluster, context) {
     const nodes = disaggregatedNodes(cluster, context);

@@ -13,6 +13,7 @@ import { disaggregatedNodes, type TiFlashNode } from './disaggregation';
 export const s3Differs: Rule = {
   code: 'tiflash/s3-differs',
   severity: 'error',
+  onFragments: true,
   title: tr('TiFlash nodes of one cluster with different places on S3'),
   varyingArgs: ['store'],
   check: function* (cluster, context) {

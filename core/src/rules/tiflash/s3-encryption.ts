@@ -11,6 +11,7 @@ const encryptionMethodKey = 'security.encryption.data-encryption-method';
 export const s3Encryption: Rule = {
   code: 'tiflash/s3-encryption',
   severity: 'error',
+  onFragments: true,
   title: tr('Encryption at rest with TiFlash on S3'),
   // Join findings with the same message into one. `varyingArgs` lists the arguments that may differ: here, none.
   varyingArgs: [],

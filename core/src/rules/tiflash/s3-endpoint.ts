@@ -10,6 +10,7 @@ import { disaggregatedNodes, settingPairsOf } from './disaggregation';
 export const s3Endpoint: Rule = {
   code: 'tiflash/s3-endpoint',
   severity: 'error',
+  onFragments: true,
   title: tr('The S3 endpoint is not a URL'),
   check: function* (cluster, context) {
     for (const pair of settingPairsOf(cluster, disaggregatedNodes(cluster, context), 'storage.s3.endpoint')) {

@@ -9,6 +9,7 @@ const secretKey = 'storage.s3.secret_access_key';
 export const s3HalfCredentials: Rule = {
   code: 'tiflash/s3-half-credentials',
   severity: 'warning',
+  onFragments: true,
   title: tr('One half of the S3 credentials'),
   check: function* (cluster, context) {
     const reportedPairs = new Set<unknown>();

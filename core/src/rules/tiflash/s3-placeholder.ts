@@ -8,6 +8,7 @@ const s3Keys = ['endpoint', 'bucket', 'root', 'access_key_id', 'secret_access_ke
 export const s3Placeholder: Rule = {
   code: 'tiflash/s3-placeholder',
   severity: 'error',
+  onFragments: true,
   title: tr('A placeholder left in the S3 settings'),
   check: function* (cluster, context) {
     const nodes = disaggregatedNodes(cluster, context);

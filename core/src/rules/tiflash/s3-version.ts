@@ -7,6 +7,7 @@ import { disaggregatedNodes } from './disaggregation';
 export const s3Version: Rule = {
   code: 'tiflash/s3-version',
   severity: 'error',
+  onFragments: true,
   title: tr('Disaggregated TiFlash before it is ready'),
   check: function* (cluster, context) {
     const { value: version, at: versionAt, origin } = cluster.version;

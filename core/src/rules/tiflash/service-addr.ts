@@ -15,6 +15,7 @@ import type { Fix, Rule } from '../rule';
 export const serviceAddr: Rule = {
   code: 'tiflash/service-addr',
   severity: 'error',
+  onFragments: true,
   title: tr('flash.service_addr of a version that does not fit'),
   check: function* (cluster, context) {
     const [firstPod] = context.ofRole('tiflash');

@@ -17,6 +17,7 @@ import { writtenScalarAt } from '../tiup/instances';
 export const numaNode: Rule = {
   code: 'tikv/numa-node',
   severity: 'error',
+  onFragments: true,
   title: tr('TiKV of one machine crowd one NUMA node'),
   varyingArgs: ['host'],
   check: function* (cluster, context) {

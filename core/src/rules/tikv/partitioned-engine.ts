@@ -14,6 +14,7 @@ import { findSetting, sectionKey } from '../settings';
 export const partitionedEngine: Rule = {
   code: 'tikv/partitioned-engine',
   severity: 'warning',
+  onFragments: true,
   title: tr('An experimental storage engine'),
   check: function* (cluster, context) {
     const [engine] = findSetting(cluster, context, 'tikv', 'storage.engine').flatMap(({ value }) => {

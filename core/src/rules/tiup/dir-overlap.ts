@@ -49,6 +49,7 @@ interface DirUse {
 export const dirOverlap: Rule = {
   code: 'tiup/dir-overlap',
   severity: 'error',
+  onFragments: true,
   title: tr('Data or log directories that overlap'),
   varyingArgs: ['host', 'owner'],
   check: onTopology(function* (topology) {

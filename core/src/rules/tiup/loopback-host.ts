@@ -16,6 +16,7 @@ const advertiseFields = ['advertise_addr', 'advertise_client_addr', 'advertise_a
 export const loopbackHost: Rule = {
   code: 'tiup/loopback-host',
   severity: 'error',
+  onFragments: true,
   title: tr('A loopback address in a cluster of several machines'),
   // Join findings only if their messages are identical. (This lists the message arguments that may differ.)
   varyingArgs: [],

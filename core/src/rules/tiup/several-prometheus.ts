@@ -7,6 +7,7 @@ import { instancesOf } from './instances';
 export const severalPrometheus: Rule = {
   code: 'tiup/several-prometheus',
   severity: 'information',
+  onFragments: true,
   title: tr('Several Prometheus, of which one is used'),
   check: function* (cluster, context) {
     const servers = instancesOf(cluster, context).filter(({ section }) => section.component === 'prometheus');

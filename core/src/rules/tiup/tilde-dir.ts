@@ -20,6 +20,7 @@ const mapCached = rememberedEach<EffectiveInstance, readonly Violation[]>();
 export const tildeDir: Rule = {
   code: 'tiup/tilde-dir',
   severity: 'warning',
+  onFragments: true,
   title: tr('A directory that begins with ~'),
   varyingArgs: ['field', 'dir'],
   check: function* (cluster, context) {

@@ -129,3 +129,18 @@ describe('following the advice of size gives a tick', () => {
       fc.assert(fc.property(clusters, assertAdviceWorks), { ...runs(40), endOnFailure: true });
     }).timeout(0);
 });
+
+describe('an order for shared machines has no TiDB to spare', () => {
+  for (const [tikv, racks, workload, level] of [
+    [[3, 2, 2], 1, 'data: 100 GB, qps: 24k, growth: 0 %', 'zone'],
+    [[2, 2, 2], 2, 'data: 400 GB, qps: 44k, growth: 60 %', 'host'],
+  ] as const)
+    it(`with ${workload}`, () => {
+      assertAdviceWorks(
+        filesOfShape(
+          { tikv, racks, isShared: true },
+          `workload: { ${workload} }\nobjectives: { survive: ${level} }`,
+        ),
+      );
+    }).timeout(0);
+});

@@ -178,8 +178,13 @@ export function findingLines(
 /** Returns the closing lines, which count the findings of each severity and the files. */
 export function summaryLines(result: CheckResult, { style, language }: PrintOptions): string[] {
   const { notUnderstood = [] } = result;
-  if (notUnderstood.length > 0 && checkedFileCount(result) === 0)
-    return [translate(outputMessages.nothingChecked, language)];
+  if (result.files.every(({ kind, findings }) => kind === 'none' && findings.length === 0))
+    return [
+      translate(
+        notUnderstood.length > 0 ? outputMessages.nothingChecked : outputMessages.noCluster,
+        language,
+      ),
+    ];
   const counts = severities.flatMap((severity) => {
     const count = findingCountOf(result.summary, severity);
     return count === 0 ? [] : [style.severity[severity](formatSeverityCount(count, severity, language))];
@@ -206,9 +211,12 @@ export function summaryLines(result: CheckResult, { style, language }: PrintOpti
       ? ''
       : comma + render(message(outputMessages.silenced, { count: silencedCount }), language);
   const sentence = `${findingsText}${gap}${checkedFilesText}${foreignFileCount === 0 ? '' : comma + foreignFilesText}${silencedText}`;
+  const parts = (result.fragments ?? [])
+    .slice(0, maxListedItems)
+    .map((path) => render(message(outputMessages.fragment, { path: sanitizeLine(path) }), language));
   return counts.length === 0
-    ? [sentence]
-    : [sentence, style.faint(translate(outputMessages.explain, language))];
+    ? [sentence, ...parts]
+    : [sentence, ...parts, style.faint(translate(outputMessages.explain, language))];
 }
 
 export function findingCountOf(summary: CheckSummary, severity: Severity): number {

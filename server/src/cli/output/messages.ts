@@ -16,6 +16,8 @@ export const outputMessages = {
   silenced: tr('{count} silenced'),
   clean: tr('No findings'),
   nothingChecked: tr('Nothing was checked.'),
+  noCluster: tr('Nothing was checked: no file is a TiUP topology or a manifest of TiDB Operator.'),
+  fragment: tr('{path} is only a part of a cluster, so replicas, isolation and capacity were not checked.'),
   notUnderstood: tr('{path} was not understood.'),
   moreNotUnderstood: tr('Other files that were not understood: {count}.'),
   supportedFormats: tr(

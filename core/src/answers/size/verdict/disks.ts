@@ -23,6 +23,10 @@ const messages = {
   smallFirst: tr(
     'TiFlash {id} can use only {usable} of its {all}: its first disk, {path}, has {size}. Put a disk with 10 % of the total first before you add nodes.',
   ),
+  others: {
+    ...tr('Other files take {other} of the {total} on the disk of {scope}'),
+    short: tr('Other files fill a disk'),
+  },
   small: {
     ...tr('The disk of {scope} is too small: {total}, needs {size}'),
     short: tr('A disk is too small: {total}, needs {size}'),
@@ -128,18 +132,20 @@ function smallDiskTrouble(
   const failingToday = fullDisksInMonth(0).find((budget) => budgetMark(budget) === 'failed');
   // Prefer a disk that fails today. `scope` names where the disk is, and `leastBytes` is the smallest size that is
   // enough.
-  const { scope, totalBytes, leastBytes } =
+  const { scope, totalBytes, leastBytes, parts } =
     fullDisksInMonth(horizon).find((budget) => budget.scope === failingToday?.scope) ?? first;
   // Print both sizes in the units, binary or decimal, in which the disk's size is a round number.
   const family = naturalByteFamily(totalBytes ?? 0);
+  const otherBytes = parts.find(({ name }) => name === 'other')?.bytes.mid ?? 0;
   const args = {
     scope,
+    other: printBytes(otherBytes, family),
     total: printBytes(totalBytes ?? 0, family),
     size: printBytes(leastBytes, family),
   };
   const diskTrouble = trouble(
     failingToday === undefined ? 'warning' : 'failed',
-    message(messages.small, args),
+    message(2 * otherBytes > (totalBytes ?? 0) ? messages.others : messages.small, args),
   );
   return { ...diskTrouble, amount: leastBytes / (totalBytes || 1) };
 }

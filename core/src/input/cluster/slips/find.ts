@@ -3,14 +3,16 @@
 import { groupBy } from '../../../base/collections/maps';
 import { rememberedEach } from '../../../base/collections/remembered';
 import type { Cluster, Instance, Label } from '../cluster';
-import { isMachineLevel } from '../level-names';
+import { isMachineLevel, rankOf } from '../level-names';
 import { subnetOf } from '../subnets';
 import { type LabelSlip, type Sighting, SlipJudge } from './judge';
 import { spellingPoints } from './spelling';
 
 /** Returns the slips, those of the coarsest level first. TiKV's values are the measure for those of the other roles. */
-export function labelSlipsOf({ instances, replication }: Cluster): readonly LabelSlip[] {
-  const levels = [...new Set(replication.locationLabels.value.map((level) => level.toLowerCase()))];
+export function labelSlipsOf({ instances, replication, fragment }: Cluster): readonly LabelSlip[] {
+  const stated = replication.locationLabels.value;
+  const keys = fragment && stated.length === 0 ? usualLevelsOf(instances) : stated;
+  const levels = [...new Set(keys.map((level) => level.toLowerCase()))];
   if (levels.length === 0) return [];
   const fingerprints = cachedFingerprints(instances, levels.join(), fingerprintOf);
   if (withoutSlips.has(fingerprints)) return [];
@@ -18,6 +20,10 @@ export function labelSlipsOf({ instances, replication }: Cluster): readonly Labe
     instances.filter((one) => labelsOf(one).length > 0),
     ({ role }) => role,
   );
+  // `plan/label-conflict` compares the plan with a store on the same machine.
+  const storeHosts = new Set(byRole.get('tikv')?.flatMap(({ host }) => host?.value ?? []));
+  const hasOwnLocation = ({ host, labels }: Instance) =>
+    !storeHosts.has(host?.value ?? '') || labels.some(({ where }) => where !== 'plan');
   const slips = levels.flatMap((level, depth) => {
     const path = levels.slice(0, depth + 1);
     const namesMachines = isMachineLevel(level);
@@ -27,13 +33,21 @@ export function labelSlipsOf({ instances, replication }: Cluster): readonly Labe
       ? []
       : stores.filter(({ labels }) => !ofStores.some((slip) => slip.labels.includes(labels[0])));
     const ofOthers = [...byRole].flatMap(([role, nodes]) => {
-      const judged = role === 'tikv' ? [] : sightingsOf(nodes, path, trusted);
+      const judged = role === 'tikv' ? [] : sightingsOf(nodes.filter(hasOwnLocation), path, trusted);
       return judged.length === 0 ? [] : new SlipJudge(judged, trusted, namesMachines).slips();
     });
     return [...ofStores, ...ofOthers];
   });
   if (slips.length === 0) withoutSlips.add(fingerprints);
   return slips;
+}
+
+/** Returns the well-known label keys from coarse to fine. A scale-out file does not repeat PD's `location-labels`. */
+function usualLevelsOf(instances: readonly Instance[]): string[] {
+  const keys = new Set(instances.flatMap(({ labels }) => labels.map(({ key }) => key)));
+  return [...keys]
+    .filter((key) => rankOf(key) !== undefined)
+    .sort((a, b) => (rankOf(a) ?? 0) - (rankOf(b) ?? 0));
 }
 
 /** Gives the same array as last time if no address or label has changed, which is true after most keystrokes. */

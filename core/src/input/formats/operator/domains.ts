@@ -114,11 +114,15 @@ export function withUnnamedZones(cluster: Cluster): Cluster {
   if (!kubernetes || running || placement || instances.some(({ labels }) => zoneLabel(labels)))
     return cluster;
   if (!wouldSitesLocateStores(cluster)) return cluster;
+  const zoned = withSites(
+    cluster,
+    unnamedZones.map((zone) => ({ zone, at: place })),
+  );
+  // A Pod's machine keeps its name, so that paths such as `machine=db-tikv-0` do not depend on the guess.
+  const isKept = ({ key, where }: Label) => where !== 'scheduling' || !isHostKey(key);
   return {
-    ...withSites(
-      cluster,
-      unnamedZones.map((zone) => ({ zone, at: place })),
-    ),
+    ...zoned,
+    instances: zoned.instances.map((pod) => ({ ...pod, labels: pod.labels.filter(isKept) })),
     hasUnnamedZones: true,
   };
 }

@@ -18,6 +18,7 @@ import {
   entries,
   find,
   firstToken,
+  itemsAt,
   resolve,
   scalarAt,
 } from '../../../base/text/tree/walk';
@@ -80,7 +81,12 @@ export function readPlan(parsed: ParsedFile): PlanFile {
     hosts: new Map(
       reader.nested('hosts').mapPairs((child, key, pair) => [key, readHost(child, pair)] as const),
     ),
-    sites: reader.items('sites', readSite),
+    sites: [
+      ...itemsAt(root, 'sites').flatMap((item) =>
+        item.kind === 'scalar' && item.text ? { zone: item.text, at: item } : [],
+      ),
+      ...reader.items('sites', readSite),
+    ],
     catalogue: reader.items('catalogue', readCatalogueMachine),
     catalogueName: reader.text('catalogue'),
     sharing:

@@ -16,7 +16,8 @@ export type ValueType =
   /** One of the words, or a map from one of the words to its details, such as `{slowDisk: {factor: 10}}`. */
   | { readonly kind: 'word-or-map'; readonly words: readonly string[] }
   | { readonly kind: 'text'; readonly pattern?: RegExp }
-  | { readonly kind: 'map' }
+  /** A map. With `orName`, the file may have a name instead. */
+  | { readonly kind: 'map'; readonly orName?: true }
   /** A list. The file may have one of the `words` instead of a list. */
   | { readonly kind: 'list'; readonly words?: readonly string[] }
   /** An expression, a number or an interval. The formula engine validates it. */

@@ -79,6 +79,7 @@ function validateValue(pair: Pair, value: YamlNode | undefined, keyNode: KeyNode
     }
     case 'map':
       if (resolved.kind === 'map') return validateMap(resolved, keyNode, codes, key);
+      if (resolved.kind === 'scalar' && type.orName) return [];
       return [schemaError(codes.type, resolved, messages.wantedMap, { where: key })];
     case 'list':
       if (resolved.kind === 'scalar' && type.words !== undefined)

@@ -165,7 +165,12 @@ function isClusterOfStores(topology: MapNode): boolean {
  * priority over the content, because users copy settings into scale-out files.
  */
 function isCalledScaleOut({ path, directives }: ParsedFile): boolean {
-  return /scale[-_ .]?out[^/]*$/i.test(path) || directives.some(({ name }) => name === 'base');
+  return isScaleOutName(path) || directives.some(({ name }) => name === 'base');
+}
+
+/** Returns true for a name such as `scale-out.yaml`. `after-scale-out.yaml` names a whole cluster. */
+export function isScaleOutName(path: string): boolean {
+  return /scale[-_ .]?out[^/]*$/i.test(path) && !/(?:after|before)[^/]*$/i.test(path);
 }
 
 /**

@@ -9,6 +9,7 @@ import { tr } from '../../../base/messages/message';
 import type { Result } from '../../../base/result';
 import { refused } from '../../../base/result';
 import { fullLevelName, isMachineLevel } from '../../../input/cluster/level-names';
+import { unnamedZones } from '../../../input/formats/operator/domains';
 import { isZoneKey } from '../../../input/formats/operator/scheduling';
 import { bucketPath, hasBucket } from '../../results/bucket';
 import { domainOf, type Node } from '../nodes';
@@ -20,6 +21,7 @@ import { nodesByRole } from './nodes-by-role';
 export interface Layout {
   readonly nodes: readonly Node[];
   readonly levels: readonly string[];
+  readonly hasUnnamedZones?: boolean;
 }
 
 /** The failure in which no TiFlash node can reach S3. Every node keeps running, and the bucket keeps its contents. */
@@ -100,10 +102,21 @@ function resolvePath(layout: Layout, path: string): Result<readonly FailedDomain
     const values = valuesOf(nodes, lastStep.kind);
     const arePods = nodes.every(({ address }) => address === undefined);
     if (values.length === 0 && arePods && isZoneKey(lastStep.kind)) return refused(messages.noZones);
+    // The zones of a cloud end in a letter or a digit, so `us-east-1b` can stand for the second unnamed zone.
+    const unnamed = unnamedZones['a1b2c3'.indexOf(lastStep.value.slice(-1) || '?') >> 1];
+    if (layout.hasUnnamedZones && unnamed !== undefined && values.includes(unnamed) && steps.length === 1)
+      return resolvePath(layout, `${lastStep.kind}=${unnamed}`);
     const known = formatList(values);
     return refused(messages.noDomain, { kind: lastStep.kind, value: lastStep.value, known });
   }
-  const possibleNodes = nodes.filter((node) => !inside.includes(node) && mayBeIn(node, steps));
+  // A node in another zone is not in this zone's rack, even if its own rack is unknown.
+  const impliedSteps = coarserLevels(levels, lastStep.kind).flatMap((kind) => {
+    const [value, otherValue] = valuesOf(inside, kind);
+    return value === undefined || otherValue !== undefined ? [] : { kind, value };
+  });
+  const possibleNodes = nodes.filter(
+    (node) => !inside.includes(node) && mayBeIn(node, [...impliedSteps, ...steps]),
+  );
   const isAnyKindRewritten = steps.some(({ kind }, index) => kind !== writtenSteps[index]?.kind);
   const fullPath = isAnyKindRewritten ? steps.map(({ kind, value }) => `${kind}=${value}`).join('/') : path;
   const domain = { path: fullPath, nodes: inside, possibleNodes };
@@ -111,6 +124,23 @@ function resolvePath(layout: Layout, path: string): Result<readonly FailedDomain
   const membershipOf = (node: Node) =>
     steps.every((step) => isIn(node, step)) ? 'inside' : mayBeIn(node, steps) && 'perhaps';
   return { ok: true, result: [{ ...domain, ...likelyDomainBySubnet(domain, membershipOf) }] };
+}
+
+/** Returns the levels above a level. A kind that is no level has none. */
+function coarserLevels(levels: readonly string[], kind: string): readonly string[] {
+  return levels.slice(
+    0,
+    Math.max(
+      0,
+      levels.findIndex((level) => level.toLowerCase() === kind.toLowerCase()),
+    ),
+  );
+}
+
+/** Returns the full paths of the domains that a failure hits. `rack=r1` has one for each zone with such a rack. */
+export function fullPathsOf({ levels }: Layout, { path, nodes }: FailedDomain): string[] {
+  const kind = splitPath(path, levels).at(-1)?.kind ?? '';
+  return nodesByDomain([...coarserLevels(levels, kind), kind], nodes).map((domain) => domain.path);
 }
 
 /**

@@ -38,7 +38,7 @@ const titles = {
 const machineShares = [0.8, 0.9, 0.65, 0.5] as const;
 
 /** The default memory limit of a process, as a fraction of the memory that it sees. */
-const defaultLimitShares = { tikv: 0.75, others: 0.8 };
+export const defaultLimitShares = { tikv: 0.75, others: 0.8 };
 
 /**
  * The setting that limits TiKV's write buffers, and their fraction of the memory. The fix lowers it only for the engine

@@ -64,7 +64,7 @@ export const machineKeySpecs: readonly KeySpec[] = [
       'The zones in which machines may stand. A design chooses among them. Pods that a manifest spreads evenly by zone are placed in them.',
     ),
   },
-  { path: 'sites[]', type: { kind: 'map' }, description: tr('One zone.') },
+  { path: 'sites[]', type: { kind: 'map', orName: true }, description: tr('One zone, or only its name.') },
   {
     path: 'sites[].zone',
     type: { kind: 'text' },

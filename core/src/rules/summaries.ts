@@ -1,0 +1,110 @@
+/** Replaces findings that have one cause by one note on that cause. */
+
+import type { Described } from '../base/findings/described';
+import type { Finding, Fix } from '../base/findings/finding';
+import { type Message, message, tr } from '../base/messages/message';
+import type { Cluster } from '../input/cluster/cluster';
+import type { Plan } from '../input/formats/plan/plan';
+import { isTrialCluster } from '../input/formats/plan/trial-cluster';
+import { choiceFix, listed } from './messages';
+
+const trialCluster: Described = {
+  code: 'replicas/trial-cluster',
+  severity: 'information',
+  title: tr('A trial cluster'),
+};
+const notStated: Described = {
+  code: 'versions/not-stated',
+  severity: 'information',
+  title: tr('No file states the version'),
+};
+
+export const summaryCodes = [trialCluster, notStated];
+
+const messages = {
+  trial: tr(
+    'This looks like a trial cluster, so it gets no advice on replicas or redundancy. If it is for production, write `environment: production` in its plan.',
+  ),
+  version: tr(
+    'Which version of TiDB is this? In {version}, these settings are deprecated or removed: {keys}.',
+  ),
+  state: tr('State the version {version}'),
+};
+
+/** The rules whose advice is for a cluster in production. Their errors count for a trial too. */
+const productionCodes = [
+  'replicas/more-than-stores',
+  'replicas/more-than-domains',
+  'replicas/too-few-domains',
+  'replicas/single',
+  'replicas/even',
+  'pd/even-members',
+  'pd/machine-majority',
+  'pd/shared-disk',
+  'labels/machine-split',
+  'labels/shared-machine',
+  'labels/missing-location-labels',
+  'k8s/no-spread',
+  'k8s/one-node',
+  'k8s/uneven-zones',
+  'k8s/zone-not-spread',
+  'k8s/failover-cannot-schedule',
+  'k8s/no-memory-limit',
+  'tiflash/beside-tikv',
+];
+
+/** The rules about settings that were right in an earlier release. */
+const outdatedCodes = ['config/removed', 'config/deprecated', 'tiup/binlog-removed'];
+
+/** Returns the findings with one note for a trial cluster, and one question for a missing version. */
+export function withSummaries(
+  findings: readonly Finding[],
+  cluster: Cluster,
+  plan: Plan | undefined,
+): Finding[] {
+  const advice = findings.filter(
+    ({ code, severity }) => productionCodes.includes(code) && severity !== 'error',
+  );
+  const forProduction = advice.length > 0 && isTrialCluster(cluster, plan) ? advice : [];
+  const { origin, value: version } = cluster.version;
+  const outdated =
+    origin === 'default'
+      ? findings.filter(({ code, severity }) => outdatedCodes.includes(code) && severity === 'information')
+      : [];
+  const keys = listed([
+    ...new Set(
+      outdated.map(({ message: { args }, at }) => `${args?.key ?? at.block.text.slice(at.from, at.to)}`),
+    ),
+  ]);
+  return [
+    ...findings.filter((finding) => !forProduction.includes(finding) && !outdated.includes(finding)),
+    ...noteOn(forProduction, trialCluster, message(messages.trial)).map((note) => ({ ...note, related: [] })),
+    ...noteOn(outdated, notStated, message(messages.version, { version, keys })).map((note) => ({
+      ...note,
+      fixes: [
+        ...versionFix(cluster),
+        ...(outdated.length === 1 ? outdated.flatMap(({ fixes }) => fixes) : []),
+      ],
+    })),
+  ];
+}
+
+/** Returns the note at the place of the first replaced finding, or none if nothing is replaced. */
+function noteOn(replaced: readonly Finding[], { code, severity }: Described, text: Message): Finding[] {
+  const related = replaced.map((finding) => ({ at: finding.at, message: finding.message }));
+  return replaced.slice(0, 1).map(({ at }) => ({ code, severity, at, message: text, related, fixes: [] }));
+}
+
+/** A TiUP topology has no key for the version, so the fix writes a comment above it. */
+function versionFix({
+  kubernetes,
+  place: { block, from },
+  version: { value: version },
+}: Cluster): readonly Fix[] {
+  const start = block.text.lastIndexOf('\n', from - 1) + 1;
+  const edit = {
+    at: { block, from: start, to: start },
+    newText: `# regionwise: version=${version}${block.text.includes('\r\n') ? '\r\n' : '\n'}`,
+  };
+  return kubernetes ? [] : choiceFix(messages.state, { version }, [edit]);
+}
