@@ -56,11 +56,13 @@ export function coveredValue(key: string, value: string): string {
   return replaceSpans(value, secretsInValue(value, key), maskText);
 }
 
+/** Most values are one plain word, which cannot contain a secret. */
+const moreThanAWord = /[\s=@：]|:\D/;
+
 /** Returns the secrets in one value: the whole value if `name` is a secret name, otherwise any embedded secrets. */
 function secretsInValue(text: string, name = ''): readonly Span[] {
   if (isSecretName(name)) return isPublicValue(text) ? noSecrets : [wholeSpan(text)];
-  // Most values are one plain word, which cannot contain a secret.
-  if (!/[\s=@：]|:\D/.test(text)) return noSecrets;
+  if (!moreThanAWord.test(text)) return noSecrets;
   const [flagPrefix = '', flag = ''] = /^--?([\w.-]+)=/.exec(text) ?? [];
   if (isSecretName(flag))
     return isPublicValue(text.slice(flagPrefix.length))
@@ -132,13 +134,41 @@ function secretsInArgument(
 /** The length in characters above which a map's secrets are cached. Scanning a shorter map is faster than caching it. */
 const longMapLength = 500;
 
+const mapOfSecrets = /(?:passwords|credentials)$/i;
+
+/** The keys that each instance repeats. None of them names a secret. */
+const ordinaryKeys = new Set([
+  'host',
+  'port',
+  'ssh_port',
+  'status_port',
+  'deploy_dir',
+  'data_dir',
+  'log_dir',
+  'arch',
+  'os',
+  'numa_node',
+  'zone',
+  'rack',
+]);
+
 const secretsInMapCached = remembered(secretsInMap);
 
 function secretsInMap(map: MapNode, name: string): readonly Secret[] {
   const secretsFound: Secret[] = [];
   let followsSecret = isSecretName(name);
+  const passesNameOn = mapOfSecrets.test(name);
   for (const pair of map.pairs) {
     const { key, value } = pair;
+    // Nearly every pair of a topology is an ordinary key with one word, and a large file has thousands.
+    if (
+      !followsSecret &&
+      !passesNameOn &&
+      value?.kind === 'scalar' &&
+      ordinaryKeys.has(key.text) &&
+      !moreThanAWord.test(value.text)
+    )
+      continue;
     // YAML may parse an unquoted secret as a key without a value. That happens to `word` in `password: {word}`, and to
     // `b` in `{ password: a,b }`.
     const isSecretParsedAsKey: boolean =
@@ -164,7 +194,7 @@ function effectiveKeyName({ key: { text } }: Pair, map: MapNode, mapName: string
   if ((text === 'data' || text === 'stringData') && textAt(map, 'kind') === 'Secret') return 'credentials';
   // The values in a map of `passwords` or `credentials` are secrets. That does not hold for maps with other secret
   // names, such as `secret` and `authorization`, which may also hold ordinary settings.
-  return /(?:passwords|credentials)$/i.test(mapName) && !describesSecret(text) ? 'password' : text;
+  return mapOfSecrets.test(mapName) && !describesSecret(text) ? 'password' : text;
 }
 
 /**

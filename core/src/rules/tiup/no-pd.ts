@@ -35,7 +35,10 @@ function addServersFix({ root, missing: missingSections }: Cluster, locations: L
   const hosts = hostsApart(locations);
   if (map === undefined || map.flow || hosts.length === 0) return [];
   // Two PD members survive no more failures than one, so use one or three.
-  const hostsBySection = { pd_servers: hosts.length < 3 ? hosts.slice(0, 1) : hosts, tidb_servers: hosts };
+  const hostsBySection = {
+    pd_servers: hosts.length < 3 ? hosts.slice(0, 1) : hosts,
+    tidb_servers: hosts.slice(0, 2),
+  };
   const sections = Object.entries(hostsBySection)
     .filter(([name]) => missingSections.includes(name))
     .map(([name, sectionHosts]) => [

@@ -27,6 +27,8 @@ export function labelSlipsOf({ instances, replication, fragment }: Cluster): rea
   const slips = levels.flatMap((level, depth) => {
     const path = levels.slice(0, depth + 1);
     const namesMachines = isMachineLevel(level);
+    // Machines with names of their own give no evidence on each other.
+    if (namesMachines && haveOwnValues(instances, level)) return [];
     const stores = sightingsOf(byRole.get('tikv') ?? [], path, []);
     const ofStores = new SlipJudge(stores, [], namesMachines).slips();
     const trusted = namesMachines
@@ -75,9 +77,7 @@ function sightingsOf(
 ): Sighting[] {
   const byMachine = new Map<string, Sighting | undefined>();
   for (const instance of instances) {
-    const coarser = path.map((level) =>
-      labelsOf(instance).find(({ key, value }) => value !== '' && key.toLowerCase() === level),
-    );
+    const coarser = path.map((level) => labelFor(instance, level));
     const label = coarser.pop();
     if (label === undefined) continue;
     const name = label.value.toLowerCase();
@@ -99,4 +99,15 @@ function sightingsOf(
       );
   }
   return [...byMachine.values()].filter((sighting) => sighting !== undefined);
+}
+
+function labelFor(instance: Instance, level: string): Label | undefined {
+  return labelsOf(instance).find(
+    ({ key, value }) => key.length === level.length && value !== '' && key.toLowerCase() === level,
+  );
+}
+
+function haveOwnValues(instances: readonly Instance[], level: string): boolean {
+  const values = instances.map((instance) => labelFor(instance, level)?.value).filter(Boolean);
+  return new Set(values).size === values.length;
 }
