@@ -76,7 +76,7 @@ describe('what must not be read beside a topology', () => {
     ['size w', /w\/a\/topology\.yaml/],
     ['survive w', /Survives the loss of any one zone/],
     ['simulate w --fail zone=z1 --until 1min', /z1 fails/],
-    ['why w', /Nothing blocks PD\./],
+    ['why w', /Nothing in the files blocks PD/],
     ['demo w', /Survives the loss of any one zone/],
   ] as const) {
     it(`is named by ${command}, which answers for the rest and ends with 2`, () => {

@@ -95,7 +95,7 @@ describe('language server: one cluster in several files', () => {
     }
   });
 
-  const fewStores = 'replicas/more-than-stores';
+  const fewStores = 'replicas/trial-cluster';
 
   it('follows the files of its folder as they are edited, created and deleted', async () => {
     files.set(at('pd.yaml'), base);
@@ -192,7 +192,7 @@ describe('language server: a folder of many manifests', () => {
       await client.until(() =>
         client.published.find(
           (one) =>
-            one.uri === uri && one.diagnostics.map(line).some((told) => told.includes('more-than-stores')),
+            one.uri === uri && one.diagnostics.map(line).some((told) => told.includes('trial-cluster')),
         ),
       );
     } finally {

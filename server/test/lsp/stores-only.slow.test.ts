@@ -69,15 +69,19 @@ describe('language server: a file without PD', () => {
     ['Add PD and TiDB', stores, ['pd_servers', 'tidb_servers']],
     ['Add PD', withoutPd, ['pd_servers']],
   ] as const) {
-    it(`offers “${title}”, with one in each zone`, async () => {
+    it(`offers “${title}”, in different zones`, async () => {
       const uri = client.open(text);
       const action = (await client.actionsAt(uri, 'tikv_servers')).find((one) => one.title === title);
       assert.ok(action !== undefined);
       client.apply(
         (action.edit ? action : await client.request<CodeAction>('codeAction/resolve', action)).edit,
       );
-      const hosts = [1, 2, 3].map((zone) => `  - host: 10.1.${zone}.11\n`).join('');
-      assert.equal(client.text(uri), text + added.map((section) => `${section}:\n${hosts}`).join(''));
+      const hosts = (section: string) =>
+        (section === 'pd_servers' ? [1, 2, 3] : [1, 2]).map((zone) => `  - host: 10.1.${zone}.11\n`).join('');
+      assert.equal(
+        client.text(uri),
+        text + added.map((section) => `${section}:\n${hosts(section)}`).join(''),
+      );
       assert.ok(!(await codes(uri)).includes('tiup/no-pd'));
     });
   }

@@ -98,7 +98,7 @@ function planLinesOf(
           ...(isShared
             ? [`  default: { cpu: 16, memory: 64 GB${disk} }`]
             : [
-                '  default: { cpu: 16, memory: 64 GB, disk: 500 GB }',
+                '  default: { cpu: 16, memory: 64 GB, disk: 1 TB }',
                 `  tikv: { cpu: 16, memory: 64 GB${disk} }`,
               ]),
         ]

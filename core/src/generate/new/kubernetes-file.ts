@@ -32,10 +32,10 @@ export type Pods = Readonly<
 /** Returns the Pods that `new` writes. `diskBytes` is undefined if the disk has not been sized yet. */
 export function defaultPods(diskBytes: number | undefined): Pods {
   return {
-    pd: { cpu: 2, memory: '8Gi', storage: '100Gi' },
+    pd: { cpu: 4, memory: '8Gi', storage: '100Gi' },
     // The smallest production Node has 16 cores and 64 GiB. TiKV gets what remains after the system's share.
     tikv: { cpu: 15, memory: '57Gi', storage: volume(diskBytes) },
-    tidb: { cpu: 4, memory: '16Gi' },
+    tidb: { cpu: 8, memory: '16Gi' },
   };
 }
 

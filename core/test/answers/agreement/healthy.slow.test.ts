@@ -96,7 +96,7 @@ describe('the documented layouts, half full and lightly loaded', () => {
             survive: marks.loss,
             simulate: marks.loss,
             why: marks.loss,
-            whyToday: '',
+            whyToday: 'scheduling unknown',
           },
         );
       });

@@ -35,8 +35,8 @@ describe('the headline of size on disks', () => {
       'hosts: { 10.0.1.1: { disk: 1 TB } }',
       'unknown: 10.0.1.2:20160 needs a disk of at least 842 GB',
     ],
-    ['data: 2 TB', disks('1 TB'), 'ok: The nodes are enough for today’s workload'],
-    ['data: 2 TB, growth: 0', disks('1 TB'), 'ok: The nodes are enough for 12 months'],
+    ['data: 2 TB', disks('1 TB'), 'unknown: The data fits, but the load of TiDB and TiKV is unknown'],
+    ['data: 2 TB, growth: 0, qps: 0', disks('1 TB'), 'ok: The nodes are enough for 12 months'],
     ['data: 3 TB', disks('1 TB'), 'failed: Add 3 TiKV (12 in all) now: no disk space to repair a lost store'],
     ['data: 5 TB', disks('1 TB'), 'failed: Add 6 TiKV (15 in all) now: limited by disk space'],
     [

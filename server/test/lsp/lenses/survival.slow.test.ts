@@ -48,7 +48,7 @@ describe('language server: survival', () => {
     const [lens, ...more] = await lenses(uri);
     assert.deepEqual(more, []);
     assert.equal(lens?.range.start.line, 0);
-    assert.match((await resolve(lens)).command?.title ?? '', /^\? Zone loss: cannot tell$/);
+    assert.match((await resolve(lens)).command?.title ?? '', /^\? Probably survives a zone$/);
   });
 
   it('answers nothing for a template before it is filled in', async () => {
