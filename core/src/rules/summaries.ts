@@ -62,8 +62,9 @@ export function withSummaries(
   cluster: Cluster,
   plan: Plan | undefined,
 ): Finding[] {
-  const advice = findings.filter(
-    ({ code, severity }) => productionCodes.includes(code) && severity !== 'error',
+  // The order of the codes puts the note on the number of stores, if that is among the advice.
+  const advice = productionCodes.flatMap((code) =>
+    findings.filter((finding) => finding.code === code && finding.severity !== 'error'),
   );
   const forProduction = advice.length > 0 && isTrialCluster(cluster, plan) ? advice : [];
   const { origin, value: version } = cluster.version;

@@ -32,7 +32,7 @@ describe('the chips for a firm answer', () => {
     'TidbCluster without zones': [workload, 'tikv.cpu, tidb.memory'],
     'no PD': ['hosts'],
     'only stores': [],
-    import: ['hosts'],
+    import: ['hosts, workload.qps', 'tikv.memory, tidb.memory'],
   };
   /** Where no key of the plan can help, the next step says what the file lacks. */
   const steps: Partial<typeof pages> = {
