@@ -1,12 +1,12 @@
 /** Replaces findings that have one cause by one note on that cause. */
 
 import type { Described } from '../base/findings/described';
-import type { Finding, Fix } from '../base/findings/finding';
+import type { Finding } from '../base/findings/finding';
 import { type Message, message, tr } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Plan } from '../input/formats/plan/plan';
 import { isTrialCluster } from '../input/formats/plan/trial-cluster';
-import { choiceFix, listed } from './messages';
+import { listed } from './messages';
 
 const trialCluster: Described = {
   code: 'replicas/trial-cluster',
@@ -26,9 +26,8 @@ const messages = {
     'This looks like a trial cluster, so it gets no advice on replicas or redundancy. If it is for production, write `environment: production` in its plan.',
   ),
   version: tr(
-    'Which version of TiDB is this? In {version}, these settings are deprecated or removed: {keys}.',
+    'Which version of TiDB is this? In {version}, these settings are deprecated or removed: {keys}. State it with `# regionwise: version=…`.',
   ),
-  state: tr('State the version {version}'),
 };
 
 /** The rules whose advice is for a cluster in production. Their errors count for a trial too. */
@@ -82,10 +81,7 @@ export function withSummaries(
     ...noteOn(forProduction, trialCluster, message(messages.trial)).map((note) => ({ ...note, related: [] })),
     ...noteOn(outdated, notStated, message(messages.version, { version, keys })).map((note) => ({
       ...note,
-      fixes: [
-        ...versionFix(cluster),
-        ...(outdated.length === 1 ? outdated.flatMap(({ fixes }) => fixes) : []),
-      ],
+      fixes: outdated.length === 1 ? outdated.flatMap(({ fixes }) => fixes) : [],
     })),
   ];
 }
@@ -94,18 +90,4 @@ export function withSummaries(
 function noteOn(replaced: readonly Finding[], { code, severity }: Described, text: Message): Finding[] {
   const related = replaced.map((finding) => ({ at: finding.at, message: finding.message }));
   return replaced.slice(0, 1).map(({ at }) => ({ code, severity, at, message: text, related, fixes: [] }));
-}
-
-/** A TiUP topology has no key for the version, so the fix writes a comment above it. */
-function versionFix({
-  kubernetes,
-  place: { block, from },
-  version: { value: version },
-}: Cluster): readonly Fix[] {
-  const start = block.text.lastIndexOf('\n', from - 1) + 1;
-  const edit = {
-    at: { block, from: start, to: start },
-    newText: `# regionwise: version=${version}${block.text.includes('\r\n') ? '\r\n' : '\n'}`,
-  };
-  return kubernetes ? [] : choiceFix(messages.state, { version }, [edit]);
 }

@@ -29,6 +29,7 @@ export async function testFirstHour(workbench: Workbench, editor: Editor, tally:
 
   await tally.step('an amount of data gives a topology and its plan', async () => {
     await workbench.runCommand('Regionwise: New Topology…');
+    await workbench.webview().getByRole('textbox', { name: 'Peak QPS' }).fill('1k');
     await workbench.webview().getByRole('textbox', { name: 'Data', exact: true }).fill('500G');
     await workbench.webview().locator('#result:not([inert]) .write:enabled').first().click();
     await workbench.page.locator('.notification-toast', { hasText: 'Next: replace the example' }).waitFor();

@@ -59,13 +59,11 @@ export const whatIfStyle = `${remedyStyle}
 @container (min-width: 441px) { .tried-roles .answer :is(thead, tbody) :is(th, td) { padding: 5px 10px 5px 0; } }
 .tried-curve h4 { margin: 14px 0 0; }
 .tried-curve .chart { margin-bottom: 42px; }
-.capacity:not(:has(.tried)) .of-files, .capacity:has(.tried) :is(.files-steps, .estimate) { display: none; }
+.capacity:not(:has(.tried)) .of-files, .capacity:has(.tried) .files-steps { display: none; }
 .capacity:has(.remedy) .files-steps { display: none; }
 .what-if > details { margin: 0; }
 .capacity > details { margin-top: 0; }
 .tried-folds { margin-top: 12px; }
-details + .tried-folds, details + .tried-folds > details { margin-top: 0; }
-.capacity .estimate { margin: 8px 0 12px; }
 .what-if [data-part][inert] { opacity: .3; filter: grayscale(1); }
 main:not([data-stale=files]) [data-kept=outdated] :is([data-part=result], [role=status]) { opacity: .35; }
 .what-if [aria-busy=true] { animation: late .15s .15s forwards; }

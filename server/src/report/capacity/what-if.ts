@@ -20,7 +20,6 @@ import { rolesTable } from './roles';
 
 const messages = {
   others: tr('Try other values'),
-  fills: tr('What fills disk and memory'),
   refused: tr('These values cannot be tried'),
   error: tr('New error: {message}'),
   warning: tr('New warning: {message}'),
@@ -43,23 +42,17 @@ type Results = Partial<Record<(typeof resultNames)[number], Markup | undefined>>
  */
 export function capacityFrame(verdict: CapacityHeadline, size: SizeResult | null, view: View): Markup {
   const whatIfView = { ...view, id: `${view.id}-what-if` };
-  const results = sizingResults(size, null, [], whatIfView);
-  const parts = (...names: (keyof Results)[]) =>
-    names.map((name) => resultPart(name, results[name], whatIfView));
-  const fold = (name: 'others' | 'fills', body: Markup) =>
-    html`<details id="${whatIfView.id}-${name}"><summary>${translate(messages[name], view.language)}</summary>${body}</details>`;
+  const results = resultParts(sizingResults(size, null, [], whatIfView), whatIfView);
   const status = statusPart(verdict, whatIfView);
-  const isShort = size !== null && lacksCapacity(size.outcome);
-  const [estimate] = isShort ? size.measureNext : [];
-  // With a shortage, the remedies and their curve come first, and the controls and bars are folded.
-  const body = isShort
-    ? html`${parts('findings', 'curve', 'roles')}${estimate && html`<p class="note estimate">${prose(estimate.sentence)}</p>`}${fold('fills', html`${parts('bars')}`)}${parts('folds')}`
-    : parts(...resultNames);
   const isSavedPage = view.hrefOf !== undefined;
-  if (isSavedPage) return html`${status}${remediesPart(size ?? undefined, whatIfView)}${body}`;
-  // An editor requests the remedies later.
+  if (isSavedPage) return html`${status}${remediesPart(size ?? undefined, whatIfView)}${results}`;
+  // With a shortage, the remedies come first and the controls are folded. An editor requests the remedies later.
   const panel = controlsPart([], whatIfView);
-  return html`<div class="what-if" id="${whatIfView.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(whatIfView)}${status}</header>${remediesPart(undefined, whatIfView)}${isShort ? fold('others', panel) : panel}${body}</div>`;
+  const controls =
+    size && lacksCapacity(size.outcome)
+      ? html`<details id="${whatIfView.id}-others"><summary>${translate(messages.others, view.language)}</summary>${panel}</details>`
+      : panel;
+  return html`<div class="what-if" id="${whatIfView.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(whatIfView)}${status}</header>${remediesPart(undefined, whatIfView)}${controls}${results}</div>`;
 }
 
 /** Returns only the bars, which the editor can request before the slower parts are ready. */
