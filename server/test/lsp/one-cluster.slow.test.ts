@@ -32,8 +32,12 @@ metadata: { name: orders, namespace: shop }
 spec: {}
 `;
 
+/** The stated replicas make two stores an error, which a trial cluster gets too. */
 const base = `${cluster}---
-${group('PDGroup', 'pd', 3, '20Gi')}`;
+${group('PDGroup', 'pd', 3, '20Gi')}      config: |
+        [replication]
+        max-replicas = 3
+`;
 
 const at = (name: string) => `file:///shop/${name}`;
 
@@ -95,7 +99,7 @@ describe('language server: one cluster in several files', () => {
     }
   });
 
-  const fewStores = 'replicas/trial-cluster';
+  const fewStores = 'replicas/more-than-stores';
 
   it('follows the files of its folder as they are edited, created and deleted', async () => {
     files.set(at('pd.yaml'), base);
@@ -192,7 +196,7 @@ describe('language server: a folder of many manifests', () => {
       await client.until(() =>
         client.published.find(
           (one) =>
-            one.uri === uri && one.diagnostics.map(line).some((told) => told.includes('trial-cluster')),
+            one.uri === uri && one.diagnostics.map(line).some((told) => told.includes('more-than-stores')),
         ),
       );
     } finally {
