@@ -27,7 +27,7 @@ import { measureReturns, measureScenarios, measureWarmFailures, measureZoneFailu
 import { measureLenses } from './sizing';
 import { measureSliders } from './sliders';
 import { measureSteady } from './steady';
-import { measureMatrix } from './survival';
+import { measureMatrix, measurePolicies } from './survival';
 import { measureWrites } from './writes';
 
 interface Measurement {
@@ -56,6 +56,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'rival key open', run: () => measureRival(ownFiles) },
     { name: 'busy', run: measureBusy },
     { name: 'folder', run: measureFolder },
+    { name: 'policies', run: async () => measurePolicies() },
     { name: 'matrix', run: async () => measureMatrix() },
     { name: 'steady', run: async () => measureSteady() },
     { name: 'lenses', run: async () => measureLenses() },

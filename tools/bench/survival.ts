@@ -1,6 +1,7 @@
 import { surviving } from '#core/answers/survive/survive';
 import { toEnd } from '#core/base/steps';
 import { analyse } from '#core/check/analyse';
+import { judgingParts } from '#core/commands/overall';
 import { describeCluster } from '#core/model/description/describe';
 import type { Figure } from './figures';
 import { topology } from './topologies';
@@ -19,4 +20,50 @@ export function measureMatrix(): Figure[] {
     return performance.now() - from;
   });
   return [{ name: 'the failure matrix of 1,000 stores', unit: 'ms', aim: 1000, values: valuesMs }];
+}
+
+const policies = [
+  'FOLLOWERS=4',
+  'LEADER_CONSTRAINTS="[+zone=z1]" FOLLOWERS=2',
+  'CONSTRAINTS="{+zone=z0: 2, +zone=z1: 2, +zone=z2: 1}"',
+]
+  .map(
+    (options, index) =>
+      `CREATE PLACEMENT POLICY p${index} ${options} SURVIVAL_PREFERENCES="[zone, host]";\nALTER TABLE t${index} PLACEMENT POLICY=p${index};\n`,
+  )
+  .join('');
+
+/** The overall verdict and the findings of 30 stores with three policies. Each run has other data, so it needs a new sample. */
+export function measurePolicies(): Figure[] {
+  const text = topology({ pd: 3, tidb: 3, tikv: 30 }, -1);
+  const times = Array.from({ length: runs }, (_, run) => {
+    const plan = `observed: { regions: 30000, storeUsed: ${300 + run} GB }\nobjectives: { survive: zone }\n`;
+    const files = [
+      { path: 'topology.yaml', text },
+      { path: 'topology.plan.yaml', text: plan },
+      { path: 'policies.sql', text: policies },
+    ];
+    const from = performance.now();
+    const {
+      clusters: [cluster],
+      plans,
+    } = analyse(files, { language: 'en' });
+    const checkMs = performance.now() - from;
+    if (cluster?.placement?.policies.length !== 3) throw new Error('the cluster has three policies');
+    toEnd(judgingParts(describeCluster(cluster, plans.get(cluster)), 'sample', { language: 'en' }));
+    return { checkMs, verdictMs: performance.now() - from };
+  });
+  return [
+    {
+      name: 'the findings of 30 stores with three policies',
+      unit: 'ms',
+      values: times.map(({ checkMs }) => checkMs),
+    },
+    {
+      name: 'the verdict of 30 stores with three policies',
+      unit: 'ms',
+      aim: 1000,
+      values: times.map(({ verdictMs }) => verdictMs),
+    },
+  ];
 }

@@ -5,6 +5,7 @@ import { operator } from './operator';
 import { pd } from './pd';
 import { pdHttp } from './pd-http';
 import { pdStates } from './pd-states';
+import { pdVerdicts } from './pd-verdicts';
 import { published } from './published';
 import { raftConfchange } from './raft/confchange';
 import { raftInteraction } from './raft/interaction';
@@ -21,6 +22,7 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['pd', pd],
   ['pd-http', pdHttp],
   ['pd-states', pdStates],
+  ['pd-verdicts', pdVerdicts],
   ['tikv-config', tikvConfig],
   ['tiup', tiup],
   ['operator', operator],

@@ -60,7 +60,10 @@ export function errorsFirst(
   if (unreadableFile !== undefined && !isRefused) {
     // The unreadable file takes the headline from other unknown conditions, because it may be their cause. Only data
     // that is offline now is more urgent.
-    const filesCondition = { what: 'files', trouble: trouble('unknown', unreadHeadline(unreadableFile)) };
+    const filesCondition = {
+      what: 'files',
+      trouble: trouble('unknown', unreadHeadline(unreadableFile)),
+    } as const;
     return rendered(withCheck(outcome, filesCondition, !isOffline), language);
   }
   if (errors.length === 0) return outcome;

@@ -62,28 +62,30 @@ export function overallVerdict(
   const otherVerdicts: OverallVerdict[] = [
     ...(parts.capacity ? [{ ...parts.capacity, topic: 'capacity' as const }] : []),
     ...(filesCondition === undefined ? parts.objectives : []),
-    ...(filesCondition?.status === 'warning' ? [{ ...errorsHeadline, topic: 'findings' as const }] : []),
+    ...(filesCondition?.status === 'warning'
+      ? [{ ...errorsHeadline, decidedBy: 'files', topic: 'findings' } as const]
+      : []),
   ];
-  const { status, headline, short, topic } = otherVerdicts.reduce(
+  const { status, headline, short, decidedBy, topic } = otherVerdicts.reduce(
     (worst, verdict) => (isWorse(verdict.status, worst.status) ? verdict : worst),
-    // If `errorsFirst` replaced the headline, the verdict is about the errors.
-    { ...survival, topic: survival.headline === parts.survival.headline ? 'failures' : 'findings' },
+    { ...survival, topic: survival.decidedBy === 'files' ? 'findings' : 'failures' },
   );
-  return { status, headline, ...(short !== undefined && { short }), topic };
+  return { status, headline, ...(short !== undefined && { short }), ...(decidedBy && { decidedBy }), topic };
 }
 
 /**
  * Computes the parts of the verdict without full reports. The depth `sample` is faster, because it runs no simulation
- * for the recovery time (`objectives.rto`).
+ * for the recovery time (`objectives.rto`). A caller that has sized the cluster already passes that answer as `size`.
  */
 export function* judgingParts(
   cluster: Description,
   depth: 'sample' | 'simulation',
   options: { readonly language: Language; readonly today?: string | undefined },
+  size?: Result<{ outcome: AnswerOutcome }>,
 ): Generator<unknown, VerdictParts> {
   const { language } = options;
   const survival = yield* survivalOutcome(cluster, language);
-  const capacity = capacityVerdict(cluster, quickSize(cluster, options), language);
+  const capacity = capacityVerdict(cluster, size ?? quickSize(cluster, options), language);
   const currentMonth = 0;
   const judgements = yield* judgingObjectives(cluster, currentMonth, { depth });
   return {
@@ -104,7 +106,7 @@ export function sizeVerdict(size: Result<{ outcome: AnswerOutcome }>, language: 
  * Returns the capacity part of the overall verdict. Without a workload, an unknown capacity is normal and is left out,
  * unless one of its conditions has a warning.
  */
-export function capacityVerdict(
+function capacityVerdict(
   { demand }: Description,
   size: Result<{ outcome: AnswerOutcome }>,
   language: Language,
@@ -113,8 +115,10 @@ export function capacityVerdict(
   const { knowsData, knowsQueries } = demand.subject.workload;
   if (knowsData || knowsQueries || unreadForCounts(demand.subject.plan) || outcome.status !== 'unknown')
     return outcome;
-  const headline = outcome.conditions.find(({ status }) => status === 'warning')?.reason;
-  return headline === undefined ? undefined : { status: 'warning', headline };
+  const warning = outcome.conditions.find(({ status }) => status === 'warning');
+  return warning?.reason === undefined
+    ? undefined
+    : { status: 'warning', headline: warning.reason, decidedBy: warning.what };
 }
 
 /** Returns the verdict on one objective. If `objectives.survive` is met, its verdict is normally `survival`. */

@@ -2,7 +2,6 @@
 
 import { restartSteps } from '../answers/judge/outage-first';
 import { usualDowntime } from '../answers/objectives/failures';
-import { judgingObjectives } from '../answers/objectives/objectives';
 import { noSpareStore } from '../answers/size/listed';
 import { surviving } from '../answers/survive/survive';
 import { render } from '../base/messages/message';
@@ -29,7 +28,7 @@ import { withoutLaterStates, withScenarioInstances } from '../workspace/joining'
 import { unanswerable } from '../workspace/unanswerable';
 import { unreadFiles } from '../workspace/unread-files';
 import { orderFix } from './order-fix';
-import { capacityVerdict, objectiveVerdict, overallVerdict } from './overall';
+import { judgingParts, overallVerdict } from './overall';
 import { sizeDescribed, withRemedies } from './size';
 
 export interface ReportOptions {
@@ -133,26 +132,16 @@ function* clusterReport(
   const withFileErrors = <Result extends Warned>(result: Result) =>
     withErrors(result, cluster, analysis, language);
   const sharesFile = analysis.clusters.some((other) => other !== cluster && other.path === cluster.path);
-  // The result of `survive`, before the errors in the files are added to it.
-  const bareSurvive = described && (yield* surviving(described, surviveOptions));
-  const survive = bareSurvive && withFileErrors(bareSurvive);
+  const survive = described && withFileErrors(yield* surviving(described, surviveOptions));
   const hasValidFiles = survive?.errors === undefined && unreadFiles(cluster, analysis).length === 0;
-  const judgements = described && hasValidFiles ? yield* judgingObjectives(described, 0) : [];
-  const verdictParts = described &&
-    bareSurvive &&
-    size && {
-      survival: bareSurvive.outcome,
-      capacity: capacityVerdict(described, size, language),
-      objectives: judgements.map((judgement) =>
-        objectiveVerdict(described, judgement, bareSurvive.outcome, language),
-      ),
-    };
-  // An error that stops the deployment replaces the headline of `size`. In that case, do not offer to add nodes.
-  const keepsSizeHeadline =
-    size?.ok &&
-    !size.result.unread &&
-    withFileErrors(size.result).outcome.headline.includes(size.result.outcome.headline);
-  const order = keepsSizeHeadline ? orderFix(cluster, analysis, size.result.needs)?.fix : undefined;
+  // The objectives are not shown for faulty files, so they need no simulation then.
+  const verdictParts =
+    described && (yield* judgingParts(described, hasValidFiles ? 'simulation' : 'sample', analysis, size));
+  const sized = size?.ok ? withFileErrors(size.result) : undefined;
+  // Do not offer to add nodes while an error stops the deployment, or while something cannot be read.
+  const isBlocked =
+    sized?.unread || (sized?.outcome.decidedBy === 'files' && sized.outcome.status !== 'warning');
+  const order = sized && !isBlocked ? orderFix(cluster, analysis, sized.needs)?.fix : undefined;
   const [restart] =
     survive?.now?.next ?? rendered<readonly NextStep[]>(described ? restartSteps(described) : [], language);
   const noSpareWarning = described && noSpareStore(described);
@@ -168,7 +157,7 @@ function* clusterReport(
     topology: topologyOf(cluster, lines),
     ...(described && { seen: seenNodes(cluster, described) }),
     ...(unanswerableReason === undefined ? {} : { unfilled: render(unanswerableReason, language) }),
-    ...(size?.ok === true ? { size: withFileErrors(size.result) } : {}),
+    ...(sized && { size: sized }),
     ...(described && { chips: chipsOf({ cluster, plan: plans.get(cluster) }, language) }),
     ...(order && { order }),
     ...(noSpareWarning && { noSpare: render(noSpareWarning, language) }),
@@ -178,7 +167,9 @@ function* clusterReport(
       hasValidFiles && { downtime: render(usualDowntime(described, survive), language) }),
     ...(restart && { restart }),
     ...(verdictParts && { overall: overallVerdict(verdictParts, cluster, analysis, language) }),
-    ...(verdictParts && judgements.length > 0 && { objectives: verdictParts.objectives }),
+    ...(hasValidFiles &&
+      verdictParts &&
+      verdictParts.objectives.length > 0 && { objectives: verdictParts.objectives }),
     file,
   };
 }

@@ -36,6 +36,7 @@ export {
   formatOutcome,
   formatShortOutcome,
   type Headline,
+  hasSameCause,
   type OutcomeStatus,
   statusMarks,
 } from './results/outcome';
@@ -56,7 +57,7 @@ export { lastingErrors } from './results/simulation/lasting';
 export type { Figure, LimitCurve, QuickSizeResult, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';
 export { type TopologyInstance, type TopologyNode, topologyOf } from './results/topology';
-export { isWorse, trouble, verdictOf } from './results/verdict';
+export { isWorse, trouble, verdictOf, verdictSentence } from './results/verdict';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';
 export { componentNames, scopeName } from './sizing/components';
 export { dataAmount } from './sizing/data-unit';

@@ -89,6 +89,7 @@ export { zoneMajority } from './pd/zone-majority';
 export { drCounts } from './placement-rules/dr-counts';
 export { drNotGlobal } from './placement-rules/dr-not-global';
 export { ruleIsolationLost } from './placement-rules/isolation-lost';
+export { ruleNoFirstCopy } from './placement-rules/no-first-copy';
 export { offWithTiFlash } from './placement-rules/off-with-tiflash';
 export { ruleOutranksSettings } from './placement-rules/outranks-settings';
 export { rulesSwitchedOff } from './placement-rules/switched-off';

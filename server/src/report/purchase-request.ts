@@ -85,7 +85,7 @@ export function purchaseRequest(size: SizeResult, language: Language, kind?: Rem
         remedy.drawback,
       ]
     : [
-        size.answer === outcome.headline ? undefined : size.answer,
+        outcome.decidedBy?.startsWith('objectives.') ? undefined : size.answer,
         size.noRemedy ?? (size.additions.length > 0 ? format(messages.untried) : undefined),
       ];
   // The first sentence of a note states a fact. The others advise the DBA, and are of no use to a buyer.

@@ -6,7 +6,7 @@ import { isTiKV } from '../../input/cluster/cluster';
 import { knowsFill } from '../../model/description/fill';
 import { type ChangeStep, interrupts } from '../../model/results/change-result';
 import type { AnswerOutcome } from '../../model/results/outcome';
-import { trouble, verdictOf } from '../../model/results/verdict';
+import { type Check, trouble, verdictOf } from '../../model/results/verdict';
 import { assumedFacts, roomAssumptions, scaleInAssumptions } from '../conditions/assumptions';
 import { abbreviatedList } from '../conditions/name-lists';
 import { unclassifiedKeys } from './classes/refusals';
@@ -80,14 +80,14 @@ export function changeOutcome(
     message(template, { verdict: summary, keys: abbreviatedList(unclassified) }),
   );
   // In each condition, `trouble` says why the condition does not hold, and `rests` lists its assumptions.
-  const conditions = [
+  const conditions: Check[] = [
     {
       what: 'order',
       rests: [...scaleInAssumptions(difference.before, difference.removed), ...apiAssumptions(difference)],
     },
     ...(unclassified.length === 0
       ? []
-      : [{ what: 'settings', trouble: trouble('unknown', ...unclassifiedHeadlines) }]),
+      : [{ what: 'settings' as const, trouble: trouble('unknown', ...unclassifiedHeadlines) }]),
     {
       what: 'service',
       trouble: warningIf(outageStep !== undefined),

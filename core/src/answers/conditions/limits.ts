@@ -70,7 +70,7 @@ function worseOf(known: Check | undefined, unknown: Check | undefined): Check | 
 /** Returns the condition for one of `limits`, or undefined if the plan has no such load. `what` is its name. */
 function modelledLimitCheck(
   cluster: Description,
-  what: string,
+  what: keyof typeof limits,
   isOfLimit: WorkFilter,
   months: number,
 ): Check | undefined {

@@ -24,16 +24,22 @@ export function placementProviso(
   storeCount: number,
   level: string,
 ): Message | undefined {
-  const { standings, demand } = cluster;
-  const suspect = demand.subject.cluster.suspectLabels?.find(
-    ({ key }) => levelWord(key).toLowerCase() === level.toLowerCase(),
-  );
-  if (suspect !== undefined) return message(messages.suspect, { value: suspect.value, level });
+  const { standings } = cluster;
+  const suspect = suspectProviso(cluster, [level]);
+  if (suspect !== undefined) return suspect;
   if (restsOnUnnamedZones(cluster, storeCount, level)) return message(threeZones);
   if (storeCount < 2) return undefined;
   if (standings.storeLabels === 'unknown') return message(messages.storeLabels);
   if (standings.policies === 'unknown') return message(messages.policies);
   return standings.locationLabels === 'unknown' ? message(messages.locationLabels, { level }) : undefined;
+}
+
+/** Returns the condition that a suspect label of one of these levels is right, or undefined if there is none. */
+export function suspectProviso({ demand }: Description, levels: readonly string[]): Message | undefined {
+  const suspect = demand.subject.cluster.suspectLabels?.find(({ key }) =>
+    levels.some((level) => levelWord(key).toLowerCase() === level.toLowerCase()),
+  );
+  return suspect && message(messages.suspect, { value: suspect.value, level: levelWord(suspect.key) });
 }
 
 /**

@@ -3,7 +3,12 @@
 import { type Message, message, tr, verbatim } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import type { Plan, UnreadValue } from '../../input/formats/plan/plan';
-import { type AnswerOutcome, type Condition, headlineOf } from '../../model/results/outcome';
+import {
+  type AnswerOutcome,
+  type Condition,
+  type ConditionName,
+  headlineOf,
+} from '../../model/results/outcome';
 
 const messages = {
   unread: {
@@ -20,23 +25,28 @@ const messages = {
   },
 };
 
+type Names = readonly ConditionName[];
+
 /** These conditions also cover quorums. If they fail together with a quorum, they fail whatever the figures are. */
-const combined = ['require', 'expect', 'objectives.survive'];
-const service = ['quorums', 'pd', 'tidb', 'tiproxy', 'tiflash'];
-const counts = ['nodes', 'machines', 'lasts', 'states', 'memory', 'least-machines'];
-const limits = ['hot-region', 'disk-speed', 'tidb-cpu', 'network', 'pd-load', 'objectives.p99'];
-const load = [...counts, ...limits, ...combined, 'load', 'writes', 'room'];
-const capacity = [...load, 'disks', 'repair', 'operations', 'objectives.restore', 'objectives.headroom'];
+const combined: Names = ['require', 'expect', 'objectives.survive'];
+const service: Names = ['quorums', 'pd', 'tidb', 'tiproxy', 'tiflash'];
+const counts: Names = ['nodes', 'machines', 'lasts', 'states', 'memory', 'least-machines'];
+const limits: Names = ['hot-region', 'disk-speed', 'tidb-cpu', 'network', 'pd-load', 'objectives.p99'];
+const load: Names = [...counts, ...limits, ...combined, 'load', 'writes', 'room'];
+const capacity: Names = [
+  ...load,
+  'disks',
+  'repair',
+  'operations',
+  'objectives.restore',
+  'objectives.headroom',
+];
 
 /**
  * The conditions that depend on each key. The first matching row counts. A row with a third entry applies only to an
  * answer that has one of those conditions: growth does not matter to an answer about today.
  */
-const dependents: readonly (readonly [
-  key: RegExp,
-  conditions: readonly string[],
-  onlyWith?: readonly string[],
-])[] = [
+const dependents: readonly (readonly [key: RegExp, conditions: Names, onlyWith?: Names])[] = [
   [/^workload\.(?:growth|qpsGrowth)\b/, capacity, ['nodes', 'writes']],
   [/^(?:hardware|hosts|observed)\..*memory$|^workload\.(?:hotData|tableCount)\b|^proxy/i, counts],
   [/^(?:hardware|hosts|observed|workload)\..*(?:cpu|qps|connections)$/i, load],
@@ -46,9 +56,9 @@ const dependents: readonly (readonly [
   [/^network\b/, ['objectives.p99', 'objectives.rto']],
   [/^objectives\.restore\b/, ['nodes']],
   // An unread objective has no condition yet. It gets one in the answers that would have judged it.
-  [/^objectives\.p99\b/, [], ['nodes']],
-  [/^objectives\.rpo\b/, [], ['nodes', 'requests']],
-  [/^objectives\.rto\b/, [], ['requests']],
+  [/^objectives\.p99\b/, ['objectives.p99'], ['nodes']],
+  [/^objectives\.rpo\b/, ['objectives.rpo'], ['nodes', 'requests']],
+  [/^objectives\.rto\b/, ['objectives.rto'], ['requests']],
 ];
 
 const rowOf = ({ key }: UnreadValue) => dependents.find(([pattern]) => pattern.test(key));
@@ -92,14 +102,21 @@ function withUnreadValue(outcome: Unrendered<AnswerOutcome>, value: UnreadValue)
     !(status === 'failed' && failsService && [...combined, ...service].includes(what));
   const conditions = [
     ...outcome.conditions.map((condition) => (depends(condition) ? { ...condition, ...unknown } : condition)),
-    ...(names.length === 0 && !has(value.key) ? [{ what: value.key, ...unknown }] : []),
+    ...names
+      .filter((what) => what === value.key && onlyWith && !has(what))
+      .map((what) => ({ what, ...unknown })),
   ];
   const failure = conditions.find(({ status }) => status === 'failed');
-  if (failure === undefined) return { ...headlineOf('unknown', ...headlines), conditions };
+  const decidedBy = conditions.find(({ reason }) => reason === unknown.reason)?.what;
+  if (failure === undefined)
+    return { ...headlineOf('unknown', ...headlines), ...(decidedBy && { decidedBy }), conditions };
   // The old headline may be that of a condition which is now unknown.
   const mayBeOutdated = outcome.conditions.some(
     (condition) => condition.status === 'failed' && depends(condition),
   );
   const reason = message(verbatim('{reason}'), { reason: failure.reason ?? outcome.headline });
-  return { ...(mayBeOutdated ? headlineOf('failed', reason) : outcome), conditions };
+  return {
+    ...(mayBeOutdated ? { ...headlineOf('failed', reason), decidedBy: failure.what } : outcome),
+    conditions,
+  };
 }

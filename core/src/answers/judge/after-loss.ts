@@ -22,13 +22,13 @@ import {
   levelOfPath,
   placementProviso,
   restsOnUnnamedZones,
+  suspectProviso,
   threeZones,
 } from '../conditions/placement';
 import { tiflashAfter } from '../conditions/tiflash';
 import { failedCopyBounds } from './copies/rule-parts';
 import { copiesToBreakQuorum } from './copies/shares';
 import { loadWithout, nodesLost, regionDamageOf } from './damage';
-import { survivalClasses } from './data-classes';
 import type { SurvivalModel } from './model';
 import { lacksRoom, repairStop } from './repair-problem';
 
@@ -59,7 +59,7 @@ export function afterLoss(
     );
   const after = {
     quorums: worstQuorums ?? allServed,
-    repair: repairAfter(main, failed),
+    repair: repairAfter(models, failed),
     ...servingAfter(main, failed),
   };
   const lostStores = new Set([
@@ -104,9 +104,9 @@ function servingAfter(
   };
 }
 
-const allServed: Quorums = { offline: 0, lost: 0, unwritable: 0, maxOffline: 0 };
+export const allServed: Quorums = { offline: 0, lost: 0, unwritable: 0, maxOffline: 0 };
 
-/** Returns true if the formulas cannot rule out a lost quorum. Only then is a sample of Regions needed. */
+/** Returns false if a lost quorum can be ruled out without counting the Regions of a sample or a dump. */
 export function mayLoseQuorum(model: SurvivalModel, failed: FailedDomains): boolean {
   const {
     cluster,
@@ -115,7 +115,7 @@ export function mayLoseQuorum(model: SurvivalModel, failed: FailedDomains): bool
     down,
     placed: placedVoters,
     copysets,
-    followsRegionCounts,
+    hasSample,
     labelsUnknown,
   } = model;
   const { stores: fullStoreIndexes } = membersAmong(byRole, fullStores(cluster));
@@ -125,17 +125,10 @@ export function mayLoseQuorum(model: SurvivalModel, failed: FailedDomains): bool
     // `possibleMembers` are nodes of unknown location, which may be in the domain too.
     ...[...failed, alreadyFailed].flatMap((domain) => [...domain.stores, ...domain.possibleMembers.stores]),
   ]);
-  // The locations do not limit where the copies are in four cases: the labels are unknown, a dump shows the real
-  // placement (`copysets`), a dump shows the stores' Region counts, or disks are so full that PD stops moving
-  // Regions.
-  const mayBeAnywhere =
-    labelsUnknown ||
-    copysets !== undefined ||
-    followsRegionCounts ||
-    (model.hasSample && lowSpaceDisks(cluster, new Set()).length > 0);
   if (copysets !== undefined && unusableStores.size > 0) return true;
+  // The locations limit where the copies are only if they are known, and if the formulas are exact.
   const maxFailedVoters = model.ruleParts.map((part) =>
-    part.votes ? failedCopyBounds(part, unusableStores, mayBeAnywhere).most : 0,
+    part.votes ? failedCopyBounds(part, unusableStores, hasSample || labelsUnknown).most : 0,
   );
   return Math.min(unusableStores.size, sum(maxFailedVoters)) >= copiesToBreakQuorum(placedVoters);
 }
@@ -149,8 +142,12 @@ function quorumsAfter(
   const { cluster, byRole, alreadyFailed, dataClass } = model;
   const [onlyDomain] = failed.length === 1 ? failed : [];
   // `onlyIf` is the assumption about the placement on which the result rests, if there is one.
-  const onlyIf =
-    onlyDomain && placementProviso(cluster, onlyDomain.stores.length, levelOfPath(onlyDomain.path));
+  const onlyIf = onlyDomain
+    ? placementProviso(cluster, onlyDomain.stores.length, levelOfPath(onlyDomain.path))
+    : suspectProviso(
+        cluster,
+        failed.map(({ path }) => levelOfPath(path)),
+      );
   if (!mayLoseQuorum(model, failed)) return { ...allServed, onlyIf };
   const { shares, range } = regionDamageOf(model, [...failed, alreadyFailed], equivalentFailures);
   // Labels that the files do not show may keep the copies apart, and then no Region is offline.
@@ -190,10 +187,11 @@ function lowSpaceDisks(cluster: Description, lost: ReadonlySet<Node>): Overload[
 
 /** Returns what keeps PD from rebuilding the copies of the `failed` domains, with the data of `outlook` or of today. */
 export function repairAfter(
-  model: SurvivalModel,
+  models: Models,
   failed: FailedDomains,
   outlook?: Outlook,
 ): RepairObstacle | undefined {
+  const [model] = models;
   const { cluster } = model;
   const { lost } = nodesLost(model, failed);
   // PD must also move the copies of the stores that it is emptying (`leaving`).
@@ -201,18 +199,20 @@ export function repairAfter(
   const affectedComponents = (['tikv', 'tiflash'] as const).filter((component) =>
     lostOrLeaving.some(({ role }) => role === component),
   );
-  const isStoppedByIsolation = affectedComponents.includes('tikv') && lacksIsolatedDomains(model);
+  const isStoppedByIsolation = models.some((one) =>
+    isRepairStoppedByIsolation(one, membersAmong(model.byRole, lostOrLeaving).stores),
+  );
   const stoppingSetting =
     repairStop(cluster)?.setting ?? (isStoppedByIsolation ? 'isolation-level' : undefined);
   if (stoppingSetting !== undefined && lostOrLeaving.some(holdsRegions))
     return { cause: 'repair-off', component: 'tikv', setting: stoppingSetting };
   if (!keepsRepairRoom(cluster.demand.subject.plan)) return undefined;
   const obstacles = affectedComponents.flatMap((component): RepairObstacle[] => {
-    const { state, hasDataOfToday } = roomAfter(cluster, lost, component, outlook) ?? {};
+    const { state, hasDataOfToday } = roomAfter(model, lost, component, outlook) ?? {};
     // The state says whether the copies fit on the remaining disks:
     // - `short`: some copies fit on no disk.
     // - `fills`: one disk reaches `low-space-ratio`, and the remaining copies go to other disks.
-    // - `tight`: the formulas are too close to the limit to decide. `lacksRoom` then simulates PD's checkers, which
+    // - `tight`: a disk comes too close to the limit to decide. `lacksRoom` then simulates PD's checkers, which
     //   is possible only with today's data.
     const isClose = state === 'tight' && component === 'tikv' && hasDataOfToday;
     if (state === 'short' || (isClose && lacksRoom(model, lost))) return [{ cause: 'no-room', component }];
@@ -222,14 +222,21 @@ export function repairAfter(
 }
 
 /**
- * Returns true if `isolation-level` leaves every rule short of copies, although it has further stores. PD then tries
- * only to add the missing copy, and never replaces a lost one. Source: tikv/pd pkg/schedule/checker/rule_checker.go,
+ * Returns true if one of the stores belongs to a rule that `isolation-level` leaves short of copies. PD then tries only
+ * to add that rule's missing copy, and never replaces a lost one. Source: tikv/pd pkg/schedule/checker/rule_checker.go,
  * fixRulePeer.
  */
-function lacksIsolatedDomains({ cluster, ruleParts, labelsUnknown }: SurvivalModel): boolean {
-  const isShort = ruleParts.every(({ placed, copies, members }) => placed < Math.min(copies, members.size));
-  // Data under other rules may still be repaired, so the cluster must have only one class of data.
-  return isShort && ruleParts.length > 0 && !labelsUnknown && survivalClasses(cluster).length === 1;
+function isRepairStoppedByIsolation(
+  { ruleParts, labelsUnknown }: SurvivalModel,
+  stores: readonly number[],
+): boolean {
+  return (
+    !labelsUnknown &&
+    ruleParts.some(
+      ({ placed, copies, members }) =>
+        placed < Math.min(copies, members.size) && stores.some((store) => members.has(store)),
+    )
+  );
 }
 
 /** Returns a resource that is overloaded without any further failure. `silent` are the nodes that are already down. */

@@ -21,8 +21,9 @@ import type { Copysets } from './copies/copysets';
 import { convolve } from './copies/failed-copies';
 import { type Hit, hitOf } from './copies/hit';
 import { marginOfError, type RegionSample } from './copies/region-sample';
-import { failedCopyBounds, failedCopyChances, type RulePart } from './copies/rule-parts';
+import { failedCopyBounds, failedCopyChances, type RulePart, sharesStores } from './copies/rule-parts';
 import {
+  copiesToBreakQuorum,
   extremesOf,
   looseRangeOf,
   rangeForAnyPlacement,
@@ -229,9 +230,9 @@ function sampledDamage(
     lost: Math.min(unavailable, estimatedShare('lost')),
     degraded: meanShare('degraded'),
   };
-  // A stuck Region is one that PD cannot move to a better location. Its copies may be anywhere, so the bounds must then
-  // ignore locations.
-  const ignoresLocations = sample.stuckShare > 0;
+  // A stuck Region is one that PD cannot move to a better location. How many there are depends on the cluster's history,
+  // so the bounds of an outage must then ignore locations.
+  const ignoresLocations = sample.stuckShare > 0 && unavailable > 0;
   const maxCountedVoters = Math.max(0, ...counts.map(({ most }) => most));
   // Returns the most voters that one Region can have on these stores, and the range of the unavailable fraction.
   const boundsFor = (stores: ReadonlySet<number>) => {
@@ -240,22 +241,42 @@ function sampledDamage(
     const most = Math.max(
       stores.size === worst.size ? maxCountedVoters : 0,
       // Rules may share stores, and a store holds at most one copy of a Region.
-      Math.min(stores.size, sum(bounds.map((bound) => bound.most))),
+      Math.min(
+        stores.size,
+        unavailable > 0 ? sum(bounds.map((bound) => bound.most)) : uncheckedVoters(model, stores),
+      ),
     );
     const mean = meanVotersOn(sample, [...stores]);
     return { most, range: rangeWithin({ least: Math.min(least, mean), mean, most }, placed) };
   };
   const { most, range } = boundsFor(worst);
   const low = worst.size === certain.size ? range.low : boundsFor(certain).range.low;
+  // If the rules allow an outage, only the balance prevents it, and PD tolerates some imbalance.
+  const isKeptApartByBalance = range.high === 0 && most >= copiesToBreakQuorum(placed);
+  const high = Math.max(unavailable, isKeptApartByBalance ? (formulaShares?.unavailable ?? 0) : range.high);
   return {
     hit: hitOf(tree, worst),
     chances: [],
     most,
     shares,
-    range: { low: Math.min(low, shares.unavailable), high: Math.max(range.high, shares.unavailable) },
+    range: { low: Math.min(low, shares.unavailable), high },
     spread: marginOfError(sample, shares.unavailable, counts.length),
-    service: serviceAfter(cluster, failed, range.high === 0),
+    service: serviceAfter(cluster, failed, high === 0),
   };
+}
+
+/**
+ * Returns the most voters of a Region that PD's rule checker would leave on these stores. It keeps the copies of rules
+ * apart that share stores and have location labels, so only the sample can show more than one such rule allows.
+ */
+function uncheckedVoters(model: SurvivalModel, stores: ReadonlySet<number>): number {
+  const parts = votingParts(model);
+  const isKeptApart = (part: RulePart) => part.rule.locationLabels.length > 0 && sharesStores(part, parts);
+  const mostOf = (part: RulePart) => failedCopyBounds(part, stores, false).most;
+  return (
+    Math.max(0, ...parts.filter(isKeptApart).map(mostOf)) +
+    sum(parts.filter((part) => !isKeptApart(part)).map(mostOf))
+  );
 }
 
 /** Computes the damage by counting the Regions of a dump. Only stores of unknown location widen the range. */
@@ -329,7 +350,7 @@ function diskSpaceAfter(model: SurvivalModel, failed: FailedDomains): Overload[]
   return (['tikv', 'tiflash'] as const).flatMap((scope) => {
     const room = overfullDisks(cluster).some(({ component }) => component === scope)
       ? undefined
-      : roomAfter(cluster, lost, scope);
+      : roomAfter(model, lost, scope);
     // If a setting stops all repair, use the fill before the repair.
     const meanFill = repairStop(cluster) === undefined ? room?.meanFill : room?.meanFillBefore;
     return meanFill === undefined ? [] : { scope, resource: 'disk-space', at: meanFill };

@@ -1,11 +1,12 @@
 /** Divides a cluster's data into the classes that `survive` judges separately. */
 
+import { sum } from '../../base/collections/sum';
 import type { Rule } from '../../engines/placement/model/rule';
 import { type DataClass, isForTiflash, tikvRulesKey } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 
 /** The data that has the same placement rules for TiKV. */
-export interface SurvivalClass extends Pick<DataClass, 'names' | 'rules'> {
+export interface SurvivalClass extends Pick<DataClass, 'names' | 'rules' | 'share'> {
   /**
    * The indexes in `Description.classes` of the classes that are merged here. They differ only in their TiFlash
    * replicas.
@@ -36,5 +37,6 @@ export function survivalClasses({ classes }: Description): readonly SurvivalClas
     // rules.
     names: classIndexes.has(0) ? [] : [...names].filter((name) => name !== 'tiflash'),
     classIndexes,
+    share: sum([...classIndexes].map((index) => classes[index]?.share ?? 0)),
   }));
 }

@@ -16,13 +16,12 @@ import type { Healing } from '../../model/results/results';
 import type { Service } from '../../model/results/service';
 import { type Hit, hitOf, survivingShapeOf } from './copies/hit';
 import type { StoreLocations } from './copies/placement-tree';
-import type { RulePart } from './copies/rule-parts';
-import { placeableCopies } from './copies/rule-parts';
+import { placeableCopies, type RulePart, sharesStores } from './copies/rule-parts';
 import type { Shape } from './copies/shape';
 import type { Shares } from './copies/shares';
 import type { Spreads } from './copies/spread';
 import type { SurvivalModel } from './model';
-import { type RepairProblem, repairProblem } from './repair-problem';
+import { checkersRepair, type RepairProblem, repairStop } from './repair-problem';
 import { ruleWords } from './rule-text';
 import { isOnTornMachine } from './store-signatures';
 
@@ -80,7 +79,8 @@ export function healingOf(model: SurvivalModel, failure: JudgedFailure): Unrende
   // `placed` is the number of voters of a Region that PD can place before the failure.
   const { placed } = model;
   const { hit, shares, maxLostCopies, pd } = failure;
-  if (maxLostCopies === 0)
+  const losesLearners = model.ruleParts.some((part) => !part.votes && isAffected(part, hit));
+  if (maxLostCopies === 0 && !losesLearners)
     return { outcome: 'not-needed', copies: placed, reason: paragraph([message(messages.none)]) };
   const fewestCopiesLeft = Math.max(0, placed - maxLostCopies);
   const quorum = majority(placed);
@@ -90,7 +90,7 @@ export function healingOf(model: SurvivalModel, failure: JudgedFailure): Unrende
     return { outcome: 'blocked', copies, reason: paragraph([message(messages.noPd)]) };
   }
   const noQuorum = shares.unavailable > 0 ? [message(messages.noQuorum)] : [];
-  if (shares.degraded === 0)
+  if (shares.degraded === 0 && maxLostCopies > 0)
     return { outcome: 'no-quorum', copies: fewestCopiesLeft, reason: paragraph(noQuorum) };
   const repair = checkedRepair(model, hit);
   const reason = paragraph([
@@ -115,24 +115,60 @@ const outcomes: readonly Healing['outcome'][] = [
 /** Judges a repair by the locations, and then checks that PD's settings allow it and that the disks have room. */
 function checkedRepair(model: SurvivalModel, hit: Hit): Repair {
   const repair = repairByLocations(model, hit);
-  if (repair.outcome !== 'blocked') {
-    const problem = repairProblem(model, hit.stores);
-    if (problem === undefined) return repair;
-    return { ...problem, copies: repair.copies - (problem.outcome === 'blocked' ? 1 : 0) };
-  }
+  if (repair.outcome !== 'blocked') return repairByCheckers(model, hit, repair);
   // TiDB Operator adds up to this many Pods for failed stores, which may unblock the repair.
   const { failoverPods } = model.cluster;
   if (failoverPods === 0 || hit.stores.size > failoverPods) return repair;
   return { ...repair, outcome: 'unknown', why: message(messages.failover, { why: repair.why }) };
 }
 
+/** Corrects a repair that the locations allow by PD's settings, and by PD's checkers where each rule alone cannot decide. */
+function repairByCheckers(model: SurvivalModel, hit: Hit, repair: Repair): Repair {
+  const { cluster, ruleParts, hasSample } = model;
+  const stop = repairStop(cluster);
+  if (stop !== undefined) return { outcome: 'blocked', why: stop.why, copies: repair.copies - 1 };
+  const args = { after: printDuration(repairDelayMs(cluster)) };
+  const rulesShareMachine = mayRulesShareMachine(
+    model,
+    ruleParts.filter(({ votes }) => votes),
+    hit,
+  );
+  // If labels are missing, the tree of the locations may see one location where PD sees two.
+  const isDoubtful = repair.outcome === 'same-machine' && ruleParts.some(({ tree }) => !tree.exact);
+  const isUnsure = hasSample && (rulesShareMachine || isDoubtful || mayRulesBlockEachOther(model, hit));
+  const { problem, sharesMachine: isShared = true } = checkersRepair(model, hit.stores, isUnsure) ?? {};
+  if (problem !== undefined)
+    return { ...problem, copies: repair.copies - (problem.outcome === 'blocked' ? 1 : 0) };
+  if (isDoubtful && !isShared) return { ...repair, outcome: 'full', why: message(messages.full, args) };
+  return rulesShareMachine && isShared && outcomes.indexOf(repair.outcome) > outcomes.indexOf('same-machine')
+    ? { ...repair, outcome: 'same-machine', why: message(messages.acrossRules, args) }
+    : repair;
+}
+
+/** Returns true if a rule may have copies on the failed stores. */
+function isAffected({ members }: RulePart, { stores }: Hit): boolean {
+  return [...stores].some((store) => members.has(store));
+}
+
+/**
+ * Returns true if the copies of other rules can take all stores that a rule has left. PD frees a store for a rule's
+ * missing copy, but not for the replacement of a lost one.
+ */
+function mayRulesBlockEachOther({ ruleParts }: SurvivalModel, hit: Hit): boolean {
+  return ruleParts.some((part) => {
+    const rivalCopies = sum(ruleParts.map((other) => (sharesStores(part, [other]) ? other.copies : 0)));
+    const storesLeft = [...part.members].filter((store) => !hit.stores.has(store)).length;
+    return isAffected(part, hit) && storesLeft < part.copies + rivalCopies;
+  });
+}
+
 /** Returns the worst repair outcome among the rules. */
 function repairByLocations(model: SurvivalModel, hit: Hit): Repair {
-  const parts = model.ruleParts.filter(({ votes }) => votes);
+  const parts = model.ruleParts.filter((part) => part.votes || isAffected(part, hit));
   const excludedStores = excludedStoresOf(model, parts, hit);
   const repairs = parts.map((part) => repairOfRule(model, part, excludedStores));
   const delay = printDuration(repairDelayMs(model.cluster));
-  const copies = repairs.reduce((sum, repair) => sum + repair.copies, 0);
+  const copies = sum(repairs.map((repair, index) => (parts[index]?.votes ? repair.copies : 0)));
   const rank = ({ outcome }: Repair) => outcomes.indexOf(outcome);
   const worst = repairs.reduce((worse, repair) => (rank(repair) < rank(worse) ? repair : worse), {
     outcome: 'full',
@@ -149,9 +185,6 @@ function repairByLocations(model: SurvivalModel, hit: Hit): Repair {
       why: message(messages.tooFewStores, args),
     };
   }
-  if (rank(worst) > outcomes.indexOf('same-machine') && mayRulesShareMachine(model, parts, hit)) {
-    return { outcome: 'same-machine', copies, why: message(messages.acrossRules, { after: delay }) };
-  }
   const part = parts[repairs.indexOf(worst)];
   if (part === undefined || parts.length === 1) return { ...worst, copies };
   return { ...worst, copies, why: message(messages.ofRule, { rule: ruleWords(part.rule), why: worst.why }) };
@@ -164,14 +197,10 @@ function repairByLocations(model: SurvivalModel, hit: Hit): Repair {
  * before its Down peer, and stops if it finds no store for it. Under other rules, an Offline store that cannot be
  * emptied simply keeps its copies. Source: tikv/pd pkg/schedule/checker/rule_checker.go, fixRulePeer.
  */
-function excludedStoresOf(
-  { leaving }: SurvivalModel,
-  parts: readonly RulePart[],
-  { stores }: Hit,
-): Set<number> {
-  const affectedParts = parts.filter(({ members }) => [...stores].some((store) => members.has(store)));
+function excludedStoresOf({ leaving }: SurvivalModel, parts: readonly RulePart[], hit: Hit): Set<number> {
+  const affectedParts = parts.filter((part) => isAffected(part, hit));
   const offline = [...leaving].filter((store) => affectedParts.some(({ members }) => members.has(store)));
-  return new Set([...stores, ...offline]);
+  return new Set([...hit.stores, ...offline]);
 }
 
 /** Returns true if two stores of one surviving machine can hold copies of two different rules. */
@@ -197,7 +226,7 @@ function mayRulesShareMachine(
 /** Returns the repair outcome for one rule. `excludedStores` take no copy. */
 function repairOfRule(
   model: SurvivalModel,
-  { tree, spreads, copies: replicas, placed, locations, members, rule }: RulePart,
+  { tree, spreads, copies: replicas, placed, locations, members, rule, votes }: RulePart,
   excludedStores: ReadonlySet<number>,
 ): Repair {
   const hit = hitOf(tree, excludedStores);
@@ -222,6 +251,8 @@ function repairOfRule(
   const isRule = ({ groupId, id }: Rule) => groupId === rule.groupId && id === rule.id;
   const [unknownIsolation] = unknownIsolationMessage(model.cluster.openIsolation.find(isRule));
   if (unknownIsolation !== undefined) return { outcome: 'unknown', copies, why: unknownIsolation };
+  // Learners do not vote, so it does not matter how far apart they are.
+  if (!votes) return { outcome: 'full', copies, why: message(messages.full, args) };
   // A machine is *torn* if its stores have different labels. PD may put two copies on it without noticing.
   const sharesTornMachine = model.tornMachines.some(
     (_, index) => maxCopiesOnMachine(spreads, survivors, copies, (tag) => isOnTornMachine(tag, index)) > 1,

@@ -8,6 +8,7 @@ import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { toEnd } from '../../base/steps';
 import { isMachineLevel, rankOf } from '../../input/cluster/level-names';
 import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
+import { type PlaceCopies, placedCopies } from '../../model/capacity/placed-copies';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import {
@@ -19,8 +20,7 @@ import { nodesByRole } from '../../model/description/failures/nodes-by-role';
 import type { Node } from '../../model/description/nodes';
 import { levelWord } from '../../model/results/names';
 import type { AfterLoss } from '../conditions/breaches';
-import type { Models } from './after-loss';
-import { afterLoss, mayLoseQuorum } from './after-loss';
+import { afterLoss, type Models, mayLoseQuorum, repairAfter } from './after-loss';
 import { refusedRulePart, whyNotComputable } from './computable';
 import { failureKeyOf } from './damage';
 import { survivalClasses } from './data-classes';
@@ -136,6 +136,11 @@ export function modelsToJudge(cluster: Description, depth: Depth): Models | unde
     : undefined;
 }
 
+/** Returns the function that says how much each store of this cluster holds. */
+export function copyPlacerOf(cluster: Description): PlaceCopies {
+  return modelsToJudge(cluster, 'formulas')?.[0].placeCopies ?? placedCopies;
+}
+
 /** Returns the models for each depth. Undefined if PD refuses the default rules, which `models.main` stands for. */
 export function acceptedModels(models: SurvivalModels): Record<Depth, Models> | undefined {
   return refusedRulePart(models.main) === undefined ? atEachDepth(models) : undefined;
@@ -151,7 +156,6 @@ const atEachDepth = remembered(({ main, others }: SurvivalModels): Record<Depth,
   const formulasOnly = (model: SurvivalModel): SurvivalModel => ({
     ...model,
     copysets: undefined,
-    followsRegionCounts: false,
     hasSample: false,
     regionSample: () => undefined,
     *buildingSample() {},
@@ -168,6 +172,21 @@ export function afterNamedLoss(
   const byRole = nodesByRole(cluster.nodes);
   const failed = domains.map((domain) => toFailureDomain(byRole, domain));
   return models && afterLoss(models, failed);
+}
+
+/** Returns only the `repair` of `afterNamedLoss`. */
+export function repairAfterNamedLoss(
+  cluster: Description,
+  domains: readonly FailedDomain[],
+): AfterLoss['repair'] {
+  const models = modelsToJudge(cluster, 'sample');
+  return (
+    models &&
+    repairAfter(
+      models,
+      domains.map((domain) => toFailureDomain(models[0].byRole, domain)),
+    )
+  );
 }
 
 /**

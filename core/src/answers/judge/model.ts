@@ -1,14 +1,15 @@
 /** Prepares a cluster's description for judging failures, with one model for each class of data. */
 
-import { once, remembered } from '../../base/collections/remembered';
+import { remembered } from '../../base/collections/remembered';
 import { toEnd } from '../../base/steps';
 import { limits } from '../../base/text/tree/limits';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { isolationIndexOf } from '../../engines/placement/location';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
-import { regionScoreKeyOf } from '../../engines/placement/settle/load';
 import { labelValue } from '../../engines/placement/store/label';
+import { type PlaceCopies, placedCopies } from '../../model/capacity/placed-copies';
+import { sampledCopies } from '../../model/capacity/sampled-copies';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
@@ -20,16 +21,22 @@ import {
 } from '../../model/description/failures/levels';
 import { type NodesByRole, nodesByRole } from '../../model/description/failures/nodes-by-role';
 import type { DescribedStore } from '../../model/description/stores';
+import { rulesInForce } from '../../simulator/pd/layout/regions';
 import { type EmptyStores, emptyStores } from '../../simulator/pd/layout/sampled';
-import { defaultLayout, Refill } from '../../simulator/pd/refill';
+import { defaultLayout } from '../../simulator/pd/refill';
 import { copysetsOf } from './copies/copyset-builder';
 import { Copysets } from './copies/copysets';
 import { type PlacementTree, placementTree, type StoreLocations } from './copies/placement-tree';
-import { buildingRegionSample, type RegionSample, sampledStoresMax } from './copies/region-sample';
-import { hasExactFormula, type RulePart, rulePart } from './copies/rule-parts';
-import { isRegular } from './copies/spread';
+import {
+  buildingRegionSamples,
+  type RegionSample,
+  type RegionSampleSpec,
+  sampledStoresMax,
+} from './copies/region-sample';
+import { type RulePart, rulePart } from './copies/rule-parts';
 import { type SurvivalClass, survivalClasses } from './data-classes';
 import { Equivalence } from './equivalence';
+import { areFormulasExact } from './exact-formulas';
 import {
   countGroups,
   hasOneTagPerMachine,
@@ -58,11 +65,6 @@ interface SharedModel extends StoresByState {
   readonly copysets: Copysets | undefined;
   /** Places the Regions for the repair simulation in advance, yielding every few milliseconds. */
   readonly preparingRefill: () => Generator<void>;
-  /**
-   * Returns the repair simulation, which checks whether missing copies find room. Undefined if the data or disks are
-   * unknown.
-   */
-  readonly refill: () => Refill | undefined;
   /** The TiKV stores and their disks, as the input of a sample. */
   readonly sampleInput: EmptyStores;
 }
@@ -94,15 +96,17 @@ export interface SurvivalModel extends SharedModel {
   readonly hasSample: boolean;
   /** Builds the sample in advance, yielding every few milliseconds. */
   readonly buildingSample: () => Generator<void>;
-
-  /** True if the sample follows the Region counts in a dump of the stores. */
-  readonly followsRegionCounts: boolean;
+  /** Says how much each store holds: by the formulas if they are exact, and otherwise by a sample. */
+  readonly placeCopies: PlaceCopies;
   /**
    * The machines that PD sees in several locations because their stores have different labels. Each entry lists one
    * machine's stores.
    */
   readonly tornMachines: readonly (readonly number[])[];
 }
+
+/** The part of a model that does not depend on the other classes of data. */
+type ClassModel = Omit<SurvivalModel, 'regionSample' | 'hasSample' | 'buildingSample' | 'placeCopies'>;
 
 /** The models of a cluster: one for its main data, and one for each class that policies or rules place differently. */
 export interface SurvivalModels {
@@ -125,16 +129,60 @@ const modelsWithoutFailure = remembered((cluster: Description) => modelsOf(clust
 function modelsOf(cluster: Description, down: readonly FailedDomain[]): SurvivalModels {
   const classes = survivalClasses(cluster);
   const shared = sharedModelOf(cluster, down);
-  const [main = { names: [], rules: [], classIndexes: new Set<number>() }, ...others] = classes;
+  const [mainClass = { names: [], rules: [], classIndexes: new Set<number>(), share: 1 }, ...otherClasses] =
+    classes;
+  const [main, others] = [
+    classModelOf(shared, mainClass),
+    otherClasses.map((dataClass) => classModelOf(shared, dataClass)),
+  ];
+  const { sampleInput, copysets, labelsUnknown } = shared;
+  const storeCount = sampleInput.stores.length;
+  const needsSample =
+    !labelsUnknown &&
+    storeCount > 0 &&
+    !areFormulasExact(
+      [main, ...others].flatMap(({ ruleParts }) => ruleParts),
+      sampleInput,
+      cluster.dumps.includes('store'),
+    );
+  const hasSample = needsSample && copysets === undefined && storeCount <= sampledStoresMax;
+  let samples: readonly RegionSample[] | undefined;
+  function* buildingSample(): Generator<void> {
+    if (hasSample) samples ??= yield* buildingRegionSamples(sampleSpecOf(shared, classes));
+  }
+  const withSample = (model: ClassModel, index: number): SurvivalModel => ({
+    ...model,
+    hasSample,
+    buildingSample,
+    regionSample: () => {
+      toEnd(buildingSample());
+      return samples?.[index];
+    },
+    placeCopies: needsSample ? sampledCopies : placedCopies,
+  });
   return {
-    main: modelOf(shared, main),
+    main: withSample(main, 0),
     // A dump of the Regions covers all classes at once, so one model is enough.
-    others: shared.copysets === undefined ? others.map((dataClass) => modelOf(shared, dataClass)) : [],
+    others: copysets === undefined ? others.map((model, index) => withSample(model, index + 1)) : [],
+  };
+}
+
+function sampleSpecOf(
+  { cluster, sampleInput, down }: SharedModel,
+  classes: readonly SurvivalClass[],
+): RegionSampleSpec {
+  return {
+    ...sampleInput,
+    config: cluster.view.config,
+    down,
+    classes: classes.map((dataClass) => ({
+      rules: splitByMatch(rulesInForce(cluster, dataClass), sampleInput.stores).rules,
+      share: dataClass.share,
+    })),
   };
 }
 
 function sharedModelOf(cluster: Description, failed: readonly FailedDomain[]): SharedModel {
-  const refill = once(() => (canRefill(cluster) ? new Refill(cluster) : undefined));
   const byRole = nodesByRole(cluster.nodes);
   const tikv = cluster.stores.filter(({ node }) => node.role === 'tikv');
   const { silent, leaving } = absentNodes(cluster);
@@ -154,14 +202,13 @@ function sharedModelOf(cluster: Description, failed: readonly FailedDomain[]): S
     leaving: new Set(membersAmong(byRole, [...leaving]).stores),
     copysets: dumpedCopysets(cluster, tikv, down),
     sampleInput: emptyStores(cluster, tikv),
-    refill,
     *preparingRefill() {
       if (canRefill(cluster)) yield* defaultLayout(cluster);
     },
   };
 }
 
-function modelOf(shared: SharedModel, dataClass: SurvivalClass): SurvivalModel {
+function classModelOf(shared: SharedModel, dataClass: SurvivalClass): ClassModel {
   const { cluster, byRole, levels, labelsUnknown, down, copysets, sampleInput } = shared;
   const { config } = cluster.view;
   const machines = byRole.stores.map(({ machine }) => machine);
@@ -205,22 +252,6 @@ function modelOf(shared: SharedModel, dataClass: SurvivalClass): SurvivalModel {
     parts.find(({ rule, members }) => rule === firstRule && members.size === machines.length)?.tree ??
     placementTree({ ...firstRuleLocations, tags });
   const voting = parts.filter(({ votes }) => votes);
-  // Without a dump, the space that other data takes on a disk is only an estimate. It still limits a repair, but is
-  // ignored when comparing stores to decide whether the formulas are exact.
-  const storesToCompare = cluster.dumps.includes('store')
-    ? sampleInput.stores
-    : sampleInput.stores.map(withFreeDisk);
-  // If the domains are unequal, the formulas predict unequal Region counts. That would contradict a dump (`peers`) that
-  // shows equal counts.
-  const fitsCounts =
-    sampleInput.peers === undefined || parts.every((part) => isRegular(part.tree.root.shape));
-  const needsSample =
-    copysets === undefined &&
-    !labelsUnknown &&
-    !(fitsCounts && areFormulasExact(parts, storesToCompare, regionCountGroups));
-  const { stores, dataBytes, peers, hasUniformRules } = sampleInput;
-  const canSample = needsSample && stores.length > 0 && stores.length <= sampledStoresMax;
-  const sampleSpec = { config, stores, rules, dataBytes, peers, hasUniformRules, down };
   return {
     ...shared,
     dataClass,
@@ -234,13 +265,6 @@ function modelOf(shared: SharedModel, dataClass: SurvivalClass): SurvivalModel {
     unmatchedRules,
     replicas: voting.reduce((sum, { copies }) => sum + copies, 0),
     placed: voting.reduce((sum, { placed }) => sum + placed, 0),
-    regionSample: once(() => (canSample ? toEnd(buildingRegionSample(sampleSpec)) : undefined)),
-    hasSample: canSample,
-    *buildingSample() {
-      if (canSample) yield* buildingRegionSample(sampleSpec);
-    },
-
-    followsRegionCounts: peers !== undefined,
     tornMachines: torn,
   };
 }
@@ -256,40 +280,8 @@ function splitByMatch(
   return { rules, unmatched: allRules.filter((rule) => !hasStore(rule)) };
 }
 
-/** Returns true if the formulas are exact: each rule uses equal domains of equal stores, and no two rules share a store. */
-function areFormulasExact(
-  parts: readonly RulePart[],
-  stores: readonly Store[],
-  regionCountGroups: readonly number[],
-): boolean {
-  const used = new Set<number>();
-  for (const part of parts) {
-    const kinds = new Set(
-      [...part.members].map(
-        (storeIndex) => `${storeKindAt(stores, storeIndex)} ${regionCountGroups[storeIndex]}`,
-      ),
-    );
-    if (kinds.size > 1 || !hasExactFormula(part)) return false;
-    for (const storeIndex of part.members) {
-      if (used.has(storeIndex)) return false;
-      used.add(storeIndex);
-    }
-  }
-  return true;
-}
-
-function withFreeDisk(store: Store): Store {
-  return { ...store, availableBytes: store.capacityBytes, averageAvailableBytes: store.capacityBytes };
-}
-
-/** Returns a text that is equal for stores with the same disk and weights. */
-function storeKindAt(stores: readonly Store[], storeIndex: number): string {
-  const store = stores[storeIndex];
-  return store === undefined ? '' : regionScoreKeyOf(store);
-}
-
 /** Returns true if a repair can be simulated: data and disks are known, and there are few enough stores for a sample. */
-function canRefill({ data, stores }: Description): boolean {
+export function canRefill({ data, stores }: Description): boolean {
   const tikv = stores.filter(({ node }) => node.role === 'tikv');
   return (
     !data.isAssumed &&

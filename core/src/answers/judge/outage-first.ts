@@ -8,7 +8,7 @@ import { printShare } from '../../base/units/print';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { NextStep } from '../../model/results/next-step';
-import { type AnswerOutcome, type Headline, headlineOf, nowCondition } from '../../model/results/outcome';
+import { type Headline, headlineOf, nowCondition } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import { trouble, withCheck } from '../../model/results/verdict';
 import { abbreviatedList } from '../conditions/name-lists';
@@ -95,7 +95,7 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
   if (outage === undefined) return result;
   const { unavailable, lost, basis, stores, removed: removedStoreIds, members: downPdMembers } = outage;
   const { isCertain, headline, cause } = outageWords(outage);
-  const check = { what: nowCondition, trouble: trouble(isCertain ? 'failed' : 'unknown', headline) };
+  const check = { what: nowCondition, trouble: trouble(isCertain ? 'failed' : 'unknown', headline) } as const;
   const outcome = withCheck(result.outcome, check);
   const isPdLost = downPdMembers.length > 0;
   const service = { pd: isPdLost ? 'lost' : 'quorum', tidb: 1 } as const;
@@ -112,7 +112,7 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
   };
   return {
     ...result,
-    outcome: { ...outcome, ...headlineOf(outcome.status, headline) },
+    outcome: { ...outcome, ...headlineOf(outcome.status, headline), decidedBy: nowCondition },
     now: {
       unavailable,
       basis,
@@ -138,11 +138,6 @@ export function restartSteps(cluster: Description): readonly Unrendered<NextStep
 }
 
 /** Returns true if a verdict's headline only says that nodes are down or leaving. */
-export function isAboutAbsentNodes({
-  headline,
-  conditions = [],
-}: Headline & Partial<AnswerOutcome>): boolean {
-  return conditions.some(
-    ({ what, reason }) => (what === 'states' || what === nowCondition) && reason === headline,
-  );
+export function isAboutAbsentNodes({ decidedBy }: Headline): boolean {
+  return decidedBy === 'states' || decidedBy === nowCondition;
 }

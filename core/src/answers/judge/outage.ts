@@ -24,13 +24,7 @@ const modelsWithShares = remembered((cluster: Description): readonly (readonly [
     store: { ...described.store, lastHeartbeatMs: cluster.view.nowMs },
   }));
   const { main, others } = survivalModels(withStores(cluster, stores));
-  const shareOf = ({ dataClass }: SurvivalModel) =>
-    others.length === 0
-      ? 1
-      : [...dataClass.classIndexes].reduce(
-          (sum, classIndex) => sum + (cluster.classes[classIndex]?.share ?? 0),
-          0,
-        );
+  const shareOf = ({ dataClass }: SurvivalModel) => (others.length === 0 ? 1 : dataClass.share);
   return [main, ...others].flatMap((model) =>
     refusedRulePart(model) ? [] : [[model, shareOf(model)] as const],
   );

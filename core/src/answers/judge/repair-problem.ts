@@ -9,12 +9,12 @@ import { printShare } from '../../base/units/print';
 import { roomAfter } from '../../model/capacity/room-after';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
-import type { Refill, RefillResult } from '../../simulator/pd/refill';
+import { Refill, type RefillResult } from '../../simulator/pd/refill';
 import { sameMachineMessage } from '../../simulator/pd/same-machine';
 import { plainReasons } from '../diagnosis/messages/reasons';
 import { repairWords } from '../diagnosis/messages/repair';
 import { missingCopyObstacles } from '../diagnosis/repair-obstacles';
-import type { SurvivalModel } from './model';
+import { canRefill, type SurvivalModel } from './model';
 
 /** A hindered repair. `blocked`: copies stay missing. `same-machine`: full disks force two copies onto one machine. */
 export interface RepairProblem {
@@ -26,11 +26,14 @@ export interface RepairProblem {
   readonly lacksRoom?: boolean;
 }
 
-/**
- * Caches the results of simulated repairs, because different failure levels ask about the same sets of stores. There is
- * one cache per `Refill`, the layout of Regions on which the repairs are simulated.
- */
-const simulationCache = remembered((_: Refill) => new Map<string, RepairProblem | undefined>());
+const refillOf = remembered((cluster: Description) => new Refill(cluster));
+
+/** Caches the results of simulated repairs, because different failure levels ask about the same sets of stores. */
+const simulationCache = remembered((_: Description) => new Map<string, SimulatedRepair>());
+
+interface SimulatedRepair extends Pick<RefillResult, 'sharesMachine'> {
+  readonly problem: RepairProblem | undefined;
+}
 
 /** Returns the setting that stops all repair, or undefined if there is none. */
 export function repairStop({
@@ -44,37 +47,42 @@ export function repairStop({
 }
 
 /**
- * Returns what hinders the repair after the TiKV stores with the indexes `failed` are lost. Returns undefined if all
- * copies are rebuilt, each on its own machine.
+ * Runs PD's checkers after the loss of the TiKV stores with the indexes `failed`. It does so only if a disk comes near
+ * its limit, or if `isUnsure` says that the locations cannot decide. Otherwise it returns undefined.
  */
-export function repairProblem(model: SurvivalModel, failed: ReadonlySet<number>): RepairProblem | undefined {
+export function checkersRepair(
+  model: SurvivalModel,
+  failed: ReadonlySet<number>,
+  isUnsure: boolean,
+): SimulatedRepair | undefined {
   const { cluster, byRole, dataClass } = model;
-  const why = repairStop(cluster)?.why;
-  if (why !== undefined) return { outcome: 'blocked', why };
   const lost = new Set([...failed].flatMap((index) => byRole.stores[index] ?? []));
-  const hasAmpleRoom = (roomAfter(cluster, lost, 'tikv')?.state ?? 'ample') === 'ample';
-  return hasAmpleRoom ? undefined : simulateRepair(model, lost, dataClass.classIndexes);
+  return isUnsure || ((roomAfter(model, lost, 'tikv')?.state ?? 'ample') !== 'ample' && canRefill(cluster))
+    ? simulateRepair(cluster, lost, dataClass.classIndexes)
+    : undefined;
 }
 
 /** Simulates PD's checkers, and returns true if some Regions stay one copy short because the disks lack room. */
-export function lacksRoom(model: SurvivalModel, lost: ReadonlySet<Node>): boolean {
-  return simulateRepair(model, lost, new Set(model.cluster.classes.keys()))?.lacksRoom === true;
+export function lacksRoom({ cluster }: SurvivalModel, lost: ReadonlySet<Node>): boolean {
+  return (
+    canRefill(cluster) &&
+    simulateRepair(cluster, lost, new Set(cluster.classes.keys())).problem?.lacksRoom === true
+  );
 }
 
-/** Simulates the repair of the classes of data with these indexes, and returns what hinders it. */
+/** Simulates the repair, and returns its result for the classes of data with these indexes. */
 function simulateRepair(
-  { cluster, refill: getRefill }: SurvivalModel,
+  cluster: Description,
   lost: ReadonlySet<Node>,
   classIndexes: ReadonlySet<number>,
-): RepairProblem | undefined {
-  const refill = getRefill();
-  if (refill === undefined) return undefined;
+): SimulatedRepair {
   const lostStoreIndexes = cluster.stores.flatMap(({ node }, storeIndex) =>
     node.role === 'tikv' && lost.has(node) ? storeIndex : [],
   );
-  return cached(simulationCache(refill), JSON.stringify([lostStoreIndexes, [...classIndexes]]), () =>
-    problemOf(cluster, refill.after(lostStoreIndexes, classIndexes)),
-  );
+  return cached(simulationCache(cluster), JSON.stringify([lostStoreIndexes, [...classIndexes]]), () => {
+    const result = refillOf(cluster).after(lostStoreIndexes, classIndexes);
+    return { problem: problemOf(cluster, result), sharesMachine: result.sharesMachine };
+  });
 }
 
 /** Returns the problem that a simulated repair shows, or undefined if it rebuilt every copy on its own machine. */

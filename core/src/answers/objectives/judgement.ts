@@ -3,7 +3,7 @@
 import type { Message } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import type { Shortfall } from '../../model/capacity/judge';
-import type { AnswerOutcome } from '../../model/results/outcome';
+import type { AnswerOutcome, ObjectiveName } from '../../model/results/outcome';
 import { trouble, verdictOf } from '../../model/results/verdict';
 
 export interface Judgement {
@@ -32,7 +32,10 @@ export interface Judgement {
 }
 
 /** Returns the verdict on one objective. */
-export function judgedOutcome({ status, message }: Judgement, objective: string): Unrendered<AnswerOutcome> {
+export function judgedOutcome(
+  { status, message }: Judgement,
+  objective: ObjectiveName,
+): Unrendered<AnswerOutcome> {
   const objectiveTrouble =
     status === 'met' ? undefined : trouble(status === 'missed' ? 'failed' : 'unknown', message);
   return verdictOf([{ what: `objectives.${objective}`, trouble: objectiveTrouble }], [message]);

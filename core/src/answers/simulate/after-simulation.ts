@@ -1,8 +1,9 @@
 /**
- * Converts a finished simulation into an `AfterLoss`: the state of the quorums, the service, the load and the repair,
- * which the judge checks for breaches.
+ * Lists the states of a finished simulation for the judge, which marks them. The judge works out what each loss does. The
+ * simulation adds only what it alone knows: how long an outage lasted, and what operations, writes and moved copies did.
  */
 
+import { groupBy } from '../../base/collections/maps';
 import type { Role } from '../../base/facts/roles';
 import type { Unrendered } from '../../base/messages/rendered';
 import { keepsRepairRoom } from '../../input/formats/plan/plan';
@@ -10,18 +11,18 @@ import { loadAfter } from '../../model/capacity/serving-load';
 import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { knowsFill } from '../../model/description/fill';
-import { busiestFirst } from '../../model/results/overload';
+import { withStores } from '../../model/description/with-stores';
+import { busiestFirst, type Overload } from '../../model/results/overload';
 import type { SimulateResult } from '../../model/results/results';
 import type { Service } from '../../model/results/service';
 import type { OutageResult } from '../../model/results/simulation/lasting';
-import type { Failure, Script } from '../../simulator/simulation/script/script';
-import { nodesIn, silences } from '../../simulator/simulation/script/script';
+import type { Script } from '../../simulator/simulation/script/script';
+import { silences } from '../../simulator/simulation/script/script';
 import type { Period, Progress } from '../../simulator/simulation/stage';
-import type { AfterLoss } from '../conditions/breaches';
-import { labelsMayPreventOutage, levelOfPath, placementProviso } from '../conditions/placement';
+import type { AfterLoss, Quorums } from '../conditions/breaches';
 import { tiflashAfter } from '../conditions/tiflash';
-import { afterNamedLoss } from '../judge/losses';
-import { repairStop } from '../judge/repair-problem';
+import { allServed } from '../judge/after-loss';
+import { afterNamedLoss, repairAfterNamedLoss } from '../judge/losses';
 import { perhapsFailed } from '../survive/unknown-location';
 import type { Ending } from './ending';
 import { workLoadOf } from './load';
@@ -29,65 +30,121 @@ import { recoveryHeadline } from './recovery';
 
 type SimulatedFigures = Pick<Unrendered<SimulateResult>, 'unavailable' | 'outage' | 'load' | 'repair'>;
 
+/** Returns the state during each loss of a simulation, and its worst measured state if the losses do not cover that. */
+export function statesOf(ending: Ending, figures: SimulatedFigures): AfterLoss[] {
+  const { script, lastPeriod, stage } = ending;
+  const judged = lossesOf(ending).flatMap((loss) => {
+    const after = afterNamedLoss(clusterOf(script, loss.start), loss.domains);
+    if (after === undefined) return [];
+    // PD repairs only a loss that lasts, and with the nodes and the settings of the end.
+    const repair = loss.lasts
+      ? repairAfterNamedLoss(clusterOf(script, { ...lastPeriod, settings: stage.pd.cluster }), loss.domains)
+      : undefined;
+    return { ...loss, after: { ...after, repair } };
+  });
+  if (judged.length === 1 && isOneLoss(script)) return judged.map(({ after }) => after);
+  const measured = measuredStateOf(ending, figures);
+  if (judged.length === 0) return [measured];
+  // The likely outcome of a guessed zone comes from a second simulation.
+  return judged.map(({ after: { likely: _, ...after }, start }) => ({
+    ...after,
+    quorums: withMeasuredOutage(
+      after.quorums,
+      measured.quorums.offline,
+      start.haveCopiesMoved && perhapsFailed(start.domains, 'tikv').length === 0,
+    ),
+    service: measured.service,
+    tiflash: measured.tiflash,
+    load: {
+      ...after.load,
+      busy: busiestFirst([...measured.load.busy, ...after.load.busy.filter(isDiskSpace)]),
+    },
+    repair: after.repair?.cause === 'repair-off' ? after.repair : (measured.repair ?? after.repair),
+  }));
+}
+
+/** Returns true if a script begins with a permanent loss of nodes, and after that changes nothing but PD's settings. */
+export function isOneLoss({ steps: [first, ...others], writing }: Script): boolean {
+  return (
+    first?.kind === 'fail' &&
+    silences(first) &&
+    writing === undefined &&
+    others.every((step) => step.kind === 'do' && step.what === 'set')
+  );
+}
+
+/** Returns each set of domains that was lost at some time, with its first period. A planned restart is no loss. */
+function lossesOf({ stage, failures, lastPeriod }: Ending) {
+  const failedPaths = new Set(failures.flatMap(({ domains }) => domains.map(({ path }) => path)));
+  const lostIn = ({ domains }: Period) => domains.filter(({ path }) => failedPaths.has(path));
+  const keyOf = (period: Period) =>
+    lostIn(period)
+      .map(({ path, nodes }) => `${path} ${nodes.map(({ id }) => id)}`)
+      .join();
+  return [...groupBy(stage.periods, keyOf)].flatMap(([key, [start]]) =>
+    key === '' ? [] : { start, domains: lostIn(start), lasts: key === keyOf(lastPeriod) },
+  );
+}
+
+/** Returns the description of the cluster with the nodes and the settings of a period. */
+function clusterOf({ start, cluster }: Script, { settings, members }: Period): Description {
+  const isMember = new Set(members);
+  if (
+    settings === cluster &&
+    members.length === start.nodes.length &&
+    start.nodes.every((node) => isMember.has(node))
+  )
+    return start;
+  const ids = new Set(members.map(({ id }) => id));
+  return withStores(
+    { ...settings, nodes: members },
+    settings.stores.filter(({ node }) => ids.has(node.id)),
+  );
+}
+
 /**
- * Returns the state to judge after a simulation, normally the state at its worst moment. If the script is just one
- * permanent loss, the state comes from the formulas instead, so that `simulate` agrees with the other commands. The
- * simulation uses only a sample of the Regions, and could disagree with them about a disk that is near a limit.
+ * Replaces the judge's outage by the measured one, which leaves out brief outages and follows the moved copies. Where the
+ * judge cannot tell where the copies are, the simulation has only guessed, so the doubt remains.
  */
-export function afterSimulation(ending: Ending, figures: SimulatedFigures): AfterLoss {
-  const loss = oneLossOf(ending.script);
-  return (loss && afterNamedLoss(ending.script.start, loss.domains)) || worstStateOf(ending, figures);
+function withMeasuredOutage(quorums: Quorums, offline: number, isOutdated: boolean): Quorums {
+  const isInDoubt = quorums.offline === 0 && quorums.unwritable === 0 && quorums.maxOffline > 0;
+  if (isInDoubt && !isOutdated) return quorums;
+  // `unwritable` includes the Regions that the judge takes to be offline.
+  const unwritable = quorums.unwritable > quorums.offline ? quorums.unwritable : 0;
+  return { onlyIf: quorums.onlyIf, offline, lost: 0, unwritable, maxOffline: offline };
 }
 
-/** Returns the script's failure if the whole script is one permanent failure in which nodes stop responding. */
-export function oneLossOf({ steps: [step, secondStep], writing }: Script): Failure | undefined {
-  return step?.kind === 'fail' && silences(step) && secondStep === undefined && writing === undefined
-    ? step
-    : undefined;
+function isDiskSpace({ resource }: Pick<Overload, 'resource'>): boolean {
+  return resource === 'disk-space';
 }
 
-function worstStateOf(ending: Ending, { unavailable, outage, load, repair }: SimulatedFigures): AfterLoss {
+/** Returns the worst figures that the simulation has measured. */
+function measuredStateOf(ending: Ending, { unavailable, outage, load, repair }: SimulatedFigures): AfterLoss {
   const { script, stage, lastPeriod, failures } = ending;
-  const cluster = script.start;
-  const rolesInDoubt = undecidedRoles(ending);
   // Ignore an outage that was ended by an unsafe recovery: the lost data matters more.
   const judgedOutage = recoveryHeadline(ending) !== undefined && outage?.toMs !== null ? undefined : outage;
-  // The share of the Regions without a quorum. Take it from the worst outage if lost quorums caused that outage, and
-  // otherwise from the end of the simulation.
   const offline =
     judgedOutage?.what === 'quorums' ? judgedOutage.share : unavailable.at(-1)?.share || lastPeriod.noQuorum;
-  const [domain, ...otherDomains] = failures.flatMap(({ domains }) => domains);
-  const failedStoreCount = domain?.nodes.filter(({ role }) => role === 'tikv').length ?? 0;
-  // If the placement of copies is not known, `onlyIf` says what must be true for the Regions to keep their quorum.
-  const onlyIf =
-    domain && otherDomains.length === 0
-      ? placementProviso(cluster, failedStoreCount, levelOfPath(domain.path))
+  // The judge decides what a repair does to the disks, unless the data or the stores change too.
+  const measuresDisks =
+    !failures.every(silences) ||
+    failures.length === 0 ||
+    script.writing !== undefined ||
+    script.steps.some((step) => step.kind === 'do' && step.what !== 'set');
+  const noRoom =
+    knowsFill(ending) && keepsRepairRoom(script.start.demand.subject.plan)
+      ? repair?.blockedBy.find(({ reason }) => reason === 'low-space')
       : undefined;
-  const noRoom = knowsFill(ending)
-    ? repair?.blockedBy.find(({ reason }) => reason === 'low-space')
-    : undefined;
-  const lacksStore = nodesIn(lastPeriod.domains).some(({ role }) => role === 'tikv');
-  const repairDisablingSetting = lacksStore ? repairStop(ending.cluster)?.setting : undefined;
+  const peaks = load.filter((peak) => measuresDisks || !isDiskSpace(peak));
   return {
-    quorums: {
-      offline: onlyIf !== undefined && labelsMayPreventOutage(cluster) ? 0 : offline,
-      lost: 0,
-      unwritable: 0,
-      maxOffline: rolesInDoubt.includes('tikv') ? 1 : offline,
-      onlyIf,
-    },
+    quorums: { ...allServed, offline, maxOffline: offline },
     service: serviceOf(ending, judgedOutage?.what),
-    tiflash: worstTiflashState(cluster, stage.periods),
+    tiflash: worstTiflashState(script.start, stage.periods),
     load: {
-      // `at` is the used fraction of the resource.
-      busy: busiestFirst(load.map(({ scope, resource, peak }) => ({ scope, resource, at: peak }))),
-      possiblyOverloadedRoles: rolesMaybeOverloaded(ending),
+      busy: busiestFirst(peaks.map(({ scope, resource, peak }) => ({ scope, resource, at: peak }))),
+      possiblyOverloadedRoles: [],
     },
-    repair: repairDisablingSetting
-      ? { cause: 'repair-off', component: 'tikv', setting: repairDisablingSetting }
-      : noRoom && keepsRepairRoom(cluster.demand.subject.plan)
-        ? { cause: 'no-room', component: noRoom.tiflash ? 'tiflash' : 'tikv' }
-        : undefined,
+    repair: noRoom && { cause: 'no-room', component: noRoom.tiflash ? 'tiflash' : 'tikv' },
   };
 }
 
@@ -128,7 +185,7 @@ export function duringOperations(ending: Ending, operations: readonly Progress[]
     ? (periods.find(({ service }) => service.tiproxy === 0) ?? first).service
     : {};
   return {
-    quorums: { offline: 0, lost: 0, unwritable: 0, maxOffline: 0 },
+    quorums: allServed,
     service: { ...first.service, pd: 'quorum', tidb: 1, tiproxy },
     tiflash: restartsRole('tiflash') ? worstTiflashState(cluster, periods) : 'serves',
     load: {

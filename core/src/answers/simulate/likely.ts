@@ -13,7 +13,7 @@ import type { SimulateResult } from '../../model/results/results';
 import { trouble, withCheck } from '../../model/results/verdict';
 import { nodesIn, type Script, type Step } from '../../simulator/simulation/script/script';
 import { ifBySubnet } from '../conditions/likely';
-import { oneLossOf } from './after-simulation';
+import { isOneLoss } from './after-simulation';
 
 const guessNotice = tr('This simulation takes the zones by subnet.');
 
@@ -47,7 +47,7 @@ export function withKnownMarks(likely: Simulation, known: Simulation, script: Sc
   // With a single loss, the headline of `known` already gives the probable outcome ("Probably survives…"). That
   // headline is not enough if `likely` misses a goal without an outage.
   const knownHasLikelyHeadline =
-    oneLossOf(script) !== undefined && (likely.outage !== undefined || !goalsMet(likely).includes(false));
+    isOneLoss(script) && (likely.outage !== undefined || !goalsMet(likely).includes(false));
   return {
     ...likely,
     expect,

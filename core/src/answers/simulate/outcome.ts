@@ -12,7 +12,7 @@ import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { knowsFill } from '../../model/description/fill';
 import { partName } from '../../model/results/names';
-import type { AnswerOutcome } from '../../model/results/outcome';
+import type { AnswerOutcome, ConditionName } from '../../model/results/outcome';
 import type { SimulateResult, SimulateVerdict } from '../../model/results/results';
 import { stoppedPart, stopsService } from '../../model/results/service';
 import { usualDowntimeMs } from '../../model/results/simulation/downtime';
@@ -24,7 +24,7 @@ import { lossChecks } from '../conditions/loss-checks';
 import { afterNamedLoss } from '../judge/losses';
 import { withOutageFirst } from '../judge/outage-first';
 import { perhapsFailed } from '../survive/unknown-location';
-import { afterSimulation, undecidedRoles } from './after-simulation';
+import { statesOf, undecidedRoles } from './after-simulation';
 import type { Ending } from './ending';
 import { missedHeadline } from './expectations';
 import type { WritesHeadline } from './growth';
@@ -72,7 +72,7 @@ const messages = {
   },
 };
 
-const serviceConditions: readonly string[] = ['quorums', 'pd', 'tidb', 'tiproxy'];
+const serviceConditions: readonly ConditionName[] = ['quorums', 'pd', 'tidb', 'tiproxy'];
 
 export type SimulationFigures = Omit<Unrendered<SimulateResult>, 'outcome' | 'verdict'>;
 export type Objectives = Unrendered<SimulateVerdict>['objectives'];
@@ -90,14 +90,14 @@ export function simulateOutcome(
   const { expect } = result;
   const cluster = script.start;
   const okHeadlines = [...survivalHeadlines(ending), downtimeHeadline(result)];
-  const after = afterSimulation(ending, result);
-  const lossConditions = lossChecks(cluster, [
-    {
+  const lossConditions = lossChecks(
+    cluster,
+    statesOf(ending, result).map((after) => ({
       after,
       survives: okHeadlines,
       breaks: (breach) => breachHeadlines(breach, after, ending, result, okHeadlines),
-    },
-  ]).map(preferring(result.outage?.what));
+    })),
+  ).map(preferring(result.outage?.what));
   const writes = writesHeadline(ending, result);
   const missedExpectation = missedHeadline(ending, expect);
   const checks: Check[] = [
@@ -109,9 +109,9 @@ export function simulateOutcome(
     ...(result.operations.length === 0 ? [] : [operationCheck(ending, result)]),
     ...(expect.length === 0
       ? []
-      : [{ what: 'expect', trouble: missedExpectation && trouble('failed', missedExpectation) }]),
+      : [{ what: 'expect' as const, trouble: missedExpectation && trouble('failed', missedExpectation) }]),
     ...objectives.map(({ name, ok, got, wanted }) => ({
-      what: `objectives.${name}`,
+      what: `objectives.${name}` as const,
       trouble: ok
         ? undefined
         : name === 'rpo'
@@ -174,7 +174,7 @@ function writeCheck(
 /** Returns the condition that every operation ends, and that the data of a scale-in is known to fit. */
 function operationCheck(ending: Ending, { operations }: SimulationFigures): Check {
   const movesData = operations.some(({ what, bytes }) => what === 'scaleIn' && bytes > 0);
-  const check = { what: 'operations', rests: movesData ? roomAssumptions(ending.script.start) : [] };
+  const check: Check = { what: 'operations', rests: movesData ? roomAssumptions(ending.script.start) : [] };
   if (operations.some(({ endsMs }) => endsMs === null))
     return { ...check, trouble: trouble('failed', message(messages.unfinished)) };
   return movesData && !knowsFill(ending)

@@ -259,13 +259,13 @@ function objectivesOf(ending: Ending, downtimeMs: number): Objectives {
   const keepsWrites = !mayHaveLostWrites(ending);
   return [
     rto && {
-      name: 'rto',
+      name: 'rto' as const,
       wanted: printDuration(rto.value.mid),
       got: printDuration(downtimeMs),
       ok: downtimeMs <= rto.value.mid,
     },
     rpo && {
-      name: 'rpo',
+      name: 'rpo' as const,
       wanted: printDuration(rpo.value.mid),
       got: keepsWrites ? printDuration(0) : message(tr('a loss of unknown size')),
       ok: keepsWrites,

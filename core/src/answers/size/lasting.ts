@@ -93,13 +93,16 @@ const searchOf = remembered((cluster: Description, horizonKey: string) => {
   const ordered = once(() =>
     lacksInputs(cluster, orders)
       ? likely.middle
-      : likely.withoutSpareServers(likely.fewestFor(doubtfulShare, likely.middle), doubtfulShare),
+      : likely.confirmed(
+          likely.withoutSpareServers(likely.fewestFor(doubtfulShare, likely.middle), doubtfulShare),
+        ),
   );
   const counterOf = ({ component }: Order) => counters.find((counter) => counter.component === component);
-  // The first month in which the machines of the middle estimates fall short in most futures.
+  // The first month in which the machines of the middle estimates fall short in most futures, or in a sample.
   const doubtfulMonth = once(() => {
     const isDoubtfulIn = (month: number) =>
-      !likely.holds(withPresentMachines(likely.middle), doubtfulShare, month);
+      !likely.holds(withPresentMachines(likely.middle), doubtfulShare, month) ||
+      likely.fillsDiskInSample(withPresentMachines(likely.middle), month);
     return hasGrowth(cluster.demand) ? (fewest(isDoubtfulIn, horizon, horizon) ?? horizon) : 0;
   });
   return { likely, ordered, counterOf, doubtfulMonth };
@@ -118,15 +121,19 @@ export function lastingOrdersOf(cluster: Description, horizon = defaultHorizon):
       end === 'mid' ? mid : (end === 'low' ? Math.min : Math.max)(mid, order.count[end]),
     );
     const raisedFrom = doubtfulMonth();
+    const fillsDisk =
+      order.component === 'tikv' && likely.fillsDiskInSample(withPresentMachines(likely.middle), raisedFrom);
     const because = order.short
       ? order.because
-      : (scarcestResource(likely, counter, horizon) ?? order.because);
+      : fillsDisk
+        ? 'disk-space'
+        : (scarcestResource(likely, counter, horizon) ?? order.because);
     if (mid <= order.present) return { ...order, count, raisedFrom, because, add: [], short: null };
     const add = newNodesOf(cluster, countsOf(ordered(), counter.search), order.component);
     const isShortEarlier = order.short !== null && order.short.month <= raisedFrom;
     const short = isShortEarlier
       ? order.short
-      : ({ month: raisedFrom, allUp: false, only: 'lasts' } as const);
+      : ({ month: raisedFrom, allUp: false, only: fillsDisk ? 'fills-disk' : 'lasts' } as const);
     return { ...order, count, raisedFrom, because, add, short };
   });
 }

@@ -8,9 +8,12 @@ import { once } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { nodeCount } from '../../model/capacity/fleet';
-import { exceedsAnyLimit } from '../../model/capacity/judge';
+import { exceedsAnyLimit, repairFillsDisk } from '../../model/capacity/judge';
+import { placedCopies } from '../../model/capacity/placed-copies';
+import { withoutGuessedDisks } from '../../model/capacity/stated-disks';
 import type { Description } from '../../model/description/describe';
 import type { Demand } from '../../model/sizing/demand';
+import { copyPlacerOf } from '../judge/losses';
 import type { Counter } from './count-nodes';
 import { allowedMisses, futureCount, futuresFor } from './futures';
 import { maxMachines, type Search } from './search';
@@ -94,6 +97,43 @@ export class LikelyCounts {
         }
     }
     return fleet;
+  }
+
+  /**
+   * Returns the fleet with as many more stores as a sample of Regions demands. The search uses the formulas, which can
+   * overlook a disk that a repair fills. Returns `start` if more stores do not help.
+   */
+  confirmed(start: FleetCounts): FleetCounts {
+    const counter = this.counters.find(({ component }) => component === 'tikv');
+    if (counter === undefined || !this.fillsDiskInSample(start)) return start;
+    const { search } = counter;
+    const owned = new Map(start).set(search, countsOf(withPresentMachines(start), search));
+    const isEnoughInMiddle = search.acceptsIn(this.cluster.demand, { month: this.horizon, end: 'mid' });
+    const accepts = (counts: Counts) =>
+      isEnoughInMiddle(counts) && !this.fillsDiskInSample(new Map([[search, counts]]));
+    let fleet: FleetCounts = owned;
+    for (let step = 0; !accepts(countsOf(fleet, search)); step++) {
+      if (step >= maxSteps) return start;
+      fleet = grown(fleet, counter);
+    }
+    return owned.set(
+      search,
+      search.lowered(countsOf(fleet, search), 'tikv', countsOf(owned, search), accepts, maxMachines),
+    );
+  }
+
+  /** Returns true if the formulas are not exact for this cluster, and a sample shows that a repair fills a disk. */
+  fillsDiskInSample(fleet: FleetCounts, month = this.horizon): boolean {
+    const search = this.counters.find(({ component }) => component === 'tikv')?.search;
+    const placeCopies = copyPlacerOf(this.cluster);
+    if (search === undefined || placeCopies === placedCopies) return false;
+    const demand = withoutGuessedDisks(this.cluster.demand);
+    return repairFillsDisk(
+      search.fleetWith(countsOf(fleet, search)),
+      demand,
+      { month, end: 'mid' },
+      placeCopies,
+    );
   }
 
   /** Returns true if a fleet is enough in at least the fraction `share` of the futures. Stops as soon as that is known. */

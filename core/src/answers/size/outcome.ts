@@ -13,6 +13,7 @@ import type { Description } from '../../model/description/describe';
 import {
   type AnswerOutcome,
   type Condition,
+  type ConditionName,
   headlineOf,
   type OutcomeStatus,
   shortageMark,
@@ -216,7 +217,7 @@ function objectiveCheck(
   cluster: Description,
   { objective, status, missing = 'places', message: why, likelyHolds }: NamedObjectiveJudgement,
 ): Check {
-  const what = `objectives.${objective}`;
+  const what = `objectives.${objective}` as const;
   if (status === 'missed')
     return {
       what,
@@ -249,7 +250,7 @@ export function guessesOf(cluster: Description): (Usage & Judgement)[] {
 }
 
 /** The conditions of `size` that more or larger nodes can cure. */
-export const capacityConditions = [
+export const capacityConditions: readonly ConditionName[] = [
   'nodes',
   'machines',
   'memory',

@@ -13,7 +13,7 @@ import type { Resource } from '../../model/results/resource';
 import { isWorse, type Trouble } from '../../model/results/verdict';
 import { type AfterLoss, breachesOf } from '../conditions/breaches';
 import { afterLoss } from '../judge/after-loss';
-import { judgingLosses, levelIndex, levelsFrom, modelsToJudge } from '../judge/losses';
+import { copyPlacerOf, judgingLosses, levelIndex, levelsFrom, modelsToJudge } from '../judge/losses';
 import { judgingObjectives } from '../objectives/objectives';
 import { memoryTroubles } from './memory-check';
 import { ordersOf } from './needs';
@@ -240,9 +240,13 @@ function* sizeFaults(cluster: Description): Steps<Fault[]> {
     part,
     isFatal: unmet.status === 'failed',
   }));
-  const otherFaults = sizeChecks(cluster, { needs, uses: usesOf(cluster, 0), horizon: 0 }, [], []).flatMap(
-    ({ what, trouble: unmet }) =>
-      unmet && what !== 'nodes' && what !== 'memory' ? faultOf(what, unmet) : [],
+  const otherFaults = sizeChecks(
+    cluster,
+    { needs, uses: usesOf(cluster, 0, copyPlacerOf(cluster)), horizon: 0 },
+    [],
+    [],
+  ).flatMap(({ what, trouble: unmet }) =>
+    unmet && what !== 'nodes' && what !== 'memory' ? faultOf(what, unmet) : [],
   );
   return [...missingNodeFaults, ...memoryFaults, ...otherFaults];
 }

@@ -7,7 +7,7 @@ import { domainOf } from '../../model/description/nodes';
 import { assumptionTexts } from '../../model/sizing/assumptions';
 import { abbreviatedList } from '../conditions/name-lists';
 import type { RulePart } from '../judge/copies/rule-parts';
-import type { SurvivalModel, SurvivalModels } from '../judge/model';
+import { canRefill, type SurvivalModel, type SurvivalModels } from '../judge/model';
 import { placementAssumptions } from './placement-assumptions';
 
 const messages = {
@@ -83,7 +83,7 @@ export function assumptionsOf(models: SurvivalModels): Message[] {
   else note(byRole.tidb.length === 0 ? messages.noTidb : messages.balancer);
   assumptions.push(...loadAssumptions(cluster));
   // `refill` simulates whether the lost copies find room. It returns undefined if the data or the disks are unknown.
-  if (model.refill() === undefined) note(messages.room);
+  if (!canRefill(model.cluster)) note(messages.room);
   const roles = ['tso', 'scheduling'].filter((role) => cluster.nodes.some((node) => node.role === role));
   if (roles.length > 0) note(messages.microservices, { roles: roles.join(', ') });
   return assumptions;

@@ -114,7 +114,6 @@ function* countedClasses(
 export function levelResult(
   { level, domains, ofPods }: FailureLevel,
   classes: readonly JudgedClass[],
-  { top }: MatrixOptions,
 ): Unrendered<LevelResult> {
   const failures = classes.flatMap(({ example, count, members, judgement }) =>
     members.length === 0
@@ -125,7 +124,7 @@ export function levelResult(
     level,
     count: domains.length,
     ...(ofPods === true ? { ofPods } : {}),
-    failures: top === undefined ? failures : failures.slice(0, top),
+    failures,
   };
 }
 

@@ -65,7 +65,7 @@ export function placementAssumptions(model: SurvivalModel): Message[] {
   } else if (sample !== undefined) {
     // The margin of error is largest for a fraction of 0.5 and a single failure.
     note(messages.sample, { count: sample.count, spread: printShare(marginOfError(sample, 0.5, 1)) });
-    if (model.followsRegionCounts) note(messages.byCounts);
+    if (model.sampleInput.peers !== undefined) note(messages.byCounts);
     if (sample.stuckShare > 0) note(messages.stuck, { share: printShare(sample.stuckShare) });
     if (model.sampleInput.disks === 'equal') note(messages.equalDisks);
     if (model.sampleInput.disks === 'assumed') note(messages.fill, { fill: printShare(assumedFill.mid) });

@@ -41,6 +41,7 @@ import { surviveOutcome, unknownOutcome } from './outcome';
 import { placementAssumptions } from './placement-assumptions';
 import type { SafetyQuestion } from './question';
 import { judgingSafety, type SafetyJudgement, safetyOf, unknownSafety } from './safety';
+import { survivedLevelSentences } from './survived-levels';
 
 export interface SurviveOptions extends MatrixOptions {
   readonly language: Language;
@@ -133,9 +134,11 @@ function* judgingFailures(
     ...(safety && { safety }),
     ...commonFields,
     replicas: models.main.replicas,
-    verdict: verdictWords(models.main, outcome),
-    ...mainAnswer,
-    ...(otherAnswers.length === 0 ? {} : { classes: otherAnswers }),
+    verdict: verdictWords(models.main, outcome, [mainAnswer, ...otherAnswers]),
+    ...withTopFailures(mainAnswer, options),
+    ...(otherAnswers.length === 0
+      ? {}
+      : { classes: otherAnswers.map((answer) => withTopFailures(answer, options)) }),
     next: locationSteps(models.main),
     assumptions: assumptionsOf(models),
   };
@@ -176,6 +179,14 @@ const [progressAfterLayout, progressAfterLevels] = [0.4, 0.9];
 
 type Answer = Pick<Unrendered<SurviveResult>, 'levels' | 'cuts' | 'alone'>;
 
+/** Keeps only the `top` worst failures of each level. The verdict is worded before, from all failures. */
+function withTopFailures<Result extends Answer>(answer: Result, { top }: SurviveOptions): Result {
+  return {
+    ...answer,
+    levels: answer.levels.map((level) => ({ ...level, failures: level.failures.slice(0, top) })),
+  };
+}
+
 /** Judges the levels and cuts for one data class. */
 function* answering(
   model: SurvivalModel,
@@ -198,7 +209,7 @@ function* answering(
     yield progressAfterLayout +
       ((progressAfterLevels - progressAfterLayout) * classesByLevel.size) / model.levels.length;
   }
-  const levels = [...classesByLevel].map(([level, classes]) => levelResult(level, classes, options));
+  const levels = [...classesByLevel].map(([level, classes]) => levelResult(level, classes));
   // The loss of each single location and process is shown in the cluster's drawing. The drawing covers all data, so
   // these losses are judged on `allModels`.
   const alone =
@@ -231,18 +242,23 @@ function* classResult(
   options: SurviveOptions,
 ): Generator<unknown, Unrendered<DataClassResult>> {
   const { names, rules } = model.dataClass;
+  const answer = yield* answering(model, { ...options, alone: false });
   return {
     names,
     rules: rules.map(ruleWords),
     replicas: model.replicas,
-    verdict: verdictWords(model, yield* surviveOutcome([model], undefined)),
-    ...(yield* answering(model, { ...options, alone: false })),
+    verdict: verdictWords(model, yield* surviveOutcome([model], undefined), [answer]),
+    ...answer,
     assumptions: refusedRulePart(model) === undefined ? placementAssumptions(model) : [],
   };
 }
 
-/** Returns the text for the JSON key `verdict`. It states the outcome, and names any rules that PD does not follow. */
-function verdictWords(model: SurvivalModel, outcome: Unrendered<AnswerOutcome>): Message {
+/** Returns the text for the JSON key `verdict`. It states the outcome and the repair, and names any rules that PD does not follow. */
+function verdictWords(
+  model: SurvivalModel,
+  outcome: Unrendered<AnswerOutcome>,
+  answers: readonly Answer[],
+): Message {
   if (model.byRole.stores.length === 0) return message(messages.noStores);
   if (refusedRulePart(model) !== undefined) return refusalMessage(model);
   const unmatchedRules = model.unmatchedRules.map((rule) =>
@@ -250,7 +266,12 @@ function verdictWords(model: SurvivalModel, outcome: Unrendered<AnswerOutcome>):
   );
   // Report the cluster's refused rules only once, with the main model. Its data class has the index 0.
   const refusals = model.dataClass.classIndexes.has(0) ? model.cluster.refusedRules : [];
-  return paragraph([verdictSentence(outcome), ...unmatchedRules, ...refusals]);
+  return paragraph([
+    verdictSentence(outcome),
+    ...survivedLevelSentences(model, answers),
+    ...unmatchedRules,
+    ...refusals,
+  ]);
 }
 
 /** Returns the message for a model with a rule that no store matches. */

@@ -8,7 +8,7 @@ import { dependsOnUnknownRules } from '../../model/description/facts';
 import { knowsFill } from '../../model/description/fill';
 import { partName } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
-import { type Trouble, trouble, verdictOf } from '../../model/results/verdict';
+import { type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 import type { WhyResult } from '../../model/results/why-result';
 import {
   locationAssumption,
@@ -87,7 +87,7 @@ export function whyOutcome(
   const dependsOnUnknownLocations = service.pd === 'unknown' || cluster.openIsolation.length > 0;
   const locationAssumptions = dependsOnUnknownLocations ? [locationAssumption(cluster)] : [];
   // Each condition has a name (`what`), a `trouble` if it does not hold, and the assumptions that it `rests` on.
-  const pd = {
+  const pd: Check = {
     what: 'pd',
     trouble:
       troubleIf(service.pd === 'lost', 'failed', messages.noPd) ??
@@ -98,7 +98,7 @@ export function whyOutcome(
     rests: [...locationAssumptions, ...pdAssumptions(cluster)],
   };
   const isUnseen = overall !== undefined && domains.length === 0 && cluster.dumps.length === 0;
-  const scheduling = {
+  const scheduling: Check = {
     what: 'scheduling',
     trouble:
       troubleIf(noQuorumShare > 0 && !verdict.ok, 'failed', messages.noQuorum) ??
@@ -117,7 +117,7 @@ export function whyOutcome(
       ...(isUnseen ? [{ sources: ['--state'] }] : []),
     ],
   };
-  const room = {
+  const room: Check = {
     what: 'room',
     trouble: troubleIf(
       failedStoreIds.size > 0 && !allStuckCopiesWait && !knowsFill({ cluster }),
@@ -127,7 +127,7 @@ export function whyOutcome(
     rests: roomAssumptions(cluster),
   };
   const otherConditions = lossConditions?.filter(({ what }) => what !== 'pd') ?? [
-    { what: 'repair', rests: room.rests },
+    { what: 'repair', rests: room.rests ?? [] },
   ];
   // After a failure, the headline speaks only of the repair, because only the lost copies were judged. Other copies may
   // still be blocked.

@@ -6,7 +6,7 @@
 import { orderReasons } from '../../answers/size/order';
 import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
-import type { Condition, Headline } from '../../model/results/outcome';
+import { type Condition, type Headline, hasSameCause } from '../../model/results/outcome';
 import { isWorse } from '../../model/results/verdict';
 import { componentNames } from '../../model/sizing/components';
 import { type Lasting, lastingOf } from './lasting';
@@ -125,8 +125,8 @@ function problemsOutsideSize(before: Prospects, after: Prospects, hasNewError: b
   const { overall, noSpare } = after;
   const urgent: Headline[] = [];
   const known: Headline[] = [];
-  if (overall.status !== 'ok' && overall.headline !== sizeHeadline(after).headline) {
-    if (overall.status !== 'failed' && overall.headline === before.overall.headline) known.push(overall);
+  if (overall.status !== 'ok' && !hasSameCause(overall, sizeHeadline(after))) {
+    if (overall.status !== 'failed' && hasSameCause(overall, before.overall)) known.push(overall);
     // Skip a verdict on the findings if there is a new error, because `messages.error` below says the same.
     else if (!hasNewError || overall.topic !== 'findings') urgent.push(overall);
   }
@@ -143,7 +143,7 @@ function worstOf(headlines: readonly Headline[]): Headline {
 
 /** Returns the verdict of the `size` command. `size` is null if no number of nodes is enough. */
 function sizeHeadline({ size, sizeProblem = '' }: Pick<Prospects, 'size' | 'sizeProblem'>): Headline {
-  return size?.outcome ?? { status: 'failed', headline: sizeProblem };
+  return size?.outcome ?? { status: 'failed', headline: sizeProblem, decidedBy: 'nodes' };
 }
 
 /** Returns true if the `size` command fails, asks for more nodes, or finds a problem that the unchanged files lack. */

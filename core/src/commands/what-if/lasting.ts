@@ -6,13 +6,14 @@
 import { dateAfter, monthName } from '../../answers/size/dates';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { maxLimitSearchMonths } from '../../model/capacity/limit/deciding';
+import type { ConditionName } from '../../model/results/outcome';
 import type { Component } from '../../model/results/resource';
 import type { Capacity } from './prospects';
 
 const overYears = tr('over {years} years');
 
 /** The names of the conditions in the verdict without which no date can be given. */
-const datedConditions = ['nodes', 'machines', 'memory', 'disks', 'repair'];
+const datedConditions: readonly ConditionName[] = ['nodes', 'machines', 'memory', 'disks', 'repair'];
 
 export interface Lasting {
   /** The first month beyond a limit: 0 is today, and Infinity means that no limit was found. Undefined if unknown. */

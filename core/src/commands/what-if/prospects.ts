@@ -1,10 +1,8 @@
 /** Computes the prospects of a cluster for *What if*: what it survives, how long it lasts and what it costs. */
 
-import { judgingObjectives } from '../../answers/objectives/objectives';
 import { noSpareStore } from '../../answers/size/listed';
 import { monthlyPrice } from '../../answers/size/prices/bill';
 import { quickSize } from '../../answers/size/quick-size';
-import { survivalOutcome } from '../../answers/survive/survive';
 import { type Language, render } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { errorsFirst, withErrors } from '../../check/errors-first';
@@ -15,7 +13,7 @@ import type { AnswerOutcome } from '../../model/results/outcome';
 import type { OverallVerdict } from '../../model/results/report';
 import type { QuickSizeResult } from '../../model/results/size-result';
 import type { Workspace } from '../../workspace/workspace';
-import { capacityVerdict, objectiveVerdict, overallVerdict } from '../overall';
+import { judgingParts, overallVerdict } from '../overall';
 
 export interface Prospects extends Capacity {
   /** The verdict of `survive`. */
@@ -52,23 +50,17 @@ export function* prospectsOf(
 ): Steps<Prospects> {
   const { language } = options;
   const described = describeCluster(cluster, workspace.plans.get(cluster));
-  const survivalVerdict = yield* survivalOutcome(described, language);
-  const capacity = yield* capacityOf(described, options);
+  yield;
+  const size = quickSize(described, options);
+  const verdictParts = yield* judgingParts(described, 'simulation', options, size);
+  const capacity = capacityWith(described, size, language);
   const noSpareWarning = noSpareStore(described);
-  const judgements = yield* judgingObjectives(described, 0);
-  const verdictParts = {
-    survival: survivalVerdict,
-    capacity: capacity.size
-      ? capacityVerdict(described, { ok: true, result: capacity.size }, language)
-      : undefined,
-    objectives: judgements.map((one) => objectiveVerdict(described, one, survivalVerdict, language)),
-  };
   return {
     ...capacity,
     overall: overallVerdict(verdictParts, cluster, workspace, language),
     ...(noSpareWarning && { noSpare: render(noSpareWarning, language) }),
     // Errors in the files qualify both answers.
-    survival: errorsFirst(survivalVerdict, cluster, workspace, language),
+    survival: errorsFirst(verdictParts.survival, cluster, workspace, language),
     size: capacity.size && withErrors(capacity.size, cluster, workspace, language),
   };
 }
@@ -78,9 +70,17 @@ export function* capacityOf(described: Description, options: ProspectOptions): S
   yield;
   const size = quickSize(described, options);
   yield;
+  return capacityWith(described, size, options.language);
+}
+
+function capacityWith(
+  described: Description,
+  size: ReturnType<typeof quickSize>,
+  language: Language,
+): Capacity {
   return {
     size: size.ok ? size.result : null,
-    ...(!size.ok && { sizeProblem: render(size.problem, options.language) }),
+    ...(!size.ok && { sizeProblem: render(size.problem, language) }),
     cost: monthlyPrice(described) ?? null,
     currency: currencyOf(described.demand.subject.plan),
   };

@@ -220,7 +220,7 @@ class RemedySearch {
     );
     const costOnce =
       isPriced && (oneTimePrice(described(draft)) ?? 0) - (oneTimePrice(described(this.start)) ?? 0);
-    const isUnknown = [...capacityConditions, 'query-load', 'tiflash-load'].some(
+    const isUnknown = ([...capacityConditions, 'query-load', 'tiflash-load'] as const).some(
       (what) => markOf(after, what) === 'unknown',
     );
     return {

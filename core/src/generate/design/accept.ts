@@ -99,7 +99,7 @@ export function* acceptOrRefuse(
     return { cause: 'machine', reason: sizingHeadline, role: 'pd' };
   // No choice of machines can fix a hot Region or an overloaded PD, so report those before the remaining reasons.
   const isUnfixable = outcome.conditions.some(
-    ({ what, status }) => status === 'failed' && ['hot-region', 'pd-load'].includes(what),
+    ({ what, status }) => status === 'failed' && (what === 'hot-region' || what === 'pd-load'),
   );
   if (isUnfixable) return { cause: 'other', reason: sizingHeadline };
   const repairWarning = sizing.outcome.conditions.find(

@@ -14,7 +14,7 @@ import { rendered } from '../../base/messages/rendered';
 import { printLikelihood, recommendedShare } from '../../model/results/design-result';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
-import { trouble, verdictOf } from '../../model/results/verdict';
+import { type Check, trouble, verdictOf } from '../../model/results/verdict';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import { costMessage, type FoundDesign } from './attempt';
 import { largerRegionsAdvice } from './pd-limit';
@@ -117,11 +117,11 @@ export function designOutcome(wish: Wish, found: FoundDesign): AnswerOutcome {
           ...headlines.map((headline) => message(messages.forTests, { headline })),
           message(messages.testMachines),
         ];
-  const soundness = [
+  const soundness: Check[] = [
     { what: 'lasts', trouble: warningIf(likelihood < recommendedShare, ...unlikelyHeadlines) },
     { what: 'production', trouble: warningIf(gradeProblemsOf(wish, found).length > 0, ...unfitHeadlines) },
   ];
-  const checks = [
+  const checks: Check[] = [
     ...(onlyCheapest ? [] : soundness),
     ...size.outcome.conditions.map(({ what, status, rests: assumedFacts }) => ({
       what,

@@ -11,6 +11,7 @@ import { placedFleetOf } from '../capacity/assumed-domains';
 import { placedAllUp, usagesAllUp } from '../capacity/judge';
 import { hotLeaderUse } from '../capacity/limit/hot-region';
 import { measuredFillStep } from '../capacity/other-bytes';
+import type { PlaceCopies } from '../capacity/placed-copies';
 import { withoutGuessedDisks } from '../capacity/stated-disks';
 import type { Usage } from '../capacity/usage';
 import { isBeyond } from '../capacity/usage';
@@ -25,7 +26,7 @@ import { worstExcesses } from '../sizing/memory/machines';
 import { memoryBudgetsOf } from './memory/loaded';
 
 /** Returns the uses, sorted by the month in which they reach their limit, and then by use relative to the limit. */
-export function usesOf(cluster: Description, horizon: number): Use[] {
+export function usesOf(cluster: Description, horizon: number, placeCopies: PlaceCopies): Use[] {
   const demand = withoutGuessedDisks(cluster.demand);
   const demandWithoutMemory = {
     ...demand,
@@ -35,7 +36,7 @@ export function usesOf(cluster: Description, horizon: number): Use[] {
   const usagesIn = (month: number) =>
     cached(usagesCache, month, () =>
       usagesAllUp(placedFleetOf(cluster), demandWithoutMemory, { month, end: 'mid' }).map((usage) =>
-        withHotRegion(withActualFill(usage, cluster, month), demand, month),
+        withHotRegion(withActualFill(usage, cluster, month, placeCopies), demand, month),
       ),
     );
   const uses = usagesIn(0).flatMap(({ component, scope, resource, use, limit, isDeadline }, index): Use[] => {
@@ -119,13 +120,13 @@ function memoryUses(cluster: Description, horizon: number): Use[] {
  * Corrects a disk's use for uneven filling, because the capacity judge assumes that PD fills all disks evenly. The
  * fullest disk is taken from a dump. Without a dump, today's fullest TiKV disk is predicted from PD's placement.
  */
-function withActualFill(usage: Usage, cluster: Description, month: number): Usage {
+function withActualFill(usage: Usage, cluster: Description, month: number, placeCopies: PlaceCopies): Usage {
   const { component, resource, use, limit } = usage;
   if (resource !== 'disk-space' || (component !== 'tikv' && component !== 'tiflash')) return usage;
   const absent = outOfService(cluster);
   const measured = fullestMeasured(cluster, component, (node) => !absent.includes(node));
   const isTikvToday = month === 0 && component === 'tikv';
-  const fullest = measured ?? (isTikvToday ? fullestPlaced(cluster, limit) : undefined);
+  const fullest = measured ?? (isTikvToday ? fullestPlaced(cluster, limit, placeCopies) : undefined);
   if (fullest === undefined || Math.abs(fullest.use - use) <= measuredFillStep) return usage;
   // `fullest` replaces the judge's figure if it is higher. Today's measurement of TiKV replaces it even if lower.
   return fullest.use > use || (isTikvToday && measured !== undefined) ? { ...usage, ...fullest } : usage;
@@ -135,9 +136,13 @@ function withActualFill(usage: Usage, cluster: Description, month: number): Usag
  * Returns the use of the fullest TiKV disk with all nodes up, capped at `limit`. The cap applies because PD keeps a
  * small disk at its limit until the large disks reach the limit too.
  */
-function fullestPlaced(cluster: Description, limit: number): Pick<Usage, 'use'> | undefined {
+function fullestPlaced(
+  cluster: Description,
+  limit: number,
+  placeCopies: PlaceCopies,
+): Pick<Usage, 'use'> | undefined {
   const demand = withoutGuessedDisks(cluster.demand);
-  const placed = placedAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }).find(
+  const placed = placedAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }, placeCopies).find(
     ({ component }) => component === 'tikv',
   );
   return placed && { ...placed, use: Math.min(placed.use, limit) };

@@ -20,6 +20,8 @@ export interface CopyRule
   readonly share: number;
   /** The priority for holding leaders: the live stores with the lowest number lead the Regions. Infinite for learners. */
   readonly leaderPriority: number;
+  /** PD's rules that were merged into this one. */
+  readonly merged: readonly Rule[];
 }
 
 const leaderPriorityByRole: Readonly<Record<RuleRole, number>> = {
@@ -75,6 +77,7 @@ export function copyRulesOf({
         isolationLevel: merged[0].isolationLevel,
         dataClass,
         share,
+        merged,
         leaderPriority: Math.min(...merged.map(({ role }) => leaderPriorityByRole[role])),
       }));
     })
@@ -91,6 +94,7 @@ const fallbackTiflashRule: CopyRule = {
   isolationLevel: '',
   dataClass: 0,
   share: 1,
+  merged: [],
   leaderPriority: leaderPriorityByRole.learner,
 };
 

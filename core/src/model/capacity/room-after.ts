@@ -1,7 +1,6 @@
 /**
- * Decides whether the disks have room for the copies of lost stores. It computes PD's placement with formulas, which is
- * faster but less exact than running PD's checkers on sampled Regions. `held` is how much a store holds, where 1 is one
- * copy of all data.
+ * Decides whether the disks have room for the copies of lost stores, from what each store holds once PD has balanced
+ * them. That is much faster than running PD's checkers. In `held`, 1 is one copy of all data.
  */
 
 import { remembered } from '../../base/collections/remembered';
@@ -16,7 +15,7 @@ import type { Demand } from '../sizing/demand';
 import type { Outlook } from '../sizing/work';
 import { diskOf, foreignBytesOf, groupsWith } from './fleet';
 import { fleetWithOtherBytes } from './other-bytes';
-import { crowdedCopies, placedCopies, type StoreWithCopies } from './placed-copies';
+import { crowdedCopies, type PlaceCopies, placedCopies, type StoreWithCopies } from './placed-copies';
 import type { StoreOfGroup } from './spread';
 import { isBeyond } from './usage';
 
@@ -26,7 +25,7 @@ export interface RepairRoom {
   /**
    * How much room the disks have:
    * - `ample`: no disk comes near `low-space-ratio`, or PD has no store to rebuild on.
-   * - `tight`: the fullest disk stays below the ratio, but by less than the error of the formulas.
+   * - `tight`: the fullest disk stays below the ratio, but by less than the imbalance that PD tolerates.
    * - `fills`: a disk reaches the ratio, and the remaining copies go to other disks.
    * - `short`: some copies fit on no disk.
    */
@@ -42,11 +41,8 @@ export interface RepairRoom {
 /** The fraction of a disk by which PD stops short of `low-space-ratio`, because it counts the copies in transit. */
 const stopMargin = 0.01;
 
-/**
- * The largest difference between the formulas and PD's checkers, as a fraction of a disk. `even` applies if all
- * stores are equal and equally full, and `usual` otherwise.
- */
-const formulaError = { usual: 0.05, even: 0.02 };
+/** PD tolerates some imbalance, so a store can be fuller than its balanced share by this fraction of its disk. */
+const imbalance = 0.02;
 
 /** A store counts as a target of the repair if its data grows by more than this fraction. */
 const minGain = 1e-3;
@@ -58,7 +54,7 @@ const today: Outlook = { month: 0, end: 'mid' };
  * undefined if the amount of data or the size of a disk is unknown.
  */
 export function roomAfter(
-  cluster: Description,
+  { cluster, placeCopies }: { readonly cluster: Description; readonly placeCopies: PlaceCopies },
   lost: ReadonlySet<Node>,
   component: StoreComponent,
   outlook = today,
@@ -78,7 +74,8 @@ export function roomAfter(
     stores.flatMap(({ node }) => (lost.has(node) || absent.has(node) ? [] : node)),
   );
   const scoreInputs = { copyBytes, lowSpaceRatio };
-  const placedBefore = placedCopies(groups, rules, scoreInputs);
+  const place = component === 'tikv' ? placeCopies : placedCopies;
+  const placedBefore = place(groups, rules, scoreInputs);
   const heldBeforeByNode = heldByNode(placedBefore);
   const heldBefore = ({ group, process: store }: StoreOfGroup) =>
     heldBeforeByNode.get(group.machines[0]?.[store.index]) ?? 0;
@@ -109,7 +106,7 @@ export function roomAfter(
   };
   const highestTargetFill = (placedStores: readonly StoreWithCopies[]) =>
     Math.max(0, ...placedStores.filter(receivesCopies).map(fillOf));
-  const placedAfter = placedCopies(remainingGroups, rules, scoreInputs);
+  const placedAfter = place(remainingGroups, rules, scoreInputs);
   const sumOverStores = (amount: (placedStore: StoreWithCopies) => number) =>
     sum(placedAfter.map((placedStore) => placedStore.group.count * amount(placedStore)));
   const meanFillOf = (held: (placedStore: StoreWithCopies) => number) =>
@@ -128,18 +125,8 @@ export function roomAfter(
     ),
   };
   const [highestFill, stopFill] = [highestTargetFill(placedAfter), lowSpaceRatio - stopMargin];
-  if (!isBeyond(highestFill, stopFill)) {
-    const sizesAndFills = placedBefore.map(
-      (placedStore) =>
-        `${diskOf(placedStore.group, placedStore.process)} ${bytesOn(placedStore, placedStore.held).toPrecision(6)}`,
-    );
-    const isEven =
-      new Set(sizesAndFills).size === 1 && cluster.classes.length === 1 && !cluster.dumps.includes('store');
-    return {
-      ...figures,
-      state: highestFill < lowSpaceRatio - formulaError[isEven ? 'even' : 'usual'] ? 'ample' : 'tight',
-    };
-  }
+  if (!isBeyond(highestFill, stopFill))
+    return { ...figures, state: highestFill < lowSpaceRatio - imbalance ? 'ample' : 'tight' };
   // A disk fills up, so place the copies again with `crowdedCopies`, which keeps them apart only as far as
   // `isolation-level` demands. This test omits `stopMargin`: the last copies may still fit within that margin, and
   // the node counts of the `size` command rely on that.

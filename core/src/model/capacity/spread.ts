@@ -158,22 +158,18 @@ function distribute({ children, leaf }: Branch, copies: number, rule: CopyRule, 
     leaf.held += copies * rule.share;
     return;
   }
-  // PD spreads each Region's copies evenly, so every child gets the same maximum, or one copy less. Compute that
-  // maximum for the whole numbers below and above `copies`.
+  // The bounds of each child are interpolated between those for the whole numbers below and above `copies`.
   const wholeCopies = Math.floor(copies);
-  const maxPerChildRoundedDown = maxCopiesPerChild(children, wholeCopies);
-  const maxPerChildRoundedUp = maxCopiesPerChild(children, wholeCopies + 1);
-  // Returns the mean of a child's upper bound if `belowMax` is 0, and of its lower bound if `belowMax` is 1.
-  const meanBound = (slots: number, belowMax: number) =>
-    (1 + wholeCopies - copies) * Math.min(slots, Math.max(0, maxPerChildRoundedDown - belowMax)) +
-    (copies - wholeCopies) * Math.min(slots, Math.max(0, maxPerChildRoundedUp - belowMax));
+  const [below, above] = [boundReader(children, wholeCopies), boundReader(children, Math.ceil(copies))];
+  const meanBound = (child: Branch, bound: Bound) =>
+    (1 + wholeCopies - copies) * below(child, bound) + (copies - wholeCopies) * above(child, bound);
   // Each child takes a part of the copies between its `least` and `most`, so that all become equally full.
-  const takers = children.map(({ count, weight, held, slots }) => ({
-    count,
-    weight,
-    held: held / rule.share,
-    least: isCrowded ? 0 : meanBound(slots, 1),
-    most: isCrowded ? slots : meanBound(slots, 0),
+  const takers = children.map((child) => ({
+    count: child.count,
+    weight: child.weight,
+    held: child.held / rule.share,
+    least: isCrowded ? 0 : meanBound(child, 'least'),
+    most: isCrowded ? child.slots : meanBound(child, 'most'),
   }));
   let parts = divideToEqualFill(takers, copies);
   // If a child gets more than one copy, some of its own children may be saturated, that is, unable to take more copies.
@@ -187,6 +183,44 @@ function distribute({ children, leaf }: Branch, copies: number, rule: CopyRule, 
   }
   let index = 0;
   for (const child of children) distribute(child, parts[index++] ?? 0, rule, isCrowded);
+}
+
+type Bound = 'least' | 'most';
+
+/**
+ * Returns a function that gives the fewest or the most of a Region's `copies` that a child gets. PD spreads them evenly.
+ * If that leaves extra copies, they go where the finer levels keep them furthest apart: a zone with two racks takes a
+ * second copy before a zone with one rack does.
+ */
+function boundReader(children: readonly Branch[], copies: number): (child: Branch, bound: Bound) => number {
+  const maxPerChild = maxCopiesPerChild(children, copies);
+  if (maxPerChild <= 1) return ({ slots }, bound) => (bound === 'most' ? Math.min(slots, maxPerChild) : 0);
+  const worst = crowdingAmong(children, copies).at(-1) ?? 0;
+  return (child, bound) =>
+    crowdingIn(child, maxPerChild).filter(
+      (crowding) => crowding < worst || (bound === 'most' && crowding === worst),
+    ).length;
+}
+
+/**
+ * Returns how near the first, second and each further copy in a branch comes to the earlier ones. As in PD's isolation
+ * score, sharing a domain counts a hundred times as much as sharing one of its parts.
+ */
+function crowdingIn({ children, slots }: Branch, copies: number): number[] {
+  const count = Math.min(copies, slots);
+  if (count <= 1) return count === 1 ? [0] : [];
+  return crowdingAmong(children, count).map((crowding, earlierCopies) => earlierCopies + crowding / 100);
+}
+
+/** Returns the crowding of the best places for `copies` among these branches, the lowest first. */
+function crowdingAmong(branches: readonly Branch[], copies: number): number[] {
+  const maxPerBranch = maxCopiesPerChild(branches, copies);
+  if (maxPerBranch <= 1) return new Array<number>(copies).fill(0);
+  const places: number[] = [];
+  for (const one of branches)
+    for (const crowding of crowdingIn(one, maxPerBranch))
+      for (let equal = 0; equal < one.count; equal++) places.push(crowding);
+  return places.sort((a, b) => a - b).slice(0, copies);
 }
 
 /**

@@ -3,11 +3,10 @@
  * facts remains `unknown`, and the assumptions list them.
  */
 
-import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { type Message, message, tr } from '../../base/messages/message';
 import { type Cluster, type Instance, isTiKV } from '../../input/cluster/cluster';
-import { rankOf } from '../../input/cluster/level-names';
+import { likelyLevels } from '../../input/cluster/likely-levels';
 import { statedLabels } from '../../input/formats/operator/domains';
 import { factSources, type Standings } from './facts';
 
@@ -74,26 +73,6 @@ function countedCopies({ running }: Cluster): number | undefined {
   return copies >= 1 && copies <= stores.length && Math.abs(ratio - copies) < 0.02 && !mayBeLimitedByStores
     ? copies
     : undefined;
-}
-
-/**
- * Returns the well-known location keys that most stores have, from coarse to fine: `zone` before `rack`. If `rankOf`
- * ranks two keys equally, the one with more values is finer.
- */
-function likelyLevels(stores: readonly Instance[]): string[] {
-  // A Pod without labels uses the location that the plan gives it.
-  const labels = stores.flatMap(({ labels: storeLabels, host, plannedDomains = [] }) =>
-    storeLabels.length === 0 && host === undefined ? plannedDomains : storeLabels,
-  );
-  return [...groupBy(labels, ({ key }) => key.toLowerCase()).values()]
-    .flatMap((labelsWithKey) => {
-      const [{ key }] = labelsWithKey;
-      const rank = rankOf(key);
-      const values = new Set(labelsWithKey.map(({ value }) => value)).size;
-      return rank === undefined || labelsWithKey.length * 2 <= stores.length ? [] : { key, rank, values };
-    })
-    .sort((a, b) => a.rank - b.rank || a.values - b.values)
-    .map(({ key }) => key);
 }
 
 /**

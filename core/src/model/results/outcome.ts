@@ -23,12 +23,67 @@ export interface Headline {
   readonly headline: Words;
   /** The headline in a few words, for a lens. Absent if the headline has no shorter form. */
   readonly short?: Words;
+  /** The condition that gives the mark and the headline. Absent for a tick. */
+  readonly decidedBy?: ConditionName;
 }
+
+export type ObjectiveName = 'survive' | 'headroom' | 'rpo' | 'rto' | 'p99' | 'restore';
+
+/** The ids of all conditions. */
+export type ConditionName =
+  // A loss can break these.
+  | 'quorums'
+  | 'pd'
+  | 'tidb'
+  | 'tiproxy'
+  | 'tiflash'
+  | 'load'
+  | 'repair'
+  // These are about the files and the present state.
+  | 'files'
+  | 'now'
+  | 'states'
+  | 'zones'
+  // These are about what the user demands.
+  | 'level'
+  | 'require'
+  | 'expect'
+  | `objectives.${ObjectiveName}`
+  // These are about capacity.
+  | 'nodes'
+  | 'lasts'
+  | 'memory'
+  | 'disks'
+  | 'disk-speed'
+  | 'machines'
+  | 'least-machines'
+  | 'hot-region'
+  | 'tidb-cpu'
+  | 'network'
+  | 'pd-load'
+  | 'query-load'
+  | 'tiflash-load'
+  // These belong to single commands.
+  | 'requests'
+  | 'writes'
+  | 'operations'
+  | 'design'
+  | 'production'
+  | 'pd-regions'
+  | 'workload'
+  | 'order'
+  | 'rollback'
+  | 'settings'
+  | 'service'
+  | 'room'
+  | 'risks'
+  | 'scheduling'
+  | 'sources';
 
 /** One thing that must hold for a tick. */
 export interface Condition {
   /** An id that is the same in every language, such as `quorums`, `pd` or `objectives.rto`. */
-  readonly what: string;
+  readonly what: ConditionName;
   readonly status: OutcomeStatus;
   /** The assumed facts that the status rests on. Each is named by its key in the plan, or by the dump that gives it. */
   readonly rests: readonly string[];
@@ -79,9 +134,14 @@ export function shortageMark({
 /** Returns the mark of one condition of an answer, or undefined if the condition holds or is not listed. */
 export function markOf(
   { outcome }: { readonly outcome: AnswerOutcome },
-  what: string,
+  what: ConditionName,
 ): OutcomeStatus | undefined {
   return outcome.conditions.find((condition) => condition.what === what && condition.status !== 'ok')?.status;
+}
+
+/** Returns true if two verdicts have the same mark, and the same condition decides both. */
+export function hasSameCause(one: Headline, other: Headline | undefined): boolean {
+  return one.status === other?.status && one.decidedBy === other.decidedBy;
 }
 
 const maxHeadlineLength = 80;

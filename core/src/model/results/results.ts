@@ -8,7 +8,7 @@ import type { Absence } from './absences';
 import type { BreachResult } from './breach-result';
 import type { NextStep } from './next-step';
 import type { OperationResult } from './operation-result';
-import type { AnswerOutcome, OutageNowResult } from './outcome';
+import type { AnswerOutcome, ObjectiveName, OutageNowResult } from './outcome';
 import type { Overload } from './overload';
 import type { Resource } from './resource';
 import type { Safety } from './safety';
@@ -128,7 +128,10 @@ export interface SurviveResult extends Warned {
   readonly stores: number;
   /** The ids of the nodes that a file shows as down. They count as down in every failure. Absent if there are none. */
   readonly down?: readonly string[];
-  /** Whole sentences that state the `outcome` and name any placement rules that PD does not follow. */
+  /**
+   * A few sentences: what the cluster survives, whether it repairs itself, and what it does not survive. They also name
+   * any placement rules that PD does not follow.
+   */
   readonly verdict: Words;
   readonly levels: readonly LevelResult[];
   readonly cuts: readonly CutResult[];
@@ -280,7 +283,7 @@ export interface SimulateVerdict {
   readonly ok: boolean;
   readonly sentence: Words;
   readonly objectives: readonly {
-    readonly name: string;
+    readonly name: ObjectiveName;
     readonly wanted: Words;
     readonly got: Words;
     readonly ok: boolean;

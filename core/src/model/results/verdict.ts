@@ -6,7 +6,13 @@
 import { localized, type Message, message, render, tr, withoutRepeats } from '../../base/messages/message';
 import { joined, paragraph, punctuation } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
-import { type AnswerOutcome, type Condition, headlineOf, type OutcomeStatus } from './outcome';
+import {
+  type AnswerOutcome,
+  type Condition,
+  type ConditionName,
+  headlineOf,
+  type OutcomeStatus,
+} from './outcome';
 
 /** A fact that no file gives, and that a condition assumes. */
 export interface Assumption {
@@ -40,7 +46,7 @@ export interface Trouble {
  * assumptions that it rests on.
  */
 export interface Check {
-  readonly what: string;
+  readonly what: ConditionName;
   readonly trouble?: Trouble | undefined;
   readonly rests?: readonly Assumption[];
 }
@@ -71,13 +77,14 @@ export function verdictOf(
 ): Unrendered<AnswerOutcome> {
   const rank = ({ status }: Trouble) => statuses.indexOf(status);
   const [worst] = checks
-    .flatMap((check) => check.trouble ?? [])
+    .flatMap((check) => (check.trouble ? { ...check.trouble, what: check.what } : []))
     .sort((a, b) => rank(b) - rank(a) || (b.weight ?? 0) - (a.weight ?? 0));
   const clauses = checks.flatMap(({ rests = [] }) => rests).flatMap(({ clause }) => clause ?? []);
   const shownClauses =
     worst?.status === 'failed' ? [] : withoutRepeats(clauses).slice(0, maxShownAssumptions);
   return {
     ...headlineOf(worst?.status ?? 'ok', ...(worst?.headlines ?? okHeadlines)),
+    ...(worst && { decidedBy: worst.what }),
     conditions: checks.map(conditionOf),
     ...(shownClauses.length > 0 && {
       assumes: message(assumesTemplate, { clauses: joined(shownClauses, 'semicolon') }),
@@ -100,7 +107,7 @@ export function withCheck(
   if (!givesHeadline || status === 'ok') return { ...outcome, conditions };
   const keptAssumptions = status !== 'failed' &&
     outcome.assumes !== undefined && { assumes: outcome.assumes };
-  return { ...headlineOf(status, ...headlines), conditions, ...keptAssumptions };
+  return { ...headlineOf(status, ...headlines), decidedBy: check.what, conditions, ...keptAssumptions };
 }
 
 /** Returns a verdict as whole sentences: the reason of each failed condition, or the headline if none has failed. */

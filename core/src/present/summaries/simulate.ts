@@ -114,10 +114,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
     ...allFigures.filter(({ status }) => !status),
   ].slice(maxFigures);
   const { colon } = punctuation(language);
-  const { conditions, headline } = result.outcome;
-  const isOutageInHeadline =
-    conditions.some(({ what, reason }) => what === outage?.what && reason === headline) &&
-    result.outcome.status === 'failed';
+  const isOutageInHeadline = result.outcome.decidedBy === outage?.what && result.outcome.status === 'failed';
   return summaryOf(result, options, {
     subject: [cluster, scenario ?? title],
     figures: allFigures.filter((candidate) => !overflowFigures.includes(candidate)),

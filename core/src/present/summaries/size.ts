@@ -162,19 +162,14 @@ function lastingNotes(result: SizeResult, format: Format): string[] {
   const { lasts: chanceToLast, outcome } = result;
   if (chanceToLast === null || chanceToLast >= recommendedShare || isEnough(result.needs) === false)
     return [];
-  const isInHeadline = outcome.conditions.some(
-    ({ what, reason }) => what === 'lasts' && reason === outcome.headline,
-  );
-  return isInHeadline
+  return outcome.decidedBy === 'lasts'
     ? []
     : [format(messages.lasts, { share: printLikelihood(chanceToLast), months: horizonMonthsOf(result) })];
 }
 
 /** Returns true if the verdict is not a tick and its headline is about the number of nodes. */
-export function isHeadlineAboutNodeCount({ status, headline, conditions }: AnswerOutcome): boolean {
-  const headlineCondition =
-    conditions.find(({ reason }) => reason === headline) ?? conditions.find((one) => one.status === status);
-  return status !== 'ok' && headlineCondition?.what === 'nodes';
+export function isHeadlineAboutNodeCount({ decidedBy }: AnswerOutcome): boolean {
+  return decidedBy === 'nodes';
 }
 
 /** Says which nodes come first and which later, if the order of the headline is not due all at once. */

@@ -5,9 +5,7 @@ import { choiceFix, related } from '../messages';
 import type { Rule } from '../rule';
 
 const messages = {
-  typo: tr(
-    'The {key} {value} occurs nowhere else, and is one letter off from {meant}. Did you mean {meant}?',
-  ),
+  typo: tr('The {key} {value} occurs nowhere else, and is nearly the same as {meant}. Did you mean {meant}?'),
   subnet: tr(
     'This machine has the {key} {value}, but the others in {subnet}.x have {meant}. No other subnet is split. Did you mean {meant}?',
   ),

@@ -53,7 +53,7 @@ export const noRoomAfterLoss: Rule = {
     // rule depends on assumed table sizes.
     const isCertain =
       !(description.areSharesAssumed && cluster.placement !== undefined) &&
-      repairAfter(model, [domain], { month: 0, end: 'low' }) !== undefined;
+      repairAfter([model], [domain], { month: 0, end: 'low' }) !== undefined;
     yield {
       at:
         cluster.instances.find(({ id }) => id === firstLostNode?.id)?.head ?? sectionKey(cluster, component),

@@ -1,5 +1,6 @@
 /** Finds out whether the copies lost in a failure fit on other stores, by running PD's checkers without a time limit. */
 
+import { cached } from '../../base/collections/maps';
 import { randomStream } from '../../base/random';
 import { toEnd } from '../../base/steps';
 import type { Choose } from '../../engines/placement/choice';
@@ -8,26 +9,34 @@ import type { Description } from '../../model/description/describe';
 import { balanceRegions } from './balance';
 import { type Layout, layingOut, sampleSize } from './layout/regions';
 import { elect, reportDown } from './outage';
-import { InTurns } from './pace';
+import { InTurns, Pace } from './pace';
 import { Patrol } from './patrol';
-import { sameMachineShare } from './same-machine';
+import { sameMachineShare, sharesMachine } from './same-machine';
+import { copiesAtStart } from './wanted-copies';
 import { World } from './world';
 
 /** The state after the repair. All fields but `world` cover only the data classes that the caller asked about. */
 export interface RefillResult {
   readonly world: World;
-  /** The Regions that keep their quorum but have fewer copies than before. */
+  /** The Regions that keep their quorum but lack a copy. */
   readonly lacking: readonly Region[];
   /** The number of simulated Regions in the requested data classes. */
   readonly regions: number;
   /** The increase in the share of Regions that have several copies on one machine. */
   readonly addedSameMachineShare: number;
+  /** True if any Region has several voters on one machine. */
+  readonly sharesMachine: boolean;
 }
 
 /** The maximum number of balancing turns. After these, the disks are as even as they will get. */
 const maxBalancingTurns = 40;
 
+const maxCachedRepairs = 64;
+
 export class Refill {
+  /** The most recent repairs, by their failed stores. Each class of data and each level asks about the same ones. */
+  private readonly repairs = new Map<string, ReturnType<Refill['repaired']>>();
+
   /** A layout is the set of sampled Regions. Without `givenLayout`, the default layout is built on first use. */
   constructor(
     private readonly cluster: Description,
@@ -43,13 +52,30 @@ export class Refill {
    * classes to report on.
    */
   after(failed: readonly number[], classes: ReadonlySet<number>): RefillResult {
+    const { cluster, layout, repairs } = this;
+    if (repairs.size > maxCachedRepairs) repairs.clear();
+    const { world, lacksCopies } = cached(repairs, failed.join(), () => this.repaired(failed));
+    const isRequested = ({ id }: Region) => classes.has(layout.classes[id - 1] ?? 0);
+    const requestedRegions = world.regions.filter(isRequested);
+    return {
+      world,
+      lacking: requestedRegions.filter(lacksCopies),
+      regions: requestedRegions.length,
+      addedSameMachineShare: sameMachineShare(cluster, layout.regions.filter(isRequested), requestedRegions),
+      sharesMachine: requestedRegions.some((region) => sharesMachine(cluster, region)),
+    };
+  }
+
+  private repaired(failed: readonly number[]) {
     const { cluster, layout } = this;
     // Stores receive their copies in turns. The sample is assumed to have three copies of each Region.
     const turns = new InTurns(cluster, layout.regions.length * 3);
     const world = new World(cluster, layout, turns);
     const random = randomStream(1, 'refill');
     const choose: Choose = (equals) => equals[equals.length <= 1 ? 0 : random.below(equals.length)];
-    const copiesBefore = world.regions.map((region) => world.liveCopiesOf(region));
+    const copiesBefore = world.regions.map((region) => copiesAtStart(world, region));
+    const hasLeavingStores = cluster.stores.some(({ state }) => state === 'Offline');
+    if (hasLeavingStores) for (const region of this.drainedUntilDown(failed, choose)) world.put(region);
     for (const storeIndex of failed) world.setUp(storeIndex, false);
     elect(world, random);
     // Let `max-store-down-time` pass, so that PD treats the failed stores as down.
@@ -59,28 +85,49 @@ export class Refill {
     const patrol = new Patrol(world, turns, choose);
     patrol.enqueue(reportDown(world, downMs));
     // PD also drains the stores that are being removed, so then all Regions must be checked.
-    if (cluster.stores.some(({ state }) => state === 'Offline'))
-      patrol.enqueue(world.regions.map(({ id }) => id));
+    if (hasLeavingStores) patrol.enqueue(world.regions.map(({ id }) => id));
     patrol.finish();
     const lacksCopies = (region: Region) =>
       region.leader !== null && world.liveCopiesOf(region) < (copiesBefore[region.id - 1] ?? 0);
+    const isCrowded = (region: Region) =>
+      sharesMachine(cluster, region) && !sharesMachine(cluster, layout.regions[region.id - 1] ?? region);
     const isBalancingOn = cluster.schedulers.running.some(({ type }) => type === 'balance-region');
-    // While copies are missing and a disk is full, balance the Regions and retry the repair. Some copies are allowed
+    // While a full disk leaves copies missing or on one machine, balance and retry the repair. Some copies are allowed
     // on only a few stores, and balancing may make room for them by moving other copies off those stores.
     for (let turn = 0; isBalancingOn && turn < maxBalancingTurns && hasFullDisk(world); turn++) {
-      if (!world.regions.some(lacksCopies)) break;
+      const crowdedIds = world.regions.filter(isCrowded).map(({ id }) => id);
+      if (crowdedIds.length === 0 && !world.regions.some(lacksCopies)) break;
       turns.open();
       world.receiveHeartbeats();
       if (!balanceRegions(world, turns, choose)) break;
       patrol.retry();
+      patrol.enqueue(crowdedIds);
       patrol.finish();
     }
-    const isRequested = ({ id }: Region) => classes.has(layout.classes[id - 1] ?? 0);
-    const requestedRegions = world.regions.filter(isRequested);
-    const lacking = requestedRegions.filter(lacksCopies);
     world.receiveHeartbeats();
-    const together = sameMachineShare(cluster, layout.regions.filter(isRequested), requestedRegions);
-    return { world, lacking, regions: requestedRegions.length, addedSameMachineShare: together };
+    return { world, lacksCopies };
+  }
+
+  /**
+   * Returns the Regions at the time when the failed stores become Down. Until then PD goes on emptying the Offline stores,
+   * as fast as its limits allow, so their copies take the free space first.
+   */
+  private drainedUntilDown(failed: readonly number[], choose: Choose): readonly Region[] {
+    const { cluster, layout } = this;
+    const pace = new Pace(cluster, layout.weight);
+    const world = new World(cluster, layout, pace);
+    for (const storeIndex of failed) world.setUp(storeIndex, false);
+    elect(world, randomStream(1, 'drain'));
+    const patrol = new Patrol(world, pace, choose);
+    patrol.enqueue(world.regions.map(({ id }) => id));
+    const { maxStoreDownMs } = cluster.view.config.schedule;
+    for (let nowMs = pace.sliceMs; nowMs < maxStoreDownMs; nowMs += pace.sliceMs) {
+      pace.open(nowMs);
+      world.receiveHeartbeats(nowMs);
+      world.renewLimits();
+      if (!toEnd(patrol.running())) break;
+    }
+    return world.regions;
   }
 }
 

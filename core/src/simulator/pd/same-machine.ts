@@ -10,21 +10,27 @@ import type { Description } from '../../model/description/describe';
 
 const template = tr('After that, {share} of the Regions have two copies on one machine.');
 
+/** Returns true if a Region has several voters on one machine. A learner beside a voter does not endanger the quorum. */
+export function sharesMachine({ storeById }: Description, { peers }: Region): boolean {
+  const machines = peers.flatMap(({ storeId, role }) =>
+    role === 'learner' ? [] : [storeById.get(storeId)?.node.machine],
+  );
+  return new Set(machines).size < machines.length;
+}
+
 /**
  * Returns the increase in the share of Regions with several copies on one machine. `before` and `after` must list the
  * same Regions in the same order.
  */
 export function sameMachineShare(
-  { stores, storeById }: Description,
+  cluster: Description,
   before: readonly Region[],
   after: readonly Region[],
 ): number {
-  const sharesMachine = ({ peers }: Region) => {
-    const machines = peers.map(({ storeId }) => storeById.get(storeId)?.node.machine);
-    return new Set(machines).size < machines.length;
-  };
+  const { stores } = cluster;
+  const isShared = (region: Region) => sharesMachine(cluster, region);
   if (new Set(stores.map(({ node }) => node.machine)).size === stores.length) return 0;
-  const [sharedBefore, sharedAfter] = [before.map(sharesMachine), after.map(sharesMachine)];
+  const [sharedBefore, sharedAfter] = [before.map(isShared), after.map(isShared)];
   // The Regions whose copies have come together on one machine, and those whose copies have been separated.
   const joined = sharedAfter.filter((together, index) => together && !sharedBefore[index]).length;
   const parted = sharedBefore.filter((together, index) => together && !sharedAfter[index]).length;

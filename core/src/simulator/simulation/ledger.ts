@@ -5,6 +5,7 @@
 import type { ClusterView } from '../../engines/placement/model/cluster-view';
 import type { Region } from '../../engines/placement/model/region';
 import type { AppliedOperator } from '../pd/patrol';
+import { copiesAtStart, copiesByRules } from '../pd/wanted-copies';
 import type { World } from '../pd/world';
 import { Curve, type RepairSample } from './curve';
 
@@ -184,20 +185,4 @@ export class Ledger {
       usedBytes: Array.from(world.alive, (_, storeIndex) => world.takenBytes(storeIndex)),
     };
   }
-}
-
-/** Returns a Region's initial target of copies. It includes copies on down stores, unless PD has already replaced them. */
-function copiesAtStart(world: World, region: Region): number {
-  const [liveCopies, allCopies] = [world.liveCopiesOf(region), region.peers.length];
-  return liveCopies === allCopies
-    ? liveCopies
-    : Math.max(liveCopies, Math.min(allCopies, copiesByRules(world.now, region)));
-}
-
-/** Returns the number of copies that PD's rules or `max-replicas` ask for. */
-function copiesByRules({ config, rules }: ClusterView, region: Region): number {
-  const { enablePlacementRules, maxReplicas } = config.replication;
-  return enablePlacementRules
-    ? rules.rulesFor(region.startKey, region.endKey).reduce((sum, { count }) => sum + count, 0)
-    : maxReplicas;
 }

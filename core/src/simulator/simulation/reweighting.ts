@@ -47,7 +47,7 @@ const maxStrayShare = 0.01;
 export class Reweighting {
   private readonly world: World;
   /** True once PD has added or removed a copy, or a recovery has removed a store. */
-  private hasMoved = false;
+  hasMoved = false;
   /** The number of simulated copies that each silent TiKV store had when it stopped answering, by store index. */
   private copiesWhenSilenced = new Map<number, number>();
   /** Identifies which stores were silent or lost at the last adjustment of the weights. */

@@ -7,6 +7,7 @@ import type { Region } from '../../engines/placement/model/region';
 import type { RemovalRefusal } from '../../engines/placement/store/life-cycle';
 import { disconnectedAfterMs } from '../../engines/placement/store/state';
 import type { RecoveryStage } from '../../engines/raft/tikv/unsafe-recovery';
+import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { serviceWithout } from '../../model/description/failures/service';
 import type { Node } from '../../model/description/nodes';
@@ -32,6 +33,10 @@ import { WriteSteps } from './writing';
 /** The state of the cluster from one change to the next. Answers are computed from these records after the simulation. */
 export interface Period extends Outage, BlockedRequests {
   readonly tMs: number;
+  /** The cluster with the settings, rules and labels of this period. It also has the nodes that are not members. */
+  readonly settings: Description;
+  /** True if the copies are no longer where they were at the start. */
+  readonly haveCopiesMoved: boolean;
   /** The nodes of the cluster (`members`), and those of them that respond (`serving`). */
   readonly members: readonly Node[];
   readonly serving: readonly Node[];
@@ -249,6 +254,8 @@ export class Stage {
     const outage = outageOf(world, isGone);
     this.periods.push({
       tMs: nowMs,
+      settings: pd.cluster,
+      haveCopiesMoved: this.reweighting.hasMoved,
       members,
       serving,
       domains,

@@ -112,6 +112,17 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     objective: 'zone',
     pick: 564376733,
   },
+  'an Offline store takes the free space before the repair starts': {
+    zones: [4, 4, 4],
+    objective: 'host',
+    dump: { other: 0.01, last: 'Offline' },
+  },
+  'a learner pushes a voter into another zone': {
+    zones: [3, 3, 3],
+    storesPerMachine: 2,
+    fill: 0.2,
+    placement: 'learner',
+  },
   'PD may fill a disk further than size does': {
     isolation: true,
     setting: 'low-space-ratio: 0.9',

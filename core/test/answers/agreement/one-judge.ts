@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
 import type { Result } from '#core/base/result';
 import { check } from '#core/check/check';
-import { simulate } from '#core/commands/simulate';
+import { simulate, simulateScenario } from '#core/commands/simulate';
 import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import { why } from '#core/commands/why';
@@ -56,6 +56,11 @@ export function contradictions(drawn: Realistic): string[] {
   const failure = asked[drawn.pick % asked.length];
   assert.ok(failure !== undefined);
   const fail = failure.domains.join();
+  // The table has one row for each class of data.
+  const allRows = [survived, ...(survived.classes ?? [])].flatMap((answer) =>
+    singleFailures(answer, undefined),
+  );
+  const rows = allRows.filter(({ domains }) => domains.join() === fail);
   const simulated = resultOf(simulate(files, { ...options, fail, seed: 1 }));
   const explained = resultOf(why(files, { ...options, fail }));
   const found = lossConditions.flatMap((what) => {
@@ -64,7 +69,9 @@ export function contradictions(drawn: Realistic): string[] {
     );
     assert.ok(ofSurvive && ofSize && ofSimulate && ofWhy);
     const said = `${what}: survive ${ofSurvive}, size ${ofSize}; for ${fail} simulate ${ofSimulate}, why ${ofWhy}`;
-    const ofTable = failure.breaches.find((breach) => breach.what === what)?.status ?? 'ok';
+    const ofTable = rows
+      .flatMap(({ breaches }) => breaches.filter((breach) => breach.what === what))
+      .reduce<OutcomeStatus>((worst, { status }) => (isWorse(status, worst) ? status : worst), 'ok');
     if (ofTable !== ofSimulate)
       return [`${what}: for ${fail} the table has ${ofTable}, simulate ${ofSimulate}`];
     const agree =
@@ -79,19 +86,50 @@ export function contradictions(drawn: Realistic): string[] {
     found.push(`check is silent, and size says: ${sized.outcome.headline}`);
   if (codes.includes('resources/no-room-after-loss') && statusOf(sized.outcome, 'repair') === 'ok')
     found.push('check finds no room for a repair, and size does');
-  const breached = singleFailures(survived, undefined).flatMap(({ breaches }) =>
-    breaches.map(({ what }) => what),
-  );
+  const breached = allRows.flatMap(({ breaches }) => breaches.map(({ what }) => what));
   for (const [code, what] of Object.entries(quorumRules))
     if (codes.includes(code) && !breached.includes(what))
       found.push(`check reports ${code}, and survive finds no loss that breaks ${what}`);
   if (sized.outcome.status === 'ok' && drawn.objective !== undefined && survived.outcome.status !== 'ok')
     found.push(`size gives a tick, and survive says: ${survived.outcome.headline}`);
-  return [...found, ...marksAgainstFigures(simulated, fail), ...figures(failure, simulated, sized)];
+  for (const { domains, unavailable, breaches } of allRows)
+    if (unavailable > 0 && !breaches.some(({ what }) => what === 'quorums'))
+      found.push(`${domains}: an outage without a breach`);
+  return [
+    ...found,
+    ...marksAgainstFigures(simulated, fail),
+    ...figures(failure, simulated, sized, rows.length === 1),
+    ...changedByIdleEvent(drawn, fail, simulated),
+  ];
+}
+
+/** The law of scenarios: an event that changes nothing changes no mark. */
+function changedByIdleEvent(drawn: Realistic, fail: string, plain: SimulateResult): string[] {
+  const idle = (at: string) => `{ at: ${at}, do: set, config: { leader-schedule-limit: 4 } }`;
+  const played = (events: readonly string[]) => {
+    const scenario = {
+      path: 'a.scenario.yaml',
+      text: `topology: ${filesOf(drawn)[0]?.path}\nevents:\n${events.map((event) => `  - ${event}\n`).join('')}`,
+    };
+    return resultOf(
+      simulateScenario([...filesOf(drawn), scenario], { ...options, scenario: scenario.path, seed: 1 }),
+    );
+  };
+  const failure = `{ at: 1 s, fail: "${fail}" }`;
+  const heal = `{ at: 10 min, heal: "${fail}" }`;
+  const variant = drawn.pick % 3;
+  const [without, withIdle] = [
+    variant === 2 ? played([failure, heal]) : plain,
+    played(variant === 0 ? [idle('0 s'), failure] : [failure, idle('2 s'), ...(variant === 2 ? [heal] : [])]),
+  ].map(({ outcome }) => lossConditions.map((what) => `${what} ${statusOf(outcome, what)}`).join(', '));
+  return without === withIdle ? [] : [`${fail}: an idle event turns "${without}" into "${withIdle}"`];
 }
 
 /** Returns the single failures of all levels but one. */
-function singleFailures({ levels }: SurviveResult, leftOut: string | undefined): FailureResult[] {
+function singleFailures(
+  { levels }: Pick<SurviveResult, 'levels'>,
+  leftOut: string | undefined,
+): FailureResult[] {
   return levels
     .filter(({ level }) => leftOut === undefined || !level.endsWith(leftOut))
     .flatMap(({ failures }) => failures.filter(({ domains }) => domains.length === 1));
@@ -120,7 +158,12 @@ function marksAgainstFigures(
     : [];
 }
 
-function figures(failure: FailureResult, simulated: SimulateResult, sized: SizeResult): string[] {
+function figures(
+  failure: FailureResult,
+  simulated: SimulateResult,
+  sized: SizeResult,
+  isAllData: boolean,
+): string[] {
   const found: string[] = [];
   const compare = (what: string, one: number | undefined, other: number | undefined, tolerance: number) => {
     if (one !== undefined && other !== undefined && Math.abs(one - other) > tolerance)
@@ -129,10 +172,17 @@ function figures(failure: FailureResult, simulated: SimulateResult, sized: SizeR
   const fail = failure.domains.join();
   compare(
     `${fail}: offline in survive and simulate`,
-    failure.unavailable,
+    isAllData ? failure.unavailable : undefined,
     simulated.unavailable.at(-1)?.share,
     1e-3 + (failure.spread ?? 0),
   );
+  if (isAllData && failure.unavailable === 0 && failure.healing.tiflash === undefined)
+    compare(
+      `${fail}: Regions left short in survive and simulate`,
+      failure.healing.lacking,
+      simulated.curve.at(-1)?.underReplicated,
+      fillTolerance,
+    );
   for (const { scope, resource, at } of failure.overloaded.filter((one) => one.resource === 'cpu')) {
     const peak = simulated.load.find((one) => one.scope === scope && one.resource === resource)?.peak;
     compare(`${fail}: CPU of ${scope} in survive and simulate`, at, peak, 0.01);

@@ -26,9 +26,31 @@ export interface Realistic {
   readonly analyticCores: number;
   readonly tiproxy: readonly number[];
   readonly objective: 'host' | 'zone' | undefined;
+  /** The rules or the policy of a TiUP cluster without a dump. */
+  readonly placement: keyof typeof placements | undefined;
   /** Chooses the failure that is simulated. */
   readonly pick: number;
 }
+
+const policy = (options: string): InputFile => ({
+  path: 'policies.sql',
+  text: `CREATE PLACEMENT POLICY p ${options} SURVIVAL_PREFERENCES="[zone, host]";\nALTER TABLE users PLACEMENT POLICY=p;\n`,
+});
+
+const voters = { group_id: 'pd', id: 'default', role: 'voter', count: 3, location_labels: ['zone', 'host'] };
+const inFirstZone = [{ key: 'zone', op: 'in', values: ['z1'] }];
+
+const placements = {
+  learner: {
+    path: 'rules.json',
+    text: JSON.stringify([
+      voters,
+      { ...voters, id: 'reads', role: 'learner', count: 1, label_constraints: inFirstZone },
+    ]),
+  },
+  leader: policy('LEADER_CONSTRAINTS="[+zone=z1]" FOLLOWERS=2'),
+  five: policy('FOLLOWERS=4'),
+};
 
 /** A cluster that tests vary by hand. */
 export const usual: Realistic = {
@@ -47,6 +69,7 @@ export const usual: Realistic = {
   analyticCores: 0,
   tiproxy: [],
   objective: 'zone',
+  placement: undefined,
   pick: 0,
 };
 
@@ -89,6 +112,7 @@ export const realistic: fc.Arbitrary<Realistic> = fc.record({
   tiproxy: placed([], [], [], [0, 1], [0, 0]),
   objective: fc.constantFrom(undefined, 'host', 'zone', 'zone'),
   pick: fc.nat(),
+  placement: fc.constantFrom(undefined, undefined, undefined, 'learner', 'leader', 'five'),
 });
 
 const regions = 900;
@@ -126,7 +150,11 @@ export function filesOf(drawn: Realistic): InputFile[] {
   return [
     { path: 'topology.yaml', text: topologyOf(drawn, stores, others) },
     { path: 'topology.plan.yaml', text: planOf(drawn, hostsOf(stores, Object.values(others).flat())) },
-    ...(drawn.dump === undefined ? [] : [dumpOf(drawn, drawn.dump, stores, others.tiflash)]),
+    ...(drawn.dump === undefined
+      ? drawn.placement
+        ? [placements[drawn.placement]]
+        : []
+      : [dumpOf(drawn, drawn.dump, stores, others.tiflash)]),
   ];
 }
 

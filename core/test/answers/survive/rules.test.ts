@@ -72,10 +72,12 @@ for the others.',
     const none = (copies: number, replicas: number) =>
       `${copies} of ${replicas} copies remain: there is no store for the others.`;
     // Six stores: with five copies one is spare, with six none is, though each rule by itself has stores enough.
+    assert.deepEqual(host({ count: 3 }, { count: 2 }).slice(0, 3), [0, 0, true]);
+    // If the spare store is in z3, the second rule cannot use it, and PD frees no other store for a lost copy.
     assert.deepEqual(host({ count: 3 }, { count: 2, ...within('zone', 'z1', 'z2') }).slice(0, 3), [
       0,
       0,
-      true,
+      false,
     ]);
     assert.deepEqual(host({ count: 3 }, { count: 3, ...within('zone', 'z1', 'z2') }), [
       0,
@@ -151,7 +153,11 @@ for the others.',
     assert.deepEqual(
       result.classes?.map(({ names, replicas, verdict }) => [names.join(), replicas, verdict]),
       [
-        ['near', 2, 'Losing one host can stop the cluster.'],
+        [
+          'near',
+          2,
+          'Losing one host can stop the cluster. It does not survive the loss of host h1 (z1): 100 % of the Regions are unavailable (data under near).',
+        ],
         [
           'nowhere',
           3,

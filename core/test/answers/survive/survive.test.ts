@@ -19,7 +19,7 @@ describe('survive: two stores on each of three machines', () => {
       'machine=10.0.0.1 ×3 | unavailable 20 % (0 % … 50 %) | lost 0 % | degraded 60 % | PD quorum, TiDB 100 % | does not serve | does not heal: no-quorum, 3 copies',
       'machine=10.0.0.1 + machine=10.0.0.2 ×3 | unavailable 80 % (50 % … 100 %) | lost 20 % | degraded 20 % | PD quorum, TiDB 100 % | does not serve | does not heal: no-quorum, 2 copies',
     ]);
-    assert.equal(result.verdict, 'Losing one machine can take 20 % of the data offline.');
+    assert.equal(result.outcome.headline, 'Losing one machine can take 20 % of the data offline');
   });
 
   const labelled = topology({
@@ -40,12 +40,15 @@ describe('survive: two stores on each of three machines', () => {
       'There is no spare machine. After 30 min, PD rebuilds the missing copies on machines that already \
 have a copy of the Region, so that the loss of one more machine takes two copies.',
     );
-    assert.equal(result.verdict, 'Survives the loss of any one host.');
+    assert.equal(
+      result.verdict,
+      'Survives the loss of any one host. After the loss of one host, the repair can put two copies on one machine. It does not survive the loss of host m1 and host m2: 100 % of the Regions are unavailable.',
+    );
   });
 
   it('says the same in Chinese', () => {
     const { verdict } = toEnd(surviving(describedBy(labelled), { language: 'zh-cn' }));
-    assert.equal(verdict, '可承受任意 1 个主机故障。');
+    assert.match(verdict, /^可承受任意 1 个主机故障。1 个主机故障后，补齐的副本/);
   });
 
   it('a room is lost with all of its racks, although location-labels lists racks first', () => {
@@ -94,7 +97,10 @@ describe('survive: three zones', () => {
       'zone=z1 + zone=z2 ×3 | unavailable 100 % | lost 0 % | degraded 0 % | PD lost, TiDB 33.3 % | does not serve | does not heal: blocked, 1 copies',
     ]);
     assert.equal(failure(result, 'zone=z1/host=z1h2', 'zone=z2/host=z2h2').unavailable, 0.111111111111);
-    assert.equal(result.verdict, 'Survives the loss of any one zone.');
+    assert.equal(
+      result.verdict,
+      'Survives the loss of any one zone. It repairs itself after the loss of any one zone or host. It does not survive the loss of host z1h1 (z1) and host z2h1 (z2): PD has no majority.',
+    );
   });
 
   it('with isolation-level zone, two of three copies remain, and the reason says why', () => {
@@ -156,7 +162,10 @@ cannot rebuild the rest, so 2 of 3 copies remain.',
       'zone=z2 | unavailable 0 % | lost 0 % | degraded 100 % | PD quorum, TiDB 66.7 % | serves | heals: isolation-lowered, 3 copies',
       'zone=z3 | unavailable 0 % | lost 0 % | degraded 100 % | PD quorum, TiDB 66.7 % | serves | heals: isolation-lowered, 3 copies',
     ]);
-    assert.equal(result.verdict, 'Losing one zone can stop the cluster.');
+    assert.equal(
+      result.verdict,
+      'Losing one zone can stop the cluster. It repairs itself after the loss of any one host. It does not survive the loss of zone z1: PD has no majority.',
+    );
     assert.deepEqual(result.cuts[0]?.domains, ['zone=z1']);
     assert.ok(result.cuts.slice(1).every(({ domains }) => !domains.includes('zone=z1')));
   });
@@ -237,7 +246,7 @@ describe('survive: what the file does not say', () => {
         'The zone of TiDB 10.9.9.9:4000 is unknown, so it is not assumed to survive.',
       ],
     );
-    assert.equal(result.verdict, 'Survives the loss of a zone, if the 3 PD are in 3 zones.');
+    assert.equal(result.outcome.headline, 'Survives the loss of a zone, if the 3 PD are in 3 zones');
     assert.match(result.next[0]?.title ?? '', /^Add the zone of 1 PD and 1 TiDB to the plan/);
   });
 
@@ -250,7 +259,7 @@ describe('survive: what the file does not say', () => {
     const result = survive(topology({ pd, tidb, pdConfig, stores: [...stores, '10.0.0.7 host=h7'] }));
     assert.match(table(result, 'zone')[0] ?? '', /^zone=z1 ×2 \| unavailable 100 % \(0 % … 100 %\)/);
     assert.ok(result.assumptions.some((line) => /^10\.0\.0\.7:20164 has no label zone/.test(line)));
-    assert.equal(result.verdict, 'Cannot tell whether it survives the loss of one zone.');
+    assert.equal(result.outcome.headline, 'Cannot tell whether it survives the loss of one zone');
   });
 
   it('Pods are assumed to run on separate machines, in unknown zones', () => {

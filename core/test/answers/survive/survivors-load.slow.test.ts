@@ -42,7 +42,7 @@ describe('the load on the survivors', () => {
 
   it('is named in the verdict and the headline', () => {
     const result = survived(unequal);
-    assert.equal(result.verdict, 'Losing one host can overload TiDB.');
+    assert.equal(result.outcome.headline, 'Losing one host can overload TiDB');
     assert.equal(formatOutcome(result.outcome), '✕ Losing one host can overload TiDB');
   });
 

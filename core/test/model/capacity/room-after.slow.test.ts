@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
+import { survivalModels } from '#core/answers/judge/model';
 import { roomAfter } from '#core/model/capacity/room-after';
 import { type Description, describeCluster } from '#core/model/description/describe';
 import { Refill } from '#core/simulator/pd/refill';
@@ -34,8 +35,11 @@ ${stores.join('')}`;
 }
 
 function roomWithout(cluster: Description, lost: readonly number[]) {
-  return roomAfter(cluster, new Set(lost.flatMap((place) => cluster.stores[place]?.node ?? [])), 'tikv')
-    ?.state;
+  return roomAfter(
+    survivalModels(cluster).main,
+    new Set(lost.flatMap((place) => cluster.stores[place]?.node ?? [])),
+    'tikv',
+  )?.state;
 }
 
 describe('the room for a repair', () => {

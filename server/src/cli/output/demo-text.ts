@@ -25,7 +25,7 @@ export function demoText({ clusters }: ReportData, print: PrintOptions): string 
   const { style, language } = print;
   const format = formatIn(language);
   const rowOf = (cluster: ClusterReport): Cell[] => {
-    const outcome = cluster.survive?.outcome;
+    const outcome = cluster.overall;
     // A cluster has no verdict if its file still has placeholders (`unfilled` is the note about them), or if it is a
     // fragment.
     const verdict = outcome

@@ -10,6 +10,7 @@ import {
   describeCluster,
   formatOutcome,
   formatShortOutcome,
+  hasSameCause,
   statusMarks,
 } from '#core/model';
 import { inlineMarkdown, sizeSummary, summaryMarkdown } from '#core/present';
@@ -60,9 +61,9 @@ export function* plan(
         `${mark} ${question === 'needs' ? 'workload' : question}`,
       ],
       markdown: inlineMarkdown(
-        outcome.headline === plainOutcome.headline ? `${mark} ${sentence}` : formatOutcome(outcome),
+        hasSameCause(outcome, plainOutcome) ? `${mark} ${sentence}` : formatOutcome(outcome),
       ),
-      tab: outcome.headline === plainOutcome.headline ? tab : 'findings',
+      tab: hasSameCause(outcome, plainOutcome) ? tab : 'findings',
     };
   };
   if (question === 'needs') {

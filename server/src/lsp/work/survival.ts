@@ -2,7 +2,7 @@ import { surviving } from '#core/answers';
 import { formatIn, type Language } from '#core/base';
 import { type Analysis, withErrors } from '#core/check';
 import { type Derivation, derivationOf } from '#core/editor';
-import { describeCluster, formatOutcome, partName, type SurviveResult } from '#core/model';
+import { describeCluster, partName, type SurviveResult } from '#core/model';
 import { inlineMarkdown, summaryMarkdown, surviveSummary } from '#core/present';
 import { messages } from '../messages';
 import { answerCacheKey } from './cache-key';
@@ -48,9 +48,7 @@ export function* survival(
   const nextSteps = summary.next.filter(({ commands }) => commands.length === 0);
   // The overall verdict may be about something other than survival, such as capacity. Its headline then comes first.
   const paragraphs = [
-    ...(overall.headline === formatOutcome(result.outcome)
-      ? []
-      : [`**${inlineMarkdown(overall.headline)}**`]),
+    ...(overall.isAboutSurvival ? [] : [`**${inlineMarkdown(overall.headline)}**`]),
     summaryMarkdown({ ...summary, next: nextSteps }, { language }),
     ...exampleMarkdown(computed.derivation, language),
   ];

@@ -2,7 +2,14 @@ import { isAboutAbsentNodes } from '#core/answers';
 import { type Language, translate } from '#core/base';
 import { type Analysis, errorsFirst } from '#core/check';
 import { judgingParts, overallVerdict, type VerdictParts } from '#core/commands';
-import { describeCluster, formatOutcome, type Headline, type OutcomeStatus, statusMarks } from '#core/model';
+import {
+  describeCluster,
+  formatOutcome,
+  type Headline,
+  hasSameCause,
+  type OutcomeStatus,
+  statusMarks,
+} from '#core/model';
 import { messages } from '../messages';
 import { answerCacheKey } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
@@ -28,6 +35,8 @@ export interface Verdict extends Omit<LensAnswer, 'markdown'> {
    * have no tick.
    */
   readonly isPending?: boolean;
+  /** True if the headline is that of `survive`. */
+  readonly isAboutSurvival?: boolean;
   /** The verdict on survival or on capacity, whichever the headline does not show. Absent if capacity is unknown. */
   readonly other?: OtherVerdict;
 }
@@ -67,9 +76,10 @@ export function* verdict(
     topic === 'capacity' ? [status === 'unknown' ? messages.capacityUnknown : messages.capacityShort] : [];
   const fallbacks = [...genericTitles, messages.seeReport].map((template) => translate(template, language));
   const survival = errorsFirst(parts.survival, cluster, analysis, language);
+  const isAboutSurvival = topic !== 'capacity' && hasSameCause(survival, overall);
   const other =
     parts.capacity &&
-    (survival.headline === headline
+    (isAboutSurvival
       ? otherVerdict(parts.capacity, 'capacity', language)
       : otherVerdict(survival, 'failures', language));
   return {
@@ -79,6 +89,7 @@ export function* verdict(
     status,
     headline: formatOutcome(overall),
     isPending,
+    isAboutSurvival,
   };
 }
 

@@ -5,8 +5,8 @@
 
 import { dateAfter, orderReasons } from '#core/answers';
 import { render, tr, translate } from '#core/base';
-import type { ClusterReport, Headline } from '#core/model';
-import { isHeadlineAboutNodeCount, surviveSummary } from '#core/present';
+import { type ClusterReport, type Headline, hasSameCause, verdictSentence } from '#core/model';
+import { surviveSummary } from '#core/present';
 import type { ReportTab } from '../../protocol/requests';
 import { askStepButton } from '../acts/chips';
 import { capacityView, failuresView } from '../acts/views';
@@ -78,9 +78,12 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
   // The step below the headline names the nodes that are down.
   if (cluster.restart !== undefined) return { outcome };
   // For any other verdict, the reason is the first sentence of its explanation that does not repeat the headline.
-  const objective = cluster.objectives?.find((candidate) => candidate.headline === outcome.headline);
+  const objective = cluster.objectives?.find((candidate) => hasSameCause(candidate, overall));
   const fullExplanation =
-    objective?.sentence ?? (overall?.topic === 'failures' ? survive?.verdict : undefined);
+    objective?.sentence ??
+    (overall?.topic === 'failures' && survive
+      ? render(verdictSentence(survive.outcome), language)
+      : undefined);
   const isInHeadline = (sentence: string) =>
     sentencesOf(outcome.headline).some((part) => sentence.startsWith(part.trim()));
   return { outcome, reason: sentencesOf(fullExplanation ?? '').find((sentence) => !isInHeadline(sentence)) };
@@ -88,10 +91,5 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
 
 /** Returns true if the overall verdict is the recommendation of the `size` command to add nodes. */
 export function isVerdictToAddNodes({ overall, size }: ClusterReport): boolean {
-  return (
-    size !== undefined &&
-    size.additions.length > 0 &&
-    size.outcome.headline === overall?.headline &&
-    isHeadlineAboutNodeCount(size.outcome)
-  );
+  return size !== undefined && size.additions.length > 0 && overall?.decidedBy === 'nodes';
 }

@@ -19,6 +19,7 @@ import {
   componentNames,
   dataAmount,
   type Headline,
+  hasSameCause,
   isWorse,
   type SizeResult,
   statusMarks,
@@ -73,7 +74,8 @@ export function answerRows(cluster: ClusterReport, outcomes: TabHeadlines, view:
   const row = (label: Template, tab: keyof TabHeadlines, answer: Headline | Template, action?: Template) => {
     const name = translate(label, language);
     // An outage is said once, in the headline.
-    const isRepeated = survive?.down && 'status' in answer && answer.headline === cluster.overall?.headline;
+    const isRepeated =
+      survive?.down && 'status' in answer && answer.status !== 'ok' && hasSameCause(answer, cluster.overall);
     const shown = isRepeated ? { ...answer, headline: translate(messages.above, language) } : answer;
     // Only an editor can simulate or try other values, so the link in a saved page does not name the action.
     const isInEditor = view.hrefOf === undefined;

@@ -4,19 +4,18 @@
  */
 
 import type { Config } from '../../../engines/placement/model/config';
-import type { Rule } from '../../../engines/placement/model/rule';
 import { regionScoreKeyOf } from '../../../engines/placement/settle/load';
 import { noStore } from '../../../engines/placement/settle/rows';
 import type { Sample } from '../../../engines/placement/settle/sample';
 import { peerRoles } from '../../../input/cluster/running';
-import { type EmptyStores, samplingOf } from '../../../simulator/pd/layout/sampled';
+import { type ClassToSample, type EmptyStores, samplingOf } from '../../../simulator/pd/layout/sampled';
 import { CopysetBuilder } from './copyset-builder';
 import { Copysets } from './copysets';
 
 /** The inputs of a sample. The stores hold none of the data yet, and are identified by their index. */
 export interface RegionSampleSpec extends Omit<EmptyStores, 'disks'> {
   readonly config: Config;
-  readonly rules: readonly Rule[];
+  readonly classes: readonly Omit<ClassToSample, 'count'>[];
   /** The stores that are already down, in addition to any failure that is judged. */
   readonly down: ReadonlySet<number>;
 }
@@ -39,6 +38,8 @@ const minRegions = 8192;
 /** Between the minimum and this maximum, the size of a sample grows with the number of stores. */
 const maxRegions = 24_576;
 const regionsPerStore = 32;
+/** Even a small class of data gets this fraction of those Regions, because it has its own figures. */
+const minClassShare = 0.5;
 /** The maximum number of stores for a sample. With more, each store has too few Regions for a meaningful result. */
 export const sampledStoresMax = 2000;
 
@@ -46,23 +47,23 @@ export const sampledStoresMax = 2000;
 const regionsPerYield = 2048;
 
 /** A cache of recent samples, keyed by all their inputs. A cluster is judged repeatedly while it is edited. */
-const sampleCache = new Map<string, RegionSample>();
+const sampleCache = new Map<string, readonly RegionSample[]>();
 /** The maximum number of Regions in the cache, which amounts to some tens of MiB. */
 const maxCachedRegions = 8 * minRegions;
 
-/** Returns the sample for these stores, from the cache if possible. Yields every few milliseconds. */
-export function* buildingRegionSample(spec: RegionSampleSpec): Generator<void, RegionSample> {
+/** Returns the sample of each class of data, from the cache if possible. Yields every few milliseconds. */
+export function* buildingRegionSamples(spec: RegionSampleSpec): Generator<void, readonly RegionSample[]> {
   const key = cacheKeyOf(spec);
   const cachedSample = sampleCache.get(key);
   if (cachedSample !== undefined) return cachedSample;
   const sample = yield* makeSample(spec);
   sampleCache.set(key, sample);
   // Drop the oldest samples until the cache is within its limit.
-  let cachedRegions = [...sampleCache.values()].reduce((sum, { count }) => sum + count, 0);
-  for (const [oldest, { count }] of sampleCache) {
-    if (cachedRegions <= maxCachedRegions) break;
+  let cachedRegions = regionCountOf([...sampleCache.values()].flat());
+  for (const [oldest, samples] of sampleCache) {
+    if (cachedRegions <= maxCachedRegions || oldest === key) break;
     sampleCache.delete(oldest);
-    cachedRegions -= count;
+    cachedRegions -= regionCountOf(samples);
   }
   return sample;
 }
@@ -70,7 +71,7 @@ export function* buildingRegionSample(spec: RegionSampleSpec): Generator<void, R
 function cacheKeyOf({
   config,
   stores,
-  rules,
+  classes,
   dataBytes,
   peers,
   hasUniformRules,
@@ -81,7 +82,7 @@ function cacheKeyOf({
     config.schedule,
     config.labelProperty,
     storeKeys,
-    rules,
+    classes,
     dataBytes,
     peers,
     hasUniformRules,
@@ -89,12 +90,24 @@ function cacheKeyOf({
   ]);
 }
 
-function* makeSample(spec: RegionSampleSpec): Generator<void, RegionSample> {
-  const { config, stores, rules, down } = spec;
-  const count = Math.min(maxRegions, Math.max(minRegions, stores.length * regionsPerStore));
-  const sample = yield* samplingOf(config, spec, rules, count);
-  const { stuckShare } = sample;
-  return { ...(yield* countingSample(sample, config.schedule.enableWitness, down)), count, stuckShare };
+function regionCountOf(samples: readonly RegionSample[]): number {
+  return samples.reduce((sum, { count }) => sum + count, 0);
+}
+
+function* makeSample(spec: RegionSampleSpec): Generator<void, RegionSample[]> {
+  const { config, stores, down } = spec;
+  const regions = Math.min(maxRegions, Math.max(minRegions, stores.length * regionsPerStore));
+  const classes = spec.classes.map(({ rules, share }) => ({
+    rules,
+    share,
+    count: Math.round(regions * Math.max(share, minClassShare)),
+  }));
+  const samples: RegionSample[] = [];
+  for (const sample of yield* samplingOf(config, spec, classes)) {
+    const counted = yield* countingSample(sample, config.schedule.enableWitness, down);
+    samples.push({ ...counted, count: sample.rows.count, stuckShare: sample.stuckShare });
+  }
+  return samples;
 }
 
 /**

@@ -58,12 +58,9 @@ export function rulePart(
   };
 }
 
-/**
- * Returns true if the probabilities of losing copies can be computed exactly: no label is missing, and PD never chooses
- * among unequal domains.
- */
-export function hasExactFormula({ tree, spreads, placed }: RulePart): boolean {
-  return tree.exact && spreads.isEven(tree.root.shape, placed);
+/** Returns true if a rule may use a store that another of `parts` may use too. */
+export function sharesStores(part: RulePart, parts: readonly RulePart[]): boolean {
+  return parts.some((other) => other !== part && [...other.members].some((store) => part.members.has(store)));
 }
 
 /** Returns the probabilities that 0, 1, 2… copies of the rule are on failed stores. */

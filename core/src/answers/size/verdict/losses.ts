@@ -52,12 +52,12 @@ function laterRepairTrouble(
   levels: readonly LossLevel[],
   horizon: number,
 ): Trouble | undefined {
-  const [model] = modelsToJudge(cluster, 'sample') ?? [];
-  if (model === undefined || !hasGrowth(cluster.demand)) return undefined;
+  const models = modelsToJudge(cluster, 'sample');
+  if (models === undefined || !hasGrowth(cluster.demand)) return undefined;
   const obstacleIn = (month: number) => {
     for (const { level, losses } of levels.toReversed())
       for (const { domains } of losses) {
-        const obstacle = repairAfter(model, [domains[0]], { month, end: 'mid' });
+        const obstacle = repairAfter(models, [domains[0]], { month, end: 'mid' });
         if (obstacle !== undefined) return { ...obstacle, level: lossName(cluster, level) };
       }
     return undefined;

@@ -1,7 +1,14 @@
 /** Computes the state of a Region after all steps of an operator. */
 import { mapped } from '../../../base/collections/mapped';
 import type { Operator } from '../model/operator';
-import { type Peer, type PeerRole, peerOnStore, type Region, withLeader } from '../model/region';
+import {
+  type Peer,
+  type PeerRole,
+  peerOnStore,
+  type Region,
+  revisedRegion,
+  withLeader,
+} from '../model/region';
 import type { Step } from '../model/step';
 
 /**
@@ -28,11 +35,7 @@ function afterStep(region: Region, step: Step, newId: () => number): Region {
         role: 'learner',
       });
     case 'RemovePeer':
-      return withLeader(
-        region,
-        region.leader,
-        region.peers.filter(({ storeId }) => storeId !== step.fromStore),
-      );
+      return withoutPeerOn(region, step.fromStore);
     case 'TransferLeader':
       return withLeader(region, peerOnStore(region, step.toStore) ?? region.leader);
     case 'BecomeWitness':
@@ -60,6 +63,16 @@ function nextId({ peers }: Region): number {
 
 function createPeer(id: number, storeId: number, role: PeerRole, isWitness: boolean): Peer {
   return { id, storeId, role, isWitness };
+}
+
+/** Removes a peer. The leader then no longer reports it as down or pending, so the Region can be balanced again. */
+function withoutPeerOn(region: Region, storeId: number): Region {
+  const removedId = peerOnStore(region, storeId)?.id;
+  return revisedRegion(region, {
+    peers: region.peers.filter((peer) => peer.storeId !== storeId),
+    pendingPeers: region.pendingPeers.filter((id) => id !== removedId),
+    downPeers: region.downPeers.filter(({ peerId }) => peerId !== removedId),
+  });
 }
 
 function withPeer(region: Region, added: Peer): Region {

@@ -6,18 +6,23 @@
  */
 import type { Dice } from './dice';
 import type { SampleLoad } from './load';
-import { improveRow, isWitnessSlot } from './place';
+import { improveRow, isWitnessSlot, setStore } from './place';
 import { noStore, type Rows, type SlotRule } from './rows';
 
 const maxSweeps = 30;
 /** The stores count as balanced once a sweep moves no more than this share of the copies. */
 const balancedMoveShare = 0.0005;
 
-/** Sweeps over all copies until few of them move. Yields after each sweep. */
-export function* balanceSample(rows: Rows, load: SampleLoad, dice: Dice): Generator<void, void> {
-  if (rows.storeIndexes.length === 0) return;
+/** Sweeps over the copies of all classes of data until few of them move. Yields after each sweep. */
+export function* balanceSample(
+  classes: readonly Rows[],
+  load: SampleLoad,
+  dice: Dice,
+): Generator<void, void> {
+  const copyCount = classes.reduce((count, rows) => count + rows.storeIndexes.length, 0);
   for (let sweep = 0; sweep < maxSweeps; sweep++) {
-    if (sweepOnce(rows, load, dice) <= rows.storeIndexes.length * balancedMoveShare) return;
+    const moved = classes.reduce((count, rows) => count + sweepOnce(rows, load, dice), 0);
+    if (moved <= copyCount * balancedMoveShare) return;
     yield;
   }
 }
@@ -40,9 +45,7 @@ function sweepOnce(rows: Rows, load: SampleLoad, dice: Dice): number {
       // With `overlapsOtherRules`, the copy must also stay apart from the copies of other rules. If the move brings it nearer
       // to them, look for a better location afterwards, as PD's rule checker does.
       const isNearer = rule?.overlapsOtherRules === true && rows.isNearer(row, slot, from, to);
-      rows.put(row, slot, to);
-      load.add(from, -1);
-      load.add(to, 1);
+      setStore(rows, load, row, slot, to);
       if (isNearer) improveRow(rows, load, row, dice);
       moved++;
     }

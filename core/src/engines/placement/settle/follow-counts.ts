@@ -32,15 +32,15 @@ function followCountsForRule(
   { candidates, firstSlot, count }: SlotRule,
 ): void {
   const storeIndexes = [...candidates];
+  const sampledCopies = sum(storeIndexes.map((storeIndex) => load.copies[storeIndex] ?? 0));
   // The factor from the dump's counts to the sample's. If the dump has no peers on these stores, it is NaN and nothing
   // moves.
   const scale =
-    sum(storeIndexes.map((storeIndex) => load.copies[storeIndex] ?? 0)) /
-    (sum(storeIndexes.map((storeIndex) => peerCounts[storeIndex] ?? 0)) || Number.NaN);
+    sampledCopies / (sum(storeIndexes.map((storeIndex) => peerCounts[storeIndex] ?? 0)) || Number.NaN);
   const wantedCopies = (storeIndex: number) => (peerCounts[storeIndex] ?? 0) * scale;
   const surplus = (storeIndex: number) => (load.copies[storeIndex] ?? 0) - wantedCopies(storeIndex);
   const totalDeviation = sum(storeIndexes.map((storeIndex) => Math.abs(surplus(storeIndex))));
-  if (!(totalDeviation > countTolerance * rows.count)) return;
+  if (!(totalDeviation > (countTolerance * sampledCopies) / count)) return;
   const targets = storeIndexes.filter((storeIndex) => surplus(storeIndex) <= -1);
   const sources = new Set(storeIndexes.filter((storeIndex) => surplus(storeIndex) >= 1));
   const isSource = (storeIndex: number) =>

@@ -65,18 +65,18 @@ class RegionScorer implements Scorer {
 
 /** The number of sampled copies and the score of each store. */
 export class SampleLoad {
-  /** The number of sampled copies on each store, by store index. */
-  readonly copies: Int32Array;
+  /** The number of sampled copies on each store, by store index. A smaller copy counts as a fraction. */
+  readonly copies: Float64Array;
   /** The current score of each store. */
   readonly scores: Float64Array;
   private readonly scorers: readonly Scorer[];
 
   /**
-   * `copyMib` is the size of one sampled copy. `peerCounts` is the known number of peers on each store. If it is
+   * `copyMib` is the size of the largest sampled copy. `peerCounts` is the known number of peers on each store. If it is
    * undefined, PD's region scores are used.
    */
   constructor(stores: readonly Store[], config: Config, copyMib: number, peerCounts?: readonly number[]) {
-    this.copies = new Int32Array(stores.length);
+    this.copies = new Float64Array(stores.length);
     const scorersByKey = new Map<string, Scorer>();
     this.scorers = stores.map((store, storeIndex) => {
       if (peerCounts !== undefined) return new KnownCountScorer(peerCounts[storeIndex] ?? 0);
@@ -88,8 +88,8 @@ export class SampleLoad {
     this.scores = Float64Array.from(this.scorers, (scorer) => scorer.scoreWith(0));
   }
 
-  add(storeIndex: number, copies: 1 | -1): void {
-    const count = (this.copies[storeIndex] ?? 0) + copies;
+  add(storeIndex: number, copies: number): void {
+    const count = Math.max(0, (this.copies[storeIndex] ?? 0) + copies);
     this.copies[storeIndex] = count;
     this.scores[storeIndex] = this.scoreAt(storeIndex, count);
   }
@@ -100,7 +100,11 @@ export class SampleLoad {
   }
 
   private scoreAt(storeIndex: number, copies: number): number {
-    return this.scorers[storeIndex]?.scoreWith(copies) ?? 0;
+    const scorer = this.scorers[storeIndex];
+    if (scorer === undefined) return 0;
+    const whole = Math.floor(copies);
+    const score = scorer.scoreWith(whole);
+    return whole === copies ? score : score + (copies - whole) * (scorer.scoreWith(whole + 1) - score);
   }
 }
 

@@ -5,18 +5,42 @@
  * a sampled Region, and a "slot" holds the store of one of its copies.
  */
 import type { Dice } from './dice';
+import { isWitnessSlot } from './place';
 import { noStore, type Rows } from './rows';
 
 /** The number of swaps tried for each copy. More swaps make no measurable difference. */
 const triesPerCopy = 16;
 
 export function* shuffleSample(rows: Rows, dice: Dice): Generator<void, void> {
+  const rulesShareStores = rows.rules.some(({ overlapsOtherRules }) => overlapsOtherRules);
   for (let round = 0; round < triesPerCopy; round++) {
     for (let row = 0; row < rows.count; row++) {
       for (let slot = 0; slot < rows.width; slot++) trySwap(rows, row, slot, dice);
+      if (rulesShareStores) trySwapRules(rows, row, dice.below(rows.width), dice.below(rows.width));
     }
     yield;
   }
+}
+
+/**
+ * Lets two copies of a row exchange their rules, if both stores suit both rules equally well. Otherwise the earlier rule
+ * would always have the emptier store.
+ */
+function trySwapRules(rows: Rows, row: number, slot: number, otherSlot: number): void {
+  if (rows.ruleOf[slot] === rows.ruleOf[otherSlot]) return;
+  const [store, otherStore] = [rows.at(row, slot), rows.at(row, otherSlot)];
+  if (!suitsAsWell(rows, row, slot, otherStore) || !suitsAsWell(rows, row, otherSlot, store)) return;
+  rows.put(row, slot, otherStore);
+  rows.put(row, otherSlot, store);
+}
+
+function suitsAsWell(rows: Rows, row: number, slot: number, store: number): boolean {
+  return (
+    rows.ruleOf[slot]?.matching[store] === 1 &&
+    !isWitnessSlot(rows, slot) &&
+    !rows.breaksIsolation(row, slot, store) &&
+    rows.distance(row, slot, store) === rows.distance(row, slot, rows.at(row, slot))
+  );
 }
 
 /**

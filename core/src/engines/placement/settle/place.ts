@@ -18,7 +18,7 @@ export class Placer {
   private readonly bestDistances: Float64Array;
 
   constructor(
-    private readonly rows: Rows,
+    readonly rows: Rows,
     private readonly load: SampleLoad,
     private readonly dice: Dice,
   ) {
@@ -88,8 +88,8 @@ export function setStore(rows: Rows, load: SampleLoad, row: number, slot: number
   const oldStoreIndex = rows.at(row, slot);
   rows.put(row, slot, storeIndex);
   if (isWitnessSlot(rows, slot)) return;
-  if (oldStoreIndex !== noStore) load.add(oldStoreIndex, -1);
-  load.add(storeIndex, 1);
+  if (oldStoreIndex !== noStore) load.add(oldStoreIndex, -rows.copySize);
+  load.add(storeIndex, rows.copySize);
 }
 
 /** Returns true if the slot is a witness, which holds no data. */

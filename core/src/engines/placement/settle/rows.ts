@@ -51,12 +51,16 @@ export class Rows {
   /** The engine of each store. Copies on different engines are not kept apart. */
   private readonly engines: readonly string[];
 
-  /** `count` is the number of rows. `allowed` is 1 for each store that accepts copies. */
+  /**
+   * `count` is the number of rows. `allowed` is 1 for each store that accepts copies. `copySize` is the size of one copy,
+   * as a fraction of the largest copy in the whole sample.
+   */
   constructor(
     readonly count: number,
     rules: readonly Rule[],
     stores: readonly Store[],
     allowed: Uint8Array,
+    readonly copySize: number,
   ) {
     const matches = (rule: Rule, store: Store) => matchesConstraints(store, rule.labelConstraints);
     const matrixCache = new Map<string, PairMatrix>();

@@ -1,8 +1,8 @@
 /**
  * Builds a sample of Regions that shows the steady state of a cluster. The Regions are placed as by PD's rule
  * checker, balanced as by its balance-region scheduler, and then shuffled so that only rules and load decide which
- * stores share a Region. Each sampled Region represents an equal part of the data. A sampled Region is stored as a
- * "row", with a "slot" for the store of each copy.
+ * stores share a Region. All classes of data are placed together, because PD balances the stores by all that they hold.
+ * A sampled Region is stored as a "row", with a "slot" for the store of each copy.
  */
 import { toEnd } from '../../../base/steps';
 import { specialUseFilter } from '../filter/simple';
@@ -20,29 +20,34 @@ import { shuffleSample } from './mix';
 import { improveRow, isolationScoreOfRow, Placer } from './place';
 import { noStore, Rows } from './rows';
 
+/** The data to which the same rules apply. */
+export interface SampledClass {
+  /** The rules, in PD's order. There is a single rule if placement rules are off. */
+  readonly rules: readonly Rule[];
+  /** The size of one copy of this data. */
+  readonly copyBytes: number;
+  /** The number of Regions in the sample. Each represents an equal part of this data. */
+  readonly count: number;
+}
+
 export interface SampleSpec {
   /**
    * The cluster. The sizes of its stores exclude the data that this sample represents. A store without a capacity is
    * scored only by the size of its Regions.
    */
   readonly view: ClusterView;
-  /** The rules that apply to the data, in PD's order. There is a single rule if placement rules are off. */
-  readonly rules: readonly Rule[];
-  /** The total size of all copies. */
-  readonly dataBytes: number;
-  /** The number of Regions in the sample. */
-  readonly count: number;
+  readonly classes: readonly SampledClass[];
   /** The number of peers on each store, if PD has counted them. The sample then has the same proportions. */
   readonly peers?: readonly number[] | undefined;
   /**
-   * True if all the peers counted in `peers` belong to Regions with these rules. The counts then take precedence over
+   * True if all the voters counted in `peers` are under the same rules. The counts then take precedence over
    * PD's best placement.
    */
   readonly isAllData?: boolean | undefined;
   readonly dice: Dice;
 }
 
-/** A sample of placed Regions. Stores are identified by their index in the view. */
+/** The placed Regions of one class of data. Stores are identified by their index in the view. */
 export interface Sample {
   readonly rows: Rows;
   /** The slot of each row's leader, or -1 if no copy may lead. */
@@ -59,48 +64,78 @@ const mib = 1024 ** 2;
 /** The number of rows that are placed between two yields. */
 const rowsPerYield = 1024;
 
-export function sampleOf(spec: SampleSpec): Sample {
-  return toEnd(sampling(spec));
+/** Returns the sample of each class of data. Yields every few milliseconds. */
+export function* sampling(spec: SampleSpec): Generator<void, Sample[]> {
+  const { view, dice } = spec;
+  const { placers, load } = yield* balancing(spec);
+  const samples: Sample[] = [];
+  for (const placer of placers) {
+    const { rows } = placer;
+    if (spec.peers !== undefined && spec.isAllData === true) followCounts(rows, load, spec.peers);
+    yield* shuffleSample(rows, dice);
+    // Place the copies that still have no store, because the moves may have made room for them.
+    for (let row = 0; row < rows.count; row++) placer.place(row);
+    const leaders = yield* chooseLeaders(rows, view, dice);
+    samples.push({ rows, leaders, ...sharesOf(rows, leaders), stuckShare: stuckShareOf(rows) });
+  }
+  return samples;
 }
 
-/** Builds the same sample as `sampleOf`, but yields every few milliseconds. */
-export function* sampling(spec: SampleSpec): Generator<void, Sample> {
-  const { view, rules, count, dice } = spec;
+/** Returns only the bytes that each store holds in the sample. This is several times faster than `sampling`. */
+export function sampledBytes(spec: SampleSpec): number[] {
+  const { load, largestCopyBytes } = toEnd(balancing(spec));
+  return Array.from(load.copies, (copies) => copies * largestCopyBytes);
+}
+
+/** Places and balances the Regions of all classes. There is one placer for each class. */
+function* balancing({ view, classes, peers, dice }: SampleSpec) {
   const { stores } = view;
   const allowed = Uint8Array.from(stores, (store) => (takesCopies(view, store) ? 1 : 0));
-  const rows = new Rows(count, rules, stores, allowed);
-  const copyMib = spec.dataBytes / mib / Math.max(1, count * rows.width);
-  const load = new SampleLoad(stores, view.config, copyMib, spec.peers);
-  const placer = new Placer(rows, load, dice);
-  yield* placeAll(rows, load, placer, dice);
-  yield* balanceSample(rows, load, dice);
-  if (spec.peers !== undefined && spec.isAllData === true) followCounts(rows, load, spec.peers);
-  yield* shuffleSample(rows, dice);
-  // Place the copies that still have no store, because the moves may have made room for them.
-  for (let row = 0; row < count; row++) placer.place(row);
-  const leaders = yield* chooseLeaders(rows, view, dice);
-  return { rows, leaders, ...sharesOf(rows, leaders), stuckShare: stuckShareOf(rows) };
+  const regionBytesOf = ({ copyBytes, count }: SampledClass) => copyBytes / Math.max(1, count);
+  const largestCopyBytes = Math.max(1, ...classes.map(regionBytesOf));
+  const load = new SampleLoad(stores, view.config, largestCopyBytes / mib, peers);
+  const placers = classes.map((dataClass) => {
+    const copySize = regionBytesOf(dataClass) / largestCopyBytes;
+    return new Placer(new Rows(dataClass.count, dataClass.rules, stores, allowed, copySize), load, dice);
+  });
+  yield* placeAll(placers);
+  for (const { rows } of placers) yield* improveAll(rows, load, dice);
+  yield* balanceSample(
+    placers.map(({ rows }) => rows),
+    load,
+    dice,
+  );
+  return { placers, load, largestCopyBytes };
+}
+
+/** Places every row. The classes take turns, as if they had grown together. */
+function* placeAll(placers: readonly Placer[]): Generator<void, void> {
+  const steps = Math.max(...placers.map(({ rows }) => rows.count));
+  for (let step = 0; step < steps; step++) {
+    for (const placer of placers) {
+      const row = Math.floor((step * placer.rows.count) / steps);
+      if (row < Math.floor(((step + 1) * placer.rows.count) / steps)) placer.place(row);
+    }
+    if (step % rowsPerYield === rowsPerYield - 1) yield;
+  }
 }
 
 /**
- * Places every row, and then tries to improve the rows with less than the best isolation score. That score measures how
- * far apart a row's copies are. If several rules share stores, all rows are tried.
+ * Tries to improve the rows with less than the best isolation score. That score measures how far apart a row's copies
+ * are. If several rules share stores, all rows are tried.
  */
-function* placeAll(rows: Rows, load: SampleLoad, placer: Placer, dice: Dice): Generator<void, void> {
-  let bestScore = 0;
-  const scores = new Float64Array(rows.count);
-  for (let row = 0; row < rows.count; row++) {
-    placer.place(row);
-    const score = isolationScoreOfRow(rows, row);
-    scores[row] = score;
-    bestScore = Math.max(bestScore, score);
-    if (row % rowsPerYield === rowsPerYield - 1) yield;
-  }
+function* improveAll(rows: Rows, load: SampleLoad, dice: Dice): Generator<void, void> {
+  const { scores, bestScore } = isolationScoresOf(rows);
   const rulesShareStores = rows.rules.some(({ overlapsOtherRules }) => overlapsOtherRules);
   for (let row = 0; row < rows.count; row++) {
     if (rulesShareStores || (scores[row] ?? 0) < bestScore) improveRow(rows, load, row, dice);
     if (row % rowsPerYield === rowsPerYield - 1) yield;
   }
+}
+
+function isolationScoresOf(rows: Rows) {
+  const scores = new Float64Array(rows.count).map((_, row) => isolationScoreOfRow(rows, row));
+  return { scores, bestScore: scores.reduce((max, score) => Math.max(max, score), 0) };
 }
 
 function sharesOf(rows: Rows, leaders: Int8Array): Pick<Sample, 'peerShares' | 'leaderShares'> {
@@ -123,8 +158,7 @@ function sharesOf(rows: Rows, leaders: Int8Array): Pick<Sample, 'peerShares' | '
  * so each could be placed as well as the best.
  */
 function stuckShareOf(rows: Rows): number {
-  const scores = Float64Array.from({ length: rows.count }, (_, row) => isolationScoreOfRow(rows, row));
-  const bestScore = scores.reduce((max, score) => Math.max(max, score), 0);
+  const { scores, bestScore } = isolationScoresOf(rows);
   return scores.filter((score) => score < bestScore).length / Math.max(1, rows.count);
 }
 

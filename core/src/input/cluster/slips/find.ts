@@ -3,7 +3,8 @@
 import { groupBy } from '../../../base/collections/maps';
 import { rememberedEach } from '../../../base/collections/remembered';
 import type { Cluster, Instance, Label } from '../cluster';
-import { isMachineLevel, rankOf } from '../level-names';
+import { isMachineLevel } from '../level-names';
+import { likelyLevels } from '../likely-levels';
 import { subnetOf } from '../subnets';
 import { type LabelSlip, type Sighting, SlipJudge } from './judge';
 import { spellingPoints } from './spelling';
@@ -11,7 +12,11 @@ import { spellingPoints } from './spelling';
 /** Returns the slips, those of the coarsest level first. TiKV's values are the measure for those of the other roles. */
 export function labelSlipsOf({ instances, replication, fragment }: Cluster): readonly LabelSlip[] {
   const stated = replication.locationLabels.value;
-  const keys = fragment && stated.length === 0 ? usualLevelsOf(instances) : stated;
+  // A scale-out file does not repeat PD's `location-labels`.
+  const keys =
+    fragment && stated.length === 0
+      ? likelyLevels(instances.filter(({ labels }) => labels.length > 0))
+      : stated;
   const levels = [...new Set(keys.map((level) => level.toLowerCase()))];
   if (levels.length === 0) return [];
   const fingerprints = cachedFingerprints(instances, levels.join(), fingerprintOf);
@@ -42,14 +47,6 @@ export function labelSlipsOf({ instances, replication, fragment }: Cluster): rea
   });
   if (slips.length === 0) withoutSlips.add(fingerprints);
   return slips;
-}
-
-/** Returns the well-known label keys from coarse to fine. A scale-out file does not repeat PD's `location-labels`. */
-function usualLevelsOf(instances: readonly Instance[]): string[] {
-  const keys = new Set(instances.flatMap(({ labels }) => labels.map(({ key }) => key)));
-  return [...keys]
-    .filter((key) => rankOf(key) !== undefined)
-    .sort((a, b) => (rankOf(a) ?? 0) - (rankOf(b) ?? 0));
 }
 
 /** Gives the same array as last time if no address or label has changed, which is true after most keystrokes. */

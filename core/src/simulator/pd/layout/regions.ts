@@ -12,10 +12,10 @@ import type { Store } from '../../../engines/placement/model/store';
 import { defaultRules } from '../../../engines/placement/rules/default-rules';
 import { noStore } from '../../../engines/placement/settle/rows';
 import type { Sample } from '../../../engines/placement/settle/sample';
-import { type DataClass, tikvCopies } from '../../../model/description/classes';
+import type { DataClass } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
 import { withoutPeersOfUnknownRules } from '../../../model/description/open-peers';
-import { type EmptyStores, emptyStores, samplingOf } from './sampled';
+import { type ClassToSample, type EmptyStores, emptyStores, samplingOf } from './sampled';
 
 export interface Layout {
   readonly regions: readonly Region[];
@@ -68,27 +68,22 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
     }
     return { regions: picked, weight, classes: new Uint8Array(picked.length), isDumped: true };
   }
-  const emptyCluster = emptyClusterOf(cluster);
-  const generated: Region[] = [];
-  const classes: number[] = [];
-  let peerId = 0;
   let cumulativeShare = 0;
-  for (const [classIndex, dataClass] of cluster.classes.entries()) {
+  const toSample = cluster.classes.map((dataClass): ClassToSample => {
     // Round the cumulative shares, so that the Regions of all classes add up to `count`.
     const regionsBefore = Math.round(cumulativeShare * count);
     cumulativeShare += dataClass.share;
     const classRegions = Math.max(1, Math.round(cumulativeShare * count) - regionsBefore);
-    const rules = rulesInForce(cluster, dataClass);
-    // `emptyCluster.dataBytes`, the data to place, counts only the copies on TiKV. Scale it up to include TiFlash's.
-    const dataBytes =
-      (emptyCluster.dataBytes * sum(rules.map(({ count }) => count))) / (tikvCopies(rules) || 1);
-    const placed = yield* samplingOf(
-      cluster.view.config,
-      { ...emptyCluster, dataBytes },
-      rules,
-      classRegions,
-    );
-    for (let row = 0; row < classRegions; row++) {
+    // All simulated Regions start with the same size.
+    return { rules: rulesInForce(cluster, dataClass), count: classRegions, share: classRegions };
+  });
+  const samples = yield* samplingOf(cluster.view.config, emptyClusterOf(cluster), toSample);
+  const generated: Region[] = [];
+  const classes: number[] = [];
+  let peerId = 0;
+  for (const [classIndex, dataClass] of cluster.classes.entries()) {
+    const placed = samples[classIndex];
+    for (let row = 0; placed !== undefined && row < placed.rows.count; row++) {
       classes.push(classIndex);
       generated.push(regionOf(cluster, dataClass, placed, row, generated.length + 1, () => ++peerId));
     }
@@ -117,8 +112,11 @@ function emptyClusterOf(cluster: Description): EmptyStores {
  * Returns the rules under which a data class was placed. These are normally its own. But if no store matches any of its
  * voter rules, PD cannot have applied them. The rules of the first class are then used, or else PD's default rules.
  */
-function rulesInForce({ classes, stores, view }: Description, dataClass: DataClass): readonly Rule[] {
-  const hasVoter = ({ rules }: DataClass) =>
+export function rulesInForce(
+  { classes, stores, view }: Description,
+  dataClass: Pick<DataClass, 'rules'>,
+): readonly Rule[] {
+  const hasVoter = ({ rules }: Pick<DataClass, 'rules'>) =>
     rules.some(
       ({ role, labelConstraints }) =>
         role !== 'learner' && stores.some(({ store }) => matchesConstraints(store, labelConstraints)),

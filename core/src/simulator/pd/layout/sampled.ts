@@ -1,17 +1,15 @@
 /**
- * Samples the placement of copies if no dump lists them. The Regions of each data class are placed on empty stores
- * and balanced by PD's rules. The `survive` command counts lost Regions in this sample, and the `simulate` command
- * starts from it.
+ * Samples the placement of copies if no dump lists them. The `survive` command counts lost Regions in this sample, and
+ * the `simulate` command starts from it.
  */
 
 import { assumedFill } from '../../../base/facts/assumed-fill';
 import { randomStream } from '../../../base/random';
 import { clusterView } from '../../../engines/placement/model/cluster-view';
 import type { Config } from '../../../engines/placement/model/config';
-import type { Rule } from '../../../engines/placement/model/rule';
 import { blankStore, type Store } from '../../../engines/placement/model/store';
-import { type Sample, sampling } from '../../../engines/placement/settle/sample';
-import { tikvRulesKey } from '../../../model/description/classes';
+import { type Sample, type SampledClass, sampling } from '../../../engines/placement/settle/sample';
+import { tikvCopies, tikvRulesKey } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
 import type { DescribedStore } from '../../../model/description/stores';
 
@@ -85,19 +83,26 @@ function emptied(store: Store, id: number, knowsDisks: boolean): Store {
 
 const seed = 1;
 
-/** Places `count` Regions under these rules. Yields every few milliseconds. */
+/** A class of data to sample. `share` is its amount of data, relative to the other classes. */
+export interface ClassToSample extends Omit<SampledClass, 'copyBytes'> {
+  readonly share: number;
+}
+
+/** Returns the sample of each class. `dataBytes` is the size of all copies on TiKV. Yields every few milliseconds. */
 export function samplingOf(
   config: Config,
   { stores, dataBytes, peers, hasUniformRules }: Omit<EmptyStores, 'disks'>,
-  rules: readonly Rule[],
-  count: number,
-): Generator<void, Sample> {
+  classes: readonly ClassToSample[],
+): Generator<void, Sample[]> {
+  const copies = classes.reduce((total, { rules, share }) => total + share * tikvCopies(rules), 0) || 1;
   const random = randomStream(seed, 'steady');
   return sampling({
     view: clusterView({ stores, config }),
-    rules,
-    dataBytes,
-    count,
+    classes: classes.map(({ rules, count, share }) => ({
+      rules,
+      count,
+      copyBytes: (dataBytes * share) / copies,
+    })),
     dice: random,
     peers,
     isAllData: hasUniformRules,

@@ -1,11 +1,12 @@
 import { strict as assert } from 'node:assert';
 import * as fc from 'fast-check';
 import { randomStream } from '#core/base/random';
+import { toEnd } from '#core/base/steps';
 import { matchesConstraints } from '#core/engines/placement/label-constraint';
 import type { Rule } from '#core/engines/placement/model/rule';
 import { blankStore, type Store } from '#core/engines/placement/model/store';
 import { noStore } from '#core/engines/placement/settle/rows';
-import { type Sample, type SampleSpec, sampleOf } from '#core/engines/placement/settle/sample';
+import { type Sample, type SampleSpec, sampling } from '#core/engines/placement/settle/sample';
 import { runs } from '../../../../../tools/mocha/runs';
 import { store, view, voterRule } from '../sketch';
 import { type Playable, smallClusters } from './clusters';
@@ -15,6 +16,16 @@ import { variedClusters } from './varied';
 
 const gib = 1024 ** 3;
 const count = 4096;
+
+/** Samples one class of data, whose copies together take `dataBytes`. */
+function sampleOf(
+  spec: Pick<SampleSpec, 'view' | 'dice'> & { rules: readonly Rule[]; dataBytes: number; count: number },
+): Sample {
+  const copyBytes = spec.dataBytes / spec.rules.reduce((copies, rule) => copies + rule.count, 0);
+  const [sample] = toEnd(sampling({ ...spec, classes: [{ ...spec, copyBytes }] }));
+  assert.ok(sample);
+  return sample;
+}
 
 function sampled({ view: cluster, usedGib = 50 }: Playable, seed = 1): Sample {
   const rules = cluster.rules.rulesFor('', '');

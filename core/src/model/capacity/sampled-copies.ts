@@ -1,0 +1,111 @@
+/** Finds how much each TiKV store holds by placing a sample of Regions, for clusters in which the formulas are not exact. */
+
+import { cached, groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
+import { randomStream } from '../../base/random';
+import { isExclusiveLabel } from '../../engines/placement/label-constraint';
+import { clusterView } from '../../engines/placement/model/cluster-view';
+import { defaultConfig } from '../../engines/placement/model/config';
+import { blankStore, type Store } from '../../engines/placement/model/store';
+import { sampledBytes } from '../../engines/placement/settle/sample';
+import type { CopyRule } from './copy-rules';
+import { diskOf, foreignBytesOf, uniqueLabelValue } from './fleet';
+import { type PlaceCopies, placedCopies, type ScoreInputs } from './placed-copies';
+import type { StoreOfGroup } from './spread';
+
+/** The mean number of sampled copies on a store. One copy is then less than 1 % of what the store holds. */
+const copiesPerStore = 128;
+
+/** A sample is placed for every loss, which would take too long with more stores. The formulas then decide. */
+const maxStores = 200;
+
+/** Balanced stores differ by up to this many sampled copies, so a smaller difference from the formulas is only noise. */
+const noiseInCopies = 1.5;
+
+/** The results for recent inputs. A cluster is judged repeatedly while it is edited. */
+const cache = new Map<string, readonly number[]>();
+const maxCachedSamples = 512;
+
+/**
+ * Returns the copies of each store as `placedCopies` does, but checked by a sample. If the sample agrees, the result is
+ * that of the formulas, because their figures have no noise.
+ */
+export const sampledCopies: PlaceCopies = (groups, rules, scoreInputs) => {
+  const byFormulas = placedCopies(groups, rules, scoreInputs);
+  const tikv = byFormulas.filter(({ process: store }) => store.component === 'tikv');
+  const storeCount = sum(tikv.map(({ group }) => group.count));
+  const copies = sum(tikv.map(({ group, held }) => group.count * held));
+  if (storeCount > maxStores || !(copies * scoreInputs.copyBytes > 0)) return byFormulas;
+  const regions = Math.ceil((storeCount * copiesPerStore) / copies);
+  const stores = tikv.flatMap((store) => storesOf(store, groups.indexOf(store.group)));
+  const heldByStore = heldInSample(stores, rules, scoreInputs, regions);
+  let end = 0;
+  const sampled = new Map(
+    tikv.map((store) => {
+      const { count } = store.group;
+      end += count;
+      return [store, sum(heldByStore.slice(end - count, end)) / count];
+    }),
+  );
+  return [...sampled].every(([store, held]) => Math.abs(held - store.held) * regions <= noiseInCopies)
+    ? byFormulas
+    : byFormulas.map((store) => ({ ...store, held: sampled.get(store) ?? store.held }));
+};
+
+type EmptyStore = Pick<Store, 'labels' | 'capacityBytes' | 'availableBytes'>;
+
+/** Returns this store of each machine of its group. */
+function storesOf({ group, process: store }: StoreOfGroup, groupIndex: number): EmptyStore[] {
+  const capacityBytes = diskOf(group, store);
+  const availableBytes = Math.max(0, capacityBytes - foreignBytesOf(group, store));
+  return Array.from({ length: group.count }, (_, machine) => {
+    const location = [...store.labels].flatMap(([key, value]) =>
+      isExclusiveLabel(key)
+        ? []
+        : { key, value: value === uniqueLabelValue ? `${groupIndex} ${machine}` : value },
+    );
+    const ruleLabels = store.rules.map((ruleIndex) => ({ key: ruleLabelKey(ruleIndex), value: 'true' }));
+    return { labels: [...location, ...ruleLabels], capacityBytes, availableBytes };
+  });
+}
+
+/** A group keeps only some of its stores' labels, so a made-up label tells the sample which rules may use a store. */
+function ruleLabelKey(ruleIndex: number): string {
+  return `rule ${ruleIndex}`;
+}
+
+/** Returns what each store holds in a sample of so many Regions, where 1 is one copy of all data. */
+function heldInSample(
+  emptyStores: readonly EmptyStore[],
+  rules: readonly CopyRule[],
+  { copyBytes: exactBytes, lowSpaceRatio }: ScoreInputs,
+  regions: number,
+): readonly number[] {
+  // Equal disks are balanced alike at any fill, so one sample serves all months.
+  const disks = new Set(
+    emptyStores.map(({ capacityBytes, availableBytes }) => `${capacityBytes} ${availableBytes}`),
+  );
+  const copyBytes = disks.size === 1 ? 1024 ** 3 : Number(exactBytes.toPrecision(3));
+  const tikvRules = rules.filter(({ component }) => component === 'tikv');
+  const classes = [...groupBy(tikvRules, ({ dataClass }) => dataClass).values()].map((classRules) => ({
+    copyBytes: copyBytes * classRules[0].share,
+    count: Math.ceil(regions * classRules[0].share),
+    rules: classRules.flatMap((copyRule) => {
+      const constraint = { key: ruleLabelKey(rules.indexOf(copyRule)), op: 'exists', values: [] } as const;
+      // Like the formulas, the sample keeps room for a witness, which becomes a full copy after a failure.
+      return copyRule.merged.map((rule) => ({ ...rule, isWitness: false, labelConstraints: [constraint] }));
+    }),
+  }));
+  if (cache.size > maxCachedSamples) cache.clear();
+  return cached(cache, JSON.stringify([emptyStores, classes, lowSpaceRatio]), () => {
+    const stores = emptyStores.map((store, index) => ({
+      ...blankStore,
+      ...store,
+      id: index + 1,
+      averageAvailableBytes: store.availableBytes,
+    }));
+    const config = { ...defaultConfig, schedule: { ...defaultConfig.schedule, lowSpaceRatio } };
+    const spec = { view: clusterView({ stores, config }), classes, dice: randomStream(1, 'room') };
+    return sampledBytes(spec).map((bytes) => bytes / copyBytes);
+  });
+}

@@ -1,0 +1,187 @@
+/** Whole verdicts against what PD's own code did to the same clusters. `measurements/README.md` has the format and the margins. */
+import { survivalModels } from '#core/answers/judge/model';
+import { judgeOf } from '#core/answers/survive/survive';
+import { groupBy } from '#core/base/collections/maps';
+import { sum } from '#core/base/collections/sum';
+import { type InputFile, simulate, size } from '#core/index';
+import { describeCluster } from '#core/model/description/describe';
+import { resolveFailure } from '#core/model/description/failures/failure-domain';
+import { toFailureDomain } from '#core/model/description/failures/levels';
+import { openWorkspace } from '#core/workspace/workspace';
+import { quantile } from '../calibrate/errors';
+import type { Suite } from './suite';
+
+/** One figure for each of PD's three runs. */
+type Runs = readonly number[];
+
+interface Loss {
+  readonly domain: string;
+  readonly offline: readonly Runs[];
+  readonly tiflashOffline?: Runs;
+  readonly after?: {
+    readonly short: readonly Runs[];
+    readonly together: readonly Runs[];
+    readonly tiflashShort?: Runs;
+    readonly fullest: Runs;
+    readonly missing: Runs;
+    readonly restless?: boolean;
+  };
+}
+
+interface Recorded {
+  readonly id: string;
+  readonly files: readonly InputFile[];
+  readonly policies: readonly string[];
+  readonly regions: readonly number[];
+  readonly fullest: Runs;
+  readonly losses: readonly Loss[];
+}
+
+interface Comparison {
+  readonly kind: string;
+  readonly isWrong: boolean;
+  /** The distance of a figure from PD's middle run. */
+  readonly error?: number;
+}
+
+/** A row of the table of `survive`. */
+type Row = ReturnType<ReturnType<typeof judgeOf>>;
+
+const margin = { few: 0.01, share: 0.1, fill: 0.05 };
+const lowSpace = 0.8;
+const maxMismatchShare = 0.01;
+
+const least = (runs: Runs) => Math.min(...runs);
+const most = (runs: Runs) => Math.max(...runs);
+const middle = (runs: Runs) => quantile(runs, 0.5);
+
+function figure(kind: string, ours: number, runs: Runs, allowed: number): Comparison {
+  const isWrong = !(ours >= least(runs) - allowed && ours <= most(runs) + allowed);
+  return { kind, isWrong, error: Math.abs(ours - middle(runs)) };
+}
+
+/** Compares one loss. `rows` has the answer for each class of data. */
+function* compareLoss(
+  { regions, fullest }: Recorded,
+  { offline, tiflashOffline, after }: Loss,
+  rows: readonly Row[],
+): Generator<Comparison> {
+  const breachOf = (what: string) =>
+    rows.flatMap(({ breaches }) => breaches).find((breach) => breach.what === what);
+  const shares = (counts: Runs | undefined, index: number) =>
+    (counts ?? []).map((count) => count / (regions[index] ?? 1));
+  const worst = [0, 1, 2].map((run) => most(offline.map((runs, index) => shares(runs, index)[run] ?? 0)));
+  const [quorum, tiflash, repair] = ['quorums', 'tiflash', 'repair'].map(breachOf);
+  if (middle(worst) >= margin.few) yield { kind: 'false tick: quorum', isWrong: !quorum };
+  if (most(worst) === 0) yield { kind: 'false alarm: quorum', isWrong: quorum !== undefined };
+  if (tiflashOffline && middle(tiflashOffline) > 0) yield { kind: 'false tick: TiFlash', isWrong: !tiflash };
+  if (tiflashOffline && most(tiflashOffline) === 0)
+    yield { kind: 'false alarm: TiFlash', isWrong: tiflash !== undefined };
+  for (const [index, { unavailable }] of rows.entries()) {
+    const runs = shares(offline[index], index);
+    if (unavailable + most(runs) > 0) yield figure('offline share', unavailable, runs, margin.share);
+  }
+  if (after === undefined || most(worst) > 0 || quorum?.status === 'failed') return;
+  if (!after.restless && least(after.fullest) >= lowSpace && most(fullest) < lowSpace - margin.few)
+    yield { kind: 'false tick: room', isWrong: !repair };
+  if (most(after.fullest) < lowSpace - margin.fill && most(after.missing) === 0)
+    yield { kind: 'false alarm: room', isWrong: repair !== undefined };
+  for (const [index, { heals, healing }] of rows.entries()) {
+    const together = healing.outcome === 'not-needed' ? [] : after.together[index];
+    const harm = shares(
+      after.short[index]?.map((count, run) =>
+        Math.max(count + (after.tiflashShort?.[run] ?? 0), together?.[run] ?? 0),
+      ),
+      index,
+    );
+    if (least(harm) >= margin.few)
+      yield { kind: repair ? 'heals under a warning' : 'false tick: heals', isWrong: heals };
+    if (most(harm) === 0)
+      yield { kind: 'false alarm: heals', isWrong: !heals && (healing.lacking ?? 1) >= margin.few };
+  }
+}
+
+/** Compares every loss. It asks the judge of `survive` directly, because the command would judge all pairs of losses too. */
+function* compareLosses(recorded: Recorded): Generator<Comparison> {
+  const {
+    clusters: [cluster],
+    plans,
+  } = openWorkspace(recorded.files, {});
+  if (cluster === undefined) throw new Error(`${recorded.id} has no cluster`);
+  const { main, others } = survivalModels(describeCluster(cluster, plans.get(cluster)));
+  const models = recorded.policies.map(
+    (name) => others.find(({ dataClass }) => dataClass.names.includes(name)) ?? main,
+  );
+  for (const loss of recorded.losses) {
+    const failed = resultOf(resolveFailure(main.cluster, loss.domain)).map((domain) =>
+      toFailureDomain(main.byRole, domain),
+    );
+    yield* compareLoss(
+      recorded,
+      loss,
+      models.map((model) => judgeOf([model])(failed, [failed])),
+    );
+  }
+}
+
+/** Compares today's fullest store, and simulates the loss without an outage after which a store is fullest. */
+function* compareFills({ files, fullest, losses }: Recorded): Generator<Comparison> {
+  const disks = resultOf(size(files)).uses.find(
+    ({ component, resource }) => component === 'tikv' && resource === 'disk-space',
+  );
+  yield figure('fullest store in size', disks?.use ?? 0, fullest, margin.fill);
+  const [loss] = losses
+    .flatMap(({ domain, offline, after }) =>
+      after && most(offline.flat()) === 0 ? { domain, ...after } : [],
+    )
+    .sort((a, b) => (b.fullest[0] ?? 0) - (a.fullest[0] ?? 0));
+  if (loss === undefined) return;
+  const { stores, failed } = resultOf(simulate(files, { fail: loss.domain, untilMs: 30 * 86_400_000 }));
+  const tikv = stores.filter(({ role }) => role === 'tikv');
+  const left = tikv.filter(({ address }) => !failed.includes(address));
+  const fills = left.map(({ after, capacityBytes }) => after.usedBytes / (capacityBytes ?? 0));
+  yield figure('fullest store in simulate', most(fills), loss.fullest, margin.fill);
+  const missing = 1 - sum(left.map(({ after }) => after.peers)) / sum(tikv.map(({ before }) => before.peers));
+  yield figure('missing copies in simulate', missing, loss.missing, margin.fill);
+}
+
+function resultOf<T>(answer: { ok: true; result: T } | { ok: false; problem: unknown }): T {
+  if (!answer.ok) throw new Error(JSON.stringify(answer.problem));
+  return answer.result;
+}
+
+export const pdVerdicts: Suite = {
+  kind: 'aims',
+  endings: ['.jsonl'],
+  run: (files) => {
+    const all = files
+      .flatMap(({ text }) => text.trim().split('\n'))
+      .flatMap((line) => {
+        const recorded: Recorded = JSON.parse(line);
+        return [...compareLosses(recorded), ...compareFills(recorded)].map((one) => ({
+          ...one,
+          id: recorded.id,
+        }));
+      });
+    if (all.length === 0) return [];
+    const notes = [...groupBy(all, ({ kind }) => kind)].map(([kind, own]) => {
+      const ids = own.flatMap(({ isWrong, id }) => (isWrong ? id : []));
+      const errors = own.flatMap(({ error }) => error ?? []);
+      const median = errors.length === 0 ? '' : `, median error ${(100 * middle(errors)).toFixed(1)} points`;
+      return { note: `${kind}: ${ids.length} of ${own.length}${median} ${[...new Set(ids)].join(' ')}` };
+    });
+    const wrong = all.filter(({ isWrong }) => isWrong);
+    const ticks = wrong.filter(({ kind }) => kind.startsWith('false tick')).length;
+    const others = wrong.length - ticks;
+    return [
+      ...notes,
+      { name: 'false ticks', wanted: 'none', got: `${ticks}`, ok: ticks === 0 },
+      {
+        name: 'other mismatches',
+        wanted: `at most ${100 * maxMismatchShare} %`,
+        got: `${others} of ${all.length}`,
+        ok: others <= maxMismatchShare * all.length,
+      },
+    ];
+  },
+};
