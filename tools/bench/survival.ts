@@ -47,7 +47,7 @@ export function measurePolicies(): Figure[] {
     const {
       clusters: [cluster],
       plans,
-    } = analyse(files, { language: 'en' });
+    } = analyse(files, { language: 'en', withoutSamples: true });
     const checkMs = performance.now() - from;
     if (cluster?.placement?.policies.length !== 3) throw new Error('the cluster has three policies');
     toEnd(judgingParts(describeCluster(cluster, plans.get(cluster)), 'sample', { language: 'en' }));
@@ -55,7 +55,7 @@ export function measurePolicies(): Figure[] {
   });
   return [
     {
-      name: 'the findings of 30 stores with three policies',
+      name: 'the findings of 30 stores with three policies, while typing',
       unit: 'ms',
       values: times.map(({ checkMs }) => checkMs),
     },

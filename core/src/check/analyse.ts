@@ -48,6 +48,8 @@ export interface AnalysisOptions extends VersionOptions {
   readonly today?: string;
   /** Skips the rules, so that only the findings from parsing and reading the files are reported. */
   readonly withoutRules?: true;
+  /** Skips the rules that may place a sample of Regions. An editor runs them when the user stops typing. */
+  readonly withoutSamples?: boolean;
   /** A clock in milliseconds, to measure the time spent on each file. */
   readonly nowMs?: Clock;
 }
@@ -85,10 +87,13 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
   }
   // A fix may keep the options alive. Drop `previous` from them, or all earlier analyses would stay in memory.
   const { previous: _, ...optionsWithoutPrevious } = options;
+  const rules = options.withoutSamples ? catalogue.filter(({ usesSample }) => !usesSample) : catalogue;
   for (const cluster of options.withoutRules ? [] : workspace.clusters) {
     // With `tryEdits`, a rule can see what the cluster would be like after a fix.
     const tryEdits = trialOf(cluster, workspace, files, optionsWithoutPrevious);
-    allFindings.push(...stopwatch.time(cluster.path, () => clusterFindings(cluster, workspace, tryEdits)));
+    allFindings.push(
+      ...stopwatch.time(cluster.path, () => clusterFindings(cluster, workspace, tryEdits, rules)),
+    );
   }
   allFindings.push(...crossClusterFindings(workspace.clusters));
   const lines = new Map(workspace.files.map((file) => [file.path, lineIndexOf(file, options.previous)]));
@@ -123,21 +128,26 @@ export function withFindingsOf(paths: ReadonlySet<string>, analysis: Analysis): 
 /**
  * Runs the rules on a cluster. A scale-out file is checked together with its base, the topology that it extends.
  */
-function clusterFindings(cluster: Cluster, { clusters, plans }: Workspace, tryEdits: Trial): Finding[] {
+function clusterFindings(
+  cluster: Cluster,
+  { clusters, plans }: Workspace,
+  tryEdits: Trial,
+  rules: readonly Rule[],
+): Finding[] {
   const isBase = ({ kind, root }: Cluster) => kind !== cluster.kind && root === cluster.root;
   const base = cluster.kind === 'tiup-scale-out' ? clusters.find(isBase) : undefined;
   const basePlan = base && plans.get(base);
   // Measurements were made on the old nodes, so a plan with any does not describe the larger cluster.
   const plan =
     plans.get(cluster) ?? (Object.keys(basePlan?.observed ?? {}).length === 0 ? basePlan : undefined);
-  const ruleFindings = runRulesOn(cluster, { clusters, plan, tryEdits });
+  const ruleFindings = runRulesOn(cluster, { clusters, plan, tryEdits }, rules);
   const findings =
     cluster.running === undefined
       ? ruleFindings
       : ruleFindings.map((finding) => withoutFixesUnfitForDumps(finding, cluster));
   if (cluster.kind !== 'tiup-scale-out') return findings;
   return scaleOutFindings(cluster, findings, () =>
-    base ? runRulesOn(base, { clusters, plan: basePlan }) : [],
+    base ? runRulesOn(base, { clusters, plan: basePlan }, rules) : [],
   );
 }
 

@@ -35,6 +35,8 @@ export interface Rule extends Described {
    * differ only in these arguments are joined into one, so their fixes must work when all are applied together.
    */
   readonly varyingArgs?: readonly string[];
+  /** True if the rule may place a sample of Regions. Under placement rules, that takes too long for a keystroke. */
+  readonly usesSample?: true;
   readonly check: (cluster: Cluster, context: RuleContext) => Iterable<Violation>;
 }
 

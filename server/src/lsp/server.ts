@@ -141,7 +141,7 @@ function newSession(connection: Connection, host: Host, params: InitializeParams
     log: new ErrorLog(connection.console),
     relatedFiles,
     folderListings,
-    documents: new Documents(relatedFiles, folderListings, readOpenFolders(params), host.today),
+    documents: new Documents(relatedFiles, folderListings, readOpenFolders(params), host),
     watchers:
       watchFolder &&
       new Watchers(host, watchFolder, (uris) => dispatchEvent(session, { kind: 'files-changed', uris })),

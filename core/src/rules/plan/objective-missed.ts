@@ -20,6 +20,7 @@ export const objectiveMissed: Rule = {
   code: 'plan/objective-missed',
   severity: 'warning',
   title: tr('The cluster misses an objective of its plan'),
+  usesSample: true,
   check: function* (cluster, context) {
     for (const { status, objective, cause, at, message: why } of unmetObjectives(cluster, context.plan)) {
       // Another rule may report the same cause in more detail, or at another objective. If that rule finds something,

@@ -52,6 +52,7 @@ export const tooFewNodes: Rule = {
   code: 'plan/too-few-nodes',
   severity: 'warning',
   title: tr('A component has too few nodes for the plan'),
+  usesSample: true,
   check: function* (cluster, context) {
     const { plan, clusters } = context;
     if (plan === undefined || cluster.fragment) return;

@@ -26,6 +26,7 @@ export const noRoomAfterLoss: Rule = {
   code: 'resources/no-room-after-loss',
   severity: 'warning',
   title: tr('The others have no room for what one machine holds'),
+  usesSample: true,
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);
     // If the data does not fit even without a loss, another rule reports that.

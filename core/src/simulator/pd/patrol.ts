@@ -78,6 +78,8 @@ export class Patrol {
   enqueue(ids: Iterable<number>): void {
     const queued = new Set(this.waiting);
     for (const id of ids) if (!queued.has(id)) this.waiting.push(id);
+    // PD patrols in the order of the keys, so new work does not wait behind the old.
+    if (queued.size > 0 && this.waiting.length > queued.size) this.waiting.sort((a, b) => a - b);
   }
 
   /** Queues the stuck Regions again, because their obstacle may be gone. */

@@ -75,7 +75,7 @@ export class Refill {
     const choose: Choose = (equals) => equals[equals.length <= 1 ? 0 : random.below(equals.length)];
     const copiesBefore = world.regions.map((region) => copiesAtStart(world, region));
     const hasLeavingStores = cluster.stores.some(({ state }) => state === 'Offline');
-    if (hasLeavingStores) for (const region of this.drainedUntilDown(failed, choose)) world.put(region);
+    if (hasLeavingStores) for (const region of this.repairedWhileDraining(failed, choose)) world.put(region);
     for (const storeIndex of failed) world.setUp(storeIndex, false);
     elect(world, random);
     // Let `max-store-down-time` pass, so that PD treats the failed stores as down.
@@ -91,10 +91,9 @@ export class Refill {
       region.leader !== null && world.liveCopiesOf(region) < (copiesBefore[region.id - 1] ?? 0);
     const isCrowded = (region: Region) =>
       sharesMachine(cluster, region) && !sharesMachine(cluster, layout.regions[region.id - 1] ?? region);
-    const isBalancingOn = cluster.schedulers.running.some(({ type }) => type === 'balance-region');
     // While a full disk leaves copies missing or on one machine, balance and retry the repair. Some copies are allowed
     // on only a few stores, and balancing may make room for them by moving other copies off those stores.
-    for (let turn = 0; isBalancingOn && turn < maxBalancingTurns && hasFullDisk(world); turn++) {
+    for (let turn = 0; isBalancing(cluster) && turn < maxBalancingTurns && hasFullDisk(world); turn++) {
       const crowdedIds = world.regions.filter(isCrowded).map(({ id }) => id);
       if (crowdedIds.length === 0 && !world.regions.some(lacksCopies)) break;
       turns.open();
@@ -109,10 +108,10 @@ export class Refill {
   }
 
   /**
-   * Returns the Regions at the time when the failed stores become Down. Until then PD goes on emptying the Offline stores,
-   * as fast as its limits allow, so their copies take the free space first.
+   * Returns the Regions after a repair that runs while Offline stores are emptied. Both compete for the free space, so
+   * the result depends on PD's limits, and on the time until the failed stores are Down.
    */
-  private drainedUntilDown(failed: readonly number[], choose: Choose): readonly Region[] {
+  private repairedWhileDraining(failed: readonly number[], choose: Choose): readonly Region[] {
     const { cluster, layout } = this;
     const pace = new Pace(cluster, layout.weight);
     const world = new World(cluster, layout, pace);
@@ -120,15 +119,26 @@ export class Refill {
     elect(world, randomStream(1, 'drain'));
     const patrol = new Patrol(world, pace, choose);
     patrol.enqueue(world.regions.map(({ id }) => id));
+    const workUntil = (endMs: number) => {
+      while (world.nowMs < endMs) {
+        pace.open(world.nowMs);
+        world.renewLimits();
+        if (!toEnd(patrol.running()) && !pace.isUsedUp) return;
+        world.receiveHeartbeats(world.nowMs + pace.sliceMs);
+      }
+    };
     const { maxStoreDownMs } = cluster.view.config.schedule;
-    for (let nowMs = pace.sliceMs; nowMs < maxStoreDownMs; nowMs += pace.sliceMs) {
-      pace.open(nowMs);
-      world.receiveHeartbeats(nowMs);
-      world.renewLimits();
-      if (!toEnd(patrol.running())) break;
-    }
+    workUntil(maxStoreDownMs);
+    for (const storeIndex of failed) pace.setDown(storeIndex, true);
+    world.receiveHeartbeats(Math.max(world.nowMs, maxStoreDownMs + 1));
+    patrol.enqueue(reportDown(world, maxStoreDownMs));
+    workUntil(Number.POSITIVE_INFINITY);
     return world.regions;
   }
+}
+
+function isBalancing({ schedulers }: Description): boolean {
+  return schedulers.running.some(({ type }) => type === 'balance-region');
 }
 
 function hasFullDisk(world: World): boolean {

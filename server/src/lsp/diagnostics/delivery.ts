@@ -41,8 +41,9 @@ export function deliverDiagnostics(
   const current = documentDiagnostics(session, document);
   if (hasClientPulled) {
     // After a syntax error, the last good diagnostics stay visible for a while. The repeat call comes when they expire,
-    // so ask for a new pull.
-    if (isRepeat && document.lastGood?.brokenAtMs !== undefined) refreshPulledDiagnostics(session);
+    // so ask for a new pull. The same goes for the diagnostics that lacked the slow rules during typing.
+    if (isRepeat && (document.lastGood?.brokenAtMs !== undefined || document.isSlowToCheck))
+      refreshPulledDiagnostics(session);
   } else if (isFirstDelivery && client.pullsDiagnostics) {
     return Math.max(0, document.openedAtMs + graceMs - host.nowMs());
   } else {

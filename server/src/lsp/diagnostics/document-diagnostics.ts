@@ -26,12 +26,12 @@ export function documentDiagnostics(session: Session, document: OpenDocument): S
   const reading = session.documents.read(document);
   const fresh = freshDiagnostics(session, document, reading);
   const lastGood = document.lastGood;
-  if (lastGood === undefined || !reading.hasSyntaxError)
-    return { diagnostics: fresh, expiresInMs: undefined };
   const nowMs = session.host.nowMs();
+  const expiresInMs = reading.completeAtMs && Math.max(0, reading.completeAtMs - nowMs);
+  if (lastGood === undefined || !reading.hasSyntaxError) return { diagnostics: fresh, expiresInMs };
   lastGood.brokenAtMs ??= nowMs;
   const remainingMs = lastGood.brokenAtMs + keepOldDiagnosticsMs - nowMs;
-  if (remainingMs <= 0) return { diagnostics: fresh, expiresInMs: undefined };
+  if (remainingMs <= 0) return { diagnostics: fresh, expiresInMs };
   return { diagnostics: withLastGoodDiagnostics(fresh, lastGood), expiresInMs: remainingMs };
 }
 

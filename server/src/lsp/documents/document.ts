@@ -39,6 +39,8 @@ export interface Reading {
   readonly lines: LineIndex;
   /** True if the text has a syntax error, as it often does during typing. Parts of the file may then be unread. */
   readonly hasSyntaxError: boolean;
+  /** Set if the slow rules were skipped during typing: the time from which a new reading includes them. */
+  completeAtMs?: number;
   diagnostics?: readonly Diagnostic[];
   lenses?: readonly CodeLens[];
   /** A cache of the worker's answers for this reading, by job and parameters. */
@@ -56,6 +58,7 @@ export interface LastGoodState {
 
 /** The inputs of a reading other than the texts of its files. */
 export interface ReadingContext {
+  readonly nowMs: number;
   /**
    * The settings files that apply to each path, nearest first. It covers the document and any topology that the
    * document refers to.
@@ -79,6 +82,9 @@ interface CachedReading {
 
 /** The counter that gives every version of every document a unique revision number. */
 let revisionCounter = 0;
+
+/** The user has stopped typing if no edit has come for this long. */
+const typingPauseMs = 700;
 
 /** An open document: its text, which is synchronised with the editor, and its latest reading, which is computed lazily. */
 export class OpenDocument {
@@ -144,6 +150,13 @@ export class OpenDocument {
     return this.text.getText();
   }
 
+  /** True if a cluster has a plan and placement rules, so that some rules need a sample of each class of data. */
+  get isSlowToCheck(): boolean {
+    return [...(this.latestReading?.analysis.plans.keys() ?? [])].some(
+      ({ placement }) => placement?.policies.length || placement?.ruleFiles.length,
+    );
+  }
+
   offsetAt(position: Position): number {
     return this.text.offsetAt(position);
   }
@@ -166,8 +179,13 @@ export class OpenDocument {
    * Returns the reading of the current text with its related files. The result is cached. A new reading reuses
    * unchanged blocks of the previous one and updates their offsets, so the places of older readings become invalid.
    */
-  reading(relatedFiles: readonly RelatedFile[], { governed, today }: ReadingContext): Reading {
-    const key = [today, ...relatedFiles.map(({ uri, revision }) => `${revision} ${uri}`)].join('\n');
+  reading(relatedFiles: readonly RelatedFile[], { governed, today, nowMs }: ReadingContext): Reading {
+    const withoutSamples = this.editedAtMs + typingPauseMs > nowMs && this.isSlowToCheck;
+    const key = [
+      today,
+      withoutSamples,
+      ...relatedFiles.map(({ uri, revision }) => `${revision} ${uri}`),
+    ].join('\n');
     if (this.readingCache?.revision === this.revision && this.readingCache.key === key)
       return this.readingCache.reading;
     // Sort by path, as the command line does, so that the findings do not depend on which file is open.
@@ -201,9 +219,11 @@ export class OpenDocument {
     const analysis = analyse(filesToAnalyse, {
       language: 'en',
       today,
+      withoutSamples,
       ...(previous === undefined ? {} : { previous }),
     });
     const reading = toReading(analysis, this.path, absentPaths);
+    if (withoutSamples) reading.completeAtMs = this.editedAtMs + typingPauseMs;
     this.readingCache = { revision: this.revision, key, reading, files: filesToAnalyse, today };
     return reading;
   }

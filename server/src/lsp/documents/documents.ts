@@ -25,7 +25,7 @@ export class Documents {
     private readonly folderListings: FolderListingCache,
     /** The workspace folders. Paths are relative to them, and the search for settings stops at them. */
     private workspaceFolders: OpenFolders,
-    private readonly today: () => string,
+    private readonly clock: { readonly today: () => string; readonly nowMs: () => number },
   ) {}
 
   add(document: OpenDocument): void {
@@ -170,7 +170,7 @@ export class Documents {
       ...this.availableRelatedFiles(document),
       ...new Set(settingsByPath.flatMap(([, settingsFiles]) => settingsFiles.map(({ file }) => file))),
     ];
-    return document.reading(relatedFiles, { governed, today: this.today() });
+    return document.reading(relatedFiles, { governed, today: this.clock.today(), nowMs: this.clock.nowMs() });
   }
 
   /** Returns the other open documents whose reading may depend on this file. */
