@@ -9,6 +9,7 @@ import { labelValueIn } from '../../engines/placement/store/label';
 import { outageWords } from '../judge/outage-first';
 import { outageNow } from '../judge/outage-now';
 import { operatorChecks } from './by-operator';
+import { nameHazards } from './classes/hazards';
 import { refuseByClass } from './classes/refusals';
 import { isTlsSwitch } from './phases/tls';
 import { refuseManualCertificates } from './procedures/certificates';
@@ -156,6 +157,7 @@ export const refuseDuringOutage: Phase = (runbook) => {
 export const impossibilityChecks: readonly Phase[] = [
   checkFixedValues,
   refuseByClass,
+  nameHazards,
   refuseManualCertificates,
   checkBucketMove,
   ...operatorChecks,

@@ -5,9 +5,10 @@ import { codeSpan, escapeMarkdown } from '../../base/messages/markdown';
 import { formatIn, type Language, type Template, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { ConfigHelp } from '../../input/config/help';
+import { hazardOf } from '../../input/schemas/changes/hazards';
 import {
   directionExplanations,
-  doubtfulChangeExplanation,
+  hazardExplanations,
   immutabilityExplanations,
   procedureExplanations,
 } from '../../input/schemas/changes/words';
@@ -68,9 +69,12 @@ function changeSentences({ change, persisted, component, key }: ConfigHelp, lang
   const exception = change.except && directionExplanations[change.except];
   if (change.how === 'never') return formatDefined(immutabilityExplanations[change.because], exception);
   if (change.how === 'procedure') return formatDefined(procedureExplanations[change.procedure], exception);
-  if (change.isDoubtful) return formatDefined(doubtfulChangeExplanation, exception);
+  const hazard = hazardOf(component, key);
   // PD stores a `persisted` key at its first start, and ignores the file afterwards.
-  return [format(messages[persisted ? 'bootstrap' : change.how], { component: displayNameOf(component) })];
+  return [
+    format(messages[persisted ? 'bootstrap' : change.how], { component: displayNameOf(component) }),
+    ...formatDefined(hazard && hazardExplanations[hazard]),
+  ];
 }
 
 function factsOf(help: ConfigHelp, language: Language): string[] {

@@ -7,11 +7,11 @@ describe('a failure keeps its marks in a longer scenario', () => {
   const full = { fill: 0.2, dump: { other: 0.01, last: 'full' } } as const;
   const tooFewZones = { zones: [3, 3, 3], replicas: 5, isolation: true, fill: 0.2 } as const;
   const rows = [
-    ['a full store refuses writes', full, { forMs: 600_000 }, 'quorums', 'failed'],
+    ['a full store refuses writes', full, { healsMs: 600_000 }, 'quorums', 'failed'],
     ['a full store refuses writes', full, { writes: true }, 'quorums', 'failed'],
     ['isolation-level stops the repair', tooFewZones, { writes: true }, 'repair', 'warning'],
     ['two stores at 45 % become one at 90 %', { fill: 0.45 }, { writes: true }, 'repair', 'warning'],
-    ['the store is back before the repair', { fill: 0.45 }, { forMs: 600_000 }, 'repair', undefined],
+    ['the store is back before the repair', { fill: 0.45 }, { healsMs: 600_000 }, 'repair', undefined],
   ] as const;
   for (const [name, parts, request, condition, mark] of rows)
     it(`${name}, with ${Object.keys(request)}`, () => {

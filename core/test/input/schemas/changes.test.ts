@@ -3,6 +3,7 @@ import { change } from '#core/commands/change';
 import { configParagraphs } from '#core/editor/context/config-text';
 import { configHelp } from '#core/input/config/help';
 import { findChangeClass, type SettingClass } from '#core/input/schemas/changes/change-class';
+import { hazardRows, settingHazard } from '#core/input/schemas/changes/hazards';
 import { operatorClass } from '#core/input/schemas/changes/operator-fields';
 import { classOfChange, settingClass, settingRows } from '#core/input/schemas/changes/settings';
 import { fieldClass } from '#core/input/schemas/changes/tiup-fields';
@@ -32,7 +33,9 @@ describe('the classes of change', () => {
       ));
     it(`every name in the rows of ${component} is in the catalogue`, () => {
       const all = component === 'tiflash-learner' ? [...keys, ...configKeys('tikv').keys()] : keys;
-      const names = settingRows[component]().flatMap(([row]) => row.trim().split(/\s+/));
+      const names = [...settingRows[component](), ...hazardRows[component]()].flatMap(([row]) =>
+        row.trim().split(/\s+/),
+      );
       assert.deepEqual(
         names.filter((name) => !all.some((key) => findChangeClass([[name, true]], key))),
         [],
@@ -105,7 +108,7 @@ describe('the class of one change', () => {
     ['tidb', 'security.ssl-ca', unset, '/a', 'restart'],
     ['pd', 'quota-backend-bytes', unset, '16GiB', 'restart'],
     ['pd', 'quota-backend-bytes', unset, '512MiB', 'unknown'],
-    ['tidb', 'performance.txn-entry-size-limit', unset, '12582912', 'restart'],
+    ['tidb', 'performance.txn-entry-size-limit', unset, '12582912', 'online'],
     ['tidb', 'performance.txn-entry-size-limit', '12582912', unset, 'unknown'],
     ['tidb', 'tikv-client.async-commit.safe-window', unset, '1s', 'unknown'],
     ['tidb', 'proxy-protocol.networks', unset, '*', 'unknown'],
@@ -122,7 +125,11 @@ describe('the class of one change', () => {
   ] as const;
   for (const [component, key, before, after, expected] of rows)
     it(`${component} ${key} from ${before} to ${after}: ${expected}`, () =>
-      assert.equal(nameOf(classOfChange(component, key, { before, after }, 'v8.5.1')), expected));
+      assert.equal(
+        settingHazard(component, key, { before, after }, 'v8.5.1') ??
+          nameOf(classOfChange(component, key, { before, after }, 'v8.5.1')),
+        expected,
+      ));
 });
 
 describe('a field of TiCDC in TiUP', () => {
@@ -152,7 +159,7 @@ describe('how a setting changes, in its hover', () => {
     ['tikv', 'rocksdb.defaultcf.num-levels', /files depend on .* A restart can raise it/],
     ['tiflash', 'storage.s3.bucket', /stays at the old place/],
     ['tidb', 'new_collations_enabled_on_first_bootstrap', /only when a cluster is created/],
-    ['ticdc', 'gc-ttl', /may depend on .* A restart can raise it/],
+    ['ticdc', 'gc-ttl', /needs a restart .* may depend on/],
     ['pd', 'schedule.leader-schedule-limit', /pd-ctl/],
   ] as const;
   for (const [component, key, expected] of rows)

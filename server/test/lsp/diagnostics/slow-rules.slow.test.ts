@@ -5,7 +5,7 @@ import { LanguageClient } from '../language-client';
 describe('language server: the rules that need a sample', () => {
   it('wait for a pause in typing if the cluster has a policy', async () => {
     const client = await LanguageClient.ready({ files: new Map() });
-    const [uri = ''] = filesOf({ ...usual, fill: 0.45, placement: 'five' })
+    const [uri = ''] = filesOf({ ...usual, fill: 0.7, placement: 'five' })
       .toReversed()
       .map(({ path, text }) => client.openAt(`file:///a/${path}`, text))
       .toReversed();

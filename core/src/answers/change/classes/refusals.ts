@@ -11,6 +11,7 @@ import type { Difference } from '../difference/difference';
 import { isPersistedByPd, type SettingChange } from '../difference/settings';
 import { isPartOfApiSwitch } from '../procedures/api-version';
 import type { Phase, RefusalKind } from '../runbook';
+import { keysByHazard } from './hazards';
 
 const newCluster = tr(
   'Keep it as it is, or create a new cluster with it and bring the data over by export and import (Dumpling, TiDB Lightning).',
@@ -100,6 +101,7 @@ export function unclassifiedKeys(difference: Difference): string[] {
   const settings = settingsToCheck(difference).filter(
     (setting) => isUnclassified(setting) && !isPersistedByPd(setting),
   );
-  const fields = difference.fields.filter(({ isDoubtful }) => isDoubtful);
-  return [...new Set([...settings.map(({ key }) => key), ...fields.map(({ name }) => name)])];
+  return [
+    ...new Set([...settings.map(({ key }) => key), ...(keysByHazard(difference).get('unknown') ?? [])]),
+  ];
 }

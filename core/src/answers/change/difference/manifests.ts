@@ -12,6 +12,7 @@ import {
   objectChanges,
   storedObject,
 } from '../../../input/formats/operator/update/stored-object';
+import { type Hazard, hazardOf } from '../../../input/schemas/changes/hazards';
 import { type OperatorClass, operatorClass } from '../../../input/schemas/changes/operator-fields';
 import { type KubernetesObjects, type ObjectName, objectKey } from '../../actions/kubectl-objects';
 
@@ -43,6 +44,7 @@ export interface ManifestChange {
    * as a TidbMonitor.
    */
   readonly way?: OperatorClass | undefined;
+  readonly hazard?: Hazard | undefined;
   /** True if a volume in a list changes its StorageClass, or a volume names a StorageClass for the first time. */
   readonly changesClass?: boolean;
   /** The sets of Pods that the change affects. */
@@ -176,6 +178,10 @@ function changesOf(oldManifest: Manifest, manifest: Manifest): ManifestChange[] 
       value,
       old,
       changesClass,
+      hazard:
+        affectsEmptySet || (componentSets.length > 0 && !hadPodsBefore)
+          ? undefined
+          : fieldHazard(isMonitor ? fieldPath.replace(/^\w+\.(?=service\b)/, '') : fieldPath, old, value),
       way: isMonitor ? undefined : operatorClass(fieldPath),
       what: isMonitor
         ? monitorVolumes.test(fieldPath)
@@ -191,6 +197,20 @@ function changesOf(oldManifest: Manifest, manifest: Manifest): ManifestChange[] 
       ),
     };
   });
+}
+
+/** Returns the hazard of a changed field, or of any field in a map that is added or removed whole. */
+function fieldHazard(path: string, old: Json | undefined, value: Json | undefined): Hazard | undefined {
+  // A new Service has no clients yet, and a removed one has no address any more.
+  if (path === 'service') return old === undefined ? undefined : 'address';
+  const keys = [old, value].flatMap((side) =>
+    typeof side === 'object' && !Array.isArray(side) ? Object.keys(side ?? {}) : [],
+  );
+  return keys.length === 0
+    ? hazardOf('operator', path, { before: old?.toString(), after: value?.toString() })
+    : keys
+        .map((key) => fieldHazard(`${path}.${key}`, valueAt(old, [key]), valueAt(value, [key])))
+        .find(Boolean);
 }
 
 /** Returns true if the only change is a `storage` value that TiDB Operator v1 ignores, like TiDB's `requests.storage`. */

@@ -10,6 +10,7 @@ import { valueText } from '../../../input/config/same';
 import { amountOfText } from '../../../input/config/value';
 import { type ConfigEntry, configEntries, findPath } from '../../../input/formats/keys';
 import type { SettingClass } from '../../../input/schemas/changes/change-class';
+import { type Hazard, settingHazard } from '../../../input/schemas/changes/hazards';
 import { classOfChange } from '../../../input/schemas/changes/settings';
 import { type ConfigComponent, type ConfigKey, configKey } from '../../../input/schemas/config/catalogue';
 import { serverSections } from '../../../input/schemas/tiup/topology';
@@ -26,6 +27,7 @@ export interface SettingChange {
    * Undefined if unknown.
    */
   readonly changeClass: SettingClass | undefined;
+  readonly hazard?: Hazard | undefined;
   /** The old and new values as pd-ctl and SQL accept them. Undefined if the file relies on the default. */
   readonly before: string | undefined;
   readonly after: string | undefined;
@@ -114,6 +116,7 @@ function changesIn(
         catalogueEntry,
         changeClass:
           component && classOfChange(component, key, texts, configContextOf(before, component).version),
+        hazard: component && settingHazard(component, key, texts, configContextOf(before, component).version),
         ...texts,
         isInForce: isSame(texts, catalogueEntry, configContext),
         newYaml: newEntry && copyInFlowQuoted(newEntry.value),
@@ -154,6 +157,12 @@ function isSame(
 ): boolean {
   if (texts.before === texts.after) return true;
   if (catalogueEntry === undefined || configContext === undefined) return false;
+  // A removed key has no default, so writing or dropping it is always a change.
+  if (
+    catalogueEntry.presence(configContext.version) === 'removed' &&
+    (texts.before === undefined || texts.after === undefined)
+  )
+    return false;
   // Defaults depend on the version. If the version is a guess, trust only PD's persisted defaults, which rarely
   // change.
   const defaultText =

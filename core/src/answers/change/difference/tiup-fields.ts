@@ -1,7 +1,7 @@
 /** Finds the fields that differ between two TiUP topologies, such as directories and ports, with defaults filled in. */
 
 import { remembered } from '../../../base/collections/remembered';
-import { atLeast } from '../../../base/facts/versions';
+import { atLeast, newestLts } from '../../../base/facts/versions';
 import { copyInFlowQuoted } from '../../../base/text/edit/copy-yaml';
 import { sameJson } from '../../../base/text/json/value';
 import type { MapNode, Place } from '../../../base/text/tree/node';
@@ -12,7 +12,9 @@ import type { EffectiveInstance, TiupFieldValues } from '../../../input/formats/
 import { expandRelativeDirs } from '../../../input/formats/tiup/expand';
 import { isEditable } from '../../../input/formats/tiup/immutable-fields';
 import { topologyOf } from '../../../input/formats/tiup/of-cluster';
-import { type FieldClass, fieldClass, isDoubtfulField } from '../../../input/schemas/changes/tiup-fields';
+import { type Hazard, hazardOf, settingHazard } from '../../../input/schemas/changes/hazards';
+import type { ChangedValues } from '../../../input/schemas/changes/settings';
+import { type FieldClass, fieldClass } from '../../../input/schemas/changes/tiup-fields';
 import type { MapSection } from '../../../input/schemas/tiup/field';
 import {
   componentSources,
@@ -33,8 +35,7 @@ export interface FieldChange {
   readonly isEditable: boolean;
   /** How the field can change in a running cluster: online, by a restart, or never. */
   readonly changeClass: FieldClass | undefined;
-  /** True if the files alone cannot tell whether the change does harm. */
-  readonly isDoubtful?: boolean;
+  readonly hazard?: Hazard | undefined;
   readonly at: Place | undefined;
 }
 
@@ -149,7 +150,7 @@ function changesOf(
         newYaml: newPair && copyInFlowQuoted(newPair.value),
         isEditable: isEditable(field, before, after),
         changeClass: fieldClass(section.name, field),
-        isDoubtful: isDoubtfulField(section.name, name, {
+        hazard: fieldHazard(section.name, name, {
           before: before ? `${before}` : undefined,
           after: after ? `${after}` : undefined,
         }),
@@ -167,4 +168,12 @@ export function clashes(old: EffectiveInstance | undefined, now: EffectiveInstan
   const portsAndDirectories = ({ section, values }: EffectiveInstance) =>
     [...section.ports, 'data_dir', 'deploy_dir'].flatMap((name) => values[name] || []);
   return portsAndDirectories(old).some((value) => portsAndDirectories(now).includes(value));
+}
+
+/** Returns the hazard of a changed field. A field of TiCDC may stand for its setting of the same name. */
+function fieldHazard(section: string, name: string, values: ChangedValues): Hazard | undefined {
+  return (
+    hazardOf('tiup', name, values) ??
+    (section === 'cdc_servers' ? settingHazard('ticdc', name, values, newestLts) : undefined)
+  );
 }

@@ -9,6 +9,7 @@ import { holdsSecret } from '../../../base/secrets/in-tree';
 import { asMap } from '../../../base/text/tree/walk';
 import type { Instance, Role } from '../../../input/cluster/cluster';
 import { findPath } from '../../../input/formats/keys';
+import { type ConfigKey, configKey } from '../../../input/schemas/config/catalogue';
 import { snapshotKeys } from '../../../model/description/settings/snapshots';
 import { withFigures } from '../../../model/description/with-stores';
 import type { Action, Command } from '../../actions/action';
@@ -121,7 +122,15 @@ export function addServerSettingsStep(runbook: Runbook, role: Role, difference =
     manifests.some(({ what }) => what === 'pods') ||
     statements.includes(undefined) ||
     affected.some(deployer.restartsOnEdit);
-  if (needsRestart) addEditStep(runbook, restartStep, affected, { settings, fields, manifests });
+  // A restart does not set a system variable, so those statements are needed in any case.
+  if (needsRestart)
+    addEditStep(
+      runbook,
+      restartStep,
+      affected,
+      { settings, fields, manifests },
+      settings.flatMap((change) => variableStatements(runbook, change) ?? []),
+    );
   else
     addOnline(
       runbook,
@@ -169,13 +178,9 @@ function onlineStatements(runbook: Runbook, change: SettingChange, roleCount: nu
   const [before, after] = (['before', 'after'] as const).map((side) =>
     valueInForce(runbook.cluster.version, change, side),
   );
-  // A setting that this version no longer has may have become a system variable.
-  if (catalogueEntry?.presence(runbook.cluster.version) === 'removed') {
-    const variable = /\btidb_\w+/.exec(catalogueEntry.replacedBy ?? '')?.[0];
-    return variable === undefined || change.after === undefined
-      ? []
-      : [setOnline(`GLOBAL ${variable}`, change.after, undefined)];
-  }
+  const setsVariable = variableStatements(runbook, change);
+  if (setsVariable !== undefined) return setsVariable;
+  if (catalogueEntry?.presence(runbook.cluster.version) === 'removed') return [];
   // TiKV can resize this pool online, but cannot switch it on or off.
   const switchesPool = key === 'raftstore.store-io-pool-size' && [before, after].includes('0');
   // A statement can change only an online setting of TiKV or PD. It is not used for a secret or a list.
@@ -197,6 +202,33 @@ function onlineStatements(runbook: Runbook, change: SettingChange, roleCount: nu
   return targets.includes(undefined)
     ? undefined
     : targets.map((target) => setOnline(`CONFIG ${target} \`${key}\``, after, before));
+}
+
+/** Returns the statement for a setting that has become a system variable, or undefined for any other setting. */
+function variableStatements(
+  { cluster }: Runbook,
+  { catalogueEntry, after }: SettingChange,
+): Action[] | undefined {
+  const variable = systemVariableOf(catalogueEntry, cluster.version);
+  if (variable === undefined) return undefined;
+  return after === undefined ? [] : [setOnline(`GLOBAL ${variable}`, after, undefined)];
+}
+
+/**
+ * Returns the system variable that has replaced a setting in this version. The catalogue marks it with `(sysvar)`. Source:
+ * pingcap/tidb pkg/config/config.go, removedConfig.
+ */
+function systemVariableOf(entry: ConfigKey | undefined, version: string): string | undefined {
+  if (entry?.component !== 'tidb' || entry.replacedBy === undefined) return undefined;
+  const isReplacedLater =
+    (entry.removed ?? entry.deprecated('')) !== undefined &&
+    entry.presence(version) !== 'removed' &&
+    entry.deprecated(version) === undefined;
+  if (isReplacedLater) return undefined;
+  const isRenamed = entry.replacedBy.startsWith('instance.');
+  return isRenamed
+    ? systemVariableOf(configKey('tidb', entry.replacedBy), version)
+    : /^(\w+) \(sysvar\)/.exec(entry.replacedBy)?.[1];
 }
 
 /** Returns the quoted address by which `SET CONFIG` names one instance: TiKV's status port, or PD's client port. */

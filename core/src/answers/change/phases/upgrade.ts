@@ -6,12 +6,16 @@
 import { roleName } from '../../../base/facts/roles';
 import { atLeast } from '../../../base/facts/versions';
 import { type Message, message, tr } from '../../../base/messages/message';
+import { asScalar } from '../../../base/text/tree/walk';
+import type { Cluster } from '../../../input/cluster/cluster';
 import { componentMaps } from '../../../input/config/component-maps';
 import { findPath } from '../../../input/formats/keys';
 import { configKeys } from '../../../input/schemas/config/catalogue';
 import type { Difference } from '../difference/difference';
+import type { ManifestChange } from '../difference/manifests';
 import { allHealthy, type Phase, type StepKind } from '../runbook';
 import { isVersionPin, versionKeyOf } from '../tiup';
+import { restartStep } from './server-settings';
 
 const upgradeStep: StepKind = {
   title: tr('Upgrade from {from} to {to}'),
@@ -34,7 +38,30 @@ const componentVersionStep: StepKind = {
   title: tr('Change the version of {roles}'),
 };
 
+/** The same programs come from another registry, so no stored data changes. */
+const registryStep: StepKind = {
+  ...restartStep,
+  title: tr('Pull the images of {roles} from another registry, and restart the Pods one by one'),
+  before: [tr('The registry has the images of {to}, and every Node can pull them.'), allHealthy],
+  ifSkipped: tr('The old values stay.'),
+};
+
+/** The oldest release from which the upgrade guide leads to each release and the later ones, newest first. */
+const oldestStarts = [
+  { to: 'v8.5.0', oldest: 'v6.1.0' },
+  { to: 'v5.0.0', oldest: 'v4.0.0' },
+];
+
 const messages = {
+  tooOld: tr(
+    'The upgrade guide leads to {to} only from {oldest} or later. Upgrade from {from} to such a release first.',
+  ),
+  serverVersion: tr(
+    'TiDB servers read each other’s version from server-version, so a custom value can block the upgrade. Clear it and restart TiDB before the upgrade.',
+  ),
+  noServerVersion: tr(
+    'Every TiDB runs with an empty server-version: SELECT VERSION() shows the real version.',
+  ),
   defaults: tr('These defaults of {role} change with the upgrade. Set them before it to keep them: {list}.'),
   kept: tr('{role} keeps its old values, although new clusters have other defaults: {list}.'),
 };
@@ -57,8 +84,17 @@ export const upgradePhase: Phase = (runbook) => {
   // The roles whose version changes in a Kubernetes manifest. If there are none, as on TiUP, all instances restart.
   const roles = new Set(versionChanges.flatMap(({ sets }) => sets.map(({ role }) => role)));
   runbook.risks.push(...changedDefaults(runbook.difference));
+  const oldest = oldestStarts.find((start) => atLeast(to, start.to))?.oldest;
+  if (oldest !== undefined && !atLeast(from, oldest))
+    runbook.risks.push(message(messages.tooOld, { from, to, oldest }));
+  const [hidesVersionToday, hidesVersionLater] = [before, after].map(
+    (side) => from !== to && hasCustomServerVersion(side, from),
+  );
+  if (hidesVersionLater) runbook.risks.push(message(messages.serverVersion));
+  const isSameProgram = versionChanges.length > 0 && versionChanges.every(changesOnlyRegistry);
   runbook.add({
-    kind: from === to ? componentVersionStep : upgradeStep,
+    kind: from !== to ? upgradeStep : isSameProgram ? registryStep : componentVersionStep,
+    before: hidesVersionToday || hidesVersionLater ? [message(messages.noServerVersion)] : [],
     args: {
       from,
       to,
@@ -73,6 +109,20 @@ export const upgradePhase: Phase = (runbook) => {
   // On TiUP the upgrade action has already recorded the new version.
   if (runbook.cluster.isKubernetes) runbook.cluster = { ...runbook.cluster, version: to };
 };
+
+/** Returns true if some TiDB reports another version than the one that it runs. */
+function hasCustomServerVersion(cluster: Cluster, version: string): boolean {
+  return componentMaps(cluster, 'tidb').some((map) => {
+    const text = asScalar(findPath(map, 'server-version')?.value)?.text;
+    return text && !text.endsWith(`TiDB-${version}`);
+  });
+}
+
+/** Returns true if an image keeps its name and its tag. An image that is not written is named after its component. */
+function changesOnlyRegistry({ path, old, value, sets }: ManifestChange): boolean {
+  const [oldName, newName] = [old, value].map((image) => `${image ?? sets[0]?.role}`.split('/').at(-1));
+  return path.at(-1) !== 'version' && oldName === newName;
+}
 
 /**
  * Returns messages about the defaults that differ after the upgrade. Skips a key if it is undocumented or set in the

@@ -1,6 +1,7 @@
 /**
  * Defines change classes, which say how a setting or a field can be changed in a running cluster: online, with a
  * restart, by a procedure, or never. Also provides the functions that build and search tables of these classes.
+ * A class does not say whether a value is safe. `hazards.ts` does that.
  */
 
 import { cached } from '../../../base/collections/maps';
@@ -39,14 +40,9 @@ export type Direction = 'switched-on' | 'raised' | 'appended' | 'first-set' | 'r
 export type RestartPrerequisite = 'certificates' | 'common-names';
 
 export type SettingClass = ChangeClass & {
-  /** The one kind of change for which a restart is enough, whatever `how` and `isDoubtful` say. */
+  /** The one kind of change for which a restart is enough, whatever `how` says. */
   readonly except?: Direction;
   readonly needs?: RestartPrerequisite;
-  /**
-   * True if a restart applies the change, but its safety depends on facts that no file shows. Such a change gets no
-   * tick.
-   */
-  readonly isDoubtful?: true;
 };
 
 /**
@@ -58,10 +54,6 @@ export type ChangeRows<Class = SettingClass> = readonly (readonly [keys: string,
 
 export function restart(source: string, needs?: RestartPrerequisite): SettingClass {
   return { how: 'restart', source, ...(needs && { needs }) };
-}
-
-export function doubtfulRestart(source: string, except?: Direction): SettingClass {
-  return { how: 'restart', source, isDoubtful: true, ...(except && { except }) };
 }
 
 export function procedure(name: Procedure, source: string, except?: Direction): SettingClass {

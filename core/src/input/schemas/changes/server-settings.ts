@@ -6,23 +6,13 @@
  * The classes are:
  * - `restart(source, needs)`: a restart applies the change. `source` cites the evidence. `needs` names what must exist
  *   first, such as `certificates`.
- * - `doubtfulRestart(source, except)`: a restart applies the change, but it may be unsafe. `except` names a safe kind
- *   of change: `raised` means that raising the value needs only a restart.
  * - `procedure(name, source)`: the change takes several steps in a fixed order.
  * - `neverChanges(reason, source, except)`: the value cannot change. The reason `peers` means that all nodes must
  *   agree.
  * - `passedAsFlag(reason)`: the value cannot change in the file, because it is passed as a command-line flag.
  */
 
-import {
-  type ChangeRows,
-  clusterTls,
-  doubtfulRestart,
-  neverChanges,
-  passedAsFlag,
-  procedure,
-  restart,
-} from './change-class';
+import { type ChangeRows, clusterTls, neverChanges, passedAsFlag, procedure, restart } from './change-class';
 
 const clusterTlsManual = 'docs: enable-tls-between-components';
 const pdManual = 'docs: pd-configuration-file';
@@ -32,8 +22,6 @@ export const pdRows = (): ChangeRows => [
   ['name client-urls peer-urls advertise-client-urls advertise-peer-urls', passedAsFlag('identity')],
   ['data-dir', passedAsFlag('files')],
   ['enable-local-tso', neverChanges('peers', 'PD: Config.EnableLocalTSO')],
-  // Lowering the quota is unsafe, because etcd accepts no more writes once its database exceeds it.
-  ['quota-backend-bytes', doubtfulRestart(pdManual, 'raised')],
   ['security.cacert-path security.cert-path security.key-path', clusterTls()],
   ['security.cert-allowed-cn', restart(clusterTlsManual, 'common-names')],
   ['dashboard.tidb-*-path', restart(pdManual, 'certificates')],
@@ -65,20 +53,6 @@ export const tidbRows = (): ChangeRows => [
   // The server that runs a schema change waits for the other servers according to its own lease, so all leases must
   // be equal.
   ['lease', neverChanges('peers', tidbManual)],
-  // The server that runs a schema change also waits for the other servers' async commits. It uses its own values of
-  // these settings, so unequal values may be unsafe.
-  [
-    'tikv-client.async-commit.safe-window tikv-client.async-commit.allowed-clock-drift',
-    doubtfulRestart('TiDB: delayForAsyncCommit'),
-  ],
-  // Lowering the limit is unsafe, because a stored row above it can no longer be updated.
-  ['performance.txn-entry-size-limit', doubtfulRestart(tidbManual, 'raised')],
-  // Switching this off is unsafe, because old tables may already hold four-byte characters.
-  ['treat-old-version-utf8-as-utf8mb4', doubtfulRestart(tidbManual, 'switched-on')],
-  // TiDB must discover the Compute Nodes by the same mechanism that they register with.
-  ['use-autoscaler', doubtfulRestart('TiFlash: TiFlashProxyConfig')],
-  // A proxy in front of TiDB must start or stop sending the PROXY protocol header at the same moment.
-  ['proxy-protocol.networks proxy-protocol.fallbackable', doubtfulRestart(tidbManual)],
   ['store path advertise-address port status.status-port', passedAsFlag('identity')],
   ['security.cluster-ssl-*', clusterTls()],
   ['security.cluster-verify-cn', restart(clusterTlsManual, 'common-names')],
@@ -103,13 +77,6 @@ export const tiproxyRows = (): ChangeRows => [
     neverChanges('identity', 'TiUP: TiProxyInstance.checkConfig', 'taken-out'),
   ],
   ['security.cluster-tls.ca security.cluster-tls.cert security.cluster-tls.key', clusterTls()],
-  // The clients connect to this address, so a change cuts them off.
-  ['ha.virtual-ip', doubtfulRestart(tiproxyManual, 'first-set')],
-  // With the PROXY protocol, connections fail unless TiDB expects its header. With `require-backend-tls`, they fail
-  // unless TiDB has a certificate.
-  ['proxy.proxy-protocol *.require-backend-tls', doubtfulRestart(tiproxyManual)],
-  // Captured traffic is encrypted with this key, so another key cannot read it.
-  ['security.encryption-key-path', doubtfulRestart(tiproxyManual, 'first-set')],
   ['security.*.ca security.*.cert security.*.key', restart(tiproxyManual, 'certificates')],
   [
     `* proxy.* proxy.*-keepalive.* api.* log.* log.log-file.* balance.* balance.*.* ha.* security.* security.*-tls.*
@@ -120,16 +87,7 @@ export const tiproxyRows = (): ChangeRows => [
 
 const ticdcManual = 'docs: ticdc-server-config';
 
-/** Returns the rows of the two TiCDC settings that are also fields of a TiUP topology. */
-export const changefeedRows = (): ChangeRows => [
-  // The time zone must match each changefeed's sink, or TIMESTAMP values arrive shifted.
-  ['tz', doubtfulRestart(ticdcManual)],
-  // Lowering this time is unsafe, because a changefeed that has been stopped for longer cannot resume.
-  ['gc-ttl', doubtfulRestart(ticdcManual, 'raised')],
-];
-
 export const ticdcRows = (): ChangeRows => [
-  ...changefeedRows(),
   // The changefeeds are stored under `cluster-id`. TiCDC's old and new architectures (`newarch`) cannot share them.
   ['cluster-id', neverChanges('peers', ticdcManual)],
   ['newarch', neverChanges('peers', 'docs: ticdc-architecture')],

@@ -67,30 +67,33 @@ export function classOfChange(
 
 /**
  * Returns the class of a change between two values. The key's class may name an exception (`except`): a direction of
- * change, such as raising the value, for which a restart is enough. Returns undefined if the safety of the change
- * depends on facts that no file shows (`isDoubtful`), or if its direction depends on an unknown default.
+ * change, such as raising the value, for which a restart is enough. Returns undefined if the direction depends on
+ * an unknown default.
  */
-export function classInDirection(
+function classInDirection(
   keyClass: SettingClass,
   written: ChangedValues,
   defaultValue: string | undefined,
 ): SettingClass | undefined {
   const effective = { before: written.before ?? defaultValue, after: written.after ?? defaultValue };
-  const { except, isDoubtful } = keyClass;
+  const { except } = keyClass;
   // Only the written values show whether a key was removed from the file (`taken-out`), so that test ignores the
   // default.
   const isRestartEnough =
     except !== undefined && matchesDirection(except, except === 'taken-out' ? written : effective);
   if (isRestartEnough) return restart(keyClass.source, keyClass.needs);
-  return isRestartEnough === undefined || isDoubtful ? undefined : keyClass;
+  return isRestartEnough === undefined ? undefined : keyClass;
 }
 
-function amountOf(text: string): number {
+export function amountOf(text: string): number {
   return parseReadableSize(text) ?? Number(text);
 }
 
 /** Returns whether a change has this direction, or undefined if that depends on an unknown value. */
-function matchesDirection(direction: Direction, { before, after }: ChangedValues): boolean | undefined {
+export function matchesDirection(
+  direction: Direction,
+  { before, after }: ChangedValues,
+): boolean | undefined {
   const areBothKnown = before !== undefined && after !== undefined;
   switch (direction) {
     // Only an explicit `false` means off. A key without a fixed default, such as Titan's `enabled`, may be unset. A new

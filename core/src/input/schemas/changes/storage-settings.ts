@@ -3,7 +3,6 @@
  * space-separated key patterns and their change class. `*` matches one part of a key, and `**` several. The first
  * matching row wins, and a key without a row has no class. In each class, `source` cites the evidence:
  * - `restart(source, needs)`: a restart applies the change. `needs` names a prerequisite, if there is one.
- * - `doubtfulRestart(source)`: a restart applies the change, but the change may be unsafe.
  * - `procedure(name, source)`: the change takes several steps in a fixed order. `clusterTls()` is the procedure for
  *   TLS.
  * - `neverChanges(reason, source, except)`: the value cannot change. The reason `files`, for example, means that a
@@ -11,15 +10,7 @@
  * - `passedAsFlag(reason)`: the value is set by a command-line flag. It cannot change, but the key may be removed.
  */
 
-import {
-  type ChangeRows,
-  clusterTls,
-  doubtfulRestart,
-  neverChanges,
-  passedAsFlag,
-  procedure,
-  restart,
-} from './change-class';
+import { type ChangeRows, clusterTls, neverChanges, passedAsFlag, procedure, restart } from './change-class';
 
 const criticalConfigCheck = 'TiKV: TikvConfig::check_critical_cfg_with';
 
@@ -97,10 +88,6 @@ export const tiflashRows = (): ChangeRows => [
     'flash.service_addr flash.proxy.addr flash.proxy.advertise-addr flash.proxy.engine-addr raft.pd_addr',
     neverChanges('identity', tiflashManual),
   ],
-  // This key names the proxy's configuration file. Another file may have other directories or encryption keys.
-  ['flash.proxy.config', doubtfulRestart(tiflashManual)],
-  // With this setting, a Compute Node does not register in PD, where TiDB looks for it.
-  ['flash.use_autoscaler', doubtfulRestart('TiFlash: TiFlashProxyConfig')],
   ['security.ca_path security.cert_path security.key_path', clusterTls()],
   ['security.cert_allowed_cn', restart('docs: enable-tls-between-components', 'common-names')],
   [

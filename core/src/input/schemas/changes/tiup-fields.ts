@@ -3,8 +3,6 @@
  * class.
  */
 
-import { newestLts } from '../../../base/facts/versions';
-import { configKey } from '../config/catalogue';
 import type { Field } from '../tiup/field';
 import {
   type ChangeClass,
@@ -14,8 +12,6 @@ import {
   procedure,
   restart,
 } from './change-class';
-import { changefeedRows } from './server-settings';
-import { type ChangedValues, classInDirection } from './settings';
 
 /**
  * How a field can be changed. `upgrade` needs `tiup cluster upgrade` to fetch other binaries. `redeploy` needs a
@@ -44,15 +40,6 @@ const editableRows = (): ChangeRows<FieldClass> => [
     restart('TiUP: InitConfig writes the scripts and units anew at a reload'),
   ],
 ];
-
-/** Returns true if this change of a field takes effect with a restart, but is not known to be safe. */
-export function isDoubtfulField(section: string, name: string, values: ChangedValues): boolean {
-  // Only TiCDC has such fields. Each takes its class and default from the TiCDC setting of the same name.
-  const ticdcClass = section === 'cdc_servers' ? findChangeClass(changefeedRows(), name) : undefined;
-  const defaultValue = ticdcClass && configKey('ticdc', name)?.defaultIn(newestLts)?.toString();
-  // `classInDirection` returns undefined if going from the old value to the new value may be unsafe.
-  return ticdcClass !== undefined && classInDirection(ticdcClass, values, defaultValue) === undefined;
-}
 
 /**
  * Returns a field's class, or undefined for an editable field without a row. `section` is `global`, `tikv_servers`

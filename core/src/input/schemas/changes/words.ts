@@ -5,6 +5,7 @@
 
 import { type Template, tr } from '../../../base/messages/message';
 import type { Direction, ImmutabilityReason, Procedure } from './change-class';
+import type { Hazard } from './hazards';
 
 /** The explanation of each reason why a setting can never change. */
 export const immutabilityExplanations: Readonly<Record<ImmutabilityReason, Template>> = {
@@ -44,7 +45,15 @@ export const directionExplanations: Readonly<Record<Direction, Template>> = {
   'taken-out': tr('It can be taken out of the file.'),
 };
 
-/** The explanation of a change that a restart applies, but that may be unsafe. */
-export const doubtfulChangeExplanation = tr(
-  'Stored data, clients or other nodes may depend on {subject}, so a change of it gets no tick.',
-);
+/** The explanation of each way in which a change can do harm. */
+export const hazardExplanations: Readonly<Record<Hazard, Template>> = {
+  address: tr(
+    'A change of {subject} can cut off the clients and nodes that connect today. Check that they can still connect.',
+  ),
+  login: tr('A change of {subject} can lock users out, or let others in. Check who logs in, and how.'),
+  requests: tr(
+    'A change of {subject} can make reads, writes or DDL fail that work today. Try it with your applications first.',
+  ),
+  data: tr('A change of {subject} can lose data, or give wrong results. Take a backup first.'),
+  unknown: tr('Stored data, clients or other nodes may depend on {subject}, so a change of it gets no tick.'),
+};
