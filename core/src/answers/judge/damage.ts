@@ -231,8 +231,8 @@ function sampledDamage(
     degraded: meanShare('degraded'),
   };
   // A stuck Region is one that PD cannot move to a better location. How many there are depends on the cluster's history,
-  // so the bounds of an outage must then ignore locations.
-  const ignoresLocations = sample.stuckShare > 0 && unavailable > 0;
+  // so the bounds must then ignore locations, if the sample has an outage or stores lack labels.
+  const ignoresLocations = sample.stuckShare > 0 && (unavailable > 0 || model.ruleParts.some(lacksLabels));
   const maxCountedVoters = Math.max(0, ...counts.map(({ most }) => most));
   // Returns the most voters that one Region can have on these stores, and the range of the unavailable fraction.
   const boundsFor = (stores: ReadonlySet<number>) => {
@@ -243,7 +243,9 @@ function sampledDamage(
       // Rules may share stores, and a store holds at most one copy of a Region.
       Math.min(
         stores.size,
-        unavailable > 0 ? sum(bounds.map((bound) => bound.most)) : uncheckedVoters(model, stores),
+        unavailable > 0 || ignoresLocations
+          ? sum(bounds.map((bound) => bound.most))
+          : uncheckedVoters(model, stores),
       ),
     );
     const mean = meanVotersOn(sample, [...stores]);
@@ -263,6 +265,13 @@ function sampledDamage(
     spread: marginOfError(sample, shares.unavailable, counts.length),
     service: serviceAfter(cluster, failed, high === 0),
   };
+}
+
+/** Returns true if only some stores have a value for one of the rule's location labels. */
+function lacksLabels({ locations: { values } }: RulePart): boolean {
+  return values.some((labels) =>
+    labels.some((value, level) => (value === '') !== (values[0]?.[level] === '')),
+  );
 }
 
 /**

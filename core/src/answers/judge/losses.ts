@@ -8,7 +8,6 @@ import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { toEnd } from '../../base/steps';
 import { isMachineLevel, rankOf } from '../../input/cluster/level-names';
 import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
-import { type PlaceCopies, placedCopies } from '../../model/capacity/placed-copies';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import {
@@ -22,6 +21,7 @@ import { levelWord } from '../../model/results/names';
 import type { AfterLoss } from '../conditions/breaches';
 import { afterLoss, type Models, mayLoseQuorum, repairAfter } from './after-loss';
 import { refusedRulePart, whyNotComputable } from './computable';
+import { sharesStores } from './copies/rule-parts';
 import { failureKeyOf } from './damage';
 import { survivalClasses } from './data-classes';
 import { type SurvivalModel, type SurvivalModels, survivalModels } from './model';
@@ -136,9 +136,16 @@ export function modelsToJudge(cluster: Description, depth: Depth): Models | unde
     : undefined;
 }
 
-/** Returns the function that says how much each store of this cluster holds. */
-export function copyPlacerOf(cluster: Description): PlaceCopies {
-  return modelsToJudge(cluster, 'formulas')?.[0].placeCopies ?? placedCopies;
+/** Returns true if the formulas for the placement of copies are not exact for this cluster. */
+export function needsSampleOf(cluster: Description): boolean {
+  return modelsToJudge(cluster, 'formulas')?.[0].needsSample ?? false;
+}
+
+/** PD moves a voter away from a learner, even into a zone that has a voter already. The formulas do not see that. */
+export function hasLearnersAmongVoters(cluster: Description): boolean {
+  return (modelsToJudge(cluster, 'formulas') ?? []).some(({ ruleParts }) =>
+    ruleParts.some((part) => !part.votes && sharesStores(part, ruleParts)),
+  );
 }
 
 /** Returns the models for each depth. Undefined if PD refuses the default rules, which `models.main` stands for. */

@@ -8,8 +8,6 @@ import { isolationIndexOf } from '../../engines/placement/location';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { labelValue } from '../../engines/placement/store/label';
-import { type PlaceCopies, placedCopies } from '../../model/capacity/placed-copies';
-import { sampledCopies } from '../../model/capacity/sampled-copies';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
@@ -96,8 +94,8 @@ export interface SurvivalModel extends SharedModel {
   readonly hasSample: boolean;
   /** Builds the sample in advance, yielding every few milliseconds. */
   readonly buildingSample: () => Generator<void>;
-  /** Says how much each store holds: by the formulas if they are exact, and otherwise by a sample. */
-  readonly placeCopies: PlaceCopies;
+  /** True if the formulas are not exact, so that a sample must check how much each store holds. */
+  readonly needsSample: boolean;
   /**
    * The machines that PD sees in several locations because their stores have different labels. Each entry lists one
    * machine's stores.
@@ -106,7 +104,7 @@ export interface SurvivalModel extends SharedModel {
 }
 
 /** The part of a model that does not depend on the other classes of data. */
-type ClassModel = Omit<SurvivalModel, 'regionSample' | 'hasSample' | 'buildingSample' | 'placeCopies'>;
+type ClassModel = Omit<SurvivalModel, 'regionSample' | 'hasSample' | 'buildingSample' | 'needsSample'>;
 
 /** The models of a cluster: one for its main data, and one for each class that policies or rules place differently. */
 export interface SurvivalModels {
@@ -158,7 +156,7 @@ function modelsOf(cluster: Description, down: readonly FailedDomain[]): Survival
       toEnd(buildingSample());
       return samples?.[index];
     },
-    placeCopies: needsSample ? sampledCopies : placedCopies,
+    needsSample,
   });
   return {
     main: withSample(main, 0),

@@ -47,7 +47,7 @@ const replicasOf = remembered(({ classes, stores }: Description): readonly Repli
 
 /** Returns the outcome of TiFlash's repair, or undefined if the modelled data loses no TiFlash replica. */
 export function tiflashHealingOf(
-  { cluster, byRole, dataClass, copysets, alreadyFailed, placeCopies }: SurvivalModel,
+  { cluster, byRole, dataClass, copysets, alreadyFailed, needsSample }: SurvivalModel,
   failed: readonly FailureDomain[],
   pd: Service['pd'],
 ): Unrendered<TiflashHealing> | undefined {
@@ -71,7 +71,7 @@ export function tiflashHealingOf(
     const affected = replicasAffectedBy(lost);
     if (affected.length === 0) return undefined;
     const noRoom =
-      roomAfter({ cluster, placeCopies }, lost, 'tiflash')?.state === 'short'
+      roomAfter({ cluster, needsSample }, lost, 'tiflash')?.state === 'short'
         ? message(messages.noRoom)
         : undefined;
     return pd === 'lost'

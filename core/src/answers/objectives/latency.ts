@@ -9,7 +9,7 @@ import type { Resource } from '../../model/results/resource';
 import { sources } from '../../model/sizing/assumptions';
 import { demandOf } from '../../model/sizing/demand';
 import { givenValue } from '../../model/sizing/given';
-import { copyPlacerOf } from '../judge/losses';
+import { needsSampleOf } from '../judge/losses';
 import type { Judgement } from './judgement';
 
 const messages = {
@@ -47,7 +47,7 @@ export function judgeLatency(cluster: Description): Judgement | undefined {
   if (wanted === undefined) return undefined;
   const { use: busiestCpuUse, p99 } = modelledLatency(cluster);
   const args = { wanted: printFigure(wanted.mid, 'ms') };
-  const isSaturated = usesOf(cluster, 0, copyPlacerOf(cluster)).some(
+  const isSaturated = usesOf(cluster, 0, needsSampleOf(cluster)).some(
     (usage) => usage.use >= 1 && queueingResources.includes(usage.resource),
   );
   if (isSaturated || (busiestCpuUse?.mid ?? 0) >= 1)

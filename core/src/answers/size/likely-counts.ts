@@ -9,11 +9,10 @@ import { sum } from '../../base/collections/sum';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { nodeCount } from '../../model/capacity/fleet';
 import { exceedsAnyLimit, repairFillsDisk } from '../../model/capacity/judge';
-import { placedCopies } from '../../model/capacity/placed-copies';
 import { withoutGuessedDisks } from '../../model/capacity/stated-disks';
 import type { Description } from '../../model/description/describe';
 import type { Demand } from '../../model/sizing/demand';
-import { copyPlacerOf } from '../judge/losses';
+import { needsSampleOf } from '../judge/losses';
 import type { Counter } from './count-nodes';
 import { allowedMisses, futureCount, futuresFor } from './futures';
 import { maxMachines, type Search } from './search';
@@ -125,15 +124,9 @@ export class LikelyCounts {
   /** Returns true if the formulas are not exact for this cluster, and a sample shows that a repair fills a disk. */
   fillsDiskInSample(fleet: FleetCounts, month = this.horizon): boolean {
     const search = this.counters.find(({ component }) => component === 'tikv')?.search;
-    const placeCopies = copyPlacerOf(this.cluster);
-    if (search === undefined || placeCopies === placedCopies) return false;
+    if (search === undefined || !needsSampleOf(this.cluster)) return false;
     const demand = withoutGuessedDisks(this.cluster.demand);
-    return repairFillsDisk(
-      search.fleetWith(countsOf(fleet, search)),
-      demand,
-      { month, end: 'mid' },
-      placeCopies,
-    );
+    return repairFillsDisk(search.fleetWith(countsOf(fleet, search)), demand, { month, end: 'mid' });
   }
 
   /** Returns true if a fleet is enough in at least the fraction `share` of the futures. Stops as soon as that is known. */

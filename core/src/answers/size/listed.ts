@@ -5,7 +5,7 @@ import { type Message, message, tr } from '../../base/messages/message';
 import { usesOf } from '../../model/budgets/uses';
 import type { Description } from '../../model/description/describe';
 import { hasWorkload } from '../../model/sizing/subject';
-import { copyPlacerOf } from '../judge/losses';
+import { needsSampleOf } from '../judge/losses';
 import { countersOf, defaultHorizon } from './count-nodes';
 import { ordersOf } from './needs';
 import { outOfReach } from './out-of-reach';
@@ -24,7 +24,7 @@ export const sizingForLenses = remembered((described: Description) => {
     problem,
     orders: problem === undefined ? ordersOf(described) : [],
     guesses: guessesOf(described),
-    uses: usesOf(described, defaultHorizon, copyPlacerOf(described)),
+    uses: usesOf(described, defaultHorizon, needsSampleOf(described)),
   };
 });
 

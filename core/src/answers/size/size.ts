@@ -27,7 +27,7 @@ import { demandOf } from '../../model/sizing/demand';
 import { givenValue } from '../../model/sizing/given';
 import { speedNotes } from '../conditions/disk-speed';
 import { unreadForCounts, unreadHeadlines, withUnread } from '../conditions/unread';
-import { copyPlacerOf } from '../judge/losses';
+import { needsSampleOf } from '../judge/losses';
 import { withOutageFirst } from '../judge/outage-first';
 import { judgedOutcome } from '../objectives/judgement';
 import { judgeLatency } from '../objectives/latency';
@@ -237,7 +237,7 @@ export function judgeOrders(
   steps?: readonly Step[],
 ) {
   const { plan } = described.demand.subject;
-  const uses = usesOf(described, horizon, copyPlacerOf(described));
+  const uses = usesOf(described, horizon, needsSampleOf(described));
   // If nodes must be ordered, skip the objectives, because the order provides the headline. `restore` is judged even
   // then, as the order may not fix a slow restore.
   const objectivesToJudge = objectiveNames.filter(

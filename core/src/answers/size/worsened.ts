@@ -13,7 +13,7 @@ import type { Resource } from '../../model/results/resource';
 import { isWorse, type Trouble } from '../../model/results/verdict';
 import { type AfterLoss, breachesOf } from '../conditions/breaches';
 import { afterLoss } from '../judge/after-loss';
-import { copyPlacerOf, judgingLosses, levelIndex, levelsFrom, modelsToJudge } from '../judge/losses';
+import { judgingLosses, levelIndex, levelsFrom, modelsToJudge, needsSampleOf } from '../judge/losses';
 import { judgingObjectives } from '../objectives/objectives';
 import { memoryTroubles } from './memory-check';
 import { ordersOf } from './needs';
@@ -242,7 +242,7 @@ function* sizeFaults(cluster: Description): Steps<Fault[]> {
   }));
   const otherFaults = sizeChecks(
     cluster,
-    { needs, uses: usesOf(cluster, 0, copyPlacerOf(cluster)), horizon: 0 },
+    { needs, uses: usesOf(cluster, 0, needsSampleOf(cluster)), horizon: 0 },
     [],
     [],
   ).flatMap(({ what, trouble: unmet }) =>

@@ -11,7 +11,6 @@ import { placedFleetOf } from '../capacity/assumed-domains';
 import { placedAllUp, usagesAllUp } from '../capacity/judge';
 import { hotLeaderUse } from '../capacity/limit/hot-region';
 import { measuredFillStep } from '../capacity/other-bytes';
-import type { PlaceCopies } from '../capacity/placed-copies';
 import { withoutGuessedDisks } from '../capacity/stated-disks';
 import type { Usage } from '../capacity/usage';
 import { isBeyond } from '../capacity/usage';
@@ -26,7 +25,7 @@ import { worstExcesses } from '../sizing/memory/machines';
 import { memoryBudgetsOf } from './memory/loaded';
 
 /** Returns the uses, sorted by the month in which they reach their limit, and then by use relative to the limit. */
-export function usesOf(cluster: Description, horizon: number, placeCopies: PlaceCopies): Use[] {
+export function usesOf(cluster: Description, horizon: number, needsSample: boolean): Use[] {
   const demand = withoutGuessedDisks(cluster.demand);
   const demandWithoutMemory = {
     ...demand,
@@ -36,7 +35,7 @@ export function usesOf(cluster: Description, horizon: number, placeCopies: Place
   const usagesIn = (month: number) =>
     cached(usagesCache, month, () =>
       usagesAllUp(placedFleetOf(cluster), demandWithoutMemory, { month, end: 'mid' }).map((usage) =>
-        withHotRegion(withActualFill(usage, cluster, month, placeCopies), demand, month),
+        withHotRegion(withActualFill(usage, cluster, month, needsSample), demand, month),
       ),
     );
   const uses = usagesIn(0).flatMap(({ component, scope, resource, use, limit, isDeadline }, index): Use[] => {
@@ -120,13 +119,13 @@ function memoryUses(cluster: Description, horizon: number): Use[] {
  * Corrects a disk's use for uneven filling, because the capacity judge assumes that PD fills all disks evenly. The
  * fullest disk is taken from a dump. Without a dump, today's fullest TiKV disk is predicted from PD's placement.
  */
-function withActualFill(usage: Usage, cluster: Description, month: number, placeCopies: PlaceCopies): Usage {
+function withActualFill(usage: Usage, cluster: Description, month: number, needsSample: boolean): Usage {
   const { component, resource, use, limit } = usage;
   if (resource !== 'disk-space' || (component !== 'tikv' && component !== 'tiflash')) return usage;
   const absent = outOfService(cluster);
   const measured = fullestMeasured(cluster, component, (node) => !absent.includes(node));
   const isTikvToday = month === 0 && component === 'tikv';
-  const fullest = measured ?? (isTikvToday ? fullestPlaced(cluster, limit, placeCopies) : undefined);
+  const fullest = measured ?? (isTikvToday ? fullestPlaced(cluster, limit, needsSample) : undefined);
   if (fullest === undefined || Math.abs(fullest.use - use) <= measuredFillStep) return usage;
   // `fullest` replaces the judge's figure if it is higher. Today's measurement of TiKV replaces it even if lower.
   return fullest.use > use || (isTikvToday && measured !== undefined) ? { ...usage, ...fullest } : usage;
@@ -139,10 +138,10 @@ function withActualFill(usage: Usage, cluster: Description, month: number, place
 function fullestPlaced(
   cluster: Description,
   limit: number,
-  placeCopies: PlaceCopies,
+  needsSample: boolean,
 ): Pick<Usage, 'use'> | undefined {
   const demand = withoutGuessedDisks(cluster.demand);
-  const placed = placedAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }, placeCopies).find(
+  const placed = placedAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }, needsSample).find(
     ({ component }) => component === 'tikv',
   );
   return placed && { ...placed, use: Math.min(placed.use, limit) };

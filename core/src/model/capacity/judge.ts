@@ -21,13 +21,8 @@ import type { CopyRule } from './copy-rules';
 import { singleFailures } from './failures';
 import { type Fleet, type Group, nodeCount } from './fleet';
 import { leastNodes } from './least-nodes';
-import {
-  maxSkewOf,
-  type PlaceCopies,
-  placedCopies,
-  proportionalCopies,
-  type StoreWithCopies,
-} from './placed-copies';
+import { maxSkewOf, placedCopies, proportionalCopies, type StoreWithCopies } from './placed-copies';
+import { sampledCopies } from './sampled-copies';
 import { type Situation, situationOf } from './shares';
 import { isBeyond, type Load, loadsOf, type Usage, usagesBeyond, usagesOf } from './usage';
 
@@ -192,35 +187,24 @@ function usageReader(fleet: Fleet, demand: Demand, outlook: Outlook, usagesIn: t
 }
 
 /** Returns the disk use that PD's placement gives with all nodes up. */
-export function placedAllUp(
-  fleet: Fleet,
-  demand: Demand,
-  outlook: Outlook,
-  placeCopies: PlaceCopies,
-): Usage[] {
+export function placedAllUp(fleet: Fleet, demand: Demand, outlook: Outlook, needsSample: boolean): Usage[] {
   const diskLoads = diskLoadsOf(fleet, demand, outlook);
   const { groups } = coarsenedFleet(fleet);
   return usagesOf(
-    placedSituation(fleet, groups, situationAllUp(fleet), demand, diskLoads, placeCopies),
+    placedSituation(fleet, groups, situationAllUp(fleet), demand, diskLoads, needsSample),
     diskLoads,
   );
 }
 
-/** Returns true if a repair fills a TiKV disk beyond its limit, with the copies where `placeCopies` puts them. */
-export function repairFillsDisk(
-  fleet: Fleet,
-  demand: Demand,
-  outlook: Outlook,
-  placeCopies: PlaceCopies,
-): boolean {
+/** Returns true if a repair fills a TiKV disk beyond its limit, with the copies where a sample of Regions puts them. */
+export function repairFillsDisk(fleet: Fleet, demand: Demand, outlook: Outlook): boolean {
   const diskLoads = diskLoadsOf(fleet, demand, outlook).filter(({ work }) => work.component === 'tikv');
   return (
     keepsRepairRoom(demand.subject.plan) &&
     judgedFailures(fleet, demand).some(({ survivors, situation }) =>
-      usagesBeyond(
-        placedSituation(fleet, survivors, situation(), demand, diskLoads, placeCopies),
-        diskLoads,
-      ).some(needsNodes),
+      usagesBeyond(placedSituation(fleet, survivors, situation(), demand, diskLoads, true), diskLoads).some(
+        needsNodes,
+      ),
     )
   );
 }
@@ -251,12 +235,13 @@ function placedSituation(
   situation: Situation,
   { subject }: Demand,
   diskLoads: readonly Load[],
-  placeCopies = placedCopies,
+  needsSample = false,
 ): Situation {
   const tikvLoad = diskLoads.find(({ work }) => work.component === 'tikv');
   const copyBytes = tikvLoad ? tikvLoad.amount / tikvLoad.work.copies : 0;
   const lowSpaceRatio = subject.cluster.replication.lowSpaceRatio.value;
-  return withRoomFor(placeCopies(serving, rules, { copyBytes, lowSpaceRatio }), situation);
+  const place = needsSample ? sampledCopies : placedCopies;
+  return withRoomFor(place(serving, rules, { copyBytes, lowSpaceRatio }), situation);
 }
 
 /** Returns true if unequal disks stay within their limits however PD balances them. This is far cheaper than balancing. */

@@ -22,9 +22,6 @@ export interface ScoreInputs {
   readonly lowSpaceRatio: number;
 }
 
-/** Says how much each store holds. It is `placedCopies` where the formulas are exact, and otherwise `sampledCopies`. */
-export type PlaceCopies = typeof placedCopies;
-
 /** Returns the copies divided in proportion to the disks. The result is the same for any amount of data, so it is cached. */
 export const proportionalCopies = rememberedPair((groups: readonly Group[], rules: readonly CopyRule[]) =>
   divideByWeight(storesIn(groups), rules, false),

@@ -15,7 +15,8 @@ import type { Demand } from '../sizing/demand';
 import type { Outlook } from '../sizing/work';
 import { diskOf, foreignBytesOf, groupsWith } from './fleet';
 import { fleetWithOtherBytes } from './other-bytes';
-import { crowdedCopies, type PlaceCopies, placedCopies, type StoreWithCopies } from './placed-copies';
+import { crowdedCopies, placedCopies, type StoreWithCopies } from './placed-copies';
+import { sampledCopies } from './sampled-copies';
 import type { StoreOfGroup } from './spread';
 import { isBeyond } from './usage';
 
@@ -54,7 +55,7 @@ const today: Outlook = { month: 0, end: 'mid' };
  * undefined if the amount of data or the size of a disk is unknown.
  */
 export function roomAfter(
-  { cluster, placeCopies }: { readonly cluster: Description; readonly placeCopies: PlaceCopies },
+  { cluster, needsSample }: { readonly cluster: Description; readonly needsSample: boolean },
   lost: ReadonlySet<Node>,
   component: StoreComponent,
   outlook = today,
@@ -74,7 +75,7 @@ export function roomAfter(
     stores.flatMap(({ node }) => (lost.has(node) || absent.has(node) ? [] : node)),
   );
   const scoreInputs = { copyBytes, lowSpaceRatio };
-  const place = component === 'tikv' ? placeCopies : placedCopies;
+  const place = component === 'tikv' && needsSample ? sampledCopies : placedCopies;
   const placedBefore = place(groups, rules, scoreInputs);
   const heldBeforeByNode = heldByNode(placedBefore);
   const heldBefore = ({ group, process: store }: StoreOfGroup) =>

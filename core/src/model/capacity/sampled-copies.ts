@@ -10,7 +10,7 @@ import { blankStore, type Store } from '../../engines/placement/model/store';
 import { sampledBytes } from '../../engines/placement/settle/sample';
 import type { CopyRule } from './copy-rules';
 import { diskOf, foreignBytesOf, uniqueLabelValue } from './fleet';
-import { type PlaceCopies, placedCopies, type ScoreInputs } from './placed-copies';
+import { placedCopies, type ScoreInputs } from './placed-copies';
 import type { StoreOfGroup } from './spread';
 
 /** The mean number of sampled copies on a store. One copy is then less than 1 % of what the store holds. */
@@ -30,7 +30,7 @@ const maxCachedSamples = 512;
  * Returns the copies of each store as `placedCopies` does, but checked by a sample. If the sample agrees, the result is
  * that of the formulas, because their figures have no noise.
  */
-export const sampledCopies: PlaceCopies = (groups, rules, scoreInputs) => {
+export const sampledCopies: typeof placedCopies = (groups, rules, scoreInputs) => {
   const byFormulas = placedCopies(groups, rules, scoreInputs);
   const tikv = byFormulas.filter(({ process: store }) => store.component === 'tikv');
   const storeCount = sum(tikv.map(({ group }) => group.count));

@@ -1,7 +1,4 @@
-/** Judges the objectives of a plan with the methods that are fast enough for every keystroke. */
-
-import { sharesStores } from '../../answers/judge/copies/rule-parts';
-import { modelsToJudge } from '../../answers/judge/losses';
+import { hasLearnersAmongVoters } from '../../answers/judge/losses';
 import { judgingObjectives, type NamedObjectiveJudgement } from '../../answers/objectives/objectives';
 import { defaultHorizon } from '../../answers/size/count-nodes';
 import { groupBy } from '../../base/collections/maps';
@@ -61,13 +58,6 @@ const unmetJudgementsOf = remembered((cluster: Description): PlacedJudgement[] =
     (atSamePlace) => atSamePlace.find(({ status }) => status === 'missed') ?? atSamePlace[0],
   );
 });
-
-/** PD moves a voter away from a learner, even into a zone that has a voter already. The formulas do not see that. */
-function hasLearnersAmongVoters(cluster: Description): boolean {
-  return (modelsToJudge(cluster, 'formulas') ?? []).some(({ ruleParts }) =>
-    ruleParts.some((part) => !part.votes && sharesStores(part, ruleParts)),
-  );
-}
 
 /** Returns the objectives that are missed or unknown, at most one for each line of `objectives`. */
 export function unmetObjectives(cluster: Cluster, plan: Plan | undefined): PlacedJudgement[] {

@@ -1,18 +1,15 @@
 /** Reports values that TiDB accepts, but with which the cluster cannot do its work. */
 
 import { tr } from '../../base/messages/message';
-import { asMap, asScalar, asSequence, mapAt, textAt } from '../../base/text/tree/walk';
+import { asMap, asScalar, mapAt, textAt } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
 import type { Rule } from '../rule';
-import { configMaps, isTiUP, scalarSetting, settingOf } from '../settings';
+import { configMaps, isTiUP, scalarSetting } from '../settings';
 
 const messages = {
   noDdl: tr(
     'DDL is switched off on every TiDB, so no CREATE or ALTER statement ends. Leave it on for at least one TiDB.',
-  ),
-  noTikv: tr(
-    'No TiDB may read from TiKV, so only tables with TiFlash replicas can be read. Add tikv for at least one TiDB.',
   ),
   notRoot: tr(
     'TiDB starts with skip-grant-table only as root, and TiUP runs it as {user}. Remove the setting.',
@@ -32,14 +29,6 @@ export const tidbCannotServe: Rule = {
     const ddlSwitch = ddlSwitchOf(first);
     if (ddlSwitch && servers.every((server) => /^(?:false|no|off)$/i.test(ddlSwitchOf(server)?.text ?? '')))
       yield { at: ddlSwitch, template: messages.noDdl };
-    const enginesOf = (server: Instance) =>
-      asSequence(settingOf(cluster, server, 'isolation-read.engines')?.value);
-    const engines = enginesOf(first);
-    if (
-      engines &&
-      servers.every((server) => enginesOf(server)?.items.every((item) => asScalar(item)?.text !== 'tikv'))
-    )
-      yield { at: engines, template: messages.noTikv };
     // Source: pingcap/tidb pkg/config/config.go, Config.Valid.
     const user = textAt(mapAt(asMap(cluster.root), 'global'), 'user') || 'tidb';
     for (const map of isTiUP(cluster) && user !== 'root' ? configMaps(cluster, context, 'tidb') : []) {

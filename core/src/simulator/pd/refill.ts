@@ -117,6 +117,8 @@ export class Refill {
     const world = new World(cluster, layout, pace);
     for (const storeIndex of failed) world.setUp(storeIndex, false);
     elect(world, randomStream(1, 'drain'));
+    // After a minute without heartbeats, PD no longer chooses the failed stores as targets.
+    world.receiveHeartbeats(60_000);
     const patrol = new Patrol(world, pace, choose);
     patrol.enqueue(world.regions.map(({ id }) => id));
     const workUntil = (endMs: number) => {

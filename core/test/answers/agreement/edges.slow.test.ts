@@ -59,7 +59,8 @@ describe('the repair of a large machine in z3, where a policy fills a machine li
   };
   const rows = [
     [200, 'heals'],
-    [428, 'shares a machine'],
+    // A full disk first forces two copies onto one machine. PD then balances the repaired Regions, and parts them.
+    [428, 'heals'],
   ] as const;
   for (const [usedGb, expected] of rows)
     it(`${usedGb} GB on each store: ${expected}`, () =>

@@ -97,7 +97,7 @@ export function contradictions(drawn: Realistic): string[] {
       found.push(`${domains}: an outage without a breach`);
   return [
     ...found,
-    ...marksAgainstFigures(simulated, fail),
+    ...marksAgainstFigures(simulated, fail, drawn.placement === 'learner'),
     ...figures(failure, simulated, sized, rows.length === 1),
     ...changedByIdleEvent(drawn, fail, simulated),
   ];
@@ -139,6 +139,7 @@ function singleFailures(
 function marksAgainstFigures(
   { outcome, repair, lowSpaceRatio = 1, stores, failed }: SimulateResult,
   fail: string,
+  isRestless: boolean,
 ): string[] {
   const status = statusOf(outcome, 'repair');
   // A setting that stops all repair is a warning at any fill.
@@ -153,7 +154,8 @@ function marksAgainstFigures(
   if (status === 'ok' && isBlocked) return [`${fail}: simulate runs out of room below a tick`];
   // Where no store fails, the mark is about one that was leaving before, and the simulation moves no copy.
   const isPlayed = stores.some(({ address }) => failed.includes(address));
-  return status === 'warning' && isPlayed && isRoomy && !isOff
+  // Beside a learner, PD's checker and its balancing undo each other's moves. The judge takes the fuller of both states.
+  return status === 'warning' && !isRestless && isPlayed && isRoomy && !isOff
     ? [`${fail}: simulate warns of a repair that ends at ${Math.max(...fills)}`]
     : [];
 }
