@@ -4,15 +4,17 @@
  * a Region.
  */
 
+import { groupBy } from '../../base/collections/maps';
 import type { RuleView } from '../../engines/placement/model/cluster-view';
 import type { Rule } from '../../engines/placement/model/rule';
 import { defaultRules, tiflashRule } from '../../engines/placement/rules/default-rules';
 import { tableQualifier } from '../../input/cluster/table-names';
-import { type DataClass, isForTiflash } from '../../model/description/classes';
+import { type DataClass, isForTiflash, sharesOf } from '../../model/description/classes';
+import { logicalBytesOf } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import { holdsRegions } from '../../model/description/stores';
 import { tableRange } from '../../model/description/table-range';
-import { tablesOf } from '../../model/description/tables';
+import { type DescribedTable, tablesOf } from '../../model/description/tables';
 import type { TiflashSetting } from '../../model/description/tiflash/replicas';
 import { knownIsolation } from '../../model/description/unknown-labels';
 import { tableBytes } from '../../model/sizing/tables/bytes';
@@ -25,12 +27,12 @@ export interface PartPlacement extends TiflashSetting {
 }
 
 export interface Part {
-  /** The names of the part's tables. Empty if the files name none of them. */
-  readonly tables: string[];
+  /** The part's tables. Empty if the files list none of them. */
+  readonly tables: readonly DescribedTable[];
   /** A key inside the part, for looking up today's rules. */
   readonly key: string;
   /** The part's fraction of all data, 0..1. */
-  share: number;
+  readonly share: number;
   /** The placement after the runbook's steps so far. */
   now: PartPlacement;
   readonly wanted: PartPlacement;
@@ -41,13 +43,13 @@ export function tiflashStoreCount({ description }: Side): number {
   return description.nodes.filter((node) => node.role === 'tiflash' && holdsRegions(node)).length;
 }
 
-/** Returns the parts. Their shares follow the table sizes in the plan, or are all equal if any size is unknown. */
+/** Returns the parts. They share today's data as the classes of a description do, or equally if a size is unknown. */
 export function partsOf({ today, wanted }: Sides): Part[] {
   const [oldList, newList] = [tablesIn(today), tablesIn(wanted)];
   const qualified = tableQualifier([...oldList, ...newList].map(({ name }) => name));
   const [oldTables, newTables] = [byFullName(oldList, qualified), byFullName(newList, qualified)];
   // Start with one candidate part for each table on either side. Equal candidates are merged at the end.
-  const tableParts = [...new Map([...oldTables, ...newTables])].map(([key, { name, bytes }]) => {
+  const tableParts = [...new Map([...oldTables, ...newTables])].map(([key, table]) => {
     const now = placementAtKey(today.description, oldTables.get(key)?.startKey);
     const tiflash = Math.min(oldTables.get(key)?.tiflash ?? 0, tiflashStoreCount(today));
     const [oldTable, newTable] = [oldTables.get(key), newTables.get(key)];
@@ -62,7 +64,13 @@ export function partsOf({ today, wanted }: Sides): Part[] {
       tiflashLabels: newTable?.tiflashLabels ?? oldTable?.tiflashLabels,
     };
     const startPlacement = { ...now, tiflash, tiflashLabels: oldTable?.tiflashLabels };
-    return { tables: [name], key: '', bytes, now: startPlacement, wanted: wantedPlacement };
+    const sized = table.bytes === undefined && oldTable?.bytes !== undefined ? oldTable : table;
+    return {
+      tables: [{ ...sized, name: table.name }],
+      key: '',
+      now: startPlacement,
+      wanted: wantedPlacement,
+    };
   });
   // Add a candidate for each data class whose key range does not belong to a table.
   const tableKeys = new Set([...oldTables.values(), ...newTables.values()].map(({ startKey }) => startKey));
@@ -73,27 +81,36 @@ export function partsOf({ today, wanted }: Sides): Part[] {
     .filter((key) => !tableKeys.has(key))
     .map((key) => {
       const now = placementAtKey(today.description, key);
-      // If the files name tables, those tables count as all data, so the default range (empty key) gets 0 bytes.
-      const bytes = key === '' && tableParts.length > 0 ? 0 : undefined;
       const wantedPlacement = { ...now, rules: placementAtKey(wanted.description, key).rules };
-      return { tables: [], key, bytes, now, wanted: wantedPlacement };
+      return { tables: [], key, now, wanted: wantedPlacement };
     });
-  const candidates = [...rangeParts, ...tableParts];
-  // The total is NaN if any size is unknown.
-  const totalBytes = candidates.reduce((sum, part) => sum + (part.bytes ?? Number.NaN), 0);
-  const parts = new Map<string, Part>();
-  for (const candidate of candidates) {
-    // Candidates merge if their placements are equal apart from the ids and key ranges of the rules.
-    const identity = JSON.stringify([candidate.now, candidate.wanted], (key, value) =>
+  // Candidates merge if their placements are equal apart from the ids and key ranges of the rules. The first candidate
+  // is the main class, which has all data outside the tables.
+  const groups = groupBy([...rangeParts, ...tableParts], (candidate) =>
+    JSON.stringify([candidate.now, candidate.wanted], (key, value) =>
       ['id', 'startKey', 'endKey'].includes(key) ? undefined : value,
-    );
-    const { key, now, wanted: wantedPlacement } = candidate;
-    const part = parts.get(identity) ?? { tables: [], key, share: 0, now, wanted: wantedPlacement };
-    part.tables.push(...candidate.tables);
-    part.share += (candidate.bytes ?? 0) / totalBytes;
-    parts.set(identity, part);
-  }
-  return [...parts.values()].map((part) => (totalBytes > 0 ? part : { ...part, share: 1 / parts.size }));
+    ),
+  );
+  const parts = [...groups.values()].map((group) => ({
+    ...group[0],
+    tables: group.flatMap(({ tables }) => tables),
+  }));
+  const shares = sharesOf(
+    parts.map(({ tables }) => tables),
+    logicalBytesOf(today.description.demand) || logicalBytesOf(wanted.description.demand),
+  );
+  return parts.map((part, index) => ({ share: shares?.[index] ?? 1 / parts.length, ...part }));
+}
+
+/** Returns today's cluster. If it has no data in TiFlash, the wanted cluster says how well TiFlash compresses. */
+export function withTiflashSize({
+  today: { description: today },
+  wanted: { description: wanted },
+}: Sides): Description {
+  if (today.data.tiflashCopyBytes !== undefined || wanted.data.tiflashCopyBytes === undefined) return today;
+  const regionBytes = ({ demand, data }: Description) => logicalBytesOf(demand) / data.regions;
+  const tiflashCopyBytes = (wanted.data.tiflashCopyBytes * regionBytes(today)) / regionBytes(wanted);
+  return tiflashCopyBytes > 0 ? { ...today, data: { ...today.data, tiflashCopyBytes } } : today;
 }
 
 /** Returns the tables of one side with their key ranges. */
@@ -132,8 +149,8 @@ export function withParts(cluster: Description, parts: readonly Part[]): Descrip
     const learners =
       now.tiflash === 0
         ? []
-        : [tiflashRule(tables[0] ?? 'tables', range, now.tiflash, now.tiflashLabels ?? cluster.levels)];
-    return { names: tables, share, range, rules: [...now.rules, ...learners] };
+        : [tiflashRule(tables[0]?.name ?? 'tables', range, now.tiflash, now.tiflashLabels ?? cluster.levels)];
+    return { names: tables.map(({ name }) => name), share, range, rules: [...now.rules, ...learners] };
   });
   const byKey = new Map(classes.map(({ range, rules }) => [range.startKey, rules]));
   const rules: RuleView = { rulesFor: (startKey) => byKey.get(startKey) ?? [], splitKeys: () => [] };

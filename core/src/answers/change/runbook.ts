@@ -25,7 +25,7 @@ import type { Deployer } from './deployer';
 import type { Difference } from './difference/difference';
 import type { TemporaryFlaw } from './judge/flaw';
 import { kubectlDeployer } from './kubectl';
-import { followRules, type Part, partsOf, withParts } from './parts';
+import { followRules, type Part, partsOf, withParts, withTiflashSize } from './parts';
 import type { RefusalKind } from './refusal-kind';
 import { type DeadNodes, deadNodesOf } from './running/dead-machines';
 import { obstacleTo } from './running/obstacles';
@@ -156,7 +156,7 @@ export class Runbook {
     readonly difference: Difference,
   ) {
     this.parts = partsOf(sides);
-    const start = withParts(sides.today.description, this.parts);
+    const start = withParts(withTiflashSize(sides), this.parts);
     this.deadNodes = deadNodesOf(sides.today, difference);
     this.start = startState(withNodesOf(start, sides.wanted.description), difference, this.deadNodes);
     this.state = this.start;

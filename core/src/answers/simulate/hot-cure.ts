@@ -4,6 +4,7 @@ import { atLeast } from '../../base/facts/versions';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printShare } from '../../base/units/print';
+import { isPlaceholder } from '../../model/description/tables';
 import type { NextStep } from '../../model/results/next-step';
 import { isClustered } from '../../model/sizing/tables/bytes';
 import type { Operation, Script } from '../../simulator/simulation/script/script';
@@ -54,8 +55,8 @@ export function hotTableCureOf({ stage, script }: Ending): HotTableCure | undefi
   if (hotTable === undefined || writing === undefined || part?.isRows !== true) return undefined;
   const { table, name } = hotTable;
   // The statement is printed in double quotes, so that the shell expands variables such as `KEY_COLUMN`. A table name
-  // with special characters is unsafe there, so it becomes a variable too.
-  const tableInSql = /^[a-z_]\w*(?:\.[a-z_]\w*)?$/i.test(name) ? name : `\${TABLE}`;
+  // with special characters is unsafe there, so it becomes a variable too. So does the name of a form's placeholder.
+  const tableInSql = /^[a-z_]\w*(?:\.[a-z_]\w*)?$/i.test(name) && !isPlaceholder(table) ? name : `\${TABLE}`;
   const cure = (
     kind: 'autoRandom' | 'shard' | 'partition' | 'split',
     statement: string,

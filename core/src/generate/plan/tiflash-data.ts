@@ -11,6 +11,7 @@ import { printBytes } from '../../base/units/print';
 import { quantityText } from '../../input/formats/plan/edit';
 import type { Plan, Table } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
+import { isPlaceholder, placeholderTable } from '../../model/description/tables';
 import type { Subject } from '../../model/sizing/subject';
 import { refusedData } from '../new/answers';
 import { type FieldDefinition, removals } from './field';
@@ -35,12 +36,6 @@ export const tiflashKey = 'workload.tables[].tiflash';
 
 /** The default number of TiFlash replicas. A table needs two to stay available if a node fails. */
 export const tiflashReplicas = 2;
-
-/**
- * A plan configures TiFlash per table, so a plain amount of data is written as this placeholder table. `rowBytes`
- * matches the default row size of sizing. Smaller rows would lower the estimated traffic and its cost.
- */
-const placeholderTable = { name: 'analytics', rowBytes: 1000 };
 
 const tiflashSizeSql =
   "SELECT CONCAT(CEIL(SUM(data_length) / 1e9), ' GB') FROM information_schema.tables JOIN information_schema.tiflash_replica USING (table_schema, table_name);";
@@ -112,12 +107,7 @@ export function tiflashFields({ cluster, plan }: PlannedCluster, answers: Answer
   const defaultReplicas = Math.min(tiflashReplicas, stores.length);
   const { tables = [] } = plan?.workload ?? {};
   const [first] = tables;
-  const hasOnlyPlaceholder =
-    tables.length < 2 &&
-    tables.every(
-      ({ name, row }) =>
-        name?.value === placeholderTable.name && row?.value.mid === placeholderTable.rowBytes,
-    );
+  const hasOnlyPlaceholder = tables.length < 2 && tables.every(isPlaceholder);
   if (plan !== undefined && !hasOnlyPlaceholder) return [tableNamesField(plan, defaultReplicas)];
   const amount = first?.rows ? printBytes(first.rows.value.mid * placeholderTable.rowBytes) : '';
   const replicas = `${first?.tiflash?.value ?? defaultReplicas}`;

@@ -78,42 +78,41 @@ export function classesOf(
       range,
       share: shares?.[index] ?? 1 / classes.length,
     }));
-  const preliminaryShares = sharesOf(classes, tables, 0);
-  const dataBytes = preliminaryShares === undefined ? 0 : dataBytesOf(withShares(preliminaryShares));
-  const areSizesKnown =
-    classes.length === 1 || dataBytes > 0 || tables.some(({ bytes }) => bytes !== undefined);
-  const shares = areSizesKnown ? sharesOf(classes, tables, dataBytes) : undefined;
-  return { classes: withShares(shares), areSharesAssumed: shares === undefined };
-}
-
-/** Returns each class's fraction of the data, by the plan's tables. Returns undefined if a table has no size. */
-function sharesOf(
-  classes: readonly ClassDraft[],
-  tables: readonly DescribedTable[],
-  dataBytes: number,
-): readonly number[] | undefined {
-  if (classes.length === 1) return [1];
   const classIndexByStartKey = new Map(
     classes.flatMap(({ startKeys }, classIndex) => startKeys.map((key) => [key, classIndex])),
   );
-  const bytes = classes.map(() => 0);
-  for (const table of tables) {
-    // Give an unlisted table a small size, so that its rule counts but hardly affects the disks.
-    const tableBytes = table.isUnlisted && table.policy === undefined ? smallTableBytes : table.bytes;
-    if (tableBytes === undefined) return undefined;
-    // A table without its own rules belongs to the main class.
-    const classIndex = classIndexByStartKey.get(tableRange(table.id).startKey) ?? 0;
-    bytes[classIndex] = (bytes[classIndex] ?? 0) + tableBytes;
-  }
+  const groups = classes.map((): DescribedTable[] => []);
+  // A table without its own rules belongs to the main class.
+  for (const table of classes.length > 1 ? tables : [])
+    groups[classIndexByStartKey.get(tableRange(table.id).startKey) ?? 0]?.push(table);
+  const preliminaryShares = sharesByBytes(groups, 0);
+  const shares = preliminaryShares && sharesOf(groups, dataBytesOf(withShares(preliminaryShares)));
+  return { classes: withShares(shares), areSharesAssumed: shares === undefined };
+}
+
+type TableGroups = readonly (readonly DescribedTable[])[];
+
+/**
+ * Returns each group's fraction of the data, or undefined if a size is unknown. The first group also has all data
+ * outside the tables. `dataBytes` is one copy of all data before compression, or 0 if that is unknown.
+ */
+export function sharesOf(groups: TableGroups, dataBytes: number): readonly number[] | undefined {
+  const isAnySizeKnown = dataBytes > 0 || groups.flat().some(({ bytes }) => bytes !== undefined);
+  return groups.length === 1 || isAnySizeKnown ? sharesByBytes(groups, dataBytes) : undefined;
+}
+
+function sharesByBytes(groups: TableGroups, dataBytes: number): readonly number[] | undefined {
+  if (groups.length === 1) return [1];
+  // Give an unlisted table a small size, so that its rule counts but hardly affects the disks.
+  const bytesOf = ({ isUnlisted, policy, bytes = Number.NaN }: DescribedTable) =>
+    isUnlisted && policy === undefined ? smallTableBytes : bytes;
+  const bytes = groups.map((tables) => sum(tables.map(bytesOf)));
   const listedBytes = sum(bytes);
-  // All data outside the listed tables belongs to the main class.
+  if (listedBytes === 0 || Number.isNaN(listedBytes)) return undefined;
   const remainingBytes = Math.max(0, dataBytes - listedBytes);
-  return listedBytes === 0
-    ? undefined
-    : bytes.map(
-        (part, classIndex) =>
-          (part + (classIndex === 0 ? remainingBytes : 0)) / (listedBytes + remainingBytes),
-      );
+  return bytes.map(
+    (part, index) => (part + (index === 0 ? remainingBytes : 0)) / (listedBytes + remainingBytes),
+  );
 }
 
 /** Returns the index of the class that a table belongs to. `tableIndex` is the table's position in the plan. */

@@ -112,3 +112,8 @@ export function tiflashCopiesOf(
 export function copyBytesOn({ copyBytes, tiflashCopyBytes = copyBytes }: Data, role: Role): number {
   return role === 'tiflash' ? tiflashCopyBytes : copyBytes;
 }
+
+/** Returns the bytes of one copy of all data before compression, or 0 if no file gives them. */
+export function logicalBytesOf({ subject, sheet }: Demand): number {
+  return subject.workload.knowsData ? (sheet.value('data')?.mid ?? 0) : 0;
+}

@@ -20,6 +20,19 @@ export interface DescribedTable extends TiflashSetting {
   readonly isAssumed: boolean;
   /** True if a SQL statement sets the table's TiFlash replicas, and the plan does not list the table. */
   readonly isUnlisted?: boolean;
+  /** True if the user never gave the name, so that no command may use it. */
+  readonly isUnnamed?: boolean;
+}
+
+/**
+ * A plan configures TiFlash per table, so the forms write a plain amount of data as this placeholder table. `rowBytes`
+ * matches the default row size of sizing. Smaller rows would lower the estimated traffic and its cost.
+ */
+export const placeholderTable = { name: 'analytics', rowBytes: 1000 };
+
+/** Returns whether a table of the plan is the placeholder that a form has written. */
+export function isPlaceholder({ name, row }: Table): boolean {
+  return name?.value === placeholderTable.name && row?.value.mid === placeholderTable.rowBytes;
 }
 
 /** The first generated id. The plan's tables are numbered first, in their order. */
@@ -45,7 +58,8 @@ export function tablesOf(
     const statement = replicaStatements.planned[index];
     const setting =
       statement === undefined ? { tiflash: table.tiflash?.value ?? 0 } : tiflashSettingOf(statement);
-    return { name, ...setting, ...(bytes === undefined ? {} : { bytes }), isAssumed: false };
+    const isUnnamed = statement === undefined && (table.name === undefined || isPlaceholder(table));
+    return { name, isUnnamed, ...setting, ...(bytes === undefined ? {} : { bytes }), isAssumed: false };
   });
   const planAndTiflashTables = [
     ...planTables,

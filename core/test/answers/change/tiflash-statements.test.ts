@@ -32,3 +32,25 @@ table('a change where SQL sets the TiFlash replicas', [
     ['ALTER DATABASE `d` SET TIFLASH REPLICA 2', '`d`.`a` SET TIFLASH REPLICA 3'],
   ],
 ]);
+
+const planned = (keys: string, tiflash: number) =>
+  beside(
+    {
+      'topology.plan.yaml': `workload: { data: 1 TB, tables: [{ ${keys}, rows: 1e6, tiflash: ${tiflash} }] }`,
+    },
+    nodes(2),
+  );
+
+table(
+  'a statement names only a table that the user has named',
+  [
+    ['name: analytics, row: 1000 B', `\${TABLE}`],
+    ['row: 200 B', `\${TABLE}`],
+    ['name: analytics, row: 200 B', '`analytics`'],
+  ].map(([keys = '', name]) => [
+    keys,
+    planned(keys, 1),
+    planned(keys, 2),
+    [`${name} SET TIFLASH REPLICA 2`, 'rollback: ', `${name} SET TIFLASH REPLICA 1`],
+  ]),
+);

@@ -63,7 +63,10 @@ export const tiflashPhase: Phase = (runbook) => {
   const checksReplicas = newNodeCount > 0 && newNodeCount !== oldNodeCount && sides.wanted.hasOwnPlan;
   for (const { tables, wanted } of checksReplicas ? parts : []) {
     if (wanted.tiflash > newNodeCount && tables.length > 0)
-      runbook.refuse(tooFew, tables.join(', '), { replicas: wanted.tiflash, nodes: newNodeCount });
+      runbook.refuse(tooFew, tables.map(({ name }) => name).join(', '), {
+        replicas: wanted.tiflash,
+        nodes: newNodeCount,
+      });
   }
   const areTablesUnknown = parts.every(({ now, wanted }) => now.tiflash + wanted.tiflash === 0);
   const movesData = [...joining, ...leaving].some(({ tiflashMode }) => tiflashMode !== 'compute');
@@ -142,7 +145,9 @@ function setReplicas(
     operations: [runbook.configureOperation(kind === lowerReplicasStep && alwaysAddsStep ? 'set' : 'apply')],
     at:
       runbook.sides.wanted.plan?.workload.tables
-        .filter(({ name }) => changed.some(({ tables }) => tables.includes(name?.value ?? '')))
+        .filter(({ name }) =>
+          changed.some(({ tables }) => tables.some((table) => table.name === name?.value)),
+        )
         .map(({ place }) => place) ?? [],
   });
 }
@@ -150,10 +155,15 @@ function setReplicas(
 /**
  * Returns the tables that need a statement, with `db.*` for a whole database. Databases come first, because ALTER
  * DATABASE overwrites the setting of all their tables. Any individually named table in such a database is then set
- * again.
+ * again. The tables of a part that the user never named share one entry without a name.
  */
-function tablesToSet(parts: readonly Part[], changed: readonly Part[]): (readonly [string, Part])[] {
-  const tablesWithPart = parts.flatMap((part) => part.tables.map((table) => [table, part] as const));
+function tablesToSet(
+  parts: readonly Part[],
+  changed: readonly Part[],
+): (readonly [string | undefined, Part])[] {
+  const tablesWithPart = parts.flatMap((part) =>
+    part.tables.flatMap(({ name, isUnnamed }) => (isUnnamed ? [] : [[name, part] as const])),
+  );
   const databases = tablesWithPart.filter(([table, part]) => table.endsWith('.*') && changed.includes(part));
   const isOverwritten = (table: string) =>
     databases.some(([name]) => table.toLowerCase().startsWith(name.slice(0, -1).toLowerCase()));
@@ -162,5 +172,8 @@ function tablesToSet(parts: readonly Part[], changed: readonly Part[]): (readonl
     ...tablesWithPart.filter(
       ([table, part]) => !table.endsWith('.*') && (changed.includes(part) || isOverwritten(table)),
     ),
+    ...changed
+      .filter(({ tables }) => tables.some(({ isUnnamed }) => isUnnamed))
+      .map((part) => [undefined, part] as const),
   ];
 }
