@@ -123,9 +123,10 @@ export function tikvCtlCommand(access: ClusterAccess, store: string, command: st
   if (access.platform === 'tiup')
     return `tiup ctl:${wordOrVariable('VERSION', access.version)} tikv --host ${shellWord(hostPort(store))}${tls} ${command}`;
   const pod = wordOrVariable('TIKV', access.operator === 'v2' ? undefined : podName(store));
+  // kubectl chooses the first container, which is a log tailer with `separateRaftLog` or `separateRocksDBLog`.
   return kubectl(
     accessForPod(access, store),
     'exec',
-    `${pod} -- /tikv-ctl --host 127.0.0.1:20160${tls} ${command}`,
+    `${pod} -c tikv -- /tikv-ctl --host 127.0.0.1:20160${tls} ${command}`,
   );
 }
