@@ -46,8 +46,9 @@ const tablesSql =
   "SELECT CONCAT(CEIL(SUM(data_length + index_length) / 1e9), ' GB') FROM information_schema.tables WHERE table_type = 'BASE TABLE';";
 
 const sizeSql: Readonly<Record<string, string>> = {
+  // An old TiKV does not report `used`. Before v5.4.1, TiDB Dashboard reads the size of the engines instead.
   sizeOnDisk:
-    "SELECT CONCAT(CEIL(SUM(value) / 1e9), ' GB') FROM metrics_schema.tikv_store_size WHERE type = 'used' AND time = NOW();",
+    "SELECT CONCAT(CEIL(COALESCE(SUM(value), (SELECT SUM(value) FROM metrics_schema.tikv_engine_size WHERE time = NOW())) / 1e9), ' GB') FROM metrics_schema.tikv_store_size WHERE type = 'used' AND time = NOW();",
   innodbSize: tablesSql,
   data: tablesSql,
 };
