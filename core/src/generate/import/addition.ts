@@ -9,6 +9,7 @@
 import { type Message, message, render, type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { type MergeRules, mergeThreeWay } from '../../base/text/edit/three-way';
+import { parseFile } from '../../base/text/parse';
 import { textAt } from '../../base/text/tree/walk';
 import { isDownState, stateOfWord } from '../../input/cluster/shown';
 import { findPath } from '../../input/formats/keys';
@@ -75,6 +76,9 @@ export function addToImport(
     textOf(folder.topology) ?? textOf(planPath(folder.topology)) ?? '',
   );
   if (!hasImportHeading && !earlier.cluster?.shown?.unseen.size) return unrelated(messages.notImported);
+  // A syntax error may hide the nodes by which the cluster is recognised.
+  if (parseFile(folder.topology, textOf(folder.topology) ?? '').problems.length > 0)
+    return { ok: false, problem: message(messages.notYaml, { path: folder.topology }) };
   if (isOtherCluster(earlier, newInventories)) return unrelated(messages.otherCluster);
 
   const after = importFiles(files, { ...options, earlier: factsStillValid(earlier, newInventories) });
@@ -98,7 +102,7 @@ export function addToImport(
     else if (name.endsWith('.sql')) written.push({ name, path, text: withNewStatements(edited, text) });
     else {
       const merged = mergeDocuments(path, edited, textIn(before, name), text, warnings);
-      if (merged === undefined) return { ok: false, problem: message(messages.notYaml, { path }) };
+      if (typeof merged !== 'string') return { ok: false, problem: merged };
       written.push({
         name,
         path,
@@ -243,7 +247,7 @@ const mergeRules: MergeRules = {
 /**
  * Merges a YAML file one document at a time; a manifest has a document for each TidbCluster. `edited` is the user's
  * text. `before` is generated without the new output, and `after` with it. On a conflict, the user's value stays and a
- * warning is added. Returns undefined if `edited` is invalid.
+ * warning is added. Returns a message if `edited` is invalid, or if the edits would damage it.
  */
 function mergeDocuments(
   path: string,
@@ -251,7 +255,7 @@ function mergeDocuments(
   before: string,
   after: string,
   warnings: Message[],
-): string | undefined {
+): string | Message {
   const split = (text: string) => text.split(/^(?=---\r?$)/m);
   const nameOf = (text: string) => /^metadata:\s+name: *(\S+)/m.exec(text)?.[1];
   const [oldDocuments, newDocuments] = [split(before), split(after)];
@@ -265,14 +269,15 @@ function mergeDocuments(
     const [newDocument] = index < 0 ? [] : newDocuments.splice(index, 1);
     const merged =
       newDocument === undefined
-        ? { text: document, kept: [] }
+        ? ({ ok: true, result: { text: document, kept: [] } } as const)
         : mergeThreeWay(
+            path,
             { edited: document, before: oldDocuments.find(isSame) ?? '', after: newDocument },
             mergeRules,
           );
-    if (merged === undefined) return undefined;
-    text += merged.text;
-    for (const keptValue of merged.kept)
+    if (!merged?.ok) return merged?.problem ?? message(messages.notYaml, { path });
+    text += merged.result.text;
+    for (const keptValue of merged.result.kept)
       keptValues.push({ ...keptValue, path, line: keptValue.line + lineOffset });
     lineOffset += document.split('\n').length - 1;
   }

@@ -1,9 +1,11 @@
 /** Implements `import --update`: writes new measurements into an existing plan. */
 
 import { type Message, message, tr } from '../../base/messages/message';
+import { checkedText } from '../../base/text/edit/checked-edits';
 import { applyEdits, setPath } from '../../base/text/edit/edit';
+import { isJson } from '../../base/text/edit/keep-json';
 import { parseFile } from '../../base/text/parse';
-import type { Pair, YamlNode } from '../../base/text/tree/node';
+import type { Edit, Pair, ParsedFile, YamlNode } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { asMap } from '../../base/text/tree/walk';
 
@@ -41,7 +43,7 @@ const tiedKeys: Readonly<Record<string, readonly string[]>> = {
 /**
  * Copies the measured values from a new import's plan into the old plan. Replaces values that have a measurement
  * comment, and adds missing ones; all other bytes are unchanged. A value without that comment is the user's, and is
- * kept with a warning. Returns a message if the old text is not a valid YAML map.
+ * kept with a warning. Returns a message if the old text is not a valid YAML map, or if an edit would damage it.
  */
 export function updatePlan(path: string, oldText: string, newText: string): PlanUpdate | Message {
   const { documents, problems } = parseFile(path, oldText);
@@ -60,18 +62,22 @@ export function updatePlan(path: string, oldText: string, newText: string): Plan
     const isStale = (tiedKey: string) =>
       measuredAt(text, tiedKey) !== undefined && measuredAt(newText, tiedKey) === undefined;
     const blockingKey =
-      tied.map((tiedKey) => userWrittenKey(text, tiedKey)).find(Boolean) ?? tied.find(isStale);
+      tied.map((tiedKey) => userWrittenKey(oldText, tiedKey)).find(Boolean) ?? tied.find(isStale);
     const old = measuredAt(text, key);
-    const updatedText =
-      blockingKey !== undefined
-        ? undefined
-        : old === undefined
-          ? withKey(text, key, `${value} ${comment}`)
-          : text.slice(0, old.from) + value + old.space + comment + text.slice(old.to);
-    if (updatedText === undefined)
+    const file = parseFile(path, text);
+    const block = { path, text, start: 0 };
+    const edits =
+      old === undefined
+        ? addKey(file, key, value, comment)
+        : [{ at: { block, from: old.from, to: old.to }, newText: value + old.space + comment }];
+    if (blockingKey !== undefined || edits.length === 0) {
       warnings.push(message(messages.kept, { key, value, own: blockingKey ?? key }));
-    else changes.push({ key, ...(old === undefined ? {} : { before: old.value }), after: value });
-    text = updatedText ?? text;
+      continue;
+    }
+    const updated = checkedText(file, edits);
+    if (!updated.ok) return updated.problem;
+    changes.push({ key, ...(old === undefined ? {} : { before: old.value }), after: value });
+    text = updated.result;
   }
   return { text, changes, warnings };
 }
@@ -118,22 +124,26 @@ function userWrittenKey(text: string, key: string): string | undefined {
   const index = pairsTo(text, key).findIndex(
     ({ value }, depth) =>
       value !== undefined &&
-      (depth === names.length - 1 || value.kind !== 'map' || value.flow || value.merges || value.anchor),
+      (depth === names.length - 1 ||
+        value.kind !== 'map' ||
+        (value.flow && !isJson(text)) ||
+        value.merges ||
+        value.anchor),
   );
   return index < 0 ? undefined : names.slice(0, index + 1).join('.');
 }
 
 /**
- * Adds a key to the text. Returns undefined if other YAML would follow the value on its line, because the value's
- * comment would hide it.
+ * Returns the edits that add a key. There are none if other YAML would follow the value on its line, because the
+ * comment would hide it. JSON gets no comment.
  */
-function withKey(text: string, key: string, valueAndComment: string): string | undefined {
-  const root = asMap(parseFile('plan.yaml', text).documents[0]?.root);
+function addKey({ text, documents }: ParsedFile, key: string, value: string, comment: string): Edit[] {
+  const root = asMap(documents[0]?.root);
   const placeholder = 'REGIONWISE_VALUE';
-  const withPlaceholder =
-    root === undefined ? text : applyEdits(text, setPath(root, key.split('.'), placeholder));
-  const placeholderAtLineEnd = new RegExp(`${placeholder}(?=[ \\t]*(?:#|$))`, 'm');
-  return placeholderAtLineEnd.test(withPlaceholder)
-    ? withPlaceholder.replace(placeholderAtLineEnd, () => valueAndComment)
-    : undefined;
+  const edits = root === undefined ? [] : setPath(root, key.split('.'), placeholder);
+  const filledWith = (yaml: string) =>
+    edits.map(({ at, newText }) => ({ at, newText: newText.replace(placeholder, () => yaml) }));
+  if (isJson(text)) return filledWith(value);
+  const endsLine = new RegExp(`${placeholder}[ \\t]*(?:#|$)`, 'm').test(applyEdits(text, edits));
+  return endsLine ? filledWith(`${value} ${comment}`) : [];
 }

@@ -285,3 +285,21 @@ describe('a dump in which a store is disconnected', () => {
       );
     });
 });
+
+describe('an addition to files that the user has rewritten', () => {
+  it('keeps a plan in JSON', () => {
+    const folder = new Folder();
+    folder.import(display());
+    folder.edit('topology.plan.yaml', () => json({ workload: { qps: 5 } }));
+    assert.equal(folder.import(schema, sizes), undefined);
+    const { workload } = JSON.parse(folder.files.get('topology.plan.yaml') ?? '');
+    assert.deepEqual([workload.qps, workload.tables[0].name], [5, 'shop.orders']);
+  });
+
+  it('names a syntax error that hides the nodes', () => {
+    const folder = new Folder();
+    folder.import(display());
+    folder.edit('topology.yaml', (text) => text.replaceAll('host: ', 'host: "'));
+    assert.match(folder.import(stores()) ?? '', /not valid YAML/);
+  });
+});

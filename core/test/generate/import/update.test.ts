@@ -60,3 +60,13 @@ describe('updatePlan', () => {
     assert.match(render(update, 'en'), /a.plan.yaml is not a plan in valid YAML/);
   });
 });
+
+describe('an update of a plan in JSON', () => {
+  const measured = 'observed:\n  qps: 9 # Prometheus, 2026-01-01\n  tidbCpu: 40 % # Prometheus, 2026-01-01\n';
+  for (const old of [{}, { observed: { regions: 5 } }])
+    it(`adds JSON to ${JSON.stringify(old)}`, () => {
+      const update = updatePlan('topology.plan.yaml', JSON.stringify(old, undefined, 2), measured);
+      assert.ok('text' in update);
+      assert.deepEqual(JSON.parse(update.text), { observed: { ...old.observed, qps: 9, tidbCpu: '40 %' } });
+    });
+});

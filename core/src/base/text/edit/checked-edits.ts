@@ -57,6 +57,12 @@ export function checkEdits(edits: readonly Edit[], files: readonly ParsedFile[])
   return { ok: true, result: changes };
 }
 
+/** Returns the text of one file after its edits, which `checkEdits` may refuse. */
+export function checkedText(file: ParsedFile, edits: readonly Edit[]): Result<string> {
+  const checked = checkEdits(edits, [file]);
+  return checked.ok ? { ok: true, result: checked.result[0]?.after ?? file.text } : checked;
+}
+
 function checkFile(file: ParsedFile, requestedEdits: readonly Edit[]): Result<FileChange> {
   const { path, text } = file;
   const fileName = path.slice(path.lastIndexOf('/') + 1);

@@ -3,13 +3,15 @@
  * generator's old and new output is applied to the user's text.
  */
 
+import type { Result } from '../../result';
 import { parseFile } from '../parse';
-import type { Edit, MapNode, Pair, Place, SequenceNode, YamlNode } from '../tree/node';
+import type { Edit, MapNode, Pair, ParsedFile, Place, SequenceNode, YamlNode } from '../tree/node';
 import { absolute } from '../tree/place';
 import { asMap, entries } from '../tree/walk';
 import { lineEnd, lineStart } from '../yaml/lexical';
+import { checkedText } from './checked-edits';
 import { copyInFlow } from './copy-yaml';
-import { appendYaml, applyEdits, lineBreakOf, removePair } from './edit';
+import { appendYaml, lineBreakOf, removePair } from './edit';
 
 export interface ThreeTexts {
   /** The generated text with the user's edits. */
@@ -41,24 +43,30 @@ export interface Merged {
  * Adds new keys and items, and replaces or removes the values that the user has not changed. All other bytes are
  * preserved, and no list item is removed. Returns undefined if the edited text is not a map in valid YAML.
  */
-export function mergeThreeWay(texts: ThreeTexts, rules: MergeRules): Merged | undefined {
-  const { documents, problems } = parseFile('edited.yaml', texts.edited);
+export function mergeThreeWay(
+  path: string,
+  texts: ThreeTexts,
+  rules: MergeRules,
+): Result<Merged> | undefined {
+  const file = parseFile(path, texts.edited);
+  const { documents, problems } = file;
   if (problems.length > 0 || documents.length > 1) return undefined;
   if (documents[0]?.root === undefined) {
     // The user's text is empty or has only comments. Append the new output without its leading comments.
     const body = texts.after.replace(/^(?:#.*\n)*/, '');
-    return { text: texts.edited.replace(/[^\n]$/, '$&\n') + body, kept: [] };
+    return { ok: true, result: { text: texts.edited.replace(/[^\n]$/, '$&\n') + body, kept: [] } };
   }
   if (asMap(documents[0].root) === undefined) return undefined;
-  const firstPass = new Merge(texts, rules);
-  let text = applyEdits(texts.edited, firstPass.edits);
+  const firstPass = new Merge(file, texts, rules);
+  let text = checkedText(file, firstPass.edits);
   // Apply the removals afterwards, because they may overlap other edits. Each round removes at most one pair of each
   // map.
-  for (let { removals } = firstPass; removals.length > 0; ) {
-    removals = new Merge({ ...texts, edited: text }, rules).removals;
-    text = applyEdits(text, removals);
+  for (let { removals } = firstPass; text.ok && removals.length > 0; ) {
+    const edited = parseFile(path, text.result);
+    removals = new Merge(edited, { ...texts, edited: edited.text }, rules).removals;
+    text = checkedText(edited, removals);
   }
-  return parseFile('edited.yaml', text).problems.length > 0 ? undefined : { text, kept: firstPass.kept };
+  return text.ok ? { ok: true, result: { text: text.result, kept: firstPass.kept } } : text;
 }
 
 function rootOf(text: string): MapNode | undefined {
@@ -72,10 +80,11 @@ class Merge {
   readonly kept: Merged['kept'][number][] = [];
 
   constructor(
+    editedFile: ParsedFile,
     private readonly texts: ThreeTexts,
     private readonly rules: MergeRules,
   ) {
-    const [edited, after] = [rootOf(texts.edited), rootOf(texts.after)];
+    const [edited, after] = [asMap(editedFile.documents[0]?.root), rootOf(texts.after)];
     if (edited !== undefined && after !== undefined) this.mergeMaps(edited, rootOf(texts.before), after, '');
   }
 
