@@ -2,6 +2,8 @@ import { concat } from '../../base/collections/concat';
 import { rememberedEach } from '../../base/collections/remembered';
 import type { Edit } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
+import { removeTag } from '../../base/text/edit/edit';
+import { sourceOf } from '../../base/text/tree/place';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { related, relatedForFirstFew, safeFix } from '../messages';
 import type { Rule } from '../rule';
@@ -25,7 +27,7 @@ export const valueNotString: Rule = {
       template: messages.notString,
       args: { key: first.key, value: first.value, count: labels.length },
       related: relatedForFirstFew(others, (label) => related(label.valueAt, messages.alsoNotString)),
-      fixes: safeFix(messages.quote, { count: labels.length }, labels.map(quoteEdit)),
+      fixes: safeFix(messages.quote, { count: labels.length }, labels.flatMap(quoteEdits)),
     };
   },
 };
@@ -44,8 +46,11 @@ const messages = {
   quote: tr('Put label values in quotes ({count})'),
 };
 
-/** Returns an edit that quotes the source text, so that `01` does not become `"1"`. */
-function quoteEdit(label: Label): Edit {
-  const { block, from, to } = label.valueAt;
-  return { at: label.valueAt, newText: JSON.stringify(block.text.slice(from, to)) };
+/** Returns the edits that quote the source text, so that `01` does not become `"1"`. */
+function quoteEdits({ valueAt }: Label): Edit[] {
+  const source = sourceOf(valueAt);
+  return [
+    ...removeTag(valueAt),
+    { at: valueAt, newText: /^["'|>]/.test(source) ? source : JSON.stringify(source) },
+  ];
 }

@@ -39,7 +39,10 @@ export function editsOverlap(a: Edit, b: Edit): boolean {
  */
 export function replaceScalar(node: ScalarNode, value: string | number | boolean): readonly Edit[] {
   const { block, from, to } = node;
-  const edit = (newText: string): readonly Edit[] => [{ at: { block, from, to }, newText }];
+  const edit = (newText: string): readonly Edit[] => [
+    ...(node.tag === undefined ? [] : removeTag(node)),
+    { at: { block, from, to }, newText },
+  ];
   if (typeof value !== 'string') return edit(withSpaceIfNeeded(node, String(value)) + finalLineBreakOf(node));
   switch (node.style) {
     case 'plain':
@@ -54,6 +57,17 @@ export function replaceScalar(node: ScalarNode, value: string | number | boolean
     case 'folded':
       return edit(blockScalar(node, value));
   }
+}
+
+/** The number of characters before a scalar in which its tag is looked for. An anchor may lie in between. */
+const tagSearchLength = 200;
+
+/** Removes the tag before a scalar, such as `!!int`, which forces its type even on a value in quotes. */
+export function removeTag({ block, from }: Place): readonly Edit[] {
+  const before = block.text.slice(Math.max(0, from - tagSearchLength), from);
+  const [match, tag = ''] = /((?:!!\w+|!<[^\s>]+>)[ \t]*)\s*(?:&\S+\s+)?$/.exec(before) ?? [];
+  if (match === undefined) return [];
+  return [{ at: { block, from: from - match.length, to: from - match.length + tag.length }, newText: '' }];
 }
 
 /** Prepends a space if the text replaces an empty scalar. Otherwise the text would touch the dash or colon. */

@@ -89,14 +89,21 @@ export function renameTomlKey(
       newText: newKeyParts.map(keyText).join('.'),
     });
   }
-  const added = insertion(text, root, newPath, text.slice(value.from, value.to));
+  const comment = /^[ \t]*#.*/.exec(text.slice(pair.to, lineEnd(text, pair.to)))?.[0] ?? '';
+  const added = insertion(text, root, newPath, text.slice(value.from, value.to), comment);
   const removed = removeTomlKey(host, path);
   if (added === undefined || host.style !== 'literal' || removed.length === 0) return [];
   // If the key is all that the TOML contains, replace it in a single edit.
   const isOnlyContent =
-    text.slice(0, lineStart(text, pair.from)).trim() === '' && text.slice(pair.to).trim() === '';
+    text.slice(0, lineStart(text, pair.from)).trim() === '' &&
+    text.slice(pair.to + comment.length).trim() === '';
   if (isOnlyContent) {
-    return toHostEdits(host, { ...added, from: pair.from, to: pair.to, newText: added.newText.trimStart() });
+    return toHostEdits(host, {
+      ...added,
+      from: pair.from,
+      to: pair.to + comment.length,
+      newText: added.newText.trimStart(),
+    });
   }
   const edits = [...toHostEdits(host, added), ...removed];
   const hasOverlap = edits.some((edit) =>
@@ -162,13 +169,14 @@ function matchedPartCount(name: string, path: readonly string[]): number {
 
 /**
  * Returns the change that adds a key: to its existing table, or else at the top level or in a new table. Returns
- * undefined if the path leads through a value that is not a table.
+ * undefined if the path leads through a value that is not a table. `comment` goes to the end of the key's line.
  */
 function insertion(
   text: string,
   root: MapNode,
   path: readonly string[],
   valueText: string,
+  comment = '',
 ): Change | undefined {
   // Look for the deepest table of the path that exists.
   for (let length = path.length - 1; length > 0; length--) {
@@ -182,21 +190,27 @@ function insertion(
     if (length < path.length - 1 && !pair.value.flow && !hasDottedSibling) break;
     const entry = `${path.slice(length).map(keyText).join('.')} = ${valueText}`;
     const last = pair.value.pairs.at(-1);
-    if (!pair.value.flow) return insertionBelow(text, (last ?? pair.key).to, entry, (last ?? pair).from);
+    if (!pair.value.flow)
+      return insertionBelow(text, (last ?? pair.key).to, entry + comment, (last ?? pair).from);
     const at = last?.to ?? pair.value.from + 1;
-    return { from: at, to: at, newText: last === undefined ? ` ${entry} ` : `, ${entry}` };
+    const to = comment === '' ? at : lineEnd(text, pair.to);
+    return {
+      from: at,
+      to,
+      newText: (last === undefined ? ` ${entry} ` : `, ${entry}`) + text.slice(at, to) + comment,
+    };
   }
   const topLevelPairs = root.pairs.filter(({ value }) => !isTable(value));
   const last = topLevelPairs.at(-1);
   const [first = ''] = path;
   if (path.length === 1 || topLevelPairs.some(({ key }) => key.text.startsWith(`${first}.`))) {
     // A top-level key must come before all tables.
-    const line = `${path.map(keyText).join('.')} = ${valueText}`;
+    const line = `${path.map(keyText).join('.')} = ${valueText}${comment}`;
     if (last !== undefined) return insertionBelow(text, last.to, line, last.from);
     return { from: 0, to: 0, newText: text === '' ? line : `${line}\n` };
   }
   const table = path.slice(0, -1).map(keyText).join('.');
-  const lines = `[${table}]\n${keyText(path[path.length - 1] ?? '')} = ${valueText}`;
+  const lines = `[${table}]\n${keyText(path[path.length - 1] ?? '')} = ${valueText}${comment}`;
   const end = text.trimEnd().length;
   return { from: end, to: end, newText: end === 0 ? lines : `\n${lines}` };
 }

@@ -8,6 +8,7 @@ import type { Finding } from '../../../base/findings/finding';
 import { isNearMatch } from '../../../base/findings/nearest';
 import { message } from '../../../base/messages/message';
 import type { Block, Place } from '../../../base/text/tree/node';
+import { sourceOf } from '../../../base/text/tree/place';
 import { type LastAttachment, lastAttachments } from '../../cluster/attachments';
 import type {
   Attachment,
@@ -64,7 +65,7 @@ export function readSql(originalBlock: Block): SqlReadResult {
     tables: tablesOf(policy, inForce),
   }));
   const createdNames = [...statements].flatMap(({ kind, name }) =>
-    kind === 'create' && name !== undefined ? [name.text] : [],
+    kind === 'create' && name !== undefined ? [name] : [],
   );
   return {
     file: {
@@ -246,14 +247,15 @@ function checkDroppedOptions(
  * Reports an attached policy whose name looks like a misspelling of a policy that the file creates. Other unknown
  * names are accepted, because they may exist in the cluster.
  */
-function checkAttachment(policy: PlacedWord, createdNames: readonly string[]): Finding[] {
-  if (createdNames.some((name) => name.toLowerCase() === policy.text.toLowerCase())) return [];
+function checkAttachment(policy: PlacedWord, createdNames: readonly PlacedWord[]): Finding[] {
+  if (createdNames.some(({ text }) => text.toLowerCase() === policy.text.toLowerCase())) return [];
   const similarName = createdNames.find(
-    (name) => isNearMatch(policy.text, name) && withoutDigits(policy.text) !== withoutDigits(name),
+    ({ text: name }) => isNearMatch(policy.text, name) && withoutDigits(policy.text) !== withoutDigits(name),
   );
   if (similarName === undefined) return [];
-  const args = { name: policy.text, near: similarName };
-  const fixes = [replaceTextFix(policy.at, similarName)];
+  const args = { name: policy.text, near: similarName.text };
+  // The name is copied as it was created, with the backticks that it may need.
+  const fixes = [replaceTextFix(policy.at, sourceOf(similarName.at))];
   return [policyFinding(['unknown-policy', 'warning'], policy.at, messages.unknownPolicy, { args, fixes })];
 }
 

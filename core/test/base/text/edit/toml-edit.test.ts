@@ -225,3 +225,23 @@ describe('a new table in place of a.b', () => {
   for (const [name, before, after] of rows)
     it(name, () => assert.equal(withTomlTable(before, 'a.b', new Map([['k', 'v']])), after));
 });
+
+describe('a TOML key that moves to another table keeps its comment', () => {
+  const rows = [
+    [[], ['[log]', 'level = "info" # why']],
+    [['a = 1'], ['a = 1', '[log]', 'level = "info" # why']],
+    [
+      ['[log]', 'a = 1 # other'],
+      ['[log]', 'a = 1 # other', 'level = "info" # why'],
+    ],
+    [['log = { a = 1 }'], ['log = { a = 1, level = "info" } # why']],
+  ] as const;
+  for (const [rest, expected] of rows)
+    it(expected.join(' '), () => {
+      const text = literal('log-level = "info" # why', ...rest);
+      assert.equal(
+        edited(text, (host) => renameTomlKey(host, ['log-level'], ['log', 'level'])),
+        literal(...expected),
+      );
+    });
+});
