@@ -46,6 +46,6 @@ export type { LongText } from './text/tree/long-text';
 export type { Directive, ParsedFile, Place } from './text/tree/node';
 export { absolute } from './text/tree/place';
 export { asMap, asScalar, find } from './text/tree/walk';
-export { findDirectives, isSql } from './text/yaml/directives';
+export { findDirectives, isSql, scalarRangeAt } from './text/yaml/directives';
 export { parseQuantity } from './units/parse-quantity';
 export { monthMs, printBytes, printDuration, printNumber, printShare } from './units/print';

@@ -5,6 +5,8 @@ import type { Finding } from '../base/findings/finding';
 import type { LineIndex } from '../base/text/tree/lines';
 import type { ParsedFile } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
+import { scalarRangeAt } from '../base/text/yaml/directives';
+import { lineEnd } from '../base/text/yaml/lexical';
 
 /** A predicate that is true if a finding is silenced in its file. */
 export type Silenced = (finding: Pick<Finding, 'code' | 'at'>) => boolean;
@@ -18,7 +20,13 @@ export function readSuppressions(parsed: ParsedFile, lines: LineIndex): Silenced
     if (directive.name === 'disable-file') codeListsOfFile.push(codes);
     if (directive.name !== 'disable-next-line') continue;
     const line = nextLine(parsed.text, lines, lines.position(absolute(directive).from).line);
-    append(codeListsByLine, line, codes);
+    // A string of several lines cannot hold a comment, so the comment above its first line covers all of it.
+    const scalar = scalarRangeAt(
+      parsed.documents,
+      lineEnd(parsed.text, lines.offset({ line, character: 0 })),
+    );
+    const lastLine = scalar === undefined ? line : lines.position(scalar.to - 1).line;
+    for (let covered = line; covered <= lastLine; covered++) append(codeListsByLine, covered, codes);
   }
   if (codeListsOfFile.length === 0 && codeListsByLine.size === 0) return () => false;
   return (finding) => {

@@ -27,6 +27,24 @@ describe('language server: features', () => {
       assert.deepEqual(mistakes(await client.diagnostics(uri)), []);
     });
 
+    for (const style of ['>', '|'])
+      it(`silence a finding in config: ${style} from above the string`, async () => {
+        const config = `    config: ${style}\n      token-limt = 5\n`;
+        const head =
+          'apiVersion: pingcap.com/v1alpha1\nkind: TidbCluster\nmetadata: { name: a }\nspec:\n  version: v8.5.0\n  tidb:\n    replicas: 2\n';
+        const uri = client.open(head + config);
+        const action = async () =>
+          (await client.actionsAt(uri, 'token-limt')).find(
+            ({ title }) => title === 'Disable config/unknown-key for this line',
+          );
+        client.apply((await action())?.edit);
+        assert.equal(
+          client.text(uri),
+          `${head}    # regionwise-disable-next-line config/unknown-key\n${config}`,
+        );
+        assert.equal(await action(), undefined);
+      });
+
     it('silence a finding for its line', async () => {
       const uri = client.open(misspelt.replaceAll('\n', '\r\n'));
       const actions = await client.actionsAt(uri, 'prot');

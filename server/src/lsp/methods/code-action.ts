@@ -11,6 +11,7 @@ import {
   isSql,
   type Place,
   render,
+  scalarRangeAt,
   type Template,
 } from '#core/base';
 import { type ChosenFix, checkFixes, fixesOf, safeFixes, withFindingsOf } from '#core/check';
@@ -295,10 +296,14 @@ function suppressActions(
   diagnostics: Diagnostic[],
 ): CodeAction[] {
   if (code.startsWith('yaml/') || /\.jsonc?$/i.test(document.path)) return [];
-  const indent = /^ */.exec(document.lineText(range.start.line))?.[0] ?? '';
+  const { analysis, lines } = session.documents.read(document);
+  // A comment inside a string of several lines would become a part of the string, so it goes above the string.
+  const { documents = [] } = analysis.files.find(({ path }) => path === document.path)?.parsed ?? {};
+  const scalar = scalarRangeAt(documents, lines.offset({ line: range.start.line, character: 0 }));
+  const silencedLine = scalar === undefined ? range.start.line : lines.position(scalar.from).line;
+  const indent = /^ */.exec(document.lineText(silencedLine))?.[0] ?? '';
   const commentPrefix = isSql(document.path) ? '--' : '#';
   const action = (template: Template, line: number, comment: string): CodeAction[] => {
-    const { analysis, lines } = session.documents.read(document);
     const from = lines.offset({ line, character: 0 });
     const at = { block: { path: document.path, text: document.getText(), start: 0 }, from, to: from };
     const checkResult = checkEdits(
@@ -312,7 +317,7 @@ function suppressActions(
   return [
     ...action(
       messages.suppress,
-      range.start.line,
+      silencedLine,
       `${indent}${commentPrefix} regionwise-disable-next-line ${code}`,
     ),
     ...action(messages.suppressFile, 0, `${commentPrefix} regionwise-disable-file ${code}`),

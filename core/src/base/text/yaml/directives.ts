@@ -22,7 +22,7 @@ export function findDirectives(fileBlock: Block, documents: readonly YamlDocumen
   const directives: Directive[] = [];
   for (const { match, at } of matchesIn(text, isSql(path) ? sqlDirectivePattern : directivePattern)) {
     const [comment, , disableName, argumentText = ''] = match;
-    if (documents.some(({ root }) => root !== undefined && insideScalar(root, at))) continue;
+    if (scalarRangeAt(documents, at) !== undefined) continue;
     const commentEnd = at + comment.length;
     if (disableName !== undefined) {
       const value = argumentText.trim();
@@ -71,19 +71,16 @@ export function isSql(path: string): boolean {
   return /\.sql$/i.test(path);
 }
 
-function insideScalar(node: YamlNode, offset: number): boolean {
-  const { from, to } = absolute(node);
-  if (offset < from || offset >= to) return false;
-  switch (node.kind) {
-    case 'scalar':
-      return true;
-    case 'alias':
-      return false;
-    case 'sequence':
-      return node.items.some((item) => insideScalar(item, offset));
-    case 'map':
-      return node.pairs.some(
-        ({ key, value }) => insideScalar(key, offset) || (value !== undefined && insideScalar(value, offset)),
-      );
-  }
+/** Returns the file offsets of the scalar that contains `offset`. No comment can stand inside that range. */
+export function scalarRangeAt(
+  documents: readonly YamlDocument[],
+  offset: number,
+): { readonly from: number; readonly to: number } | undefined {
+  const search = (nodes: readonly (YamlNode | undefined)[]): YamlNode | undefined => {
+    const node = nodes.find((one) => one && offset < absolute(one).to && offset >= absolute(one).from);
+    if (node?.kind === 'map') return search(node.pairs.flatMap(({ key, value }) => [key, value]));
+    return node?.kind === 'sequence' ? search(node.items) : node;
+  };
+  const node = search(documents.map(({ root }) => root));
+  return node?.kind === 'scalar' ? absolute(node) : undefined;
 }
