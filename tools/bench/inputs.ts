@@ -75,7 +75,12 @@ function writeDumps(folder: string, hosts: readonly string[]): void {
   const state = join(folder, 'state');
   mkdirSync(state);
   const listed = hosts.map((host, at) => ({
-    store: { id: at + 1, address: `${host}:20160`, labels: [{ key: 'zone', value: `z${(at + 2) % 3}` }] },
+    store: {
+      id: at + 1,
+      address: `${host}:20160`,
+      state_name: 'Up',
+      labels: [{ key: 'zone', value: `z${(at + 2) % 3}` }],
+    },
     status: { capacity: '4TiB', available: '2TiB', region_count: (regions * 3) / stores },
   }));
   writeFileSync(join(state, 'store.json'), JSON.stringify({ count: stores, stores: listed }));

@@ -40,6 +40,7 @@ export function errorsFirst(
   cluster: Cluster,
   workspace: Workspace,
   language: Language,
+  unread = unreadFiles(cluster, workspace),
 ): AnswerOutcome {
   const plan = workspace.plans.get(cluster);
   const outcome = plan?.unread.length
@@ -56,7 +57,7 @@ export function errorsFirst(
   );
   // An outcome lists `nowCondition` only if some data is offline now.
   const isOffline = outcome.conditions.some(({ what }) => what === nowCondition);
-  const [unreadableFile] = unreadFiles(cluster, workspace);
+  const [unreadableFile] = unread;
   if (unreadableFile !== undefined && !isRefused) {
     // The unreadable file takes the headline from other unknown conditions, because it may be their cause. Only data
     // that is offline now is more urgent.

@@ -35,6 +35,7 @@ import { runRulesOn } from '../rules/run';
 import type { InputFile } from '../workspace/files';
 import { withPlanApplied } from '../workspace/plans';
 import { unreadParts } from '../workspace/unread';
+import { unreadFiles } from '../workspace/unread-files';
 import type { Workspace } from '../workspace/workspace';
 import type { AnswerOptions } from './answer';
 import { type OpenedCluster, openCluster } from './answer';
@@ -113,6 +114,8 @@ export function* changing(
   if (!runbook.ok) return runbook;
   // The data that the change moves is that of today's plan, so an unread value there counts too.
   const outcome = rendered<AnswerOutcome>(withUnread(runbook.result.outcome, today.plan), language);
+  // Only today's side has the dumps.
+  const unread = [wanted, today].flatMap(({ cluster, workspace }) => unreadFiles(cluster, workspace));
   const warnings = [
     ...new Set(
       [today, wanted]
@@ -125,7 +128,7 @@ export function* changing(
     result: {
       ...runbook.result,
       outcome: runbook.result.ok
-        ? errorsFirst(outcome, wanted.cluster, wanted.workspace, language)
+        ? errorsFirst(outcome, wanted.cluster, wanted.workspace, language, unread)
         : runbook.result.outcome,
       ...(warnings.length === 0 ? {} : { warnings }),
     },

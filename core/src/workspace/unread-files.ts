@@ -9,6 +9,7 @@ import type { Finding } from '../base/findings/finding';
 import { type Message, message, tr } from '../base/messages/message';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf, isIn } from '../input/cluster/described-in';
+import { gapOf } from '../input/formats/pd/dump';
 import { dumpCode } from '../input/formats/pd/messages';
 import { isDumpName, isPlanName } from './neighbours';
 import { folderOf, sameFolder } from './paths';
@@ -29,6 +30,7 @@ export interface UnreadFile {
 const messages = {
   headline: tr('{name} cannot be read'),
   unusable: tr('{path} cannot be used. {reason}'),
+  incomplete: tr('{path} leaves a part of the cluster’s state unknown. {reason}'),
   noPlan: tr('{path} is not used: it cannot be read as a plan. `regionwise check` shows why.'),
   misnamed: tr(
     'This file is named like the plan of {topology}, but has none of the keys of a plan, so it is not used. A plan begins with `workload:`, `hardware:` or `objectives:`.',
@@ -118,13 +120,20 @@ function unreadDump(file: AnalysedFile, files: readonly AnalysedFile[]): UnreadF
   if (loadProblem !== undefined)
     return [{ file, reason: loadProblem, blocksAnswers: true, code: dumpCode.broken, severity: 'error' }];
   if (dump === undefined) return [];
-  const fault = dump.findings.find(({ severity }) => severity === 'error') ?? dump.findings[0];
-  if (dump.contents !== undefined || fault === undefined) return [];
+  const hasDumpOf = (kind: string) =>
+    files.some((other) => other.dump?.contents?.kind === kind && sameFolder(other.path, path));
+  const fault = dump.contents
+    ? gapOf(dump, hasDumpOf)
+    : (dump.findings.find(({ severity }) => severity === 'error') ?? dump.findings[0]);
+  if (fault === undefined) return [];
   // Ignore a file that probably belongs to another program: the user did not request it, its JSON is not from pd-ctl,
   // and its folder has no real dump.
   const hasDumps = files.some((other) => other.dump?.contents && sameFolder(other.path, path));
   if (companion && dump.isForeign && !hasDumps) return [];
   const { code, severity } = fault;
-  const reason = message(messages.unusable, { path, reason: fault.message });
+  const reason = message(dump.contents ? messages.incomplete : messages.unusable, {
+    path,
+    reason: fault.message,
+  });
   return [{ file, reason, blocksAnswers: severity === 'error', code, severity }];
 }

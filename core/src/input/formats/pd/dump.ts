@@ -98,6 +98,19 @@ export function readDump(path: string, text: string, fullText = wholeText(text))
   };
 }
 
+/**
+ * Returns the finding that says what a usable dump leaves unknown: the state of a node, or the output that its name
+ * promises. `hasDumpOf` says whether another file has that output.
+ */
+export function gapOf({ path, findings }: Dump, hasDumpOf: (kind: DumpKind) => boolean): Finding | undefined {
+  const expectedKind = kindByName(path);
+  return findings.find(({ message: { template } }) =>
+    template === messages.otherDump
+      ? expectedKind !== undefined && !hasDumpOf(expectedKind)
+      : template === messages.unknownState || template === messages.missingField,
+  );
+}
+
 /** Returns `config` for the two file names that hold only a part of PD's settings. */
 function partialKindByName(path: string): DumpKind | undefined {
   return /(?:^|\/)(?:replication|schedule)\.json$/i.test(path) ? 'config' : undefined;
@@ -212,7 +225,14 @@ function parseDump(
   if (kind === 'rules') return { contents: { kind, root }, fault, findings: [] };
   if (kind === 'members' || kind === 'health') {
     const members = readMembers(root);
-    if (members.length > 0) return { contents: { kind, members }, fault, findings: [] };
+    const findings = members
+      .filter(({ isHealthy }) => kind === 'health' && isHealthy === undefined)
+      .map(({ at, address }) =>
+        newFinding(dumpCode.value, 'warning', at, messages.unknownState, {
+          args: { key: 'health', address, command: dumpCommands.health },
+        }),
+      );
+    if (members.length > 0) return { contents: { kind, members }, fault, findings };
     const at = find(map, 'members')?.key ?? root;
     return { fault, findings: [newFinding(dumpCode.empty, 'warning', at, messages.emptyList)] };
   }

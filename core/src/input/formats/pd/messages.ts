@@ -48,9 +48,11 @@ export const messages = {
   firstStore: tr('Store {id}.'),
   missingField: tr('This entry has no {what} and is left out.'),
   badValue: tr('“{text}” cannot be read as {what}; it is left out.'),
-  // This phrase and the next fill `{what}` in `badValue`.
+  // This phrase fills `{what}` in `badValue`.
   size: tr('a size'),
-  state: tr('the state of a store'),
+  unknownState: tr(
+    '`{key}` of {address} is missing or unknown, so the node may be down. Take the dump again with `{command}`.',
+  ),
   needsStores: tr(
     'This dump refers to stores only by number. It is not used without the output of `pd-ctl store`.',
   ),

@@ -173,13 +173,19 @@ const stateByNodeState: Readonly<Record<NodeState, RunningStoreState>> = {
 
 /**
  * Returns a store's state and its place, from the first field that can be read. If no field can be read, the state is
- * Up, and its place is that of the store's address.
+ * Up, and its place is that of the store's address. Only `state_name` tells a live store from a dead one, so an Up from
+ * anywhere else is reported.
  */
 function stateOf(
   meta: MapNode | undefined,
   address: ScalarNode,
   findings: Finding[],
 ): { readonly state: RunningStoreState; readonly stateAt: ScalarNode } {
+  const reportUnknown = () => {
+    const args = { key: 'state_name', address: address.text, command: dumpCommands.stores };
+    const at = scalarAt(meta, 'state_name') ?? address;
+    findings.push(newFinding(dumpCode.value, 'warning', at, messages.unknownState, { args }));
+  };
   for (const key of ['state_name', 'state', 'node_state_name', 'node_state']) {
     const scalar = scalarAt(meta, key);
     if (scalar === undefined) continue;
@@ -188,9 +194,10 @@ function stateOf(
     const state = key.startsWith('node')
       ? nodeState && stateByNodeState[nodeState]
       : (stateByName[text] ?? stateByNumber[Number(text)]);
-    if (state !== undefined) return { state, stateAt: scalar };
-    const args = { text: scalar.text, what: message(messages.state) };
-    findings.push(newFinding(dumpCode.value, 'warning', scalar, messages.badValue, { args }));
+    if (state === undefined) continue;
+    if (state === 'Up' && (key !== 'state_name' || text !== 'up')) reportUnknown();
+    return { state, stateAt: scalar };
   }
+  reportUnknown();
   return { state: 'Up', stateAt: address };
 }

@@ -11,7 +11,10 @@ function storesOf(text: string) {
 }
 
 const store = (meta: object, status: object = {}) =>
-  JSON.stringify({ count: 1, stores: [{ store: { id: 1, address: '10.0.1.1:20160', ...meta }, status }] });
+  JSON.stringify({
+    count: 1,
+    stores: [{ store: { id: 1, address: '10.0.1.1:20160', state_name: 'Up', ...meta }, status }],
+  });
 
 describe('pd-ctl store', () => {
   const sizes: readonly (readonly [unknown, number | undefined])[] = [
@@ -42,7 +45,10 @@ describe('pd-ctl store', () => {
   ];
   for (const [meta, state] of states) {
     it(`reads ${JSON.stringify(meta)} as ${state}`, () => {
-      assert.equal(storesOf(store(meta))[0]?.state, state);
+      const { contents, findings } = readDump('state/store.json', store({ state_name: undefined, ...meta }));
+      assert.equal(contents?.kind === 'stores' && contents.stores[0]?.state, state);
+      // Only `state_name` shows that a store is alive.
+      assert.equal(findings.length, Number(state === 'Up' && !('state_name' in meta)));
     });
   }
 
