@@ -1,6 +1,7 @@
 /** Prints JSON and YAML for a command, with a shell variable in place of each secret. */
 
-import { type Secret, secretsIn } from '../../base/secrets/in-tree';
+import { hiddenValuesIn } from '../../base/secrets/in-commands';
+import type { Secret } from '../../base/secrets/in-tree';
 import type { Span } from '../../base/secrets/patterns/span';
 import { copyInFlowQuoted } from '../../base/text/edit/copy-yaml';
 import type { Json } from '../../base/text/json/value';
@@ -39,7 +40,7 @@ export class SecretVariables {
   json(owner: string, value: Json): string {
     const text = JSON.stringify(value);
     let [result, offset] = ['', 0];
-    for (const secret of secretsIn(parseFile('value.json', text).documents[0]?.root)) {
+    for (const secret of hiddenValuesIn(parseFile('value.json', text).documents[0]?.root)) {
       const { from, to } = absolute(secret.scalar);
       result += printable(text.slice(offset, from)) + this.quoted(owner, secret);
       offset = to;
@@ -49,13 +50,7 @@ export class SecretVariables {
 
   /** Returns a YAML node as one line, for `asInput`. */
   yaml(owner: string, node: YamlNode | undefined): string {
-    // YAML aliases can repeat a secret. The list is reversed so that the first occurrence wins in the map and gives
-    // the name.
-    const secrets = new Map(
-      secretsIn(node)
-        .toReversed()
-        .map((secret) => [secret.scalar, secret]),
-    );
+    const secrets = new Map(hiddenValuesIn(node).map((secret) => [secret.scalar, secret]));
     return copyInFlowQuoted(node, (scalar) => {
       const secret = secrets.get(scalar);
       return secret && this.quoted(owner, secret);

@@ -4,7 +4,8 @@ import { groupBy } from '../../base/collections/maps';
 import type { Role } from '../../base/facts/roles';
 import { message, type Template, tr } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
-import { secretsIn, spansAsWritten } from '../../base/secrets/in-tree';
+import { hiddenValuesIn } from '../../base/secrets/in-commands';
+import { spansAsWritten } from '../../base/secrets/in-tree';
 import { replaceSpans } from '../../base/secrets/patterns/span';
 import { parseFile } from '../../base/text/parse';
 import type { StoreLabel } from '../../engines/placement/model/store';
@@ -104,7 +105,7 @@ export interface Reload {
 
 /** Returns the YAML text with a placeholder instead of each secret. */
 function withSecretsHidden(key: string, yaml: string): string {
-  const secrets = secretsIn(parseFile('', yaml).documents[0]?.root, key);
+  const secrets = hiddenValuesIn(parseFile('', yaml).documents[0]?.root, key);
   return replaceSpans(
     yaml,
     secrets.flatMap((secret) => spansAsWritten(secret)),

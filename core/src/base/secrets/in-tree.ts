@@ -74,7 +74,7 @@ function secretsInValue(text: string, name = ''): readonly Span[] {
   return patternSpans.length > 0 || mayHaveMore ? secretsInEmbeddedFile(text, patternSpans) : noSecrets;
 }
 
-function wholeSpan(text: string): Span {
+export function wholeSpan(text: string): Span {
   return { from: 0, to: text.length, path: [], isExact: true };
 }
 

@@ -7,7 +7,17 @@ describe('the variables of secrets', () => {
   const rows: readonly (readonly [Json, Record<string, string>])[] = [
     [{ env: [{ name: 'DB_PASSWORD', value: 'a b' }] }, { DB_ENV_DB_PASSWORD: 'a b' }],
     [{ env: [{ name: 'SIGNING_KEY', value: 'a' }] }, { DB_ENV_SIGNING_KEY: 'a' }],
-    [{ env: [{ name: 'DSN', value: 'me:pw@(h:4000)/' }] }, { DB_ENV_DSN_USER_AND_PASSWORD: 'me:pw' }],
+    [{ env: [{ name: 'DSN', value: 'me:pw@(h:4000)/' }] }, { DB_ENV_DSN: 'me:pw@(h:4000)/' }],
+    [{ dsn: 'me:pw@(h:4000)/' }, { DB_DSN_USER_AND_PASSWORD: 'me:pw' }],
+    [{ env: [{ name: 'DB_PW', value: 'a' }] }, { DB_ENV_DB_PW: 'a' }],
+    [{ env: [{ name: 'TZ', value: 'UTC' }], labels: { env: 'prod' } }, {}],
+    [
+      { envs: { REDISCLI_AUTH: 'a' }, token: 'b' },
+      { DB_ENVS_REDISCLI_AUTH: 'a', DB_TOKEN: 'b' },
+    ],
+    [{ headers: { Cookie: 'a', Accept: 'b' } }, { DB_HEADERS_COOKIE: 'a' }],
+    [{ httpHeaders: [{ name: 'Cookie', value: 'a' }] }, { DB_HTTPHEADERS_COOKIE: 'a' }],
+    [{ webhook: 'https://example.com/a' }, { DB_WEBHOOK: 'https://example.com/a' }],
     [{ config: { s3: { 'secret-access-key': '123' } } }, { DB_CONFIG_S3_SECRET_ACCESS_KEY: '123' }],
     [
       { config: '[a]\nkey-id = "a"\n[b]\nkey-id = \'b\'\n' },

@@ -57,7 +57,7 @@ export const v1: Generation = {
     'block cache beside a key': orders({ tikv: { config: tikvConfig('14GiB') } }),
     'store label': orders({ tikv: { config: tikvConfig('12GiB', '[server.labels]\ndisk = "nvme"\n') } }),
     'variable beside a secret': orders({
-      tikv: { env: [accessKey, { name: 'NOTE', value: `it's \${HOME} \\ \u202e` }] },
+      tikv: { env: [accessKey, { name: 'GODEBUG', value: `it's \${HOME} \\ \u202e` }] },
     }),
     'new password': orders({ tidb: { env: [{ name: 'DB_PASSWORD', value: 'hush-new' }] } }),
     'setting in place': orders({

@@ -1,7 +1,7 @@
 /** Prints a difference as diff lines: `+ tikv 10.0.1.9:20160`, `~ tikv storage.block-cache.capacity  30GB → 24GB`. */
 
 import { groupBy } from '../../../base/collections/maps';
-import { holdsSecret } from '../../../base/secrets/in-tree';
+import { holdsHiddenValue } from '../../../base/secrets/in-commands';
 import type { Json } from '../../../base/text/json/value';
 import type { Instance } from '../../../input/cluster/cluster';
 import type { DiffLine } from '../../../model/results/change-result';
@@ -39,7 +39,7 @@ export function differenceLines(difference: Difference): DiffLine[] {
 /** Returns the line for a changed value. `owner` names the section, instance or object that has the key. */
 function changedLine(owner: string, key: string, from: string | undefined, to: string | undefined): DiffLine {
   const subject = `${owner} ${key}`.trim();
-  const isHidden = (value = '') => value.length > maxValueLength || holdsSecret(key, value);
+  const isHidden = (value = '') => value.length > maxValueLength || holdsHiddenValue(key, value);
   if (isHidden(from) || isHidden(to)) return { sign: '~', subject };
   return { sign: '~', subject, from: from ?? null, to: to ?? null };
 }
