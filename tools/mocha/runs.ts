@@ -7,7 +7,7 @@ const factor = Number(process.env.PROPERTY_FACTOR) > 0 ? Number(process.env.PROP
 /** Tests that go through all of something try only a part of it otherwise. */
 export const isExhaustive = factor >= 1;
 
-/** How often a property with `count` cases is tried. */
-export function runs(count: number): { readonly numRuns: number } {
-  return { numRuns: Math.max(1, Math.round(count * factor)) };
+/** How often a property with `count` cases is tried. A costly property names fewer cases for the usual run. */
+export function runs(count: number, usualCount = count * factor): { readonly numRuns: number } {
+  return { numRuns: Math.max(1, Math.round(isExhaustive ? count * factor : usualCount)) };
 }

@@ -62,21 +62,24 @@ function shouldCheck(written: WrittenRule, stores: readonly RuleStore[]): boolea
 }
 
 /**
- * Checks that all peers of a policy can each have their own store. A rule file is skipped, because its rules may be
- * for different Regions.
+ * Checks that all peers of a set can each have their own store. A rule file counts only if all its rules apply to the
+ * same Regions.
  */
 function* checkRulesTogether(
   { policy, rules }: RuleSet,
   storesByRule: readonly (readonly RuleStore[])[],
 ): Generator<Violation> {
-  if (policy === undefined || rules.length < 2) return;
+  const scopes = new Set(rules.map(({ rule }) => `${rule.groupId} ${rule.startKey} ${rule.endKey}`));
+  const applyTogether = scopes.size === 1 && !rules.some(({ rule }) => rule.override);
+  const at = policy?.at ?? (applyTogether ? rules.at(-1)?.countAt : undefined);
+  if (at === undefined || rules.length < 2) return;
   const storeIdsByPeer = rules.flatMap(({ rule }, index) =>
     Array.from({ length: rule.count }, () => (storesByRule[index] ?? []).map(({ store }) => store.id)),
   );
   const placeableCount = maxPlaceablePeers(storeIdsByPeer);
   if (placeableCount === storeIdsByPeer.length) return;
   yield {
-    at: policy.at,
+    at,
     template: messages.together,
     args: { count: storeIdsByPeer.length, found: placeableCount },
   };

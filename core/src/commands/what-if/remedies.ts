@@ -193,12 +193,13 @@ class RemedySearch {
     const { draft } = attempt;
     const after = quickSize(described(draft), this.options);
     if (!after.ok) return undefined;
-    // While nodes are missing, `size` judges neither the objectives nor a missing load. A condition that only appears
-    // afterwards as unknown is therefore not worse.
+    // While nodes are missing, `size` judges neither the objectives nor a guessed or missing load. A condition that only
+    // appears afterwards as unknown is therefore not worse.
     const isWorseNow = ({ what, status }: Condition) =>
       isWorse(
         status,
-        markOf(this.before, what) ?? (/^objectives\.|^(query|tiflash)-load$/.test(what) ? 'unknown' : 'ok'),
+        markOf(this.before, what) ??
+          (/^objectives\.|^machines$|^(query|tiflash)-load$/.test(what) ? 'unknown' : 'ok'),
       );
     const errorCount = ({ cluster, workspace }: Draft) => clusterErrors(cluster, workspace).length;
     const remaining = after.result.outcome.conditions.find((one) => isLackOfCapacity(one) || isWorseNow(one));

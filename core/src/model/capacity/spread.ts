@@ -88,7 +88,18 @@ export function spreadCopies(
       distribute(root, Math.min(rule.count, root.slots), rule, options.isCrowded);
     }
   }
+  if (rulesShareStores) for (const { holding } of leaves) limitToOneCopy(holding);
   return leaves.map(({ holding }) => holding);
+}
+
+/** A store holds at most one copy of a Region, however many rules of the Region may use it. */
+function limitToOneCopy(holding: Holding): void {
+  const heldByClass: number[] = [];
+  for (const [rule, wanted] of holding) {
+    const held = heldByClass[rule.dataClass] ?? 0;
+    if (held > 0) holding.set(rule, Math.max(0, Math.min(wanted, rule.share - held)));
+    heldByClass[rule.dataClass] = held + wanted;
+  }
 }
 
 function branch(count: number, children: readonly Branch[], holdsAtMostOneCopy: boolean): Branch {

@@ -62,7 +62,7 @@ export class World {
   /** Without `limits`, every store can receive and give up any number of copies. */
   constructor(
     private cluster: Description,
-    { regions, weight }: Layout,
+    { regions, weight, classes, sizes }: Layout,
     limits?: Pick<Timing, 'canReceive' | 'canGive'>,
   ) {
     const { stores } = cluster;
@@ -81,6 +81,10 @@ export class World {
     const size = { approximateSizeMib: this.initialSizeMib, approximateKeys: this.initialSizeMib * 10_000 };
     this.regions = regions.map((region) => revisedRegion(region, size));
     for (const region of this.regions) this.countCopies(region, 1);
+    for (const { id } of regions) {
+      const scale = sizes?.[classes[id - 1] ?? 0] ?? 1;
+      if (scale !== 1) this.resize(id, { regions: scale, bytes: scale });
+    }
     this.baseline = this.held.map((held) => ({ ...held }));
     this.stores = stores.map(({ store }, storeIndex) => ({
       ...store,

@@ -123,6 +123,18 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     fill: 0.2,
     placement: 'learner',
   },
+  'a learner and three voters need more than three stores': {
+    zones: [1, 1, 1],
+    fill: 0.21,
+    placement: 'learner',
+  },
+  'a store is Down already, and the disks are nearly full': {
+    zones: [3, 3],
+    replicas: 5,
+    fill: 0.74,
+    objective: 'host',
+    dump: { other: 0.01, last: 'Down' },
+  },
   'PD may fill a disk further than size does': {
     isolation: true,
     setting: 'low-space-ratio: 0.9',
@@ -141,7 +153,7 @@ describe('one judge', () => {
     // Shrinking a cluster takes minutes, and the drawn values say enough.
     fc.assert(
       fc.property(realistic, (drawn) => assert.deepEqual(contradictions(drawn), [])),
-      { ...runs(500), endOnFailure: true },
+      { ...runs(500, 16), endOnFailure: true },
     );
   }).timeout(0);
 });

@@ -80,9 +80,12 @@ export function contradictions(drawn: Realistic): string[] {
       !isWorse(ofSimulate, judged.includes(failure) ? ofSize : ofSurvive);
     return agree ? [] : [said];
   });
-  const isShort = sized.needs.some(({ short }) => short !== null);
+  const isShort = sized.needs.some(({ short }) => short !== null && short.only !== 'lasts');
   const isTroubled = isShort || lossConditions.some((what) => isBroken(statusOf(sized.outcome, what)));
-  if (isTroubled && codes.length === 0)
+  // A shortage that rests on the assumed size of a policy's tables is only a note.
+  const hasNote =
+    survived.classes && findings.some(({ code }) => /too-few-nodes|no-room-after-loss/.test(code));
+  if (isTroubled && codes.length === 0 && !hasNote)
     found.push(`check is silent, and size says: ${sized.outcome.headline}`);
   if (codes.includes('resources/no-room-after-loss') && statusOf(sized.outcome, 'repair') === 'ok')
     found.push('check finds no room for a repair, and size does');

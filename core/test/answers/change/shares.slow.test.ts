@@ -18,6 +18,13 @@ describe('a change ends with disks as full as `size` says for the new files', ()
   // The last column is the number of TiFlash replicas that the change must copy.
   const rows = [
     ['a second TiFlash replica', files([1, 2], orders(1)), files([1, 2], orders(2)), 'tiflash', 1],
+    [
+      'a table smaller than a sampled Region',
+      files([1, 2], orders(1, 5e6)),
+      files([1, 2], orders(2, 5e6)),
+      'tiflash',
+      1,
+    ],
     ['the first TiFlash', files([], orders(0)), files([1, 2], orders(2)), 'tiflash', 2],
     ['a table that only the new plan lists', files([], ''), files([1], orders(1, 2e9)), 'tiflash', 1],
     ['a replaced TiFlash', files([1, 2], orders(2)), files([1, 3], orders(2)), 'tiflash', 1],
@@ -37,7 +44,10 @@ describe('a change ends with disks as full as `size` says for the new files', ()
               effects.reduce((sum, { bytesMoved }) => sum + bytesMoved, 0),
               copied * figure('tiflash.perReplica'),
             ];
-      // The simulation moves whole Regions of a sample, and a table of 20 GB has only three or four of them.
-      assert.ok(Math.abs(actual / expected - 1) < 0.15, `${actual} is not ${expected}`);
+      // The fullest disk agrees within two points, and the copied bytes within 5 %.
+      assert.ok(
+        Math.abs(actual - expected) < (component === 'tikv' ? 0.02 : 0.05 * expected),
+        `${actual} is not ${expected}`,
+      );
     });
 });

@@ -23,6 +23,8 @@ export interface Layout {
   readonly weight: number;
   /** For each Region, the index of its data class in the description. Always 0 for a dump, which has no classes. */
   readonly classes: Uint8Array;
+  /** The size of each class's Regions, as a multiple of the usual size. Only a very small class has another size. */
+  readonly sizes?: readonly number[];
   /** True if the Regions come from a dump instead of a generated sample. */
   readonly isDumped: boolean;
 }
@@ -55,6 +57,9 @@ export function* layingOut(cluster: Description, maxRegions: number): Generator<
   return layout;
 }
 
+/** Rounding to whole Regions changes a class with at least this many by at most 4 %. */
+const minRoundedRegions = 25;
+
 function* newLayout(cluster: Description, count: number): Generator<void, Layout> {
   const { regions, data } = cluster;
   const weight = data.regions / count;
@@ -74,8 +79,10 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
     const regionsBefore = Math.round(cumulativeShare * count);
     cumulativeShare += dataClass.share;
     const classRegions = Math.max(1, Math.round(cumulativeShare * count) - regionsBefore);
-    // All simulated Regions start with the same size.
-    return { rules: rulesInForce(cluster, dataClass), count: classRegions, share: classRegions };
+    // Rounding would make a very small class far too large or too small, so its Regions get another size.
+    const isSmall = weight > 1 && dataClass.share * count < minRoundedRegions;
+    const share = isSmall ? Math.max(dataClass.share * count, 1 / weight) : classRegions;
+    return { rules: rulesInForce(cluster, dataClass), count: classRegions, share };
   });
   const samples = yield* samplingOf(cluster.view.config, emptyClusterOf(cluster), toSample);
   const generated: Region[] = [];
@@ -88,7 +95,8 @@ function* newLayout(cluster: Description, count: number): Generator<void, Layout
       generated.push(regionOf(cluster, dataClass, placed, row, generated.length + 1, () => ++peerId));
     }
   }
-  return { regions: generated, weight, classes: Uint8Array.from(classes), isDumped: false };
+  const sizes = toSample.map(({ share, count: regionCount }) => share / regionCount);
+  return { regions: generated, weight, sizes, classes: Uint8Array.from(classes), isDumped: false };
 }
 
 /**
