@@ -12,7 +12,7 @@ import { exceedsAnyLimit, repairFillsDisk } from '../../model/capacity/judge';
 import { withoutGuessedDisks } from '../../model/capacity/stated-disks';
 import type { Description } from '../../model/description/describe';
 import type { Demand } from '../../model/sizing/demand';
-import { needsSampleOf } from '../judge/losses';
+import { needsSampleOf, repairMarginOf } from '../judge/losses';
 import type { Counter } from './count-nodes';
 import { allowedMisses, futureCount, futuresFor } from './futures';
 import { maxMachines, type Search } from './search';
@@ -126,7 +126,12 @@ export class LikelyCounts {
     const search = this.counters.find(({ component }) => component === 'tikv')?.search;
     if (search === undefined || !needsSampleOf(this.cluster)) return false;
     const demand = withoutGuessedDisks(this.cluster.demand);
-    return repairFillsDisk(search.fleetWith(countsOf(fleet, search)), demand, { month, end: 'mid' });
+    return repairFillsDisk(
+      search.fleetWith(countsOf(fleet, search)),
+      demand,
+      { month, end: 'mid' },
+      repairMarginOf(this.cluster),
+    );
   }
 
   /** Returns true if a fleet is enough in at least the fraction `share` of the futures. Stops as soon as that is known. */

@@ -196,14 +196,17 @@ export function placedAllUp(fleet: Fleet, demand: Demand, outlook: Outlook, need
   );
 }
 
-/** Returns true if a repair fills a TiKV disk beyond its limit, with the copies where a sample of Regions puts them. */
-export function repairFillsDisk(fleet: Fleet, demand: Demand, outlook: Outlook): boolean {
+/**
+ * Returns true if a repair brings a TiKV disk within `margin` of its limit, with the copies where a sample of Regions puts
+ * them. `margin` is a fraction of the disk.
+ */
+export function repairFillsDisk(fleet: Fleet, demand: Demand, outlook: Outlook, margin: number): boolean {
   const diskLoads = diskLoadsOf(fleet, demand, outlook).filter(({ work }) => work.component === 'tikv');
   return (
     keepsRepairRoom(demand.subject.plan) &&
     judgedFailures(fleet, demand).some(({ survivors, situation }) =>
-      usagesBeyond(placedSituation(fleet, survivors, situation(), demand, diskLoads, true), diskLoads).some(
-        needsNodes,
+      usagesOf(placedSituation(fleet, survivors, situation(), demand, diskLoads, true), diskLoads).some(
+        ({ scalable, limit }) => isBeyond(scalable, limit - margin),
       ),
     )
   );

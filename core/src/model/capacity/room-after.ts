@@ -43,7 +43,7 @@ export interface RepairRoom {
 const stopMargin = 0.01;
 
 /** PD tolerates some imbalance, so a store can be fuller than its balanced share by this fraction of its disk. */
-const imbalance = 0.02;
+export const imbalance = 0.02;
 
 /** A store counts as a target of the repair if its data grows by more than this fraction. */
 const minGain = 1e-3;

@@ -114,8 +114,11 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
   for (const { remedy, draft } of remedies) {
     const after = asked(draft.files);
     assert.deepEqual(after.shortages, [], remedy.title);
-    const worse = after.conditions.filter(({ what, status }) =>
-      before.conditions.some((old) => old.what === what && isWorse(status, old.status)),
+    // While nodes are missing, `machines` does not report that a policy's tables have no size.
+    const worse = after.conditions.filter(
+      ({ what, status }) =>
+        !(what === 'machines' && status === 'unknown' && cluster.placement) &&
+        before.conditions.some((old) => old.what === what && isWorse(status, old.status)),
     );
     assert.deepEqual(worse, [], remedy.title);
     if (remedy.costPerMonth !== null)
