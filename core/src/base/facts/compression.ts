@@ -7,3 +7,11 @@ import type { Interval } from '../units/quantity';
  * the range would be 0.22 to 0.7. The values below leave such data out.
  */
 export const compressedShare: Interval = { low: 0.2, mid: 0.4, high: 0.63 };
+
+/**
+ * Returns the formula for data that Zstandard shrinks to `share` of its size. A weaker codec saves less space:
+ * `codec_loss` is the fraction of Zstandard's saving that it gives up.
+ */
+export function compressionExpression(share: number): string {
+  return share < 1 ? `${share} + ${Number((1 - share).toFixed(6))} * codec_loss` : `${share}`;
+}

@@ -10,7 +10,7 @@ export const assumptionTexts = {
     'The plan gives no queries (workload.qps): TiDB servers are counted as in the topology, and cores are not checked.',
   ),
   dataFromTables: tr(
-    'The data is the sum of the plan’s tables: rows times row, and about 45 bytes for each index entry.',
+    'The data is the sum of the plan’s tables: rows times row, and about 117 bytes for each index entry.',
   ),
   dataCounted: tr('Regions and bytes are those that PD counts, not those of the plan.'),
   dataFromRegions: tr('The data is estimated from the measured number of Regions, each full.'),

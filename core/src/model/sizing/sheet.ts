@@ -4,9 +4,11 @@
  */
 
 import { groupBy } from '../../base/collections/maps';
+import { compressedShare, compressionExpression } from '../../base/facts/compression';
 import { type CostPerQuery, queryFactors } from '../../base/facts/query-costs';
 import type { Message } from '../../base/messages/message';
 import { allInputs, formulasByProfile, type Profile } from '../../engines/formula/catalogue';
+import { tunedSpaceExpression } from '../../engines/formula/catalogue/storage';
 import { constantExpression } from '../../engines/formula/formula';
 import { defaultSampling, type Sampling } from '../../engines/formula/sampling';
 import { type Override, Sheet } from '../../engines/formula/sheet';
@@ -62,6 +64,7 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
     ...hotReadOverrides(subject),
     ...changefeedOverrides(subject),
     ...analyticOverrides(plan),
+    ...(profile === 'physical' ? keyCompression(subject) : []),
     ...fallbackOverrides(subject),
   ];
   return [...groupBy(overrides, ({ name }) => name).values()].map(([first]) => first);
@@ -131,4 +134,17 @@ function measuredDisk({ measured }: Subject): Override[] {
   return measured.usedBytes === undefined
     ? []
     : [{ name: 'store_disk', expression, source: sources.assumption }];
+}
+
+/** Returns the overrides for data of which only the payload takes disk space. TiFlash has no such keys to save. */
+function keyCompression({ plan, workload: { payloadShare } }: Subject): Override[] {
+  if (payloadShare === 1 || plan?.formulas.some(({ name }) => name === 'compression_ratio')) return [];
+  const share = payloadShare.toPrecision(4);
+  const at = (end: keyof typeof compressedShare) =>
+    `(${compressionExpression(compressedShare[end])}) * ${share}`;
+  const source = sources.assumption;
+  return [
+    { name: 'compression_ratio', expression: { low: at('low'), mid: at('mid'), high: at('high') }, source },
+    { name: 'tuned_space', expression: `${tunedSpaceExpression} * ${share}`, source },
+  ];
 }

@@ -1,15 +1,21 @@
 /** Converts the plan's data and queries into inputs of the formulas. */
 
+import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template } from '../../base/messages/message';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
-import { dataPerDiskByte, otherSizes } from '../../input/formats/plan/other-sizes';
+import {
+  dataPerByteOf,
+  dataPerDiskByte,
+  otherSizes,
+  regionBytesPerInnodbByte,
+} from '../../input/formats/plan/other-sizes';
 import type { Plan, Planned } from '../../input/formats/plan/plan';
 import { assumptionTexts, sources } from './assumptions';
 import { growthRate } from './growing';
 import { atEachEnd, sumIntervals, times } from './intervals';
 import type { Measured, Measurement } from './measured';
-import { tableBytes } from './tables/bytes';
+import { indexOverheadBytes, tableBytes } from './tables/bytes';
 import { tableInputs } from './tables/inputs';
 import { type RegionLimits, type SizedTable, sizedTables } from './tables/regions';
 
@@ -18,6 +24,8 @@ export interface WorkloadInputs {
   readonly given: ReadonlyMap<string, GivenValue>;
   readonly assumptions: readonly Message[];
   readonly tables: readonly SizedTable[];
+  /** The fraction of the data that remains without the prefixes and padding of its index entries. */
+  readonly payloadShare: number;
   readonly knowsData: boolean;
   readonly knowsQueries: boolean;
 }
@@ -49,7 +57,7 @@ export function workloadInputs(
   setInput('new_data', newData(plan, data?.value.mid ?? 0), sources.plan);
   const tables = sizedTables(plan?.workload.tables ?? [], data?.value.mid, sizes);
   const qps = plan?.workload.qps ?? plan?.observed.qps;
-  const fromTables = tableInputs(tables, sizes, plan?.workload.tableCount?.value.mid);
+  const fromTables = tableInputs(tables, sizes, plan?.workload.tableCount?.value.mid, data?.keyBytes);
   for (const [name, input] of fromTables.given) given.set(name, input);
   assumptions.push(...fromTables.assumptions);
   if (qps !== undefined) setInput('qps', qps.value, sources.plan);
@@ -68,6 +76,7 @@ export function workloadInputs(
     tables,
     given,
     assumptions,
+    payloadShare: data?.payloadShare ?? 1,
     knowsData: data !== undefined,
     knowsQueries: qps !== undefined,
   };
@@ -84,6 +93,9 @@ interface DataEstimate {
   readonly value: Interval;
   readonly source: Template;
   readonly template: Template;
+  readonly payloadShare?: number;
+  /** The bytes that Regions count beyond `value`. */
+  readonly keyBytes?: number;
 }
 
 /**
@@ -101,9 +113,13 @@ export function logicalData(
   }
   if (plan?.workload.data !== undefined) {
     const { data, dataFrom } = plan.workload;
+    const keyBytes =
+      dataFrom === 'innodbSize'
+        ? data.value.mid * (regionBytesPerInnodbByte.mid / dataPerByteOf(dataFrom) - 1)
+        : 0;
     return dataFrom === undefined
       ? { value: data.value, source: sources.plan, template: assumptionTexts.indexesIncluded }
-      : { value: data.value, source: sources.converted, template: otherSizes[dataFrom].assumption };
+      : { value: data.value, source: sources.converted, template: otherSizes[dataFrom].assumption, keyBytes };
   }
   const sizes = plan?.workload.tables.map(tableBytes) ?? [];
   const tablesBytes =
@@ -111,7 +127,14 @@ export function logicalData(
   // Use the sum of the tables, unless the stores hold more than all copies of the uncompressed tables. In that case the
   // tables are only a part of the data.
   if (tablesBytes !== undefined && (usedBytes?.value.low ?? 0) <= tablesBytes.high * copies) {
-    return { value: tablesBytes, source: sources.plan, template: assumptionTexts.dataFromTables };
+    const payloadShare =
+      1 - sum(plan?.workload.tables.map(indexOverheadBytes) ?? []) / (tablesBytes.mid || 1);
+    return {
+      value: tablesBytes,
+      source: sources.plan,
+      template: assumptionTexts.dataFromTables,
+      payloadShare,
+    };
   }
   if (regions !== undefined && tablesBytes === undefined) {
     const value = times(regions.value, exactly(regionBytes));

@@ -91,13 +91,13 @@ hardware: { tikv: { disks: [{ size: 4 TB, bandwidth: 1 GB/s }] } }`;
 });
 
 describe('a table of a billion rows of 1 kB under 1,000 writes a second', () => {
-  // 1 TB are 3,726 Regions of 256 MiB. An index is split by its keys: 1e9 / 2.56e6 = 391.
+  // 1 TB are 3,726 Regions of 256 MiB. An index takes 117 GB, or 436 Regions.
   const rows: readonly (readonly [keys: string, regions: number, hotWrites: number])[] = [
     ['primary: auto_random', 3726, 0],
     ['primary: auto_increment', 3726, 1000],
-    ['primary: random, indexes: 2', 3726 + 2 * 391, 0],
-    ['primary: random, clustered: false', 3726 + 391, 1000],
-    ['primary: shard_row_id', 3726 + 391, 0],
+    ['primary: random, indexes: 2', 3726 + 2 * 436, 0],
+    ['primary: random, clustered: false', 3726 + 436, 1000],
+    ['primary: shard_row_id', 3726 + 436, 0],
   ];
   for (const [keys, regions, hotWrites] of rows) {
     it(`with ${keys} has ${regions} Regions and ${hotWrites} writes to the last`, () => {
@@ -165,4 +165,16 @@ describe('TiFlash', () => {
       '{ host: 10.0.4.1, config: { flash.disaggregated_mode: tiflash_compute, storage.remote.cache.capacity: 100000000000 } }';
     near(value(sized(plan, '', `tiflash_servers: [${node}]`), 'tiflash.cacheShare'), 80 / 444);
   });
+});
+
+describe('the padding of TiKV’s keys', () => {
+  for (const [workload, regionBytes, payload] of [
+    ['innodbSize: 1 TB', 1420e9, '850 GB'],
+    ['tables: [{ rows: 1e9, row: 200 B, indexes: 2 }]', (200 + 2 * 117) * 1e9, `${200 + 2 * 45} GB`],
+  ] as const)
+    it(`fills Regions but no disk with ${workload}`, () => {
+      const [result, plain] = [sized(`workload: { ${workload} }`), sized(`workload: { data: ${payload} }`)];
+      near(value(result, 'regions.count'), regionBytes / 2 ** 28, 0.002);
+      near(value(result, 'storage.perStore'), value(plain, 'storage.perStore'), 0.002);
+    });
 });

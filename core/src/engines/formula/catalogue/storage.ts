@@ -3,9 +3,8 @@
  * or `physical`. Expressions also use the names of formulas and inputs from the other files in this folder.
  */
 
-import { compressedShare } from '../../../base/facts/compression';
+import { compressedShare, compressionExpression } from '../../../base/facts/compression';
 import { tr } from '../../../base/messages/message';
-import type { Interval } from '../../../base/units/quantity';
 import { derivedSource, type Formula, type Input } from '../formula';
 
 /** The inputs that follow from the settings of TiKV's storage engines. */
@@ -43,14 +42,6 @@ function smallestClassExpression(sizeFormula: string, [first = '', ...rest]: rea
   return rest.length === 0
     ? first
     : `${sizeFormula} <= ${first} ? ${first} : ${smallestClassExpression(sizeFormula, rest)}`;
-}
-
-/**
- * Returns an expression for compressed size ÷ original size. `compressedShare` is that ratio for Zstandard. A weaker
- * codec saves less space: `codec_loss` is the fraction of Zstandard's saving that it gives up.
- */
-function compressedShareExpression(estimate: keyof Interval): string {
-  return `${compressedShare[estimate]} + ${1 - compressedShare[estimate]} * codec_loss`;
 }
 
 /** The formulas that both profiles share. */
@@ -153,13 +144,15 @@ export const textbookStorageFormulas: readonly Formula[] = [
   },
 ];
 
+/** With TiKV's default settings, `codec_loss` is 0 and `steady_space` is 1.11, so this factor is 1. */
+export const tunedSpaceExpression = '(1 + 1.5 * codec_loss) * steady_space / 1.11';
+
 /** The `physical` profile models the effects of RocksDB, Raft Engine and PD on disk space. */
 export const physicalStorageFormulas: readonly Formula[] = [
   {
     name: 'tuned_space',
     unit: 'factor',
-    // With TiKV's default settings, `codec_loss` is 0 and `steady_space` is 1.11, so this factor is 1.
-    expression: '(1 + 1.5 * codec_loss) * steady_space / 1.11',
+    expression: tunedSpaceExpression,
     title: tr('TiKV’s space against its defaults'),
     explanation: tr('TiKV’s compression, levels and Titan do not apply to TiFlash.'),
     source: derivedSource,
@@ -168,9 +161,9 @@ export const physicalStorageFormulas: readonly Formula[] = [
     name: 'compression_ratio',
     unit: 'factor',
     expression: {
-      low: compressedShareExpression('low'),
-      mid: compressedShareExpression('mid'),
-      high: compressedShareExpression('high'),
+      low: compressionExpression(compressedShare.low),
+      mid: compressionExpression(compressedShare.mid),
+      high: compressionExpression(compressedShare.high),
     },
     title: tr('Size after compression'),
     explanation: tr(

@@ -69,6 +69,12 @@ export const otherSizes: Readonly<Record<OtherSizeKey, SizeConversion>> = {
   },
 };
 
+/**
+ * The bytes that Regions count for each byte in InnoDB: the median and the extremes of 16 tables that were encoded as
+ * TiKV does. They include the prefixes and padding of TiKV's keys, which take almost no disk.
+ */
+export const regionBytesPerInnodbByte: Interval = { low: 0.69, mid: 1.42, high: 2.11 };
+
 /** Returns the middle estimate of the logical bytes for each byte of a kind of size. */
 export function dataPerByteOf(kind: SizeKind): number {
   return kind === 'data' ? 1 : otherSizes[kind].factor.mid;

@@ -5,10 +5,13 @@ import type { Table } from '../../../input/formats/plan/plan';
 import { sumIntervals, times } from '../intervals';
 
 /**
- * The size of an index entry: a key of 19 bytes, the indexed column, the row's id and the MVCC version. The range
- * reflects the column's size.
+ * The size of an index entry as Regions count it, with its padded key and its MVCC version. `low` and `mid` are the
+ * least and the median of 16 tables that were encoded as TiKV does. `high` is assumed; an index of UUIDs took 351.
  */
-export const indexEntryBytes: Interval = { low: 28, mid: 45, high: 80 };
+export const indexEntryBytes: Interval = { low: 67, mid: 117, high: 208 };
+
+/** The part of an index entry that compresses like a row. The rest repeats its neighbour, and takes almost no disk. */
+export const indexPayloadBytes = 45;
 
 /** The size of a row if no table gives one. */
 export const typicalRowBytes: Interval = { low: 200, mid: 1000, high: 4000 };
@@ -65,4 +68,10 @@ export function withRowsOfSize(table: Table): Table {
     };
   const count = times(size.value, exactly(1 / ((row?.value.mid || typicalRowBytes.mid) + indexBytes)));
   return { ...table, rows: { ...size, value: { dimension: 'count', ...count } } };
+}
+
+/** Returns the bytes that `tableBytes` counts for a table's index entries beyond their payload. */
+export function indexOverheadBytes(table: Table): number {
+  const entries = table.size === undefined ? (table.rows?.value.mid ?? 0) * indexCount(table) : 0;
+  return entries * (indexEntryBytes.mid - indexPayloadBytes);
 }

@@ -19,11 +19,15 @@ const messages = {
   unsized: tr('Tables without rows and row, such as {table}, share the data that the other tables leave.'),
 };
 
-/** `tableCount` is the number of all tables, of which `tables` may list only some. */
+/**
+ * `tableCount` is the number of all tables, of which `tables` may list only some. `keyBytes` is what Regions count
+ * beyond the data.
+ */
 export function tableInputs(
   tables: readonly SizedTable[],
   { regionBytes, mergeBytes }: RegionLimits,
   tableCount = 0,
+  keyBytes = 0,
 ): Inputs {
   // TiDB gives each table a Region, which it keeps unless PD merges Regions across tables.
   const unlistedRegions = mergeBytes ? 0 : Math.max(0, tableCount - tables.length);
@@ -34,7 +38,7 @@ export function tableInputs(
   const unsized = tables.find(({ table, rows }) => rows.bytes > 0 && tableBytes(table) === undefined);
   return {
     given: [
-      ['extra_regions', givenValue(extraRegions, sources.plan)],
+      ['extra_regions', givenValue(Math.max(extraRegions, Math.floor(keyBytes / regionBytes)), sources.plan)],
       ['table_regions', givenValue(Math.round(sum(tables.map(minRegions)) + unlistedRegions), sources.plan)],
       ['row_bytes', meanOverRows(tables, ({ row }) => row?.value)],
       ['indexed_row_bytes', meanOverRows(tables, indexedRowBytes)],
