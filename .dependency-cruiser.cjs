@@ -130,6 +130,7 @@ module.exports = {
     onlyIn('toml', 'toml-eslint-parser', 'core/src/base/text'),
     onlyIn('quickselect', 'quickselect', 'core/src/engines/formula'),
     onlyIn('mathjs', 'mathjs', 'core/src/engines/formula'),
+    onlyIn('fflate', 'fflate', 'core/src/input/import/rows'),
     onlyIn('csv', 'd3-dsv', 'core/src/input/import/tables'),
   ],
   options: {

@@ -1,12 +1,14 @@
 // node esbuild.mjs [TOOL…] [--production] [--out FOLDER] [--meta]
 // Builds what Regionwise ships into dist/, or the named tools. It builds only if a change has outdated them.
 // `--production` leaves out the source maps, and `--meta` writes the sizes of the bundles beside them.
+
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
 import { isFresh, noteBuilt } from './tools/build/freshness.mjs';
+import { lazyFflate } from './tools/build/lazy-fflate.mjs';
 import { lazyTexts, pageInputs } from './tools/build/lazy-texts.mjs';
 import { bundledInputs, noticesFile, noticesOf } from './tools/build/notices.mjs';
 import { buildReportScript } from './tools/build/report-script.mjs';
@@ -24,7 +26,7 @@ const shared = {
   legalComments: 'none',
   logLevel: 'warning',
   metafile: true,
-  plugins: [lazyTexts],
+  plugins: [lazyTexts, lazyFflate],
   // A smaller source starts faster. With REGIONWISE_DEBUG=1, stack traces follow the source maps.
   minify: true,
   sourcemap: production ? false : 'linked',

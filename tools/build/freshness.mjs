@@ -4,6 +4,7 @@ import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 /** Every bundle depends on these. The lock file stands for all packages. */
 const always = [
   'esbuild.mjs',
+  'tools/build/lazy-fflate.mjs',
   'tools/build/lazy-texts.mjs',
   'tools/build/notices.mjs',
   'package.json',

@@ -26,4 +26,12 @@ export type { ImportedDump, ImportResult, Inventory } from './import/inventory';
 export { asPartial, type MeasureOptions, measureCluster } from './import/prometheus/measure';
 export { fitsQuery, queryPath, readReply } from './import/prometheus/query';
 export { looksPasted, readPasted } from './import/read';
+export {
+  delimitedFile,
+  excerptLimits,
+  InsertSplitter,
+  isDelimitedRows,
+  recoded,
+  type SplitFile,
+} from './import/rows/excerpts';
 export type { ConfigComponent } from './schemas/config/catalogue';

@@ -1,7 +1,6 @@
 import { fstatSync, writeFileSync } from 'node:fs';
 import { errorCodeOrMessage } from '../files/read-text';
 import { today } from '../today';
-import { readStream } from './files/bounded';
 import { printable } from './text/colour';
 
 /** A command's view of the process: its environment, streams and clock. Tests supply their own implementation. */
@@ -18,8 +17,8 @@ export interface Terminal {
   readonly err: (text: string) => void;
   /** Prints the text of a file. The text is unchanged unless standard output is a terminal. */
   readonly printFileText: (text: string) => void;
-  /** Reads standard input. Returns undefined if it has more than `maxBytes` bytes. */
-  readonly readStdin: (maxBytes: number) => Promise<Uint8Array | undefined>;
+  /** Opens standard input. */
+  readonly stdin: () => AsyncIterable<Uint8Array>;
   /** Returns the local date, such as `2027-06-30`. */
   readonly today: () => string;
   /** Returns the milliseconds since an arbitrary fixed moment. */
@@ -40,7 +39,7 @@ export function processTerminal(onWriteError: (error: unknown) => void): Termina
     out: (text) => writeStdout(printable(text)),
     err: (text) => writeStderr(printable(text)),
     printFileText: (text) => writeStdout(interactive ? printable(text.replaceAll('\r\n', '\n')) : text),
-    readStdin: (maxBytes) => readStream(process.stdin, maxBytes),
+    stdin: () => process.stdin,
     today,
     nowMs: () => performance.now(),
   };

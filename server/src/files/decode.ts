@@ -15,22 +15,23 @@ export interface Decoded {
  * become U+FFFD, and the core then reports the file as binary.
  */
 export function decodeText(bytes: Uint8Array): Decoded {
-  const [first, second] = bytes;
-  if (first === 0xff && second === 0xfe) return { text: new TextDecoder('utf-16le').decode(bytes) };
-  if (first === 0xfe && second === 0xff) return { text: new TextDecoder('utf-16be').decode(bytes) };
-  // Detect UTF-16 without a mark: a text file begins with an ASCII character, which UTF-16 pairs with a zero byte.
-  const asUtf16 = (encodingName: string): Decoded => ({
-    text: new TextDecoder(encodingName).decode(bytes),
-    encoding: 'UTF-16',
-  });
-  if (first === 0 && isAsciiText(second)) return asUtf16('utf-16be');
-  if (isAsciiText(first) && second === 0) return asUtf16('utf-16le');
+  const utf16 = utf16Of(bytes);
+  if (utf16 !== undefined) {
+    const hasMark = (bytes[0] ?? 0) >= 0xfe;
+    return { text: new TextDecoder(utf16).decode(bytes), ...(!hasMark && { encoding: 'UTF-16' }) };
+  }
   const text = decodeIfValid('utf-8', bytes);
   if (text !== undefined) return { text };
   const chineseText = looksChinese(bytes) ? decodeIfValid('gb18030', bytes) : undefined;
   return chineseText === undefined
     ? { text: new TextDecoder('utf-8').decode(bytes) }
     : { text: chineseText, encoding: 'GB18030' };
+}
+
+/** Detects UTF-16 by its mark, or else by a first character in ASCII, which UTF-16 pairs with a zero byte. */
+export function utf16Of([first, second]: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
+  if ((first === 0xff && second === 0xfe) || (isAsciiText(first) && second === 0)) return 'utf-16le';
+  return (first === 0xfe && second === 0xff) || (first === 0 && isAsciiText(second)) ? 'utf-16be' : undefined;
 }
 
 export function decode(bytes: Uint8Array): string {

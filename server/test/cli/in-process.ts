@@ -1,3 +1,4 @@
+import { Readable } from 'node:stream';
 import { run } from '#server/cli/run';
 import { printable } from '#server/cli/text/colour';
 import { today } from '#server/today';
@@ -39,7 +40,7 @@ export async function runInProcess({
     },
     err: (text) => void err.push(printable(text)),
     printFileText: (text) => void out.push(text),
-    readStdin: async (bytesMost) => (stdin.length > bytesMost ? undefined : stdin),
+    stdin: () => Readable.from([stdin]),
     today,
     nowMs: () => performance.now(),
   }).catch((error: unknown) => {

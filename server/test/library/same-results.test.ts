@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { Readable } from 'node:stream';
 import { change, check, type InputFile, type Outcome, simulate, size, survive, why } from '#core/index';
 import { run } from '#server/cli/run';
 
@@ -32,7 +33,7 @@ async function printed(line: string, files: readonly InputFile[]): Promise<Outco
       out: (text) => out.push(text),
       err: (text) => err.push(text),
       printFileText: (text) => out.push(text),
-      readStdin: async () => new Uint8Array(),
+      stdin: () => Readable.from([]),
       today: () => today,
       nowMs: () => 0,
     });

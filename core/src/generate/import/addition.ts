@@ -8,6 +8,7 @@
 
 import { type Message, message, render, type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
+import { lineBreakOf } from '../../base/text/edit/edit';
 import { type MergeRules, mergeThreeWay } from '../../base/text/edit/three-way';
 import { parseFile } from '../../base/text/parse';
 import { textAt } from '../../base/text/tree/walk';
@@ -16,6 +17,7 @@ import { findPath } from '../../input/formats/keys';
 import { instanceFinder } from '../../input/formats/pd/match';
 import type { Inventory } from '../../input/import/inventory';
 import { readPasted } from '../../input/import/read';
+import { splitRows } from '../../input/import/rows/excerpts';
 import { serverSections } from '../../input/schemas/tiup/topology';
 import type { InputFile } from '../../workspace/files';
 import { planPath } from '../../workspace/plans';
@@ -59,9 +61,10 @@ export type Addition = Result<Imported> & { readonly isUnrelated?: true };
  */
 export function addToImport(
   folder: EarlierImport,
-  files: readonly InputFile[],
+  givenFiles: readonly InputFile[],
   options: Pick<ImportOptions, 'language' | 'today'>,
 ): Addition {
+  const files = givenFiles.map(splitRows);
   const textOf = (path: string) => folder.files.find((file) => file.path === path)?.text;
   const earlier = readEarlier(folder);
   const newInventories = files.flatMap(({ text }) => {
@@ -89,6 +92,12 @@ export function addToImport(
     return answer.ok ? answer.result : undefined;
   };
   const before = reimport(earlier);
+  const unsampled = after.result.result.tables.some(({ sample }) => sample)
+    ? importFiles(
+        files.filter(({ text }) => text !== '').map((file) => ({ ...file, excerpts: [] })),
+        options,
+      )
+    : undefined;
   const newDumps = newInventories.flatMap(({ dumps = [] }) => dumps.map(({ kind }) => dumpPath(kind)));
   const warnings = olderDumpWarnings(earlier, newInventories, newDumps);
   const written: (InputFile & { readonly name: string })[] = [];
@@ -101,7 +110,8 @@ export function addToImport(
     if (edited === undefined || name.startsWith('state/')) written.push({ name, path, text });
     else if (name.endsWith('.sql')) written.push({ name, path, text: withNewStatements(edited, text) });
     else {
-      const merged = mergeDocuments(path, edited, textIn(before, name), text, warnings);
+      const current = unsampled?.ok ? withoutEstimates(edited, textIn(unsampled.result, name), text) : edited;
+      const merged = mergeDocuments(path, current, textIn(before, name), text, warnings);
       if (typeof merged !== 'string') return { ok: false, problem: merged };
       written.push({
         name,
@@ -146,6 +156,22 @@ export function addToImport(
       },
     },
   };
+}
+
+/**
+ * Replaces the estimates that a sample has made obsolete. These are the lines of the user's plan that an import without
+ * the sample writes too, so a value that the user has changed stays.
+ */
+function withoutEstimates(edited: string, unsampled: string, sampled: string): string {
+  const estimate =
+    /^ {2}(?:(?:#.*\r?\n {2})*(?:innodbSize|data):|(compression_ratio:| {2}- \{ name: [^,]*,)).*/gm;
+  const linesOf = (text: string) => new Map([...text.matchAll(estimate)].map(([lines, key]) => [key, lines]));
+  const [oldLines, newLines] = [linesOf(unsampled), linesOf(sampled)];
+  return edited.replace(estimate, (lines, key?: string) =>
+    lines.replaceAll('\r', '') === oldLines.get(key)
+      ? (newLines.get(key) ?? lines).replaceAll('\n', lineBreakOf(edited))
+      : lines,
+  );
 }
 
 /** Returns a warning for each dump that stays, and in which a node is down that the new output shows as up. */

@@ -13,7 +13,10 @@ import { isDownState, stateOfWord } from '../../input/cluster/shown';
 import { adviceForUnreadableFile } from '../../input/import/instead';
 import type { ImportedDump, Inventory } from '../../input/import/inventory';
 import { readOtherSql, readPasted } from '../../input/import/read';
+import { type SplitFile, splitRows } from '../../input/import/rows/excerpts';
+import { withSamples } from '../../input/import/rows/samples';
 import { schemaOf } from '../../input/import/schema/schema';
+import { importedResult } from '../../input/import/terminal/block';
 import type { ImportResult } from '../../model/results/import-result';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import type { InputFile } from '../../workspace/files';
@@ -77,7 +80,11 @@ export interface Imported {
  * Imports the files. Refuses a file that is truncated or of no known kind, because a partial cluster would give wrong
  * answers.
  */
-export function importFiles(files: readonly InputFile[], options: ImportOptions): Result<Imported> {
+export function importFiles(
+  givenFiles: readonly (InputFile | SplitFile)[],
+  options: ImportOptions,
+): Result<Imported> {
+  const files = givenFiles.map(splitRows);
   const { language, today } = options;
   const parts: DumpFacts[] = [];
   // The sources are in order of priority. `read` is the result of parsing a source, or undefined for an unknown kind.
@@ -85,7 +92,11 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
     ...(options.parts === undefined
       ? []
       : [{ path: options.sources?.join(', ') ?? 'PD', read: { ok: true, result: options.parts } as const }]),
-    ...files.map(({ path, text }) => ({ path, read: readPasted(text) ?? readOtherSql(path, text) })),
+    ...files.map(({ path, text, excerpts }) => ({
+      path,
+      read:
+        readPasted(text) ?? readOtherSql(path, text) ?? (excerpts.length > 0 ? importedResult() : undefined),
+    })),
     ...(options.earlier ? [{ path: '', read: { ok: true, result: options.earlier } as const }] : []),
   ];
   const allDumps = sources.flatMap(({ read }) =>
@@ -125,7 +136,12 @@ export function importFiles(files: readonly InputFile[], options: ImportOptions)
   );
   if (clusterNames.size > 1)
     return { ok: false, problem: message(messages.several, { names: [...clusterNames].join(', ') }) };
-  const schema = schemaOf(sources.map(({ path, read }) => ({ path, parts: read?.ok ? read.result : [] })));
+  const sampled = withSamples(
+    schemaOf(sources.map(({ path, read }) => ({ path, parts: read?.ok ? read.result : [] }))),
+    files,
+  );
+  if (!sampled.ok) return sampled;
+  const schema = sampled.result;
   const merged = merge(parts, schema);
   const sourceNames = sources.map(({ path }) => path.split('/').at(-1) || path).filter(Boolean);
   if (merged.nodes.length + merged.tables.length + merged.measured.length === 0)

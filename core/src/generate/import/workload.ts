@@ -2,6 +2,7 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
+import { compressedShare, compressionExpression } from '../../base/facts/compression';
 import {
   formatIn,
   type Language,
@@ -13,18 +14,20 @@ import {
 } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { printBytes } from '../../base/units/print';
-import { exactly, type Interval } from '../../base/units/quantity';
 import { otherSizes } from '../../input/formats/plan/other-sizes';
 import type { ImportedTable } from '../../input/import/inventory';
-import { sumIntervals, times } from '../../model/sizing/intervals';
-import { indexEntryBytes, isClustered, type TableKey } from '../../model/sizing/tables/bytes';
+import { sumIntervals } from '../../model/sizing/intervals';
+import { isClustered, type TableKey } from '../../model/sizing/tables/bytes';
 import { shardsOf } from '../../model/sizing/tables/hot-table';
+import { compressionOf, logicalBytes } from './table-sizes';
 
 const messages = {
   innodb: tr(
     'DATA_LENGTH + INDEX_LENGTH of all tables. InnoDB’s pages are partly empty, so the answers give a range.',
   ),
   estimated: tr('Estimated from information_schema.TABLES, with an assumed size of the keys in TiKV.'),
+  sampled: tr('Rows of {sampled} of {count} tables were sampled. The range allows for estimated row counts.'),
+  compression: tr('The size on disk as a share of workload.data. It does not fit innodbSize or exportSize.'),
   unsized: tr('Tables without a size are not in this sum: {count}.'),
   noSize: tr('The size is unknown. Add one of data, innodbSize, exportSize and sizeOnDisk here.'),
   largest: tr('The {listed} largest of {count} tables. The size above is of all of them.'),
@@ -49,13 +52,7 @@ const maxListedTables = 500;
 /** The maximum number of table names in one warning. */
 const maxNamedTables = 5;
 
-/**
- * The bytes that TiKV adds to a row or an index entry: 19 for the key and 8 for the version. The low and high ends
- * are assumptions: TiDB's statistics may already count a part of these bytes, and long rows have a second entry.
- */
-const keyBytes: Interval = { low: 0, mid: 27, high: 60 };
-
-/** Returns the YAML lines below `workload:`, indented by two spaces. Empty if there are no tables. */
+/** Returns the YAML lines below `workload:`, and then the `formulas` that belong to them. Empty if there are no tables. */
 export function workloadLines(tables: readonly ImportedTable[], language: Language): string[] {
   if (tables.length === 0) return [];
   const format = formatIn(language);
@@ -63,12 +60,14 @@ export function workloadLines(tables: readonly ImportedTable[], language: Langua
   const sizedTables = tables.filter((_, index) => bytes[index] !== undefined);
   const totalBytes = sumIntervals(bytes.filter((one) => one !== undefined));
   const lines: string[] = [];
+  const sampled = tables.filter(({ sample }) => sample).length;
+  const isInnodb =
+    sampled === 0 &&
+    sizedTables.every(({ countedBy, dataBytes }) => countedBy === 'innodb' && dataBytes !== undefined);
   if (totalBytes.mid === 0) lines.push(`# ${format(messages.noSize)}`);
   else {
-    const isInnodb = sizedTables.every(
-      ({ countedBy, dataBytes }) => countedBy === 'innodb' && dataBytes !== undefined,
-    );
-    lines.push(`# ${format(isInnodb ? messages.innodb : messages.estimated)}`);
+    const source = isInnodb ? messages.innodb : sampled > 0 ? messages.sampled : messages.estimated;
+    lines.push(`# ${format(source, { sampled, count: tables.length })}`);
     if (sizedTables.length < tables.length)
       lines.push(`# ${format(messages.unsized, { count: tables.length - sizedTables.length })}`);
     lines.push(
@@ -85,31 +84,22 @@ export function workloadLines(tables: readonly ImportedTable[], language: Langua
     );
   }
   lines.push('tables:', ...largestFirst(tables).slice(0, maxListedTables).map(tableLine));
-  return lines.map((line) => `  ${line}`);
+  return [...lines.map((line) => `  ${line}`), ...(isInnodb ? [] : compressionLines(tables, language))];
 }
 
-/** Returns the size of one copy of a table with its indexes, before compression. */
-function logicalBytes({
-  rows,
-  rowBytes,
-  dataBytes,
-  indexes,
-  countedBy,
-}: ImportedTable): Interval | undefined {
-  const allRowBytes = rows === undefined || rowBytes === undefined ? undefined : rows * rowBytes;
-  const reportedBytes = dataBytes ?? allRowBytes;
-  if (reportedBytes === undefined) return undefined;
-  // `dataBytes` includes the indexes. If the number of indexes is unknown and `dataBytes` clearly exceeds the size of
-  // the rows, assume one index.
-  const hasIndexBytes = allRowBytes !== undefined && reportedBytes > allRowBytes * 1.01;
-  const indexEntries = (rows ?? 0) * (indexes ?? (hasIndexBytes ? 1 : 0));
-  const unreportedIndexBytes = times(exactly(dataBytes === undefined ? indexEntries : 0), indexEntryBytes);
-  if (countedBy === 'innodb')
-    return sumIntervals([times(exactly(reportedBytes), otherSizes.innodbSize.factor), unreportedIndexBytes]);
-  // The reported size lacks TiKV's keys, so add one key per row. If that size includes the indexes, also add one key
-  // per index entry. If the number of rows is unknown, assume 200 bytes per row.
-  const keyCount = (rows ?? reportedBytes / 200) + (dataBytes === undefined ? 0 : indexEntries);
-  return sumIntervals([exactly(reportedBytes), times(exactly(keyCount), keyBytes), unreportedIndexBytes]);
+/** Returns the plan's `formulas`, unless the tables compress as sizing assumes anyway. */
+function compressionLines(tables: readonly ImportedTable[], language: Language): string[] {
+  const shares = compressionOf(tables);
+  const ends = (['low', 'mid', 'high'] as const).map(
+    (end) => [end, Number(shares[end].toPrecision(3))] as const,
+  );
+  if (ends.every(([end, share]) => share === compressedShare[end])) return [];
+  const range = ends.map(([end, share]) => `${end}: ${compressionExpression(share)}`).join(', ');
+  return [
+    'formulas:',
+    `  # ${formatIn(language)(messages.compression)}`,
+    `  compression_ratio: { ${range} }`,
+  ];
 }
 
 const largestFirst = remembered((tables: readonly ImportedTable[]): readonly ImportedTable[] =>
@@ -121,7 +111,9 @@ const largestFirst = remembered((tables: readonly ImportedTable[]): readonly Imp
 
 function tableLine(table: ImportedTable): string {
   const { name, rows, rowBytes, primary, clustered, indexes, partitions, tiflash, countedBy } = table;
-  const row = Math.round((rowBytes ?? 0) * (countedBy === 'innodb' ? otherSizes.innodbSize.factor.mid : 1));
+  const row =
+    table.sample?.rowBytes ??
+    Math.round((rowBytes ?? 0) * (countedBy === 'innodb' ? otherSizes.innodbSize.factor.mid : 1));
   // The caps are the largest values that a plan accepts. Defaults are left out.
   const values = {
     name: stringText(name),

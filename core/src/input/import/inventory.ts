@@ -5,6 +5,7 @@
 
 import type { Message } from '../../base/messages/message';
 import type { Result } from '../../base/result';
+import type { Interval } from '../../base/units/quantity';
 import type { Role } from '../cluster/cluster';
 import type { RunningStoreState } from '../cluster/running';
 import type { DumpKind } from '../formats/pd/kind';
@@ -104,6 +105,13 @@ export interface ImportedTable {
   readonly tiflash?: number;
   /** The name of the table's placement policy. */
   readonly policy?: string;
+  /**
+   * The compacted bytes of one copy of a row with its indexes, from a sample of rows. `mid` assumes one transaction a
+   * row.
+   */
+  readonly diskPerRow?: Interval;
+  /** The number of sampled rows, and the bytes that Regions count for one of them and for all its index entries. */
+  readonly sample?: { readonly rows: number; readonly rowBytes: number; readonly indexBytes: number };
   /** The source of the byte counts. InnoDB counts pages, and TiDB's statistics count values. */
   readonly countedBy?: 'innodb' | 'tidb';
 }

@@ -42,6 +42,15 @@ export function looksPasted(head: string): boolean {
   return readPasted(head.slice(0, headLength)) !== undefined;
 }
 
+/** Returns whether the start of a text has the output of a known command. Bare SQL and broken JSON do not count. */
+export function hasKnownOutput(head: string): boolean {
+  const lines = linesOf(head.slice(0, headLength));
+  return lines.some(({ text }, lineIndex) => {
+    const content = readBlock({ lines, lineIndex, command: '' }, '')?.content;
+    return content !== undefined && (content.ok || !/^[{[]/.test(text));
+  });
+}
+
 /**
  * Reads schemas and the output of TiUP, pd-ctl, kubectl and an SQL client. Returns undefined if the text has none of
  * them. Truncated output gives a problem, and then nothing of the text is used.

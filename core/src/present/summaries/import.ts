@@ -21,6 +21,7 @@ const messages = {
   table: tr('Table'),
   rows: tr('Rows'),
   size: tr('Size'),
+  diskPerRow: tr('A row on TiKV'),
   key: tr('Key'),
   nodes: tr('Nodes'),
   allNodes: tr('all nodes'),
@@ -42,17 +43,22 @@ export function importSummary(result: ImportResult, language: Language, isWritte
   const { outcome, nodes, measured, missing, files, version } = result;
   const format = formatIn(language);
   const databaseTables = result.tables.toSorted((a, b) => (b.dataBytes ?? 0) - (a.dataBytes ?? 0));
+  const hasSamples = databaseTables.some(({ diskPerRow }) => diskPerRow);
   const overviewOf = (listedTables: typeof databaseTables) => ({
     columns: [
       leftColumn(format(messages.table)),
       rightColumn(format(messages.rows)),
       rightColumn(format(messages.size)),
+      ...(hasSamples ? [rightColumn(format(messages.diskPerRow))] : []),
       leftColumn(format(messages.key)),
     ],
-    rows: listedTables.map(({ name, rows, dataBytes, primary = '' }) => [
+    rows: listedTables.map(({ name, rows, dataBytes, diskPerRow: disk, primary = '' }) => [
       name,
       rows === undefined ? '' : printNumber(rows),
       dataBytes === undefined ? '' : printBytes(dataBytes),
+      ...(hasSamples
+        ? [disk ? `${printBytes(disk.mid)} (${printBytes(disk.low)}–${printBytes(disk.high)})` : '']
+        : []),
       primary,
     ]),
   });
@@ -89,7 +95,7 @@ export function importSummary(result: ImportResult, language: Language, isWritte
   // If no table size is known, the `design` command needs the total size as a flag.
   const hasSize =
     measured.length > 0 || databaseTables.some(({ rows, dataBytes }) => (rows ?? dataBytes) !== undefined);
-  const sizeFlag = hasTopology || hasSize ? '' : ' --innodb-size SIZE';
+  const sizeFlag = hasTopology || hasSize ? '' : ` --${hasSamples ? 'data' : 'innodb-size'} SIZE`;
   // The dump of the Regions is read only with `--state`, so the next command gets that flag if there is such a dump.
   const stateFolder = files
     .find((path) => /state[\\/]region\.json$/.test(path))

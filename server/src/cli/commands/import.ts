@@ -32,7 +32,7 @@ export const importCluster: Command = {
       about: tr('the nodes of a cluster'),
     },
     {
-      line: 'regionwise import schema.sql sizes.tsv --output shop',
+      line: 'regionwise import schema.sql sizes.tsv rows.sql --output shop',
       about: tr('the tables of a MySQL, for design'),
     },
     {

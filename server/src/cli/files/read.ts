@@ -14,7 +14,7 @@ import { nodeDisk } from '../../files/node-disk';
 import { errorCodeOrMessage, readText } from '../../files/read-text';
 import { cliMessages } from '../messages';
 import type { Terminal } from '../terminal';
-import { inputTooLongMessage, readAtMost } from './bounded';
+import { inputTooLongMessage, readAtMost, readStream } from './bounded';
 import { isCandidateInput, readFirstBytes } from './candidates';
 import { type Entry, listFolderEntries } from './entries';
 import { type LocatedFile, RelatedFileFinder } from './related-files';
@@ -80,7 +80,7 @@ export async function readInput(
         absolute === undefined
           ? defaultStdinName
           : displayPath(absolute, terminal.cwd, isAbsolute(stdinFilename ?? ''));
-      const bytes = await terminal.readStdin(maxPastedBytes);
+      const bytes = await readStream(terminal.stdin(), maxPastedBytes);
       if (bytes === undefined) {
         refusals.push(inputTooLongMessage(stdinPath, maxPastedBytes));
         continue;

@@ -165,6 +165,10 @@ function readCreation(
   if (body !== undefined && isDumplingView(body, options)) return [{ kind: 'createView', name }];
   const ownColumns: Column[] = [];
   const clauses = readOptions(options);
+  const collate = options.findIndex(({ word }) => word === 'COLLATE');
+  const collation = collate < 0 ? undefined : options[collate + (options[collate + 1]?.word === '=' ? 2 : 1)];
+  if (collation)
+    clauses.push({ kind: 'collation', collation: collation.text.replace(/\W/g, '').toUpperCase() });
   for (const item of splitAtCommas(body ?? [])) {
     for (const clause of readItem(item)) {
       if (clause.kind === 'addColumn') ownColumns.push(clause);

@@ -10,6 +10,8 @@ import { Cursor, splitAtCommas, type Term, unquotedName } from './terms';
 
 /** The column types whose values are assumed to increase with each insert. */
 const timeTypes = new Set(['DATE', 'DATETIME', 'TIMESTAMP']);
+/** The column types whose arguments decide how a value is stored. */
+const typesWithArguments = new Set(['DECIMAL', 'NUMERIC', 'DEC', 'FIXED', 'ENUM', 'SET']);
 const constraintWords = ['PRIMARY', 'UNIQUE', 'FOREIGN', 'CHECK'];
 const keyStarts = new Set([...constraintWords, 'CONSTRAINT', 'KEY', 'INDEX', 'FULLTEXT', 'SPATIAL']);
 /** Matches the clauses and options that change no key, index or partition. */
@@ -41,14 +43,15 @@ export function readItem(item: readonly Term[], isOptional = false): Clause[] {
     ((first === 'VECTOR' || first === 'COLUMNAR') && (second === 'INDEX' || second === 'KEY'))
   )
     return readKey(item);
-  const { name, pattern, keys } = readColumn(item, isOptional);
-  return [{ kind: 'addColumn', name, pattern, isOptional }, ...keys];
+  const { name, pattern, type, keys } = readColumn(item, isOptional);
+  return [{ kind: 'addColumn', name, pattern, type, isOptional }, ...keys];
 }
 
 /** Returns a column's name, how its values are generated (`pattern`), and the indexes that its attributes add (`keys`). */
 function readColumn(item: readonly Term[], isOptional: boolean) {
   const name = lowerNameOf(item[0]);
-  const type = item[1]?.word ?? '';
+  let type = item[1]?.word ?? '';
+  const typeArguments = typesWithArguments.has(type) ? item[2]?.inner : undefined;
   let pattern: Pattern = timeTypes.has(type) ? 'sequential' : undefined;
   let isPrimary = false;
   let isUnique = false;
@@ -61,6 +64,9 @@ function readColumn(item: readonly Term[], isOptional: boolean) {
     else if (word === 'SERIAL') [pattern, isUnique] = ['auto_increment', true];
     else if (word === 'NEXTVAL' || (word === 'NEXT' && item[position + 1]?.word === 'VALUE'))
       pattern ??= 'sequential';
+    else if (word === 'UNSIGNED' || word === 'AS' || word === 'STORED' || word === 'PERSISTENT')
+      type += ` ${word}`;
+    else if (word === 'COLLATE') type += ` COLLATE ${unquotedName(item[position + 1]).toUpperCase()}`;
     else if (word === 'UNIQUE') isUnique = true;
     // In a column, KEY alone means PRIMARY KEY.
     else if (word === 'KEY' && item[position - 1]?.word !== 'UNIQUE') isPrimary = true;
@@ -69,12 +75,14 @@ function readColumn(item: readonly Term[], isOptional: boolean) {
   const addIndex = (index: Omit<Index, 'parts'>) =>
     keys.push({
       kind: 'addIndex',
-      index: { ...index, parts: [{ column: name, isPrefix: false }] },
+      index: { ...index, parts: [{ column: name, prefix: 0 }] },
       isOptional,
     });
   if (isPrimary) addIndex({ name: 'primary', kind: 'primary', ...clusteringOf(item) });
   if (isUnique) addIndex({ name: '', kind: 'unique' });
-  return { name, pattern, keys };
+  for (const term of typeArguments ?? [])
+    if (term.word !== ',') type += `\n${unquotedName(term).replace(/[\0\n]/g, ' ')}`;
+  return { name, pattern, type, keys };
 }
 
 /** Reads an index or a constraint. A CHECK constraint adds no index, so it returns no clause. */
@@ -113,7 +121,7 @@ export function indexClause(
   if (columns === undefined) return { kind: 'unknown', text: `${kindWord} ${name}` };
   const parts = splitAtCommas(columns).map(([first, second]) => ({
     column: first?.inner === undefined ? lowerNameOf(first) : undefined,
-    isPrefix: second?.inner !== undefined,
+    prefix: Number(second?.inner?.[0]?.word ?? 0),
   }));
   const kinds: Record<string, Index['kind']> = {
     PRIMARY: 'primary',
@@ -264,8 +272,8 @@ function readAlteration(cursor: Cursor): Clause[] | undefined {
       cursor.take('COLUMN');
       const isOptional = cursor.take('IF', 'EXISTS');
       const oldName = verb === 'CHANGE' ? lowerNameOf(cursor.next()) : undefined;
-      const { name, pattern, keys } = readColumn(cursor.rest(), false);
-      return [{ kind: 'changeColumn', name: oldName ?? name, to: name, pattern, isOptional }, ...keys];
+      const { name, pattern, type, keys } = readColumn(cursor.rest(), false);
+      return [{ kind: 'changeColumn', name: oldName ?? name, to: name, pattern, type, isOptional }, ...keys];
     }
     case 'RENAME': {
       const isColumn = cursor.next()?.word === 'COLUMN';

@@ -12,27 +12,41 @@ export type Pattern = 'auto_increment' | 'auto_random' | 'sequential' | undefine
 export interface Columns {
   /** The names of all columns, joined by a NUL character, which no name can contain. */
   readonly names: string;
+  /** The types of all columns, joined likewise. */
+  readonly types: string;
   /** The columns that have a pattern. */
-  readonly patterns: readonly Column[];
+  readonly patterns: readonly Omit<Column, 'type'>[];
 }
 
 export interface Column {
   readonly name: string;
   readonly pattern: Pattern;
+  /**
+   * The type and the attributes that decide how a value is stored, as words in upper case. Each argument of the type
+   * follows after a line break: `DECIMAL UNSIGNED\n12\n2`.
+   */
+  readonly type: string;
 }
 
 export function packColumns(columns: readonly Column[]): Columns {
   return {
     names: columns.map(({ name }) => name).join('\0'),
+    types: columns.map(({ type }) => type).join('\0'),
     patterns: columns
       .filter(({ pattern }) => pattern !== undefined)
       .map(({ name, pattern }) => ({ name, pattern })),
   };
 }
 
-/** Returns the pattern of each column by its name. */
-export function unpackColumns({ names, patterns }: Columns): Map<string, Pattern> {
-  const columns = new Map<string, Pattern>(names.split('\0').map((name) => [name, undefined]));
-  for (const { name, pattern } of patterns) columns.set(name, pattern);
+/** Returns the columns by their names. */
+export function unpackColumns({ names, types, patterns }: Columns): Map<string, Column> {
+  const typeList = types.split('\0');
+  const columns = new Map<string, Column>();
+  for (const [index, name] of names.split('\0').entries())
+    columns.set(name, {
+      name,
+      type: typeList[index] ?? '',
+      pattern: patterns.find((one) => one.name === name)?.pattern,
+    });
   return columns;
 }

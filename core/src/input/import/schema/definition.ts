@@ -3,12 +3,16 @@
 import { type Message, message, type Template } from '../../../base/messages/message';
 import type { ImportedTable } from '../inventory';
 import { numberedPartitions } from './clauses';
-import { type Columns, type Pattern, packColumns, unpackColumns } from './columns';
+import { type Column, type Columns, packColumns, unpackColumns } from './columns';
 import { messages } from './messages';
 import type { Clause, Index, Partition } from './script';
 
 export interface Definition {
   columns: Columns;
+  /** True if ALTER TABLE has changed the columns, so that their order is unknown. */
+  isAltered: boolean;
+  /** The default collation in upper case, or empty. */
+  collation: string;
   /** True if a query created the table, so that it may have further columns. */
   readonly hasQuery: boolean;
   /** The indexes, including the primary key. */
@@ -24,6 +28,8 @@ export interface Definition {
 export function bareDefinition(columns: Columns, hasQuery: boolean): Definition {
   return {
     columns,
+    isAltered: false,
+    collation: '',
     hasQuery,
     indexes: [],
     partitions: undefined,
@@ -48,6 +54,7 @@ export function applyClauses(definition: Definition, clauses: readonly Clause[])
   addIndexes(definition, clauses, refuse);
   for (const clause of clauses) {
     if (clause.kind === 'unknown') reasons.push(message(messages.unknownClause, { text: clause.text }));
+    else if (clause.kind === 'collation') definition.collation = clause.collation;
     else if (clause.kind === 'shardBits') definition.shardBits = clause.bits;
     else if (clause.kind === 'setPartitions') definition.partitions = clause.partitions;
     else if (clause.kind === 'policy' && clause.partition === undefined) definition.policy = clause.policy;
@@ -90,7 +97,7 @@ function changeColumns(definition: Definition, clauses: readonly Clause[], refus
   const additions = clauses.filter((clause) => clause.kind === 'addColumn');
   const addedNames = new Set(additions.map(({ name }) => name));
   const newNameByOld = new Map<string, string>();
-  const changedColumns: [string, Pattern][] = [];
+  const changedColumns: Column[] = [];
   const removedNames: string[] = [];
   for (const clause of clauses) {
     if (clause.kind !== 'dropColumn' && clause.kind !== 'changeColumn') continue;
@@ -102,16 +109,19 @@ function changeColumns(definition: Definition, clauses: readonly Clause[], refus
     removedNames.push(name);
     if (clause.kind !== 'changeColumn') continue;
     newNameByOld.set(name, clause.to);
-    changedColumns.push([clause.to, clause.pattern === 'same' ? columns.get(name) : clause.pattern]);
+    const old = columns.get(name);
+    const pattern = clause.pattern === 'same' ? old?.pattern : clause.pattern;
+    changedColumns.push({ name: clause.to, pattern, type: clause.type ?? old?.type ?? '' });
   }
   for (const name of removedNames) columns.delete(name);
   for (const clause of additions) {
-    if (!columns.has(clause.name)) columns.set(clause.name, clause.pattern);
+    if (!columns.has(clause.name)) columns.set(clause.name, clause);
     else if (!clause.isOptional) refuse(messages.columnExists, clause.name);
   }
   const droppedNames = new Set(removedNames.filter((name) => !newNameByOld.has(name) && !columns.has(name)));
-  for (const [name, pattern] of changedColumns) columns.set(name, pattern);
-  definition.columns = packColumns([...columns].map(([name, pattern]) => ({ name, pattern })));
+  for (const column of changedColumns) columns.set(column.name, column);
+  definition.columns = packColumns([...columns.values()]);
+  definition.isAltered = true;
   if (removedNames.length === 0) return;
   // Remove the dropped columns from each index, and drop an index that has no columns left.
   definition.indexes = definition.indexes.flatMap((index) => {
@@ -181,8 +191,7 @@ function replaces(other: Index, { parts }: Index, isOtherLater: boolean): boolea
   )
     return false;
   return parts.every(
-    ({ column }, position) =>
-      other.parts[position]?.column === column && other.parts[position]?.isPrefix === false,
+    ({ column }, position) => other.parts[position]?.column === column && other.parts[position]?.prefix === 0,
   );
 }
 

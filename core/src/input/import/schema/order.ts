@@ -6,7 +6,8 @@
  */
 const migrationName = /^[VB](\d+(?:[._]\d+)*)__|^(\d+)_.*\.up\.sql$|^(\d{1,3}|0\d{3,5})[_-].*\.sql$/i;
 
-const fileName = (path: string) => path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
+export const fileName = (path: string) =>
+  path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
 
 /**
  * Returns the parts of a migration's version, or undefined for another file. Flyway runs `R__name.sql` after all

@@ -24,6 +24,8 @@ export interface SchemaFile {
 
 export interface Schema {
   readonly tables: readonly ImportedTable[];
+  /** The definitions of the tables. Its entries are in the order of `tables`. */
+  readonly catalogue: Catalogue;
   readonly policies: readonly { readonly name: string; readonly options: string }[];
   /** The tables and partitions that have a policy. */
   readonly placed: readonly PolicyAssignment[];
@@ -80,7 +82,7 @@ export function schemaOf(allFiles: readonly SchemaFile[]): Schema {
       if (reason !== undefined) failures.push({ where: `${path}:${statement.line}`, statement, reason });
     }
     for (const { tables = [] } of parts)
-      for (const sizes of tables) session.addSizes(nameOfSizes(sizes), sizes);
+      for (const sizes of tables) session.addSizes(splitTableName(sizes.name), sizes);
     const { differing: redefinedTables, droppedWithSizes: droppedSizedTables } = session.close();
     if (redefinedTables.length > 0)
       warnings.push(message(messages.definedTwice, { path, names: abbreviatedList(redefinedTables) }));
@@ -98,6 +100,7 @@ export function schemaOf(allFiles: readonly SchemaFile[]): Schema {
   const unmatchedReplicas = applyPendingTiflash(server);
   return {
     tables: entries.map(tableOf),
+    catalogue: server.tables,
     policies: [...server.policies.values()],
     placed: [...entries.flatMap(policiesOf), ...server.unmatchedPolicies],
     replicated: [
@@ -165,14 +168,15 @@ function sharedNameTest(files: readonly SchemaFile[]): (table: string) => boolea
     else if (firstDatabaseByTable.get(key)?.toLowerCase() !== database.toLowerCase()) shared.add(key);
   };
   for (const { tables = [], script } of files.flatMap(({ parts }) => parts)) {
-    for (const sizes of tables) recordName(nameOfSizes(sizes));
+    for (const sizes of tables) recordName(splitTableName(sizes.name));
     for (const { changes } of script?.statements ?? [])
       for (const change of changes) if (change.kind === 'createTable') recordName(change.name);
   }
   return (table) => shared.has(table);
 }
 
-function nameOfSizes({ name }: ImportedTable): SqlTableName {
+/** Splits a name such as `shop.orders`. */
+export function splitTableName(name: string): SqlTableName {
   const dot = name.indexOf('.');
   return { database: dot < 0 ? undefined : name.slice(0, dot), table: name.slice(dot + 1) };
 }
@@ -201,7 +205,7 @@ function policiesOf({ name, definition, sizes, sizesFirst }: Entry): PolicyAssig
 }
 
 /** Returns the first few names, and how many more there are. */
-function abbreviatedList(allNames: readonly string[]): Message | string {
+export function abbreviatedList(allNames: readonly string[]): Message | string {
   const names = allNames.slice(0, maxListedNames).join(', ');
   return allNames.length > maxListedNames
     ? message(messages.andMore, { names, count: allNames.length - maxListedNames })

@@ -16,10 +16,10 @@ export interface Index {
   /** `foreign` is an index that the server created for a foreign key. `search` is a full-text, spatial or vector index. */
   readonly kind: 'primary' | 'unique' | 'plain' | 'foreign' | 'search';
   /**
-   * The parts of the index. `column` is undefined for an expression. `isPrefix` is true if only the first characters
-   * are indexed.
+   * The parts of the index. `column` is undefined for an expression. `prefix` is the number of leading characters
+   * that are indexed, or 0 for all.
    */
-  readonly parts: readonly { readonly column: string | undefined; readonly isPrefix: boolean }[];
+  readonly parts: readonly { readonly column: string | undefined; readonly prefix: number }[];
   readonly clustered?: boolean;
 }
 
@@ -41,14 +41,16 @@ export type Clause =
       readonly name: string;
       /** How the column's values are generated, such as `auto_increment`. */
       readonly pattern: Pattern;
+      readonly type: string;
       readonly isOptional: boolean;
     }
   | {
       readonly kind: 'changeColumn';
       readonly name: string;
       readonly to: string;
-      /** `same` is for RENAME COLUMN, which keeps the pattern. */
+      /** `same` is for RENAME COLUMN, which keeps the pattern and the type. */
       readonly pattern: Pattern | 'same';
+      readonly type?: string;
       readonly isOptional: boolean;
     }
   | { readonly kind: 'addIndex'; readonly index: Index; readonly isOptional: boolean }
@@ -68,6 +70,7 @@ export type Clause =
     }
   /** Changes the number of HASH or KEY partitions by `by`, which may be negative. */
   | { readonly kind: 'resizePartitions'; readonly by: number }
+  | { readonly kind: 'collation'; readonly collation: string }
   | { readonly kind: 'shardBits'; readonly bits: number }
   /** An undefined policy means DEFAULT. */
   | { readonly kind: 'policy'; readonly policy: string | undefined; readonly partition?: string }

@@ -37,7 +37,7 @@ const needsMore = /^(?:[,=]|BY|AS|PARTITIONS|POLICY|SET|COLLATE|COMMENT)$/;
  * so skipping them saves time.
  */
 const plainAttributes =
-  /(?: (?:NOT NULL|DEFAULT NULL|(?:DEFAULT|COMMENT) '[^'\\]*'|(?:CHARACTER SET|COLLATE) \w+)(?=[\s,)])){1,9}/y;
+  /(?: (?:NOT NULL|DEFAULT NULL|(?:DEFAULT|COMMENT) '[^'\\]*'|CHARACTER SET \w+)(?=[\s,)])){1,9}/y;
 
 /**
  * Reads the statement at `from`. It ends at `;`, at `delimiter`, or where other text begins. Returns undefined if a

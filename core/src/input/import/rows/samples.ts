@@ -1,0 +1,84 @@
+/** Finds the table of each sample of rows, and adds what the samples measure to the schema. */
+
+import { cached, groupBy } from '../../../base/collections/maps';
+import { type Message, message, render, tr } from '../../../base/messages/message';
+import type { Result } from '../../../base/result';
+import { type Catalogue, type Entry, isSystemSchema } from '../schema/catalogue';
+import { fileName } from '../schema/order';
+import { abbreviatedList, type Schema, splitTableName } from '../schema/schema';
+import { textOf } from './bytes';
+import type { SplitFile } from './excerpts';
+import { measureTable, minSample, type TableExcerpt } from './measure';
+import { headerOf } from './records';
+
+const messages = {
+  noTable: tr(
+    '{path} is of no known kind, or has rows that fit no single table. Rows need a header and the table’s CREATE TABLE. Name the file after the table.',
+  ),
+  unmatched: tr('Some rows in {path} are not measured, because their CREATE TABLE is missing.'),
+  unused: tr('The size of {tables} keeps its wide range. {reason}'),
+  unread: tr(
+    '{path} is not read from line {line} on, because it is too long or a quote is not closed. Tables after that line are missing.',
+  ),
+};
+
+/** Returns the schema with the measurements. Refuses damaged rows, and a CSV or TSV that belongs to no table. */
+export function withSamples(schema: Schema, files: readonly SplitFile[]): Result<Schema> {
+  const warnings = [...schema.warnings];
+  const excerptsByTable = new Map<Entry, TableExcerpt[]>();
+  for (const { path, excerpts, unreadFrom } of files) {
+    let hasUnmatched = false;
+    for (const excerpt of excerpts) {
+      const entry = tableOf(schema.catalogue, { path, excerpt });
+      if (entry?.definition) cached(excerptsByTable, entry, () => []).push({ path, excerpt });
+      else if (excerpt.name === undefined) return { ok: false, problem: message(messages.noTable, { path }) };
+      else hasUnmatched ||= !isSystemSchema(excerpt.name.database);
+    }
+    if (hasUnmatched) warnings.push(message(messages.unmatched, { path }));
+    if (unreadFrom !== undefined) warnings.push(message(messages.unread, { path, line: unreadFrom }));
+  }
+  const tables = [...schema.tables];
+  const unused: { name: string; reason: Message }[] = [];
+  for (const [index, entry] of [...schema.catalogue.entries].entries()) {
+    const [table, excerpts] = [tables[index], excerptsByTable.get(entry)];
+    if (!table || !excerpts || !entry.definition) continue;
+    const measured = measureTable(entry.definition, excerpts);
+    if ('sample' in measured) tables[index] = { ...table, ...measured };
+    else if (measured.isDamaged) return { ok: false, problem: measured.reason };
+    // A table that is smaller than a sample does not matter for the disks.
+    else if ((table.rows ?? Infinity) >= minSample.rows)
+      unused.push({ name: table.name, reason: measured.reason });
+  }
+  for (const group of groupBy(unused, ({ reason }) => render(reason, 'en')).values())
+    warnings.push(
+      message(messages.unused, {
+        tables: abbreviatedList(group.map(({ name }) => name)),
+        reason: group[0].reason,
+      }),
+    );
+  return { ok: true, result: { ...schema, tables, warnings } };
+}
+
+/** Returns the table that an INSERT or the file's name names, or else the only table with the columns of the header. */
+function tableOf(catalogue: Catalogue, { path, excerpt }: TableExcerpt): Entry | undefined {
+  // Dumpling names a file `shop.orders.000000000.csv`.
+  const stem = fileName(path).replace(/(?:\.\d+)?\.(?:[ct]sv|sql|txt)(?:\.gz)?$/i, '');
+  const named = splitTableName(stem);
+  if (excerpt.name !== undefined) {
+    const table = textOf(excerpt.name.table);
+    const database = excerpt.name.database && textOf(excerpt.name.database);
+    return catalogue.find({
+      database: database ?? (named.table === table ? named.database : undefined),
+      table,
+    });
+  }
+  const columns = new Set(headerOf(excerpt).columns);
+  const withColumns = () => {
+    const [only, second] = [...catalogue.entries].filter(({ definition }) => {
+      const names = definition?.columns.names.split('\0');
+      return names?.length === columns.size && names.every((name) => columns.has(name));
+    });
+    return second === undefined ? only : undefined;
+  };
+  return catalogue.find(named) ?? withColumns();
+}

@@ -1,0 +1,115 @@
+/** Reads an input of `import` as a stream. It keeps only the first rows of each table, so the input may have any size. */
+
+import { pipeline, Readable } from 'node:stream';
+import { createGunzip } from 'node:zlib';
+import {
+  delimitedFile,
+  excerptLimits,
+  InsertSplitter,
+  isDelimitedRows,
+  recoded,
+  type SplitFile,
+} from '#core/input';
+import { decode, decodeText, utf16Of } from '../../files/decode';
+
+type Chunks = AsyncIterable<Uint8Array>;
+
+/** The size limit of an input without its rows. A schema of 100,000 tables is smaller. */
+const maxTextBytes = 256 * 2 ** 20;
+/** The same limit for a gzip, whose size says nothing about the memory that it takes. */
+const maxUnpackedTextBytes = 64 * 2 ** 20;
+/** A dump is read up to this multiple of its size on disk. Real rows compress less. */
+const maxExpansion = 30;
+const headBytes = 65_536;
+
+const latin1Of = (bytes: Uint8Array) =>
+  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1');
+const bytesOf = (latin1: string) => Buffer.from(latin1, 'latin1');
+
+/**
+ * Returns the file, or the limit in bytes that its text exceeds. `fileBytes` is 0 for a pipe. `share` is this file's
+ * fraction of the memory for rows. Throws on I/O errors and on a damaged gzip.
+ */
+export async function sampleStream(
+  path: string,
+  source: Chunks,
+  fileBytes: number,
+  share: number,
+): Promise<SplitFile | number> {
+  let { head, chunks } = await peek(source);
+  const isGzip = head[0] === 0x1f && head[1] === 0x8b;
+  // An error of the pipeline also ends the iteration of its last stream, so the callback has nothing to do.
+  if (isGzip)
+    ({ head, chunks } = await peek(
+      pipeline(Readable.from(chunks), createGunzip({ chunkSize: headBytes }), () => {}),
+    ));
+  const maxBytes = isGzip ? maxUnpackedTextBytes : maxTextBytes;
+  const maxRowBytes = Math.ceil(excerptLimits.all * share);
+  const texts = byteStrings(chunks, utf16Of(head));
+  if (isDelimitedRows(path, decode(head.subarray(0, headBytes)))) {
+    const maxLength = Math.min(excerptLimits.table, maxRowBytes);
+    let start = '';
+    for await (const text of texts) {
+      start += text;
+      if (start.length > maxLength) break;
+    }
+    return decoded(delimitedFile(path, start, maxLength));
+  }
+  const splitter = new InsertSplitter(path, maxRowBytes);
+  let readBytes = 0;
+  for await (const text of texts) {
+    splitter.push(text);
+    readBytes += text.length;
+    if (splitter.text.length > maxBytes) return maxBytes;
+    // Only a dump with a schema is worth reading to its end, since each CREATE TABLE follows the rows of the table before.
+    const maxSkippedBytes = Math.max(maxTextBytes, splitter.hasSchema ? maxExpansion * fileBytes : 0);
+    if (readBytes - splitter.text.length > maxSkippedBytes) return decoded(splitter.end());
+  }
+  return decoded(splitter.end(''));
+}
+
+/** Returns the first bytes of a stream, and the whole stream. */
+async function peek(source: Chunks): Promise<{ head: Buffer; chunks: Chunks }> {
+  const iterator = source[Symbol.asyncIterator]();
+  let head = Buffer.alloc(0);
+  while (head.length < headBytes) {
+    const next = await iterator.next();
+    if (next.done) break;
+    head = Buffer.concat([head, next.value]);
+  }
+  async function* chunks() {
+    try {
+      yield head;
+      yield* { [Symbol.asyncIterator]: () => iterator };
+    } finally {
+      await iterator.return?.();
+    }
+  }
+  return { head, chunks: chunks() };
+}
+
+/** Yields one character for each byte, because a dump may have binary values. UTF-16 becomes UTF-8 first. */
+async function* byteStrings(chunks: Chunks, utf16: string | undefined): AsyncGenerator<string> {
+  const decoder = utf16 && new TextDecoder(utf16);
+  let isFirst = true;
+  for await (const chunk of chunks) {
+    const text = latin1Of(decoder ? Buffer.from(decoder.decode(chunk, { stream: true })) : chunk);
+    yield isFirst ? text.replace(/^\xef\xbb\xbf/, '') : text;
+    isFirst = false;
+  }
+}
+
+/** Decodes the text of a file, and converts rows in GB18030 to UTF-8. */
+function decoded(file: SplitFile): SplitFile {
+  // An excerpt may end inside a character, so the test stops at its last ASCII separator.
+  const isChinese = file.excerpts.some(({ runs }) => {
+    const bytes = bytesOf(runs.map(({ text }) => text).join(''));
+    return (
+      decodeText(bytes.subarray(0, bytes.findLastIndex((byte) => byte < 0x30) + 1)).encoding === 'GB18030'
+    );
+  });
+  const withText = { ...file, text: decode(bytesOf(file.text)) };
+  if (!isChinese) return withText;
+  const decoder = new TextDecoder('gb18030');
+  return recoded(withText, (text) => latin1Of(Buffer.from(decoder.decode(bytesOf(text)))));
+}
