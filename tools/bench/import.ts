@@ -1,7 +1,14 @@
+import { spawnSync } from 'node:child_process';
+import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { toEnd } from '#core/base/steps';
 import { designing } from '#core/generate/design/design';
 import { importFiles } from '#core/generate/import/import';
+import { measurementsOf } from '../conformance/measurements';
 import type { Figure } from './figures';
+import { measuringScript } from './inputs';
 
 const count = 10_000;
 
@@ -53,4 +60,43 @@ export function measureSchemaImport(): Figure[] {
     { name: 'import of 10,000 tables with their sizes', unit: 'ms', aim: 3000, values: [importMs] },
     { name: 'design for the plan of that import', unit: 'ms', values: [designMs] },
   ];
+}
+
+/** Processor time of `import` for each table of the suite `rows`, and its time and memory for a large dump. */
+export function measureSamples(): Figure[] {
+  const folder = measurementsOf('rows');
+  const values = readdirSync(folder).map((table) => {
+    const read = (name: string) => readFileSync(join(folder, table, name));
+    const files = [
+      { path: 'schema.sql', text: read('schema.sql').toString() },
+      { path: 'sample.csv', text: gunzipSync(read('sample.csv.gz')).toString() },
+    ];
+    return timed(() => importFiles(files, { language: 'en' }))[1];
+  });
+  const cwd = mkdtempSync(join(tmpdir(), 'regionwise-bench-'));
+  try {
+    // Each of 40 tables has 25 statements of 1 MB.
+    const rows = Array.from({ length: 5000 }, (_, id) => `(${id}${`,'${1e9 + id * 7919}'`.repeat(15)})`).join(
+      ',\n',
+    );
+    for (let at = 0; at < 40; at++)
+      appendFileSync(
+        join(cwd, 'dump.sql'),
+        tableText(at) + `INSERT INTO t${at} VALUES ${rows};\n`.repeat(25),
+      );
+    const { status, output } = spawnSync(process.execPath, ['-e', measuringScript(['import', 'dump.sql'])], {
+      cwd,
+      stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
+    });
+    if (status !== 0) throw new Error(`import ended with ${status}`);
+    const [cpuMs = Number.NaN, mib = Number.NaN] = JSON.parse(String(output[3])) as number[];
+    const name = 'import of a dump of 1 GB with 40 tables';
+    return [
+      { name: 'import of a sample of rows, for each table', unit: 'ms', aim: 300, values },
+      { name: `${name}: processor time`, unit: 'ms', values: [cpuMs] },
+      { name: `${name}: memory`, unit: 'MiB', aim: 300, values: [mib] },
+    ];
+  } finally {
+    rmSync(cwd, { recursive: true, force: true });
+  }
 }

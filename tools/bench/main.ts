@@ -16,7 +16,7 @@ import { type Figure, print } from './figures';
 import { caseFiles, ownFiles } from './files';
 import { measureFirstFrame } from './first-frame';
 import { measureFolder } from './folder';
-import { measureSchemaImport } from './import';
+import { measureSamples, measureSchemaImport } from './import';
 import { measureInputs } from './inputs';
 import { measureAnswers, measureKeys, measureOpen, measureStart } from './language-server';
 import { measureLiveImport } from './live-import';
@@ -64,6 +64,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'change', run: async () => measureChange() },
     { name: 'design', run: async () => measureDesign() },
     { name: 'import schema', run: async () => measureSchemaImport() },
+    { name: 'import rows', run: async () => measureSamples() },
     { name: 'simulation warm', run: async () => measureWarmFailures() },
     { name: 'simulation zone', run: async () => measureZoneFailure() },
     { name: 'simulation returns', run: async () => measureReturns() },

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { measurementsOf } from './measurements';
 import type { Aim, CaseFile, CaseResult, Note, Skipped, Suite } from './suite';
 
@@ -60,7 +61,10 @@ function readCases(folder: string, endings: readonly string[]): CaseFile[] {
     .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => endings.some((ending) => path.endsWith(ending)))
     .sort()
-    .map((path) => ({ path, text: readFileSync(join(folder, path), 'utf8') }));
+    .map((path) => {
+      const bytes = readFileSync(join(folder, path));
+      return { path, text: (path.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString() };
+    });
 }
 
 /** `sources` hold the cases: a file, or all files of the folder. */

@@ -11,6 +11,7 @@ import { raftConfchange } from './raft/confchange';
 import { raftInteraction } from './raft/interaction';
 import { raftQuorum } from './raft/quorum';
 import { raftTables } from './raft/tables/suite';
+import { rows } from './rows';
 import type { Suite } from './suite';
 import { tiflash } from './tiflash';
 import { tikvConfig } from './tikv-config';
@@ -35,5 +36,6 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['published', published],
   ['lsm', lsm],
   ['memory', memory],
+  ['rows', rows],
   ['tiflash', tiflash],
 ]);
