@@ -13,6 +13,11 @@ export const formTitle = tr('Size {name}');
 
 const messages = {
   about: tr('The lenses follow each answer. Leave out what you do not know.'),
+  sample: tr('Measure from sample rows…'),
+  sampleSteps: tr(
+    'Run these commands. Then replace innodbSize in this plan with data and formulas from sampled/topology.plan.yaml.',
+  ),
+  copyCommands: tr('Copy commands'),
   more: tr('More: other machines, zones, kinds of queries, measured CPU and memory'),
   copy: tr('Copy the SQL'),
   copied: tr('Copied'),
@@ -40,6 +45,8 @@ h1 { margin: 0; font-size: 20px; }
 .sizing summary { padding: 8px 0; color: var(--faint); cursor: pointer; }
 .sizing details .field { margin-bottom: 0; overflow: visible; grid-template-columns: minmax(0, 2fr) minmax(0, 3fr); }
 .sizing details .field input:only-child { width: 190px; max-width: 100%; }
+#sample-rows summary { padding: 2px 0; color: var(--link); font-size: 12.5px; font-weight: 400; }
+#sample-rows code { display: block; white-space: pre-wrap; overflow-wrap: anywhere; }
 .foot { position: sticky; bottom: 0; display: flex; align-items: center; gap: 12px; min-height: 56px; padding: 8px 0; border-top: 1px solid var(--line); background: var(--bg); }
 .foot [role=status] { flex: 1; }
 .foot :is([aria-busy], [inert]) { color: var(--faint); }
@@ -128,5 +135,9 @@ function rowOf(row: Row, isHighlighted: boolean, language: Language): Markup {
   const copySqlButton =
     sql &&
     html`<code class="unseen" aria-hidden="true">${sql}</code><button type="button" class="link" title="${sql}" data-copied="${format(messages.copied)}">${format(messages.copy)}</button>`;
-  return html`<div class="field${isHighlighted ? ' asked' : ''}" id="${id}-row"><label${first.kind === 'text' ? html` for="${id}"` : undefined}>${first.title}</label><div><div class="entry">${controls}</div><div><span id="${noteId}">${fieldNotes(row)}</span>${copySqlButton}</div></div></div>`;
+  const commands = row.find((field) => field.commands)?.commands?.join('\n');
+  const sampling =
+    commands &&
+    html`<details id="sample-rows"><summary>${format(messages.sample)}</summary><small>${format(messages.sampleSteps)}</small><div><code>${commands}</code><button type="button" class="link" data-copied="${format(messages.copied)}">${format(messages.copyCommands)}</button></div></details>`;
+  return html`<div class="field${isHighlighted ? ' asked' : ''}" id="${id}-row"><label${first.kind === 'text' ? html` for="${id}"` : undefined}>${first.title}</label><div><div class="entry">${controls}</div><div><span id="${noteId}">${fieldNotes(row)}</span>${copySqlButton}</div>${sampling}</div></div>`;
 }

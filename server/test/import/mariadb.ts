@@ -10,8 +10,11 @@ import { setTimeout } from 'node:timers/promises';
 import { render } from '#core/base/messages/message';
 import { randomStream } from '#core/base/random';
 import { importFiles } from '#core/generate/import/import';
+import type { DesignResult } from '#core/model/results/design-result';
+import type { ImportResult } from '#core/model/results/import-result';
 import { drawMigration } from '../../../tools/fuzz/migrations';
 import { runs } from '../../../tools/mocha/runs';
+import { Desk } from '../cli/command';
 
 const schema = `
 CREATE DATABASE shop CHARACTER SET utf8mb4; USE shop;
@@ -168,6 +171,62 @@ describe('import from a real MariaDB', () => {
       );
     });
   }
+
+  describe('samples of rows', () => {
+    let desk: Desk;
+    before(() => {
+      desk = new Desk();
+      client(
+        'mariadb',
+        '--execute',
+        `CREATE DATABASE big CHARACTER SET utf8mb4; USE big;
+        CREATE TABLE \`订单 1\` (id int PRIMARY KEY, note text, hash varbinary(16), price decimal(12,2), at datetime(3),
+          kind enum('a','b'), flag bit(1), doc json, wait time, twice int AS (id * 2), KEY (note(8)), KEY (at));
+        INSERT INTO \`订单 1\` (id, note, hash, price, at, kind, flag, doc, wait)
+          SELECT seq, if(seq % 9, concat('"MARKED" 备注'';\\nDROP TABLE MARKED;\\t\\\\', seq), NULL), unhex(md5(seq)), seq / -7,
+          from_unixtime(seq * 999), 1 + seq % 2, seq % 2, json_object('k', seq), sec_to_time(seq) FROM seq_1_to_6000;
+        ANALYZE TABLE \`订单 1\``,
+      );
+    });
+    after(() => {
+      desk.clear();
+      client('mariadb', '--execute', 'DROP DATABASE big');
+    });
+    const shell = (...lines: readonly string[]) => {
+      const clients = ['mysql', 'mysqldump'].map(
+        (name) =>
+          `${name}() { command ${name} ${connection().join(' ')} --default-character-set=utf8mb4 "$@"; }`,
+      );
+      const { code, out, err } = desk.shell(['set -e', 'DATABASE=big', ...clients, ...lines].join('\n'), {
+        shell: 'bash',
+      });
+      assert.equal(code, 0, err);
+      assert.doesNotMatch(out + err, /MARKED/i);
+      return out;
+    };
+
+    for (const tables of ['[]', '[{ name: big.订单 1 }]'])
+      it(`runs the commands that design prints for the tables ${tables}`, () => {
+        desk.write({ 'a.plan.yaml': `workload: { innodbSize: 20 TB, growth: 0 %/year, tables: ${tables} }` });
+        const { guesses } = JSON.parse(shell('regionwise design a.plan.yaml --format json')) as DesignResult;
+        const out = shell('rm -rf sampled', ...(guesses[0]?.commands ?? []), 'cat sampled/*');
+        assert.match(out, /Rows of 1 of 1 tables were sampled.*compression_ratio/s);
+      });
+
+    it('measures the same from the output of each client', () => {
+      const [first, ...others] = [
+        'mysqldump --hex-blob big',
+        'mysqldump big | gzip',
+        'mysqldump -t --compact --complete-insert --skip-extended-insert big',
+        "mysql -Be 'SELECT * FROM `订单 1`' big",
+      ].map((command) => {
+        const out = shell(`${command} | regionwise import <(mysqldump -d big) - --format json`);
+        return (JSON.parse(out) as ImportResult).tables[0];
+      });
+      assert.equal(first?.sample?.rows, 5000);
+      for (const other of others) assert.deepEqual(other, first);
+    });
+  });
 
   describe('the sizes of tables whose comments have several lines', () => {
     const own = "FROM information_schema.TABLES WHERE table_schema = 'notes'";

@@ -15,6 +15,7 @@ import type { Measurement, Need } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import { demandOf } from '../../model/sizing/demand';
 import type { Subject } from '../../model/sizing/subject';
+import { commandsToMeasure, sampleAdvice } from '../actions/sample-commands';
 import { countersOf } from './count-nodes';
 
 /** Something that the user can measure. */
@@ -142,7 +143,9 @@ export function measureNext(
         return { low: Math.min(low, mid), mid, high: Math.max(high, mid) };
       },
     );
-    return narrowedCounts(measurable, needs, counts);
+    const how = commandsToMeasure(subject.plan, measurable.key);
+    const advice = how.commands ? sampleAdvice : measurable.advice;
+    return narrowedCounts({ ...measurable, advice }, needs, counts).map((one) => ({ ...one, ...how }));
   };
   const measuredKeys = new Set(Object.keys(subject.plan?.observed ?? {}).map((key) => `observed.${key}`));
   const formulaMeasurements = measurables.flatMap((measurable) => {

@@ -21,6 +21,8 @@ interface Appearance<Text> {
   readonly after?: Text;
   /** An SQL query with which the user can look up the value. */
   readonly sql?: string | undefined;
+  /** The shell commands that measure the value from a sample of rows. */
+  readonly commands?: readonly string[] | undefined;
   /** True if the field is shown in the same row as the previous field. */
   readonly isJoined?: boolean;
   /** True if the field is hidden until the user expands *More*. */
@@ -48,10 +50,16 @@ export function toField(
   language: Language,
 ): AnswerField {
   const { step: _, steps: __, ...question } = toQuestion(definition, [], problem, language);
-  const { kind = definition.choices.length > 0 ? 'choice' : 'text', example, after, sql } = definition;
+  const {
+    kind = definition.choices.length > 0 ? 'choice' : 'text',
+    example,
+    after,
+    sql,
+    commands,
+  } = definition;
   const { isJoined = false, isRare = false, isFixed = false } = definition;
   const translatedAfter = after && { after: translate(after, language) };
-  return { ...question, ...translatedAfter, kind, example, sql, isJoined, isRare, isFixed };
+  return { ...question, ...translatedAfter, kind, example, sql, commands, isJoined, isRare, isFixed };
 }
 
 /** Returns the value at a key such as `workload.qps` as the plan spells it, or an empty text. */

@@ -3,6 +3,7 @@
  * to survive. A field's `suggested` is the plan's present value, and `entries` turns an answer into keys of the plan.
  */
 
+import { sampleCommands } from '../../answers/actions/sample-commands';
 import { filled, message, tr } from '../../base/messages/message';
 import { numberPattern } from '../../base/units/exact';
 import { parseQuantity } from '../../base/units/parse-quantity';
@@ -131,6 +132,7 @@ function dataFields(
       suggested: initial,
       isJoined: true,
       sql: sizeSql[chosen],
+      commands: chosen === 'innodbSize' ? sampleCommands(plan) : undefined,
       hint: hints[chosen],
       entries,
     },

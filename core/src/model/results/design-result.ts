@@ -61,6 +61,8 @@ export interface Guess {
   readonly costPerMonth: number;
   /** The saving once a measurement confirms the middle value. Absent if the saving is small. */
   readonly savesPerMonth?: number;
+  /** The shell commands that measure it from a sample of rows, if the data is in MySQL. */
+  readonly commands?: readonly string[];
   readonly sentence: string;
 }
 

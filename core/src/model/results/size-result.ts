@@ -287,6 +287,8 @@ export interface Measurement {
   readonly before: Interval;
   readonly after: Interval;
   readonly sentence: Words;
+  /** The shell commands that measure it from a sample of rows, if the data is in MySQL. */
+  readonly commands?: readonly string[];
 }
 
 /** The use of a resource with all nodes up. */

@@ -21,7 +21,7 @@ import type { Section, Summary, Table } from '../summary';
 import { billNotes, serviceCosts } from './design/bill';
 import { comparisonOf, designComparisonFigures, designTitle } from './design-comparison';
 import { durationRemark } from './durations';
-import { leftColumn, rightColumn, type SummaryOptions, summaryOf } from './parts';
+import { leftColumn, rightColumn, type SummaryOptions, sampleSteps, summaryOf } from './parts';
 
 /** The sentence that says where the prices come from. */
 export const priceSourceText = tr('{what} prices: {terms}, {date}, from {source}');
@@ -127,7 +127,10 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             ...limitRemark(leading, result, format),
           ].map((text) => ({ text })),
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
-            ? [nextStep(result, options, format)]
+            ? [
+                ...(output === undefined ? sampleSteps(result.guesses, language) : []),
+                nextStep(result, options, format),
+              ]
             : [],
           sections: [
             ...otherDesigns.map((design) => otherDesignSection(design, result, language)),

@@ -1,5 +1,6 @@
 /** Provides the parts that all summaries have in common. */
 
+import { sampleAdvice } from '../../answers/actions/sample-commands';
 import { shellWord } from '../../answers/actions/shell';
 import { type Format, formatIn, type Language, tr } from '../../base/messages/message';
 import type { NextStep } from '../../model/results/next-step';
@@ -112,4 +113,12 @@ export function summaryOf(
       ({ text, items, table }) => Boolean(text) || Boolean(items?.length) || Boolean(table?.rows.length),
     ),
   };
+}
+
+/** Returns the step that samples rows, if a sample settles the largest unknown, which is the first. */
+export function sampleSteps(
+  [largest]: readonly { readonly commands?: readonly string[] }[],
+  language: Language,
+) {
+  return largest?.commands ? [{ title: formatIn(language)(sampleAdvice), commands: largest.commands }] : [];
 }

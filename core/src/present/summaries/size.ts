@@ -30,6 +30,7 @@ import {
   leftColumn,
   rightColumn,
   type SummaryOptions,
+  sampleSteps,
   summaryOf,
 } from './parts';
 import { remedyChoices } from './remedies';
@@ -124,7 +125,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     table: needsTable(result, language),
     figures: Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
     notes,
-    next: nextSteps(result, language),
+    next: [...nextSteps(result, language), ...sampleSteps(result.measureNext, language)],
     sections: [
       detailSection(result.answer, format),
       {
@@ -288,7 +289,10 @@ function nextSteps(
   if (memory?.status === 'failed' && !needs.some(({ short, because }) => short && because === 'memory'))
     return [{ title: format(messages.memoryFirst), commands: [] }];
   if (orders.length > 0) return [{ title: titles.join(punctuation(language).sentence), commands: [] }];
-  return measureNext.slice(0, 1).map(({ sentence, key }) => ({ title: sentence, commands: [], keys: [key] }));
+  return measureNext
+    .slice(0, 1)
+    .filter(({ commands }) => !commands)
+    .map(({ sentence, key }) => ({ title: sentence, commands: [], keys: [key] }));
 }
 
 /**

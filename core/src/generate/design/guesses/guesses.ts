@@ -3,6 +3,7 @@
  * Its effect is what the cluster needs if the guess turns out at its high end.
  */
 
+import { commandsToMeasure } from '../../../answers/actions/sample-commands';
 import { countersOf } from '../../../answers/size/count-nodes';
 import { cents } from '../../../answers/size/prices/bill';
 import { sum } from '../../../base/collections/sum';
@@ -63,7 +64,11 @@ export function* guessesOf(
     const effect = effectOf(atHighEnd.lacking, extraTrafficCost);
     const sentence = render(message(template, { ...args, key, effect }), language);
     if (costPerMonth > 0 || usedSpareCost > 1e-9)
-      ranked.push({ guess: { key, costPerMonth, sentence }, usedSpareCost, names });
+      ranked.push({
+        guess: { key, costPerMonth, sentence, ...commandsToMeasure(demand.subject.plan, key) },
+        usedSpareCost,
+        names,
+      });
     yield;
   }
   return ranked.sort(
