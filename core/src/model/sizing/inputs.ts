@@ -11,8 +11,9 @@ import type { Interval } from '../../base/units/quantity';
 import type { Profile } from '../../engines/formula/catalogue';
 import { printFigure } from '../../engines/formula/derivation';
 import type { GivenValue } from '../../engines/formula/sheet';
-import { isWithinZone, rankOf } from '../../input/cluster/level-names';
+import { isWithinZone, isZoneLevel, rankOf } from '../../input/cluster/level-names';
 import { instanceLocations } from '../../input/cluster/location';
+import { scheduledZoneCount } from '../../input/formats/operator/domains';
 import { statedPrice } from '../../input/formats/plan/plan';
 import { assumptionTexts, sources } from './assumptions';
 import { backupInputs } from './backups/inputs';
@@ -147,11 +148,9 @@ function survivalInputs({ plan, survivalDomains }: Subject): [string, GivenValue
  * Returns the inputs for prices. S3 and traffic cost nothing if they have no price. A role gets an input only if
  * the plan states its price for a period.
  */
-function priceInputs({ plan, survivalDomains, application }: Subject): [string, GivenValue][] {
+function priceInputs({ cluster, plan, domains, application }: Subject): [string, GivenValue][] {
   const { prices, workload } = plan ?? {};
-  const { level, domains } = survivalDomains.domains;
-  // Count the domains only if they are zones or larger. Clouds charge for traffic between zones, not between racks.
-  const zones = level !== undefined && !isWithinZone(level) ? domains.length : 1;
+  const zones = zoneCount(cluster, domains);
   // The leaders are near if the placement rules keep all of them in the application's zone.
   const areLeadersNear = application?.areLeadersNear === true;
   const areReadsLocal = workload?.replicaRead?.value.startsWith('closest') === true || areLeadersNear;
@@ -172,6 +171,25 @@ function priceInputs({ plan, survivalDomains, application }: Subject): [string, 
     ['crossing_writes', givenValue(areReadsLocal && !areLeadersNear ? 1 : 0, sources.plan)],
     ['crossing_reads', givenValue(areReadsLocal ? 0 : 1, areReadsLocal ? sources.plan : sources.assumption)],
   ];
+}
+
+/**
+ * Returns the number of zones that have TiKV, whichever failure the plan must survive. Without a label for zones, the
+ * `widest` domains count unless they are smaller: clouds charge for traffic between zones, not between racks.
+ */
+function zoneCount(cluster: Subject['cluster'], widest: Subject['domains']): number {
+  const stores = cluster.instances.filter(({ role }) => role === 'tikv');
+  const locations = instanceLocations(cluster);
+  const keys = [
+    ...cluster.replication.locationLabels.value,
+    ...(stores[0]?.labels.map(({ key }) => key) ?? []),
+  ];
+  const label = keys.find(isZoneLevel) ?? 'zone';
+  const zones = new Set(stores.flatMap((store) => locations.get(store)?.value(label)?.toLowerCase() ?? []));
+  return Math.max(
+    zones.size || scheduledZoneCount(cluster),
+    widest.level !== undefined && !isWithinZone(widest.level) ? widest.domains.length : 1,
+  );
 }
 
 /**

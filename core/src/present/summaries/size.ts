@@ -95,7 +95,9 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     title: format(title),
     items: rows.map(({ sentence }) => sentence),
   });
-  const saturation = result.figures.find(({ name }) => name === 'tikv.diskSaturation');
+  const rates = result.figures.filter(
+    ({ name }) => name === 'tikv.diskSaturation' || name === 'zones.traffic',
+  );
   // The next step is to add nodes, or else to measure. So only an order needs a note on what is estimated.
   const estimates = result.additions.length > 0 ? result.measureNext.slice(0, 1) : [];
   const notes: Value[] = [
@@ -109,7 +111,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ...[...lastingNotes(result, format), ...billNotes(result, format)].map((text) => ({ text })),
     ...(latency === null ? [] : [{ text: latency }]),
     ...(asksForBackups(result) ? durationRemark(result.durations, language) : []).map((text) => ({ text })),
-    ...(saturation ? [{ text: saturation.title + punctuation(language).colon + saturation.text }] : []),
+    ...rates.map(({ title, text }) => ({ text: title + punctuation(language).colon + text })),
   ];
   const summary = summaryOf(result, options, {
     subject: [

@@ -16,7 +16,7 @@ interface FigureRow {
   /** `cluster`, or a component if the figure is for one node of that component. */
   readonly scope: string;
   /** What the files must provide. Without it, the figure is meaningless and is left out. */
-  readonly needs?: 'data' | 'queries' | 'tiflash' | 'backups' | 'backup-price';
+  readonly needs?: 'data' | 'queries' | 'zones' | 'tiflash' | 'backups' | 'backup-price';
 }
 
 const storage: readonly FigureRow[] = [
@@ -66,6 +66,7 @@ const hotData: readonly FigureRow[] = [
 
 const compute: readonly FigureRow[] = [
   { name: 'tidb.traffic', formula: 'tidb_traffic', scope: 'cluster', needs: 'queries' },
+  { name: 'zones.traffic', formula: 'crossing_traffic', scope: 'cluster', needs: 'zones' },
   { name: 'tikv.diskTraffic', formula: 'disk_traffic', scope: 'cluster', needs: 'queries' },
   { name: 'tikv.diskOperations', formula: 'disk_operations', scope: 'cluster', needs: 'queries' },
   { name: 'tidb.coresNeeded', formula: 'tidb_cores_needed', scope: 'cluster', needs: 'queries' },
@@ -168,6 +169,11 @@ function hasInputsFor({ name, needs }: FigureRow, { subject }: FigureContext, sh
       return subject.workload.knowsData;
     case 'queries':
       return subject.workload.knowsQueries;
+    case 'zones':
+      return (
+        (subject.workload.knowsQueries || subject.plan?.observed.ingest !== undefined) &&
+        (sheet.value('crossing_share')?.mid ?? 0) > 0
+      );
     case 'backups':
       return keepsBackups(subject.plan);
     case 'backup-price':

@@ -105,6 +105,16 @@ export function wouldSitesLocateStores(cluster: Cluster): boolean {
 /** The names that stand for the zones of a manifest until the plan's `sites` names them. */
 export const unnamedZones = ['zone-a', 'zone-b', 'zone-c'];
 
+/** Returns the number of zones over which the manifests spread the TiKV Pods, even if PD has no label for them. */
+export function scheduledZoneCount({ kubernetes }: Cluster): number {
+  const sets = kubernetes?.podSets.filter(({ role }) => role === 'tikv') ?? [];
+  const named = new Set(
+    sets.flatMap(({ scheduling }) => scheduling.zones?.values.map(({ name }) => name) ?? []),
+  );
+  const count = named.size === 0 && sets.some(unnamedZoneSpread) ? unnamedZones.length : named.size;
+  return Math.min(count, sum(sets.map(({ instances }) => instances.length)));
+}
+
 /**
  * Puts the Pods into three zones, if the manifest spreads them by zone and no file names a zone. Placement rules and dumps
  * have real names, which the placeholders would not match.

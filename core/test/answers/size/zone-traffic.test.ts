@@ -1,0 +1,44 @@
+import assert from 'node:assert/strict';
+import { size } from '#core/index';
+import { zoned } from '../../cluster-of';
+
+const pods = `apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata: { name: shop }
+spec:
+  topologySpreadConstraints: [{ topologyKey: topology.kubernetes.io/zone }]
+  pd: { replicas: 3 }
+  tikv: { replicas: 3 }
+  tidb: { replicas: 3 }
+`;
+const withLabel = (levels: string, label: string) =>
+  zoned(3, 1, { 'replication.location-labels': levels }).replace(/\{ zone: (z\d)/g, `{ ${label}, zone: $1`);
+
+describe('the traffic between zones', () => {
+  // Of 30 MB/s to TiDB and 3 copies of 10 MB/s, all but the share of one zone cross.
+  const load =
+    'workload: { data: 1 TB, qps: 1000 }\nformulas: { tidb_traffic: 30 MB/s, write_rate: 10 MB/s }\n';
+  for (const [title, text, plan, expected] of [
+    ['3 zones', zoned(3, 1), load, '40 MB/s'],
+    ['2 zones', zoned(2, 2), load, '30 MB/s'],
+    ['3 zones of one region', withLabel('[region, zone, host]', 'region: r'), load, '40 MB/s'],
+    [
+      '3 zones that must survive a rack',
+      withLabel('[zone, rack, host]', 'rack: r$1'),
+      `${load}objectives: { survive: rack }`,
+      '40 MB/s',
+    ],
+    ['Pods in unnamed zones', pods, load, '40 MB/s'],
+    ['Pods in named zones', pods, `${load}sites: [a, b, c]`, '40 MB/s'],
+    ['one zone', zoned(1, 3), load, undefined],
+    ['an unknown load', zoned(3, 1), 'workload: { data: 1 TB }', undefined],
+  ] as const)
+    it(`is ${expected ?? 'left out'} for ${title}`, () => {
+      const answer = size([
+        { path: 'topology.yaml', text },
+        { path: 'topology.plan.yaml', text: plan },
+      ]);
+      assert.ok(answer.ok);
+      assert.equal(answer.result.figures.find(({ name }) => name === 'zones.traffic')?.text, expected);
+    });
+});
