@@ -44,3 +44,18 @@ export function fullLevelName(name: string, levels: readonly string[]): string {
   const [match, ...otherMatches] = levels.filter((level) => level.toLowerCase().endsWith(`/${lowerName}`));
   return match !== undefined && otherMatches.length === 0 ? match : name;
 }
+
+/**
+ * Finds the location label for a level that the plan names. For example, the plan's `zone` also matches the labels
+ * `topology.kubernetes.io/zone` and `az`.
+ */
+export function levelNamed(levels: readonly string[], planName: string): string | undefined {
+  const name = planName.toLowerCase();
+  const sameName = levels.find(
+    (level) => level.toLowerCase() === name || level.toLowerCase().endsWith(`/${name}`),
+  );
+  // Synonyms, such as `zone` and `az`, have the same rank among the well-known labels.
+  return (
+    sameName ?? levels.find((level) => rankOf(level) !== undefined && rankOf(level) === rankOf(planName))
+  );
+}

@@ -5,7 +5,7 @@ import { type Template, tr } from '../../base/messages/message';
 import type { MapNode, Pair, YamlNode } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
-import { isMachineLevel } from '../../input/cluster/level-names';
+import { isMachineLevel, levelNamed } from '../../input/cluster/level-names';
 import type { Plan } from '../../input/formats/plan/plan';
 import { intendedLevel } from '../../input/formats/schema/intended-word';
 import { describeCluster } from '../../model/description/describe';
@@ -19,7 +19,6 @@ import type { Rule } from '../rule';
 import { idleHardware } from './idle-hardware';
 import { idlePairs } from './idle-pairs';
 import { type IdleKey, reasons } from './idle-reasons';
-import { levelNamed } from './voters';
 
 const otherWord = tr('This cluster has no level “{level}”. Did you mean {near}?');
 

@@ -3,12 +3,13 @@
 import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { printQuantity } from '../../base/units/print';
+import { levelNamed } from '../../input/cluster/level-names';
 import type { Network, Plan, Planned } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
 import { describeCluster } from '../../model/description/describe';
 import { related } from '../messages';
 import type { Rule } from '../rule';
-import { levelNamed, votersBy } from './voters';
+import { votersBy } from './voters';
 
 export const p99TooLow: Rule = {
   code: 'plan/p99-too-low',

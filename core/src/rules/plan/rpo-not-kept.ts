@@ -1,10 +1,11 @@
 import { losesQuorum } from '../../answers/judge/by-counts';
 import { tr } from '../../base/messages/message';
+import { levelNamed } from '../../input/cluster/level-names';
 import { unstatedSurvival } from '../../input/cluster/survive-objective';
 import { describeCluster } from '../../model/description/describe';
 import { drAutoSyncOf } from '../dr-auto-sync/mode';
 import type { Rule } from '../rule';
-import { levelNamed, votersBy } from './voters';
+import { votersBy } from './voters';
 
 export const rpoNotKept: Rule = {
   code: 'plan/rpo-not-kept',

@@ -5,7 +5,6 @@ import { groupBy } from '../../base/collections/maps';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import { peerRoleOf } from '../../engines/placement/model/rule';
 import { labelValue } from '../../engines/placement/store/label';
-import { rankOf } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 
 export interface Voters {
@@ -13,21 +12,6 @@ export interface Voters {
   readonly all: number;
   /** The most voters that PD places in one domain. */
   readonly maxInOneDomain: number;
-}
-
-/**
- * Finds the location label for a level that the plan names. For example, the plan's `zone` also matches the labels
- * `topology.kubernetes.io/zone` and `az`.
- */
-export function levelNamed(levels: readonly string[], planName: string): string | undefined {
-  const name = planName.toLowerCase();
-  const sameName = levels.find(
-    (level) => level.toLowerCase() === name || level.toLowerCase().endsWith(`/${name}`),
-  );
-  // Synonyms, such as `zone` and `az`, have the same rank among the well-known labels.
-  return (
-    sameName ?? levels.find((level) => rankOf(level) !== undefined && rankOf(level) === rankOf(planName))
-  );
 }
 
 /**
