@@ -27,7 +27,7 @@ import { measureReturns, measureScenarios, measureWarmFailures, measureZoneFailu
 import { measureLenses } from './sizing';
 import { measureSliders } from './sliders';
 import { measureSteady } from './steady';
-import { measureMatrix, measurePolicies } from './survival';
+import { measureMatrix, measurePolicies, measureYear } from './survival';
 import { measureWrites } from './writes';
 
 interface Measurement {
@@ -58,6 +58,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'folder', run: measureFolder },
     { name: 'policies', run: async () => measurePolicies() },
     { name: 'matrix', run: async () => measureMatrix() },
+    { name: 'year', run: async () => measureYear() },
     { name: 'steady', run: async () => measureSteady() },
     { name: 'lenses', run: async () => measureLenses() },
     { name: 'placement', run: async () => measurePlacement() },

@@ -1,4 +1,6 @@
+import { modelsToJudge } from '#core/answers/judge/losses';
 import { surviving } from '#core/answers/survive/survive';
+import { judgingYear } from '#core/answers/survive/year/year';
 import { toEnd } from '#core/base/steps';
 import { analyse } from '#core/check/analyse';
 import { judgingParts } from '#core/commands/overall';
@@ -20,6 +22,27 @@ export function measureMatrix(): Figure[] {
     return performance.now() - from;
   });
   return [{ name: 'the failure matrix of 1,000 stores', unit: 'ms', aim: 1000, values: valuesMs }];
+}
+
+/** A year of failures of disks, machines and zones, for 150 stores. */
+export function measureYear(): Figure[] {
+  const plan = 'failures: { disk: 0.02/year, host: 0.5/year, zone: 0.1/year, repair: 24 h }\n';
+  const values = Array.from({ length: runs }, () => {
+    const files = [
+      { path: 'topology.yaml', text: topology({ pd: 5, tidb: 20, tikv: 150 }, -1) },
+      { path: 'topology.plan.yaml', text: plan },
+    ];
+    const {
+      clusters: [cluster],
+      plans,
+    } = analyse(files, { language: 'en' });
+    const from = performance.now();
+    const year =
+      cluster && toEnd(judgingYear(modelsToJudge(describeCluster(cluster, plans.get(cluster)), 'sample')));
+    if (!year?.outageMs) throw new Error('the year has an outage');
+    return performance.now() - from;
+  });
+  return [{ name: 'a year of failures of 150 stores', unit: 'ms', aim: 1000, values }];
 }
 
 const policies = [

@@ -36,6 +36,7 @@ export { comparisonSection, horizonMonthsOf, sizeLines } from './summaries/size-
 export { roleTable } from './summaries/size-table';
 export { surviveSummary } from './summaries/survive';
 export { whySummary } from './summaries/why';
+export { yearlyFigures } from './summaries/yearly';
 export {
   type Cell,
   type Column,

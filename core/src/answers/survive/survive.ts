@@ -42,6 +42,7 @@ import { placementAssumptions } from './placement-assumptions';
 import type { SafetyQuestion } from './question';
 import { judgingSafety, type SafetyJudgement, safetyOf, unknownSafety } from './safety';
 import { survivedLevelSentences } from './survived-levels';
+import { judgingYear } from './year/year';
 
 export interface SurviveOptions extends MatrixOptions {
   readonly language: Language;
@@ -128,6 +129,7 @@ function* judgingFailures(
   for (const model of models.others) otherAnswers.push(yield* classResult(model, options));
   const safety = question && safetyOf(yield* judgingModels(models, question, 'sample'), question);
   const outcome = yield* surviveOutcome(accepted, safety);
+  const yearly = yield* judgingYear(accepted);
   return {
     schema,
     outcome,
@@ -139,6 +141,7 @@ function* judgingFailures(
     ...(otherAnswers.length === 0
       ? {}
       : { classes: otherAnswers.map((answer) => withTopFailures(answer, options)) }),
+    ...(yearly && { yearly }),
     next: locationSteps(models.main),
     assumptions: assumptionsOf(models),
   };

@@ -22,6 +22,7 @@ import {
   printLikelihood,
   recommendedShare,
 } from '../../model/results/design-result';
+import type { Yearly } from '../../model/results/results';
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { sources } from '../../model/sizing/assumptions';
 import { givenValue } from '../../model/sizing/given';
@@ -46,6 +47,7 @@ import { designOutcome, doubtsOf, isAboutRegionLimit, risksOf, sentenceOf } from
 import { catalogueNotes, priceSourcesOf } from './price-notes';
 import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './recommend/grades';
 import { isSound, lastingDesign, nearestDesign, soundDesign } from './recommend/recommend';
+import { replicaYearNotes, yearOf } from './recommend/replica-years';
 import { smallLayouts } from './small-layouts';
 import { type DesignOptions, readWish, survivedLevelOf, type Wish, withPlanChanges } from './wish';
 
@@ -201,9 +203,10 @@ function* searchDesigns(task: Task): Steps<Designed> {
   const suggestions = isSound(wish, recommended)
     ? []
     : yield* changesForSoundDesign(task, cheapest, soundAttempt);
-  // The offers are notes on further options: cheaper layouts for a small workload, and reads from the replica in
-  // TiDB's own zone.
+  // The offers are notes on further options: the other number of replicas, cheaper layouts for a small workload, and
+  // reads from the replica in TiDB's own zone.
   const offers = [
+    ...(yield* replicaYearNotes(wish, earlyResult.designs.at(-1), designs)),
     ...(yield* smallLayouts(wish, recommended)),
     ...(yield* closeReadsOffer(wish, cheapest, search)),
   ];
@@ -360,10 +363,12 @@ function judgementOf(wish: Wish, found: FoundDesign): Omit<NonNullable<DesignRes
 function* designOf(name: Design['name'], { wish, search }: Task, found: FoundDesign): Steps<Design> {
   const { language, horizon } = wish.options;
   const { design, cluster } = found;
+  const yearly = yield* yearOf(found);
   return {
     name,
     ...design,
     holds: holdingShareOf(cluster, horizon),
+    ...(yearly && { yearly: rendered<Yearly>(yearly, language) }),
     shortages: shortagesOf(cluster, horizon),
     isForProduction: gradeProblemsOf(wish, found).length === 0,
     risks: [...new Set(risksOf(wish, found).map((risk) => render(risk, language)))],

@@ -6,7 +6,7 @@
 
 import { type Printed, printShare } from '../../base/units/print';
 import type { Resource } from './resource';
-import type { Warned } from './results';
+import type { Warned, Yearly } from './results';
 import type { BillLine, Bottleneck, Component, Duration, NodeMachine } from './size-result';
 
 /** The fraction of the futures in which a design must be enough to be recommended without a warning. */
@@ -94,6 +94,8 @@ export interface Design {
   readonly survives: string;
   /** The fraction of sampled futures in which the nodes are enough until the horizon, from 0 to 1. */
   readonly holds: number;
+  /** Present if the plan states rates of failures. */
+  readonly yearly?: Yearly;
   /** The resources that run short in the futures in which the nodes are not enough, most frequent first. */
   readonly shortages: readonly {
     readonly component: Component;

@@ -139,9 +139,30 @@ export interface SurviveResult extends Warned {
   readonly alone?: readonly LoneResult[];
   /** The results for data under its own policies or placement rules. Absent if there is no such data. */
   readonly classes?: readonly DataClassResult[];
+  /** Present if the plan states rates of failures. */
+  readonly yearly?: Yearly;
   /** The steps that supply the missing facts, if the answer is unknown. */
   readonly next: readonly NextStep[];
   readonly assumptions: readonly Words[];
+}
+
+/** The means of a year of independent failures. A time is null if it is unknown, and `caveats` then says why. */
+export interface Yearly {
+  /** The time in which some data, PD or all TiDB are unavailable until something is repaired. */
+  readonly outageMs: number | null;
+  /** The sum of the short interruptions in which new leaders are elected. */
+  readonly failoverMs: number | null;
+  /** The causes of the outage, the largest first. */
+  readonly causes: readonly YearlyCause[];
+  readonly caveats: readonly Words[];
+}
+
+export interface YearlyCause {
+  readonly what: Words;
+  /** The fraction of the outage, from 0 to 1. */
+  readonly share: number;
+  /** The condition that fails. */
+  readonly stops: 'quorums' | 'pd' | 'tidb' | 'tiproxy';
 }
 
 /** The failures that one data class survives, computed as if all data were under that class's placement rules. */

@@ -19,6 +19,7 @@ import type { Cell, Summary, Value } from '../summary';
 import { repairCell, serviceCell } from './failure-cells';
 import { commandForSameCluster, leftColumn, type SummaryOptions, summaryOf } from './parts';
 import { surviveSections } from './survive-sections';
+import { yearlyNotes, yearlySections } from './yearly';
 
 const messages = {
   oneStore: tr('1 store'),
@@ -82,6 +83,7 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
     ...(result.classes ?? [])
       .filter((dataClass) => dataClass.levels.length === 0)
       .map(({ verdict }) => ({ text: verdict })),
+    ...yearlyNotes(result.yearly, format),
   ];
   return summaryOf(result, options, {
     subject: [
@@ -92,7 +94,7 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
     ...(rows.length > 0 && { table: { columns, rows: rows.map((row) => row.slice(0, columns.length)) } }),
     notes,
     next: nextSteps(result, levels, options),
-    sections: surviveSections(result, language),
+    sections: [...yearlySections(result.yearly, format), ...surviveSections(result, language)],
   });
 }
 

@@ -58,6 +58,7 @@ const gauges = {
   'size.cost': ({ size }) => sum(size().bill.map(({ costPerMonth }) => costPerMonth.mid)),
   'size.trouble': ({ size }) => troubleOf(size()),
   'survive.trouble': ({ survive }) => troubleOf(survive()),
+  'survive.outage': ({ survive }) => survive().yearly?.outageMs ?? 0,
   'simulate.trouble': ({ simulate }) => troubleOf(simulate()),
   'simulate.repair': ({ simulate }) => simulate().repair?.endsMs ?? NaN,
   'simulate.copied': ({ simulate }) => simulate().repair?.bytes ?? NaN,

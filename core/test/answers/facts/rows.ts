@@ -154,9 +154,9 @@ const surroundings: Rows = {
     { to: '10 Mbit/s', up: ['design.cost', ...overload], down: ['simulate.written'] },
     { to: '10 Mbit/s', beside: noQueries, up: ['size.figure:restore.time', ...copying] },
   ],
-  'failures.repair': { from: '1 h', to: '100 days', beside: { 'failures.host': '1/year' }, up: ['size.figure:failures.overlapping'] },
+  'failures.repair': { from: '1 h', to: '100 days', beside: { 'failures.host': '1/year' }, up: ['size.figure:failures.overlapping', 'survive.outage'] },
   ...Object.fromEntries(['disk', 'host', 'rack', 'zone', 'region'].map((level): [string, Row] =>
-    [`failures.${level}`, { to: '100/year', layout: 'in regions', up: ['size.figure:failures.expected'] }])),
+    [`failures.${level}`, { to: '100/year', beside: { 'failures.repair': '4 h' }, layout: 'in regions', up: ['size.figure:failures.expected', 'survive.outage'] }])),
   // A design takes the prices of its machines from the catalogue.
   ...Object.fromEntries(['node', ...sizedRoles].map((role): [string, Row] =>
     [`prices.${role}`, { to: '1000 USD/h', beside: inTiflash, up: ['size.cost'] }])),

@@ -12,6 +12,7 @@ import {
   designComparisonFigures,
   designSummary,
   machineSize,
+  yearlyFigures,
 } from '#core/present';
 import type { InputFile } from '#core/workspace';
 import { copyButton } from '../command';
@@ -204,7 +205,7 @@ function designCard(
       html`<tr><th scope="row">${one.count} ${componentNames[one.component]}</th><td>${one.machines ? `${one.machines} × ` : ''}${prose(machineSize(one, format))}</td></tr>`,
   );
   const { holds, survives, limit } = designComparisonFigures(design, format, result.horizon);
-  const facts = [holds, survives, limit].map(
+  const facts = [holds, survives, ...yearlyFigures(design.yearly, format), limit].map(
     ({ label, text }) => html`<div><dt>${label}</dt> <dd>${prose(text)}</dd></div>`,
   );
   const risks = design.risks.map(

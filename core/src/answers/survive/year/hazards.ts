@@ -1,0 +1,125 @@
+/** Lists what can fail at the rates of the plan, and how long PD takes to rebuild the copies that each failure takes. */
+
+import { cached, groupBy } from '../../../base/collections/maps';
+import { levelNamed } from '../../../input/cluster/level-names';
+import { asLikely } from '../../../model/description/failures/failed-domain';
+import { type FailureDomain, toFailureDomain } from '../../../model/description/failures/levels';
+import { repairDelayMs } from '../../../model/description/repair-delay';
+import { initialSize } from '../../../simulator/pd/holdings';
+import { Pace } from '../../../simulator/pd/pace';
+import type { Models } from '../../judge/after-loss';
+import { failureFigures, failureKeyOf } from '../../judge/damage';
+import type { SurvivalModel } from '../../judge/model';
+
+/** One disk, machine or location that fails from time to time. */
+export interface Hazard {
+  readonly id: number;
+  readonly domain: FailureDomain;
+  readonly kind: HazardKind;
+}
+
+/** What equivalent hazards have in common. */
+export interface HazardKind {
+  readonly id: number;
+  /** The key under `failures` in the plan. */
+  readonly level: string;
+  readonly perYear: number;
+  /** What PD does after this failure alone, for each of the models. */
+  readonly rebuilds: readonly Rebuild[];
+}
+
+interface Rebuild {
+  /** The time from the failure until the last copy is rebuilt. Infinite unless PD certainly rebuilds all of them. */
+  readonly ms: number;
+  /** True if the copies are then closer together than before. */
+  readonly isCrowded: boolean;
+}
+
+/** Returns the hazards for these yearly rates by level, yielding every few milliseconds. */
+export function* listingHazards(
+  models: Models,
+  rates: ReadonlyMap<string, number>,
+): Generator<void, Hazard[]> {
+  const hazards: Hazard[] = [];
+  const kinds = new Map<string, HazardKind>();
+  for (const model of models) yield* model.buildingSample();
+  for (const [level, perYear] of rates)
+    for (const domain of domainsAt(models[0], level)) {
+      const key = models.map((model) => [model.equivalence.keyOf(domain), failureKeyOf(model)?.([domain])]);
+      const kind = cached(kinds, `${level} ${key}`, () => ({
+        id: kinds.size,
+        level,
+        perYear,
+        rebuilds: models.map((model) => rebuildOf(model, domain)),
+      }));
+      hazards.push({ id: hazards.length, domain, kind });
+      yield;
+    }
+  return hazards;
+}
+
+/** Returns the domains that a key under `failures` means. The disks are those of TiKV. */
+function domainsAt({ cluster, byRole, levels }: SurvivalModel, name: string): FailureDomain[] {
+  if (name === 'disk') {
+    const stores = cluster.stores.filter(({ node }) => node.role === 'tikv');
+    return [...groupBy(stores, ({ disk }) => disk).values()].map((onDisk) =>
+      toFailureDomain(byRole, {
+        path: `store=${onDisk[0].node.id}`,
+        nodes: onDisk.map(({ node }) => node),
+        possibleNodes: [],
+      }),
+    );
+  }
+  const label = levelNamed(
+    levels.map(({ level }) => level),
+    name,
+  );
+  const found = levels.find(({ level, isMachine }) => (name === 'host' ? isMachine : level === label));
+  return found?.domains.map(asLikely) ?? [];
+}
+
+function rebuildOf(model: SurvivalModel, domain: FailureDomain): Rebuild {
+  const outcome = domain.stores.length === 0 ? 'not-needed' : failureFigures(model, [domain]).healing.outcome;
+  const isCrowded = outcome === 'isolation-lowered' || outcome === 'same-machine';
+  const isRebuilt = isCrowded || outcome === 'full';
+  return {
+    ms: isRebuilt ? repairDelayMs(model.cluster) + copyingMs(model, domain) : Number.POSITIVE_INFINITY,
+    isCrowded,
+  };
+}
+
+/** Returns the time to copy the domain's share of the Regions in equal parts, at the pace that a simulation uses. */
+function copyingMs(model: SurvivalModel, domain: FailureDomain): number {
+  const { cluster, byRole, placed } = model;
+  const indexesOf = (stores: readonly number[]) => {
+    const nodes = new Set(stores.map((store) => byRole.stores[store]));
+    return cluster.stores.flatMap(({ node }, index) => (nodes.has(node) ? index : []));
+  };
+  const [sources, targets] = [indexesOf(domain.stores), indexesOf(receiversOf(model, domain))];
+  const moves = 10 * Math.max(sources.length, targets.length);
+  const pace = new Pace(
+    cluster,
+    (cluster.data.regions * placed * sources.length) / byRole.stores.length / moves,
+  );
+  for (const source of sources) pace.setDown(source, true);
+  const startOf = (turn: number) => {
+    const [source = -1, target = -1] = [sources[turn % sources.length], targets[turn % targets.length]];
+    return pace.move({ kind: 'replica', sender: -1, source, target, size: initialSize }).fromMs;
+  };
+  for (let turn = 0; turn < moves; turn++) startOf(turn);
+  // The copying ends when one more move could start.
+  return startOf(moves);
+}
+
+/** Returns the stores that take the lost copies. Where every location has a copy, a copy stays in its location. */
+function receiversOf({ tree, placed, byRole }: SurvivalModel, { stores }: FailureDomain): number[] {
+  let receivers = [...byRole.stores.keys()].filter((store) => !stores.includes(store));
+  let copies = placed;
+  const chain = tree.chains[stores[0] ?? -1] ?? [];
+  for (const [depth, { children }] of chain.slice(0, -1).entries()) {
+    const inside = receivers.filter((store) => tree.chains[store]?.[depth + 1] === chain[depth + 1]);
+    if (children.length > copies || inside.length === 0) break;
+    [receivers, copies] = [inside, Math.ceil(copies / children.length)];
+  }
+  return receivers;
+}

@@ -1,0 +1,133 @@
+/** Computes the outage and the failovers of a mean year, from the plan's rates of independent failures. */
+
+import { groupBy } from '../../../base/collections/maps';
+import { sum } from '../../../base/collections/sum';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
+import type { Unrendered } from '../../../base/messages/rendered';
+import { electionTimes } from '../../../engines/elections/election-times';
+import { pdLeaderlessMs } from '../../../engines/elections/pd-leader';
+import { levelNamed } from '../../../input/cluster/level-names';
+import { memberRoles } from '../../../model/description/failures/levels';
+import type { Yearly, YearlyCause } from '../../../model/results/results';
+import { unreadHeadlines } from '../../conditions/unread';
+import type { Models } from '../../judge/after-loss';
+import { nodesLost } from '../../judge/damage';
+import { type Hazard, listingHazards } from './hazards';
+import { overlapJudge, type Stop } from './overlap';
+import { summingStops, yearMs } from './stopped-time';
+
+const messages = {
+  one: tr('one {level}'),
+  several: tr('{count} {level}s'),
+  oneDisk: tr('one disk'),
+  disks: tr('{count} disks'),
+  down: tr('the nodes that are down'),
+  sentence: tr('{text}.'),
+  noRepair: tr('The outage of a year needs `failures.repair`, the time that a failure lasts.'),
+  noLevel: tr('The year leaves out `failures.{key}`, because the files show no such locations.'),
+  staysDown: tr('The nodes that are down now count as down for the whole year.'),
+  unlocated: tr(
+    'The outage of a year may be shorter: a node of unknown location counts as lost with every location.',
+  ),
+  tooMany: tr('The outage of a year may be shorter: so many failures overlap that not all were judged.'),
+};
+
+const causeTexts = {
+  quorums: tr('data offline after losing {failures}'),
+  pd: tr('no PD majority after losing {failures}'),
+  tidb: tr('no TiDB after losing {failures}'),
+  tiproxy: tr('no TiProxy after losing {failures}'),
+};
+
+/** Returns the year, or undefined if no rate of the plan applies or the cluster's failures cannot be computed. */
+export function* judgingYear(models: Models | undefined): Generator<void, Unrendered<Yearly> | undefined> {
+  const plan = models?.[0].cluster.demand.subject.plan;
+  const unread = plan?.unread.find(({ key }) => /^failures\b/.test(key));
+  if (unread !== undefined) {
+    const caveats = [message(messages.sentence, { text: unreadHeadlines(unread)[0] })];
+    return { outageMs: null, failoverMs: null, causes: [], caveats };
+  }
+  if (models === undefined || !plan?.failures.levels.size) return undefined;
+  const { levels, repair } = plan.failures;
+  const rates = new Map(
+    [...levels].flatMap(([level, { value }]) => (value.mid > 0 ? [[level, value.mid]] : [])),
+  );
+  const hazards = yield* listingHazards(models, rates);
+  // A label may have no known values, as on Kubernetes. `check` reports a rate for a label that does not exist at all.
+  const leftOut = [...rates.keys()]
+    .filter((level) => levelNamed(models[0].cluster.levels, level) !== undefined)
+    .filter((level) => !hazards.some(({ kind }) => kind.level === level))
+    .map((key) => message(messages.noLevel, { key }));
+  if (hazards.length === 0 && rates.size > 0)
+    return leftOut.length === 0
+      ? undefined
+      : { outageMs: null, failoverMs: null, causes: [], caveats: leftOut };
+  const failoverMs = Math.round(failoverMsOf(models, hazards));
+  if (repair === undefined)
+    return { outageMs: null, failoverMs, causes: [], caveats: [message(messages.noRepair), ...leftOut] };
+  const { stops, unjudged } = yield* summingStops(models, hazards, repair.value.mid);
+  const hasUnlocated = hazards.some(({ domain }) =>
+    memberRoles.some((role) => domain.possibleMembers[role].length > 0),
+  );
+  return {
+    outageMs: Number(((chanceOf(stops) + unjudged) * yearMs).toPrecision(3)),
+    failoverMs,
+    causes: causesOf(stops.filter(({ chance }) => chance > 0)),
+    caveats: [
+      ...leftOut,
+      ...(nodesLost(models[0], []).lost.size > 0 ? [message(messages.staysDown)] : []),
+      ...(hasUnlocated ? [message(messages.unlocated)] : []),
+      ...(unjudged > 0 ? [message(messages.tooMany)] : []),
+    ],
+  };
+}
+
+function chanceOf(stops: readonly Stop[]): number {
+  return sum(stops.map(({ chance }) => chance));
+}
+
+/** Groups the stops by what stops and by the levels that fail, the largest first. */
+function causesOf(all: readonly Stop[]): Unrendered<YearlyCause>[] {
+  const levelsOf = ({ culprits }: Stop) => culprits.map(({ kind }) => kind.level).sort();
+  return [...groupBy(all, (stop) => `${stop.stops} ${levelsOf(stop)}`).values()]
+    .map((alike) => ({
+      what: message(causeTexts[alike[0].stops], { failures: failureWords(levelsOf(alike[0])) }),
+      share: chanceOf(alike) / chanceOf(all),
+      stops: alike[0].stops,
+    }))
+    .sort((a, b) => b.share - a.share);
+}
+
+/** Returns words such as “2 hosts and one zone”. */
+function failureWords(levels: readonly string[]): Message {
+  const counted = [...groupBy(levels, (level) => level)].map(([level, { length: count }]) => {
+    const [one, several] =
+      level === 'disk' ? [messages.oneDisk, messages.disks] : [messages.one, messages.several];
+    return message(count === 1 ? one : several, { level, count });
+  });
+  return counted.length === 0 ? message(messages.down) : listOf(counted);
+}
+
+/** Returns the yearly sum of the usual waits for new leaders of Regions and of PD, after failures that stop nothing. */
+function failoverMsOf(models: Models, hazards: readonly Hazard[]): number {
+  const [{ cluster, byRole, placed }] = models;
+  const judge = overlapJudge(models, 0);
+  const election = {
+    settings: cluster.raftstore,
+    voters: placed,
+    survivors: placed - 1,
+    how: 'crash',
+  } as const;
+  const electionMs = placed < 3 ? 0 : electionTimes(election).quantile(0.5);
+  const pdMs = pdLeaderlessMs(cluster.requests.pdTimers, byRole.pd.length).mid;
+  return sum(
+    hazards.map((hazard) => {
+      const { stores, pd } = hazard.domain;
+      const regionsMs = stores.length > 0 ? electionMs : 0;
+      // PD's leader is any of its members, and both elections run at the same time.
+      const waitMs = regionsMs + (pd.length / Math.max(1, byRole.pd.length)) * Math.max(0, pdMs - regionsMs);
+      return hazard.kind.perYear * waitMs * (1 - (judge([hazard])?.chance ?? 0));
+    }),
+  );
+}
