@@ -6,12 +6,13 @@ import { surviveSummary } from '#core/present';
 import { failuresView } from './acts/views';
 import { withCaveatsFolded } from './caveats';
 import { comparisonSection } from './comparison';
-import { editorRequestButton, type View } from './links';
+import { actionButton, editorRequestButton, type View } from './links';
 import { html, type Markup } from './markup';
 import { simulationSection } from './simulation';
 import { collapsedSection, summaryBlock, tableBlock, verdictHeading } from './summary';
 
 const otherFailuresTitle = tr('Other failures');
+const ratesLabel = tr('Estimate the outage of a year…');
 
 /**
  * Returns the tab. `fallbackHeadline` is shown if the cluster has no answer, and `drawPresentState` draws the cluster
@@ -34,7 +35,11 @@ export function failuresSection(
       failuresView(cluster, view),
       drawPresentState(),
     );
-    return html`<div class="survival"><div class="actions">${editorRequestButton('scenarios', language)}</div>${answer}</div>`;
+    const lacksYear = summary.table !== undefined && (survive?.yearly?.outageMs ?? null) === null;
+    const ratesButton = lacksYear
+      ? actionButton({ kind: 'ask', keys: ['failures'] }, translate(ratesLabel, language), view)
+      : undefined;
+    return html`<div class="survival"><div class="actions">${editorRequestButton('scenarios', language)}${ratesButton}</div>${answer}</div>`;
   }
   const runSections = simulations.map((run, index) =>
     simulationSection(run, cluster, failuresView(cluster, { ...view, id: `${id}-run-${index + 1}` }, run)),

@@ -20,6 +20,14 @@ describe('the chips and the buttons of a report', () => {
     );
   });
 
+  it('offer to enter the rates of failures until the year is known', () => {
+    const textWith = (plan: string) => textOf(reportPage(reportData(topologyText(3, 1), { plan })));
+    assert.match(textWith(plan), /Estimate the outage of a year…/);
+    const known = textWith('failures: { host: 0.5/year, repair: 24 h }\n');
+    assert.match(known, /A mean year has/);
+    assert.doesNotMatch(known, /Estimate the outage/);
+  });
+
   it('are text in a saved page', () => {
     const data = reportData(topology);
     assert.match(reportPage(data), /data-act=[^>]*>[^<]*ssh_port/);

@@ -8,6 +8,7 @@ import { roleName } from '../../base/facts/roles';
 import { filled, message, type Template, tr } from '../../base/messages/message';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import { printNumber } from '../../base/units/print';
+import { levelNamed } from '../../input/cluster/level-names';
 import { instanceLocations } from '../../input/cluster/location';
 import type { Description } from '../../model/description/describe';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
@@ -41,6 +42,8 @@ const messages = {
   noRows: tr('Type a number above 0, such as 30000.'),
   zone: tr('In which zone does the application run?'),
   trip: tr('How long is a round trip between two {level}s?'),
+  failures: tr('How often does one {level} fail?'),
+  repair: tr('How long does it take until what failed is replaced or back?'),
   price: tr('What does each machine without a price cost?'),
 };
 
@@ -64,6 +67,7 @@ export function estimateQuestions(cluster: Description): PlanQuestion[] {
     ...queryQuestions(cluster),
     ...cpuQuestions(cluster),
     ...latencyQuestions(cluster),
+    ...failureQuestions(cluster),
   ].map(({ example, ...question }) =>
     optionalQuestion({ entries: (answer) => acceptTyped(question.id, answer), ...question }, example),
   );
@@ -233,5 +237,20 @@ function latencyQuestions({ demand: { subject } }: Description): EstimateQuestio
       choices: [...zones].map((zone) => choice(zone)),
       isOpen: zones.size > 1 && plan.workload.zone === undefined,
     },
+  ];
+}
+
+/** Returns the questions for a year of failures. A rate without a unit is that of a year. */
+function failureQuestions({ demand, levels }: Description): EstimateQuestion[] {
+  const failures = demand.subject.plan?.failures;
+  return [
+    ...['host', 'zone'].map((level) => ({
+      id: `failures.${level}`,
+      title: filled(messages.failures, { level }),
+      example: level === 'host' ? '0.02/year' : '0.001/year',
+      isOpen: !failures?.levels.has(level) && (level === 'host' || levelNamed(levels, level) !== undefined),
+      entries: (answer: string) => acceptTyped(`failures.${level}`, answer, '/year'),
+    })),
+    { id: 'failures.repair', title: messages.repair, example: '4 h', isOpen: failures?.repair === undefined },
   ];
 }

@@ -48,6 +48,14 @@ function interview(topology: string, text: string, given: Record<string, string>
 }
 
 describe('the questions for a plan', () => {
+  it('write only the rates of failures that the user gives', () => {
+    const { asked, text } = interview(tiup, '', { 'failures.host': '0.5', 'failures.repair': '24 h' }, [
+      'failures',
+    ]);
+    assert.deepEqual(asked, ['failures.host', 'failures.zone', 'failures.repair']);
+    assert.match(text, /failures:\s+host: 0.5\/year\s+repair: 24 h/);
+  });
+
   it('write a whole plan without findings, and are not asked twice', () => {
     const { text } = interview(tiup, '', {
       'workload.data': '200 GB',
