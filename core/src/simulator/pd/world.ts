@@ -13,7 +13,7 @@ import { assumedDiskBytes, copyBytesOn } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import { storeDisks } from '../../model/description/store-disks';
 import { addToHoldings, emptyHoldings, initialSize, type RegionScale, type StoreHoldings } from './holdings';
-import { type Layout, regionMib } from './layout/regions';
+import { initialSizesOf, type Layout, regionMib, withSize } from './layout/regions';
 import { LimitRoom } from './limit-room';
 import type { Move, Timing } from './pace';
 import { figuresAfter, initialFigures, type StoreFigures } from './store-figures';
@@ -62,10 +62,11 @@ export class World {
   /** Without `limits`, every store can receive and give up any number of copies. */
   constructor(
     private cluster: Description,
-    { regions, weight, classes, sizes }: Layout,
+    layout: Layout,
     limits?: Pick<Timing, 'canReceive' | 'canGive'>,
   ) {
     const { stores } = cluster;
+    const { regions, weight } = layout;
     this.weight = weight;
     this.timeMs = 0;
     this.initialSizeMib = Math.max(2, regionMib(cluster) * weight);
@@ -76,15 +77,10 @@ export class World {
     this.alive = Uint8Array.from(stores, ({ node }) => Number(!absentNodes(cluster).silent.has(node)));
     this.held = stores.map(emptyHoldings);
     this.extraBytes = new Float64Array(stores.length);
-    this.sizes = regions.map(() => initialSize);
-    this.totalWeight = regions.length;
-    const size = { approximateSizeMib: this.initialSizeMib, approximateKeys: this.initialSizeMib * 10_000 };
-    this.regions = regions.map((region) => revisedRegion(region, size));
+    this.sizes = initialSizesOf(layout);
+    this.totalWeight = this.sizes.reduce((total, size) => total + size.regions, 0);
+    this.regions = regions.map((one) => withSize(one, this.initialSizeMib * this.sizeOf(one.id).bytes));
     for (const region of this.regions) this.countCopies(region, 1);
-    for (const { id } of regions) {
-      const scale = sizes?.[classes[id - 1] ?? 0] ?? 1;
-      if (scale !== 1) this.resize(id, { regions: scale, bytes: scale });
-    }
     this.baseline = this.held.map((held) => ({ ...held }));
     this.stores = stores.map(({ store }, storeIndex) => ({
       ...store,

@@ -9,10 +9,10 @@ import { type Models, mayLoseQuorum } from '../../judge/after-loss';
 import { hitOf, survivingShapeOf } from '../../judge/copies/hit';
 import { regionDamageOf } from '../../judge/damage';
 import type { SurvivalModel } from '../../judge/model';
-import type { Hazard } from './hazards';
+import type { FailureSource } from './failure-sources';
 
 /** The failures that last at one moment, the oldest first. Each began at a random time within the time of a repair. */
-export type Overlap = readonly Hazard[];
+export type Overlap = readonly FailureSource[];
 
 /** The chance that the service is stopped, the part that stops it, and the failures that it takes. */
 export interface Stop {
@@ -44,8 +44,8 @@ function stoppedServers({ cluster, alreadyFailed }: SurvivalModel, overlap: Over
 
 /** Drops each failure without which the service still stops. */
 function fewest(overlap: Overlap, stops: (rest: Overlap) => boolean): Overlap {
-  return overlap.reduce((kept, hazard) => {
-    const rest = kept.filter((other) => other !== hazard);
+  return overlap.reduce((kept, source) => {
+    const rest = kept.filter((other) => other !== source);
     return stops(rest) ? rest : kept;
   }, overlap);
 }
@@ -57,33 +57,33 @@ function fewest(overlap: Overlap, stops: (rest: Overlap) => boolean): Overlap {
 function dataJudge(model: SurvivalModel, modelIndex: number, repairMs: number) {
   const offline = onceForEachSet((lost) => offlineChance(model, lost));
   const room = onceForEachSet((lost) => placeableVoters(model, lost));
-  const rebuildMs = ({ kind }: Hazard) => kind.rebuilds[modelIndex]?.ms ?? repairMs;
+  const rebuildMs = ({ kind }: FailureSource) => kind.rebuilds[modelIndex]?.ms ?? repairMs;
   // Copies that were crowded into the other zones survive the loss of a machine, but not that of another zone.
-  const crowds = ({ kind }: Hazard, later: Hazard) =>
+  const crowds = ({ kind }: FailureSource, later: FailureSource) =>
     kind.rebuilds[modelIndex]?.isCrowded && kind.level === later.kind.level && later.domain.stores.length > 1;
   return (overlap: Overlap): Stop | undefined => {
     if (offline(overlap) === 0) return undefined;
     const neverRebuilt = overlap.filter(
-      (hazard, index) =>
-        rebuildMs(hazard) >= repairMs || room(overlap.slice(0, index + 1)) < room(overlap.slice(0, index)),
+      (source, index) =>
+        rebuildMs(source) >= repairMs || room(overlap.slice(0, index + 1)) < room(overlap.slice(0, index)),
     );
     let likeliest = { chance: offline([]), lost: overlap.slice(0, 0) };
     let onlineChance = 1 - likeliest.chance;
     for (const [last, latest] of overlap.entries()) {
       const earlier = overlap.slice(0, last);
       let lost = [
-        ...earlier.filter((hazard) => neverRebuilt.includes(hazard) || crowds(hazard, latest)),
+        ...earlier.filter((source) => neverRebuilt.includes(source) || crowds(source, latest)),
         latest,
       ];
       let chance = offline(lost);
-      for (const [between, hazard] of earlier.toReversed().entries()) {
+      for (const [between, source] of earlier.toReversed().entries()) {
         const before = offline(lost);
         if (before === 1) break;
-        if (lost.includes(hazard)) continue;
-        lost = [hazard, ...lost];
+        if (lost.includes(source)) continue;
+        lost = [source, ...lost];
         chance +=
           Math.max(0, offline(lost) - before) *
-          chanceWithin(between + 1, overlap.length, rebuildMs(hazard) / repairMs);
+          chanceWithin(between + 1, overlap.length, rebuildMs(source) / repairMs);
       }
       onlineChance *= 1 - chance;
       if (chance > likeliest.chance) likeliest = { chance, lost };

@@ -8,7 +8,7 @@ import { sum } from '../../../base/collections/sum';
 import { type RandomStream, randomStream } from '../../../base/random';
 import { monthMs } from '../../../base/units/print';
 import type { Models } from '../../judge/after-loss';
-import type { Hazard } from './hazards';
+import type { FailureSource } from './failure-sources';
 import { type Overlap, overlapJudge, type Stop } from './overlap';
 
 /** The length of a year in ms. */
@@ -16,7 +16,7 @@ export const yearMs = 12 * monthMs;
 
 /** The most failures in all judged overlaps of one size. So 400 classes of three failures are judged exactly. */
 const maxFailuresJudged = 1200;
-/** The most overlaps of one size that are sorted by their locations. Beyond it, only the kinds of hazards count. */
+/** The most overlaps of one size that are sorted by their locations. Beyond it, only the kinds of sources count. */
 const maxSorted = 20_000;
 /** The largest overlap that is judged. Larger ones count as stops, so the result is then an upper bound. */
 const maxOverlap = 40;
@@ -32,19 +32,19 @@ interface OverlapClass {
 /** Returns the stops, each with the fraction of all time as its `chance`, and the fraction that was not judged. */
 export function* summingStops(
   models: Models,
-  hazards: readonly Hazard[],
+  sources: readonly FailureSource[],
   repairMs: number,
 ): Generator<void, { stops: Stop[]; unjudged: number }> {
   const judge = overlapJudge(models, repairMs);
   const random = randomStream(1, 'year');
-  // A hazard is down if it failed within the time of a repair. The limit keeps the odds of that finite.
-  const oddsOf = ({ kind }: Hazard) => Math.expm1(Math.min(20, (kind.perYear * repairMs) / yearMs));
+  // A source is down if it failed within the time of a repair. The limit keeps the odds of that finite.
+  const oddsOf = ({ kind }: FailureSource) => Math.expm1(Math.min(20, (kind.perYear * repairMs) / yearMs));
   let sizeChances = [1];
-  for (const odds of hazards.map(oddsOf))
+  for (const odds of sources.map(oddsOf))
     sizeChances = sizeChances
       .concat(0)
       .map((chance, size, before) => (chance + odds * (before[size - 1] ?? 0)) / (1 + odds));
-  const byKind = [...groupBy(hazards, ({ kind }) => kind).values()];
+  const byKind = [...groupBy(sources, ({ kind }) => kind).values()];
   const stops: Stop[] = [];
   let classes: OverlapClass[] = [{ overlap: [], weight: 1 }];
   for (let size = 0; ; size++) {
@@ -61,14 +61,14 @@ export function* summingStops(
     if (unjudged <= tolerance * Math.max(1 / yearMs, sum(stops.map(({ chance }) => chance))))
       return { stops, unjudged: 0 };
     if (size === maxOverlap) return { stops, unjudged };
-    const [count, maxClasses] = [classes.length * hazards.length, maxFailuresJudged / (size + 1)];
+    const [count, maxClasses] = [classes.length * sources.length, maxFailuresJudged / (size + 1)];
     const larger: OverlapClass[] = [];
     for (const { overlap, weight } of classes) {
       // In a dump, each set of stores has its own Regions, so all overlaps are judged if they are few.
-      const keyOf = (hazard: Hazard) =>
-        count <= maxClasses && models[0].copysets ? hazard : relationKey(models, overlap, hazard);
+      const keyOf = (source: FailureSource) =>
+        count <= maxClasses && models[0].copysets ? source : relationKey(models, overlap, source);
       for (const ofKind of byKind) {
-        const up = ofKind.filter((hazard) => !overlap.includes(hazard));
+        const up = ofKind.filter((source) => !overlap.includes(source));
         for (const alike of count > maxSorted || up.length < 2 ? [up] : groupBy(up, keyOf).values()) {
           // A random member stands for its class, so the sum has no bias where the members differ after all.
           const next = alike[Math.floor(random.unit() * alike.length)];
@@ -85,8 +85,8 @@ export function* summingStops(
   }
 }
 
-/** Returns a key that is equal for the hazards of one kind that lie alike to each failure of the overlap. */
-function relationKey(models: Models, overlap: Overlap, { domain }: Hazard): string {
+/** Returns a key that is equal for the sources of one kind that lie alike to each failure of the overlap. */
+function relationKey(models: Models, overlap: Overlap, { domain }: FailureSource): string {
   let key = '';
   for (const { domain: other } of overlap) {
     key += (['pd', 'tidb', 'tiproxy'] as const).some((role) =>

@@ -13,7 +13,7 @@ import type { Yearly, YearlyCause } from '../../../model/results/results';
 import { unreadHeadlines } from '../../conditions/unread';
 import type { Models } from '../../judge/after-loss';
 import { nodesLost } from '../../judge/damage';
-import { type Hazard, listingHazards } from './hazards';
+import { type FailureSource, listingFailureSources } from './failure-sources';
 import { overlapJudge, type Stop } from './overlap';
 import { summingStops, yearMs } from './stopped-time';
 
@@ -53,21 +53,21 @@ export function* judgingYear(models: Models | undefined): Generator<void, Unrend
   const rates = new Map(
     [...levels].flatMap(([level, { value }]) => (value.mid > 0 ? [[level, value.mid]] : [])),
   );
-  const hazards = yield* listingHazards(models, rates);
+  const sources = yield* listingFailureSources(models, rates);
   // A label may have no known values, as on Kubernetes. `check` reports a rate for a label that does not exist at all.
   const leftOut = [...rates.keys()]
     .filter((level) => levelNamed(models[0].cluster.levels, level) !== undefined)
-    .filter((level) => !hazards.some(({ kind }) => kind.level === level))
+    .filter((level) => !sources.some(({ kind }) => kind.level === level))
     .map((key) => message(messages.noLevel, { key }));
-  if (hazards.length === 0 && rates.size > 0)
+  if (sources.length === 0 && rates.size > 0)
     return leftOut.length === 0
       ? undefined
       : { outageMs: null, failoverMs: null, causes: [], caveats: leftOut };
-  const failoverMs = Math.round(failoverMsOf(models, hazards));
+  const failoverMs = Math.round(failoverMsOf(models, sources));
   if (repair === undefined)
     return { outageMs: null, failoverMs, causes: [], caveats: [message(messages.noRepair), ...leftOut] };
-  const { stops, unjudged } = yield* summingStops(models, hazards, repair.value.mid);
-  const hasUnlocated = hazards.some(({ domain }) =>
+  const { stops, unjudged } = yield* summingStops(models, sources, repair.value.mid);
+  const hasUnlocated = sources.some(({ domain }) =>
     memberRoles.some((role) => domain.possibleMembers[role].length > 0),
   );
   return {
@@ -110,7 +110,7 @@ function failureWords(levels: readonly string[]): Message {
 }
 
 /** Returns the yearly sum of the usual waits for new leaders of Regions and of PD, after failures that stop nothing. */
-function failoverMsOf(models: Models, hazards: readonly Hazard[]): number {
+function failoverMsOf(models: Models, sources: readonly FailureSource[]): number {
   const [{ cluster, byRole, placed }] = models;
   const judge = overlapJudge(models, 0);
   const election = {
@@ -122,12 +122,12 @@ function failoverMsOf(models: Models, hazards: readonly Hazard[]): number {
   const electionMs = placed < 3 ? 0 : electionTimes(election).quantile(0.5);
   const pdMs = pdLeaderlessMs(cluster.requests.pdTimers, byRole.pd.length).mid;
   return sum(
-    hazards.map((hazard) => {
-      const { stores, pd } = hazard.domain;
+    sources.map((source) => {
+      const { stores, pd } = source.domain;
       const regionsMs = stores.length > 0 ? electionMs : 0;
       // PD's leader is any of its members, and both elections run at the same time.
       const waitMs = regionsMs + (pd.length / Math.max(1, byRole.pd.length)) * Math.max(0, pdMs - regionsMs);
-      return hazard.kind.perYear * waitMs * (1 - (judge([hazard])?.chance ?? 0));
+      return source.kind.perYear * waitMs * (1 - (judge([source])?.chance ?? 0));
     }),
   );
 }

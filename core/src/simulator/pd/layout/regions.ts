@@ -6,7 +6,7 @@
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
-import type { Peer, Region } from '../../../engines/placement/model/region';
+import { type Peer, type Region, revisedRegion } from '../../../engines/placement/model/region';
 import type { Rule } from '../../../engines/placement/model/rule';
 import type { Store } from '../../../engines/placement/model/store';
 import { defaultRules } from '../../../engines/placement/rules/default-rules';
@@ -15,6 +15,7 @@ import type { Sample } from '../../../engines/placement/settle/sample';
 import type { DataClass } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
 import { withoutPeersOfUnknownRules } from '../../../model/description/open-peers';
+import { initialSize, type RegionScale } from '../holdings';
 import { type ClassToSample, type EmptyStores, emptyStores, samplingOf } from './sampled';
 
 export interface Layout {
@@ -183,4 +184,18 @@ export function regionMib({ stores, data, dumps }: Description): number {
   const total = (figure: (store: Store) => number) => sum(stores.map(({ store }) => figure(store)));
   const dumpedMib = dumps.includes('store') ? total(({ regionSizeMib }) => regionSizeMib) : 0;
   return dumpedMib > 0 ? dumpedMib / total(({ regionCount }) => regionCount) : data.copyBytes / 1024 ** 2;
+}
+
+/** Returns the size of each Region of a layout, as a multiple of the usual size. */
+export function initialSizesOf({ regions, classes, sizes }: Layout): RegionScale[] {
+  return regions.map(({ id }) => {
+    const scale = sizes?.[classes[id - 1] ?? 0] ?? 1;
+    return scale === 1 ? initialSize : { regions: scale, bytes: scale };
+  });
+}
+
+/** Returns the Region with the size that PD sees. PD treats a Region of 1 MiB as empty, so it gets at least 2. */
+export function withSize(region: Region, mib: number): Region {
+  const approximateSizeMib = Math.max(2, mib);
+  return revisedRegion(region, { approximateSizeMib, approximateKeys: approximateSizeMib * 10_000 });
 }

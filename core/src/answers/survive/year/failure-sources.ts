@@ -12,14 +12,14 @@ import { failureFigures, failureKeyOf } from '../../judge/damage';
 import type { SurvivalModel } from '../../judge/model';
 
 /** One disk, machine or location that fails from time to time. */
-export interface Hazard {
+export interface FailureSource {
   readonly id: number;
   readonly domain: FailureDomain;
-  readonly kind: HazardKind;
+  readonly kind: FailureSourceKind;
 }
 
-/** What equivalent hazards have in common. */
-export interface HazardKind {
+/** What equivalent sources have in common. */
+export interface FailureSourceKind {
   readonly id: number;
   /** The key under `failures` in the plan. */
   readonly level: string;
@@ -35,13 +35,13 @@ interface Rebuild {
   readonly isCrowded: boolean;
 }
 
-/** Returns the hazards for these yearly rates by level, yielding every few milliseconds. */
-export function* listingHazards(
+/** Returns the sources for these yearly rates by level, yielding every few milliseconds. */
+export function* listingFailureSources(
   models: Models,
   rates: ReadonlyMap<string, number>,
-): Generator<void, Hazard[]> {
-  const hazards: Hazard[] = [];
-  const kinds = new Map<string, HazardKind>();
+): Generator<void, FailureSource[]> {
+  const sources: FailureSource[] = [];
+  const kinds = new Map<string, FailureSourceKind>();
   for (const model of models) yield* model.buildingSample();
   for (const [level, perYear] of rates)
     for (const domain of domainsAt(models[0], level)) {
@@ -52,10 +52,10 @@ export function* listingHazards(
         perYear,
         rebuilds: models.map((model) => rebuildOf(model, domain)),
       }));
-      hazards.push({ id: hazards.length, domain, kind });
+      sources.push({ id: sources.length, domain, kind });
       yield;
     }
-  return hazards;
+  return sources;
 }
 
 /** Returns the domains that a key under `failures` means. The disks are those of TiKV. */
