@@ -108,7 +108,11 @@ module.exports = {
       to: { path: '^core/src/engines/', pathNot: '^core/src/engines/(elections|raft)/' },
     },
     onlyJudgeUses('room', 'model/capacity/room-after'),
-    onlyJudgeUses('placed-copies', 'model/capacity/(placed-copies|sampled-copies|balance|shares|spread)', 'model/capacity/'),
+    onlyJudgeUses(
+      'placed-copies',
+      'model/capacity/(placed-copies|sampled-copies|balance|shares|spread)',
+      'model/capacity/',
+    ),
     // `why` plays the checkers to explain their decisions, and takes its marks from the judge.
     onlyJudgeUses('repairs', 'simulator/pd/refill', 'answers/why/(aftermath|hypothesis)'),
     // `survive` prints the figures of each failure, and its hover derives them.
