@@ -1,10 +1,13 @@
 /** Whole verdicts against what PD's own code did to the same clusters. `measurements/README.md` has the format and the margins. */
+
+import { needsSampleOf } from '#core/answers/judge/losses';
 import { survivalModels } from '#core/answers/judge/model';
 import { judgeOf } from '#core/answers/survive/survive';
 import { groupBy } from '#core/base/collections/maps';
 import { sum } from '#core/base/collections/sum';
-import { type InputFile, simulate, size } from '#core/index';
-import { describeCluster } from '#core/model/description/describe';
+import { type InputFile, simulate } from '#core/index';
+import { usesOf } from '#core/model/budgets/uses';
+import { type Description, describeCluster } from '#core/model/description/describe';
 import { resolveFailure } from '#core/model/description/failures/failure-domain';
 import { toFailureDomain } from '#core/model/description/failures/levels';
 import { openWorkspace } from '#core/workspace/workspace';
@@ -102,13 +105,8 @@ function* compareLoss(
 }
 
 /** Compares every loss. It asks the judge of `survive` directly, because the command would judge all pairs of losses too. */
-function* compareLosses(recorded: Recorded): Generator<Comparison> {
-  const {
-    clusters: [cluster],
-    plans,
-  } = openWorkspace(recorded.files, {});
-  if (cluster === undefined) throw new Error(`${recorded.id} has no cluster`);
-  const { main, others } = survivalModels(describeCluster(cluster, plans.get(cluster)));
+function* compareLosses(recorded: Recorded, cluster: Description): Generator<Comparison> {
+  const { main, others } = survivalModels(cluster);
   const models = recorded.policies.map(
     (name) => others.find(({ dataClass }) => dataClass.names.includes(name)) ?? main,
   );
@@ -125,8 +123,9 @@ function* compareLosses(recorded: Recorded): Generator<Comparison> {
 }
 
 /** Compares today's fullest store, and simulates the loss without an outage after which a store is fullest. */
-function* compareFills({ files, fullest, losses }: Recorded): Generator<Comparison> {
-  const disks = resultOf(size(files)).uses.find(
+function* compareFills({ files, fullest, losses }: Recorded, cluster: Description): Generator<Comparison> {
+  // These are the `uses` of `size`, without its search for counts and remedies.
+  const disks = usesOf(cluster, 0, needsSampleOf(cluster)).find(
     ({ component, resource }) => component === 'tikv' && resource === 'disk-space',
   );
   yield figure('fullest store in size', disks?.use ?? 0, fullest, margin.fill);
@@ -145,6 +144,15 @@ function* compareFills({ files, fullest, losses }: Recorded): Generator<Comparis
   yield figure('missing copies in simulate', missing, loss.missing, margin.fill);
 }
 
+function described(recorded: Recorded): Description {
+  const {
+    clusters: [cluster],
+    plans,
+  } = openWorkspace(recorded.files, {});
+  if (cluster === undefined) throw new Error(`${recorded.id} has no cluster`);
+  return describeCluster(cluster, plans.get(cluster));
+}
+
 function resultOf<T>(answer: { ok: true; result: T } | { ok: false; problem: unknown }): T {
   if (!answer.ok) throw new Error(JSON.stringify(answer.problem));
   return answer.result;
@@ -158,7 +166,8 @@ export const pdVerdicts: Suite = {
       .flatMap(({ text }) => text.trim().split('\n'))
       .flatMap((line) => {
         const recorded: Recorded = JSON.parse(line);
-        return [...compareLosses(recorded), ...compareFills(recorded)].map((one) => ({
+        const cluster = described(recorded);
+        return [...compareLosses(recorded, cluster), ...compareFills(recorded, cluster)].map((one) => ({
           ...one,
           id: recorded.id,
         }));
