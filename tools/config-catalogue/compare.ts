@@ -45,11 +45,15 @@ function differences(component: keyof typeof programs, repository: Repository): 
 }
 
 const [, , component = '', folder = ''] = process.argv;
+const repository = openRepository(folder);
 if (component !== 'tikv' && component !== 'pd' && component !== 'tiflash') {
   console.error('usage: compare.ts tikv|pd|tiflash <git repository>');
   process.exitCode = 2;
+} else if (repository.releases.length === 0) {
+  console.error(`Found no release in '${folder}'. Give a git repository with its tags.`);
+  process.exitCode = 2;
 } else {
-  const found = differences(component, openRepository(folder));
+  const found = differences(component, repository);
   for (const [what, releases] of found) console.log(`${what} ${releases.join(' ')}`);
   process.exitCode = found.size === 0 ? 0 : 1;
 }
