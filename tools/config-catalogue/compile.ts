@@ -10,11 +10,12 @@ import {
   presenceByRelease,
 } from '#core/input/schemas/config/packed';
 
-/** A key as the catalogue has it. */
+/** A line of `keys.jsonl`. */
 export interface SourceKey {
   readonly component: string;
   readonly key: string;
   readonly type: ConfigType;
+  /** The default, or its history. It is null if the server computes it, as `effectiveDefault` says. */
   readonly default: ConfigDefault | readonly SourceDefault[];
   readonly effectiveDefault?: string;
   readonly min?: number | string;
@@ -25,22 +26,31 @@ export interface SourceKey {
   /** Words of it that came later than the key, in small letters, each with its release. */
   readonly wordsSince?: Readonly<Record<string, string>>;
   readonly unit?: string;
+  /** The first release with the key, or `master` if no release has it yet. */
   readonly since?: string;
+  /** By release line, such as `v7.5`: `all`, `from v7.5.2`, `removed after v7.5.1`, or null if the line lacks the key. */
   readonly lts?: Readonly<Record<string, string | null>>;
   readonly deprecated?: string | readonly string[];
   readonly removed?: string;
   readonly replacedBy?: string;
   readonly aliases?: readonly string[];
+  /** PD keeps a `cluster-persisted` setting in etcd, and reads it from the file only at the first start. */
   readonly scope: 'instance' | 'cluster-persisted';
+  /** True if a running server can change the value. */
   readonly dynamic: boolean;
+  /** True if the key is undocumented. */
   readonly hidden?: boolean;
+  /** True if the server remembers the value on disk, so that it cannot change freely. */
   readonly sticky?: boolean;
   readonly summary: string;
+  /** The places in the server's code that these facts come from. */
+  readonly sources: readonly string[];
 }
 
 interface SourceDefault {
   readonly since: string | null;
   readonly value: ConfigDefault;
+  /** The release line, if the value is a backport that holds only there. */
   readonly line?: string;
 }
 
