@@ -2,14 +2,13 @@
 import { celRules } from '#core/input/schemas/operator/cel-rules';
 
 export interface Crd {
-  readonly source: { readonly repo: string; readonly ref: string; readonly commit: string };
   readonly group: string;
   readonly kind: string;
   readonly version: string;
   readonly schema: OpenApi;
 }
 
-interface OpenApi {
+export interface OpenApi {
   readonly type?: string;
   readonly properties?: Readonly<Record<string, OpenApi>>;
   readonly items?: OpenApi;
@@ -38,7 +37,7 @@ const kept: Readonly<Record<string, string>> = {
 };
 /** Told by others of a row, or of no use to a check. */
 const dropped = new Set([
-  ...['type', 'properties', 'items', 'additionalProperties', 'anyOf', 'x-kubernetes-map-type'],
+  ...['type', 'properties', 'items', 'additionalProperties', 'anyOf', 'description', 'x-kubernetes-map-type'],
   ...['x-kubernetes-int-or-string', 'x-kubernetes-list-type', 'x-kubernetes-validations'],
 ]);
 

@@ -1,30 +1,57 @@
 /**
- * `npx tsx tools/operator-schemas/write.ts FOLDER`: writes the table of TiDB Operator's CRDs. FOLDER holds their
- * OpenAPI schemas as JSON, `v1/<Kind>.<version>.json` and `v2/…`, without descriptions.
+ * `npx tsx tools/operator-schemas/write.ts V1 V2` writes the table of TiDB Operator's CRDs. V1 and V2 are git checkouts
+ * of pingcap/tidb-operator, one for each major version.
  */
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Crd, compact } from './compact';
+import { parse } from 'yaml';
+import { type Crd, compact, type OpenApi } from './compact';
 
 const target = 'core/src/input/schemas/operator/generated';
-/** Of v1 only the cluster is ours to judge; of v2 everything that describes one. */
-const wanted = (api: string, kind: string) =>
-  api === 'v1'
-    ? kind === 'TidbCluster'
-    : !/^(?:Backup|BackupSchedule|CompactBackup|Restore|TiBR|TiBRGC)$/.test(kind);
 
-const folder = process.argv[2];
-if (folder === undefined) throw new Error('usage: write.ts FOLDER');
-const crds = ['v1', 'v2'].flatMap((api) =>
-  readdirSync(join(folder, api))
-    .filter((name) => name.endsWith('.json') && wanted(api, name.split('.')[0] ?? ''))
-    .sort()
-    .map((name): Crd => JSON.parse(readFileSync(join(folder, api, name), 'utf8'))),
-);
-const { kinds, rows } = compact(crds);
-const sources = [
-  ...new Set(crds.map(({ source }) => `${source.repo} ${source.ref} ${source.commit}`)),
-].sort();
+/** The `spec` of a CustomResourceDefinition, as far as it is used. */
+interface Definition {
+  readonly group: string;
+  readonly names: { readonly kind: string };
+  readonly versions: readonly {
+    readonly name: string;
+    readonly schema: { readonly openAPIV3Schema: OpenApi };
+  }[];
+}
+
+/** Returns the CRDs of the files in a folder whose names match, sorted by kind. */
+function readCrds(folder: string, wanted: RegExp): Crd[] {
+  const files = readdirSync(folder).filter((file) => wanted.test(file));
+  if (files.length === 0) throw new Error(`${folder} has no file that matches ${wanted}`);
+  return files
+    .flatMap((file) => {
+      const { group, names, versions }: Definition = parse(readFileSync(join(folder, file), 'utf8')).spec;
+      return versions.map(({ name, schema }) => ({
+        group,
+        kind: names.kind,
+        version: name,
+        schema: schema.openAPIV3Schema,
+      }));
+    })
+    .sort((a, b) => (a.kind < b.kind ? -1 : 1));
+}
+
+/** Names the branch and the commit of a checkout. */
+function sourceOf(checkout: string): string {
+  const head = (...flags: string[]) =>
+    execFileSync('git', ['-C', checkout, 'rev-parse', ...flags, 'HEAD'], { encoding: 'utf8' }).trim();
+  return `pingcap/tidb-operator ${head('--abbrev-ref')} ${head()}`;
+}
+
+const [, , v1, v2] = process.argv;
+if (v1 === undefined || v2 === undefined) throw new Error('usage: write.ts V1 V2');
+// Regionwise judges only the objects that describe a cluster.
+const { kinds, rows } = compact([
+  ...readCrds(join(v1, 'manifests/crd/v1'), /^pingcap\.com_tidbclusters\.yaml$/),
+  ...readCrds(join(v2, 'manifests/crd'), /^core\.pingcap\.com_\w+\.yaml$/),
+]);
+const sources = [v1, v2].map(sourceOf).sort();
 const quoted = (text: string) => `'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'")}'`;
 const lines = [
   '/**',
