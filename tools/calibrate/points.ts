@@ -6,7 +6,6 @@ import { benchmarks } from './benchmarks';
 /** A row of `points.json`, as far as it is used. */
 export interface Point {
   readonly role: string;
-  readonly group: string;
   readonly report: string;
   readonly inputs: {
     readonly version?: string;
@@ -17,9 +16,6 @@ export interface Point {
     readonly tikv?: { readonly n: number; readonly vcpu: number };
     readonly point?: string;
     readonly p95TargetMs?: number;
-    readonly N?: number;
-    readonly failed?: number;
-    readonly params?: string;
   };
   readonly predict?: readonly { readonly key: string; readonly value: number }[];
 }

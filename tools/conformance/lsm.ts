@@ -3,7 +3,6 @@
 import type { LsmSettings } from '#core/model/sizing/lsm/levels';
 import { steadyLsm } from '#core/model/sizing/lsm/steady';
 import { quantile } from '../calibrate/errors';
-import { fillLsm } from './lsm-filling';
 import type { Aim, Suite } from './suite';
 
 interface RunInputs extends LsmSettings {
@@ -22,7 +21,6 @@ interface Stage {
 
 interface Run {
   readonly inputs: RunInputs;
-  readonly fill: Stage;
   readonly over: Stage;
   readonly sstBytesAfterOverwrite: number;
   readonly sstBytesAfterFullCompaction: number;
@@ -30,9 +28,6 @@ interface Run {
 
 /** The aims are absolute relative errors. */
 const judged = [
-  { key: 'fill', name: 'W_c of the fill', median: 0.1, p90: 0.2 },
-  { key: 'over', name: 'W_c of the overwrites', median: 0.1, p90: 0.2 },
-  { key: 'space', name: 'S', median: 0.05, p90: 0.1 },
   { key: 'steadyWrite', name: 'W_c of the overwrites, by the formula of size', median: 0.1, p90: 0.2 },
   { key: 'steadySpace', name: 'S, by the formula of size', median: 0.05, p90: 0.1 },
 ] as const;
@@ -75,22 +70,16 @@ function aimsOf(runs: readonly Run[]): Aim[] {
   });
 }
 
-function measured({ fill, over, sstBytesAfterOverwrite, sstBytesAfterFullCompaction }: Run): Figures {
-  const write = over.compactionWriteBytes / over.flushBytes;
-  const space = sstBytesAfterOverwrite / sstBytesAfterFullCompaction;
+function measured({ over, sstBytesAfterOverwrite, sstBytesAfterFullCompaction }: Run): Figures {
   return {
-    fill: fill.compactionWriteBytes / fill.flushBytes,
-    over: write,
-    space,
-    steadyWrite: write,
-    steadySpace: space,
+    steadyWrite: over.compactionWriteBytes / over.flushBytes,
+    steadySpace: sstBytesAfterOverwrite / sstBytesAfterFullCompaction,
   };
 }
 
 function predicted(inputs: RunInputs): Figures {
   const { entries, keyBytes, valueBytes, overwriteFactor } = inputs;
-  const shape = { keys: entries, bytes: keyBytes + valueBytes, storedBytes: storedBytes(inputs) };
-  const [fill, over] = fillLsm(inputs, shape, [entries, entries * overwriteFactor]);
+  const shape = { bytes: keyBytes + valueBytes, storedBytes: storedBytes(inputs) };
   // Keys are drawn with replacement, so some are never written.
   const liveBytes = entries * (1 - Math.exp(-1 - overwriteFactor)) * shape.bytes;
   const steady = steadyLsm(inputs, liveBytes, {
@@ -98,9 +87,6 @@ function predicted(inputs: RunInputs): Figures {
     bottommost: undefined,
   });
   return {
-    fill: fill?.write ?? 0,
-    over: over?.write ?? 0,
-    space: over?.space ?? 0,
     steadyWrite: steady.compaction / steady.flush,
     steadySpace: steady.space,
   };

@@ -1,9 +1,11 @@
-/** The model of CPU and latency against published measurements. Each report is judged by a fit to all others that are known. */
+/**
+ * Checks the fit of `tools/calibrate` against published measurements. Each report is judged by a fit to all others.
+ * Only the aim on peaks describes `size`. The others judge the predictor, which does not ship.
+ */
 import { cpuLimit } from '#core/engines/formula/catalogue/compute';
 import { errorsOf } from '../calibrate/errors';
 import { capacityRatio, type HeldOut, holdOut, kinds, ratioOf } from '../calibrate/held-out';
-import { fittedRuns, type Point, readPoints, runsOf } from '../calibrate/points';
-import { lossProbability } from './published-loss';
+import { fittedRuns, readPoints, runsOf } from '../calibrate/points';
 import type { Aim, Suite } from './suite';
 
 /** Absolute errors in percent. `beside` is quoted from the survey that gathered the reports, not computed here. */
@@ -26,7 +28,6 @@ export const published: Suite = {
   endings: ['.json'],
   run: (files) => {
     const points = files.flatMap(({ text }) => readPoints(text));
-    const losses = points.filter(({ group }) => group === 'durability');
     const runs = runsOf(points);
     const known = new Map([...fittedRuns(), ...runs].map((run) => [JSON.stringify(run), run]));
     const heldOut = holdOut(runs, [...known.values()]);
@@ -35,9 +36,8 @@ export const published: Suite = {
       ({ predicted: { low, high }, measured }) => low <= measured && measured <= high,
     );
     return [
-      ...shareAim('points predicted', runs.length + losses.length, points.length, 100, 100),
+      ...shareAim('points predicted', runs.length, points.length, 100, 100),
       ...aims.flatMap((aim) => errorAim(aim, heldOut.filter(kinds[aim.kind]))),
-      ...lossAim(losses),
       ...shareAim('figures within the 80 % interval', held.length, heldOut.length, 70, 90),
       ...shareAim(
         'peaks below the load that size allows',
@@ -71,19 +71,6 @@ function errorAim(aim: (typeof aims)[number], judged: readonly HeldOut[]): Aim[]
 function printErrors(ratios: readonly number[]): string {
   const { points, median, p90 } = errorsOf(ratios);
   return points === 0 ? 'none' : `${median.toFixed(1)} / ${p90.toFixed(1)} % on ${points} points`;
-}
-
-function lossAim(points: readonly Point[]): Aim[] {
-  const errors = points.flatMap(({ inputs, predict = [] }) =>
-    predict.map(
-      ({ value }) => (100 * Math.abs(lossProbability(inputs) - value)) / Math.max(value, Number.MIN_VALUE),
-    ),
-  );
-  const worst = Math.max(...errors);
-  const got = `${worst.toFixed(2)} % on ${errors.length} points`;
-  return errors.length === 0
-    ? []
-    : [{ name: 'loss probability (largest error)', wanted: '1 %', got, ok: worst <= 1 }];
 }
 
 /** `least` and `most` in percent. */
