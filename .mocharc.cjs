@@ -5,7 +5,10 @@ module.exports = {
   // `npx mocha FILE` runs the sources. `tools/mocha/main.mjs` runs a bundle.
   require: process.env.TESTS_FOLDER ? ['./tools/mocha/bundled.cjs'] : ['tsx/cjs', './tools/mocha/seed.ts'],
   // The limit finds a test that hangs. Properties with more than their usual fifth of cases get as much more time.
-  timeout: 60_000 * Math.max(1, 5 * (Number(process.env.PROPERTY_FACTOR) || 0)),
+  // The slow tests run beside the editor's with a lower priority, so they may wait long for a core.
+  timeout:
+    (process.env.TESTS_ARE_SLOW ? 180_000 : 60_000) *
+    Math.max(1, 5 * (Number(process.env.PROPERTY_FACTOR) || 0)),
   // The engines make many short-lived objects. V8's compiler has no idle core here, and inlining is most of its work:
   // it pays off only in the slow tests.
   // With a larger budget it leaves more of the functions that run only a few times alone.

@@ -13,7 +13,8 @@ describe('where inserts go on 8 stores', () => {
   const rows = [
     { keys: 'primary: auto_increment', hottest: [1, 1], cure: /AUTO_RANDOM/ },
     { keys: 'primary: sequential', hottest: [1, 1], cure: /PARTITION BY KEY/ },
-    { keys: 'primary: random, clustered: false', hottest: [0.95, 1], cure: /SHARD_ROW_ID_BITS/ },
+    // The rows are 1,000 of 1,117 bytes, and the same store leads up to an eighth of the primary index.
+    { keys: 'primary: random, clustered: false', hottest: [0.89, 0.92], cure: /SHARD_ROW_ID_BITS/ },
     { keys: 'primary: random', hottest: [0.125, 0.16] },
     // Chance alone leaves a store with 7 of 32, or 4 of 16: the hot-region scheduler evens them out.
     { keys: 'primary: auto_random', hottest: [4 / 32, 5 / 32 + 0.001] },
