@@ -6,6 +6,7 @@ describe('drawn scenarios keep what every result must keep', () => {
     ['the first few', 1, 8],
     ['a hot Region moves onto a disk that is full', 264, 1],
     ['copies wait for busy senders, and others overtake them', 471, 1],
+    ['stores restart after a table was dropped', 2224, 1],
   ] as const) {
     it(name, () => {
       const lines: string[] = [];

@@ -45,6 +45,8 @@ const invariants: Readonly<Record<string, Invariant>> = {
     [unavailable, client.errors].every((points) =>
       points.every(({ tMs, share }, at) => tMs > (points[at - 1]?.tMs ?? -1) && share >= 0 && share <= 1),
     ),
+  'the share that lacks a copy is no remainder of rounding': ({ curve }) =>
+    curve.every(({ underReplicated: share }) => share === 0 || (share > 1e-14 && share <= 1)),
   'ranges are in order': ({ client: { recoveredMs: range } }) =>
     range === null || (range.low <= range.mid && range.mid <= range.high),
   'the play comes to rest': ({ horizonMs }) => horizonMs < 7 * 86_400_000,

@@ -28,8 +28,13 @@ interface OperatorRecord {
   readonly applied: AppliedOperator;
 }
 
-/** A share within this distance of 0 or 1 is rounded to it, to hide floating-point errors. */
 const roundingError = 1e-12;
+
+/** Rounds a share near or beyond 0 or 1 to that bound. Adding and subtracting weights leaves floating-point errors. */
+function boundedShare(share: number): number {
+  if (share < roundingError) return 0;
+  return share > 1 - roundingError ? 1 : share;
+}
 
 export class Ledger {
   /** For each store index, the time at which it crossed the low-space threshold. NaN if it did not. */
@@ -92,8 +97,7 @@ export class Ledger {
 
   /** The share of the Regions that have fewer copies than their target. */
   get missingShare(): number {
-    const share = this.lackingCount === 0 ? 0 : this.lackingWeight / this.world.totalWeight;
-    return share > 1 - roundingError ? 1 : share;
+    return this.lackingCount === 0 ? 0 : boundedShare(this.lackingWeight / this.world.totalWeight);
   }
 
   /**
@@ -161,7 +165,7 @@ export class Ledger {
       add(applied.target, sign * applied.size.bytes);
       add(applied.source, -sign * applied.size.bytes);
     }
-    return { underReplicated: share < roundingError ? 0 : Math.min(1, share), usedBytes };
+    return { underReplicated: boundedShare(share), usedBytes };
   }
 
   private countMissing(): void {
