@@ -28,6 +28,11 @@ describe('the swarm', () => {
     }
   });
 
+  it('waits for the only node that can win, although faster clocks keep restarting its timer', () => {
+    const { counts, found } = playSeed(119_223);
+    assert.deepEqual([found, counts.stuck], [undefined, 0]);
+  });
+
   it('plays a seed the same way every time', () => {
     const tell = (seed: number) => {
       const lines: string[] = [];

@@ -19,8 +19,12 @@ import { writeMessage } from './write';
 /** The group begins with a snapshot, so that a node without one cannot start from the log. */
 const first = { index: 10, term: 1 };
 
-/** Election timeouts within which a group that is left alone must have a leader that commits. */
-const patience = 40;
+/**
+ * Election timeouts within which a group that is left alone must have a leader that commits. Without pre-votes, every
+ * hopeless campaign restarts the timers of all nodes. If only one node can win and its clock is the slowest, it is
+ * the first to campaign in about one round of 25.
+ */
+const patienceOf = ({ preVote }: Settings) => (preVote ? 40 : 400);
 
 /** Steps of a run: some fifty times as many as there are in one. */
 const maxSteps = 200_000;
@@ -240,9 +244,10 @@ export class World implements Surroundings {
       member.diskDelay = 0;
       member.restart();
     }
-    const { electionTicks } = this.members[0]?.settings ?? etcdSettings;
+    const settings = this.members[0]?.settings ?? etcdSettings;
+    const patience = patienceOf(settings);
     const before = this.oracle.lastCommitted;
-    const end = this.now + patience * electionTicks * tickTime;
+    const end = this.now + patience * settings.electionTicks * tickTime;
     const settled = this.now + 15 * tickTime;
     let committed = false;
     const ask = () => {
