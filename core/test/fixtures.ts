@@ -9,11 +9,13 @@
  *     ----
  *     1:1 error tiup/unknown-section “tikv_server” is no section …
  *
+ * The newest patch of a release line is written as `v8.5.NEWEST` in an answer, unless the case itself names that patch.
  * `UPDATE=1 npx mocha <test>` writes the answers down; commit only differences that you understand.
  */
 import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ltsReleases } from '#core/base/facts/versions';
 import type { InputFile } from '#core/workspace/files';
 
 export interface FixtureInput {
@@ -78,6 +80,9 @@ function run({ head, input }: Case, commands: Readonly<Record<string, FixtureCom
     }),
   );
   return handler({ command, args, files: readFiles(input) })
+    .replace(/(v\d+\.\d+)\.\d+/g, (version, line) =>
+      ltsReleases.includes(version) && !(head + input).includes(version) ? `${line}.NEWEST` : version,
+    )
     .split('\n')
     .filter((line) => line.trim() !== '')
     .join('\n');

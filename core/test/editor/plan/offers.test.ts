@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { ltsReleases } from '#core/base/facts/versions';
 import { analyse } from '#core/check/analyse';
 import { type Completion, withoutTabStops } from '#core/editor/completion/offer';
 import { planOffers } from '#core/editor/plan/offers';
@@ -40,7 +41,7 @@ describe('completion in a plan, from its topology', () => {
     ['hardware: { tidb: { memory: |', ['48 GB · recommended by TiDB’s documentation']],
     ['hardware: { tidb: { memory: 8|', ['48 GB · recommended by TiDB’s documentation', '8 GB', '8 TB']],
     ['workload:\n  data: 500|', ['500 GB', '500 TB', '500 MB']],
-    ['version: |', ['v8.5.8', 'v8.1.2']],
+    ['version: |', ltsReleases.slice(0, 2)],
   ];
   for (const [plan, offered] of rows) {
     it(JSON.stringify(plan), () => {
