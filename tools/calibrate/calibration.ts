@@ -1,20 +1,17 @@
 /** All that `size` takes from the published runs. */
-import { band, errorsOf } from './errors';
-import { type HeldOut, kinds, ratioOf } from './held-out';
+import { band } from './errors';
 import type { Run } from './points';
 import { Predictor } from './predictor';
 
-/** The coefficients, the 80 % bands of their errors as factors, the errors in percent with each report left out, and the reports. */
-export function calibrationOf(runs: readonly Run[], heldOut: readonly HeldOut[]) {
+/** The coefficients, the 80 % bands of their errors as factors, and the reports. */
+export function calibrationOf(runs: readonly Run[]) {
   const predictor = new Predictor(runs);
-  const errors = Object.entries(kinds).map(([kind, is]) => [kind, errorsOf(heldOut.filter(is).map(ratioOf))]);
   return {
     coefficients: predictor.fit.coefficients,
     cpuError: predictor.cpuError(),
     pointError: predictor.pointError(),
     latencyError: band(predictor.ratiosAbroad('p95')),
     loadError: band(acrossLoads(runs)),
-    errors: Object.fromEntries(errors),
     reports: [...new Set(runs.map(({ report }) => report))],
   };
 }

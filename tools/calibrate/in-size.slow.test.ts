@@ -3,6 +3,7 @@ import { size } from '#core/commands/size';
 import { calibration } from '#core/engines/formula/generated/calibration';
 import { general, modelOf } from './model';
 import { fittedRuns } from './points';
+import { sizedCapacity } from './sized-capacity';
 
 const topology = `server_configs: { pd: { replication.location-labels: [zone] } }
 pd_servers: [{ host: 10.0.2.1 }]
@@ -28,14 +29,18 @@ function sized(plan: string, cores = 16) {
 
 describe('CPU in size', () => {
   const rows = [
-    ['point_select', 'v8.5.0', 1, 'pointGet: 100 %', ''],
-    ['write_only', 'v4.0.0', 6, 'write: 100 %', ''],
-    ['read_write', 'v5.4.0', 20, 'pointGet: 50 %, rangeScan: 20 %, write: 30 %', ''],
-    ['update_index', 'v8.5.0', 1, 'write: 100 %', 'formulas: { keys_per_write: 3, commits_per_write: 1 }'],
+    ['point_select', 'v8.5.0'],
+    ['write_only', 'v4.0.0'],
+    ['read_write', 'v5.4.0'],
+    ['update_index', 'v8.5.0'],
+    ['read_only', 'v6.5.0'],
+    ['tpcc', 'v7.5.0'],
   ] as const;
-  for (const [benchmark, version, queries, statements, more] of rows) {
+  for (const [benchmark, version] of rows) {
     it(`is full at the capacity of the calibrated model: ${benchmark}`, () => {
       const cluster = {
+        benchmark,
+        version,
         environment: '',
         threads: 1,
         tidbNodes: 2,
@@ -43,12 +48,8 @@ describe('CPU in size', () => {
         tikvNodes: 3,
         tikvCores: 16,
       };
-      const { capacity } = modelOf({ ...cluster, benchmark, version })(calibration.coefficients, general);
-      const qps = Math.round((capacity * queries) / calibration.cpuError.mid);
-      const { figure } = sized(
-        `version: ${version}\nworkload: { qps: ${qps}, statements: { ${statements} } }\n${more}`,
-      );
-      assert.equal(figure('latency.cpuUse').toFixed(3), '1.000');
+      const { capacity } = modelOf(cluster)(calibration.coefficients, general);
+      assert.equal((capacity / calibration.cpuError.mid / sizedCapacity(cluster)).toFixed(3), '1.000');
     });
   }
 

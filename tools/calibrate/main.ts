@@ -16,7 +16,7 @@ function calibrate(): void {
   if (lacking.length > 0) throw new Error(`there are no points of these kinds: ${lacking.join(', ')}`);
   const short = (_: string, value: unknown) =>
     typeof value === 'number' ? Number(value.toPrecision(3)) : value;
-  const data = JSON.stringify(calibrationOf(runs, heldOut), short, 2);
+  const data = JSON.stringify(calibrationOf(runs), short, 2);
   const units = '// tools/calibrate/model.ts and calibration.ts give the meanings and units.';
   write(
     'core/src/engines/formula/generated/calibration.ts',

@@ -1,11 +1,12 @@
 /**
  * Checks the fit of `tools/calibrate` against published measurements. Each report is judged by a fit to all others.
- * Only the aim on peaks describes `size`. The others judge the predictor, which does not ship.
+ * Only the last aim runs `size`, with the shipped coefficients. The others judge the predictor, which does not ship.
  */
 import { cpuLimit } from '#core/engines/formula/catalogue/compute';
 import { errorsOf } from '../calibrate/errors';
 import { capacityRatio, type HeldOut, holdOut, kinds, ratioOf } from '../calibrate/held-out';
 import { fittedRuns, readPoints, runsOf } from '../calibrate/points';
+import { sizedCapacity } from '../calibrate/sized-capacity';
 import type { Aim, Suite } from './suite';
 
 /** Absolute errors in percent. `beside` is quoted from the survey that gathered the reports, not computed here. */
@@ -31,7 +32,6 @@ export const published: Suite = {
     const runs = runsOf(points);
     const known = new Map([...fittedRuns(), ...runs].map((run) => [JSON.stringify(run), run]));
     const heldOut = holdOut(runs, [...known.values()]);
-    const peaks = heldOut.filter(kinds.peak).map(capacityRatio);
     const held = heldOut.filter(
       ({ predicted: { low, high }, measured }) => low <= measured && measured <= high,
     );
@@ -39,16 +39,26 @@ export const published: Suite = {
       ...shareAim('points predicted', runs.length, points.length, 100, 100),
       ...aims.flatMap((aim) => errorAim(aim, heldOut.filter(kinds[aim.kind]))),
       ...shareAim('figures within the 80 % interval', held.length, heldOut.length, 70, 90),
-      ...shareAim(
+      ...peakAim(
+        'peaks below the load that a fit without their report allows',
+        heldOut.filter(kinds.peak).map(capacityRatio),
+      ),
+      ...peakAim(
         'peaks below the load that size allows',
-        peaks.filter((ratio) => ratio * cpuLimit > 1).length,
-        peaks.length,
-        0,
-        10,
-      ).map((aim) => ({ ...aim, got: `${aim.got}; its capacity errs by ${printErrors(peaks)}` })),
+        runs.flatMap((run) => (run.isPeak && run.throughput ? sizedCapacity(run) / run.throughput : [])),
+      ),
     ];
   },
 };
+
+/** `ratios` are the predicted capacities divided by the measured peaks. */
+function peakAim(name: string, ratios: readonly number[]): Aim[] {
+  const overloaded = ratios.filter((ratio) => ratio * cpuLimit > 1);
+  return shareAim(name, overloaded.length, ratios.length, 0, 10).map((aim) => ({
+    ...aim,
+    got: `${aim.got}; its capacity errs by ${printErrors(ratios)}`,
+  }));
+}
 
 function errorAim(aim: (typeof aims)[number], judged: readonly HeldOut[]): Aim[] {
   if (judged.length === 0) return [];

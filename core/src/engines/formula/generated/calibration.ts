@@ -43,38 +43,6 @@ export const calibration = {
     "mid": 1,
     "high": 1.09
   },
-  "errors": {
-    "seen": {
-      "points": 271,
-      "median": 7.55,
-      "p90": 21.7
-    },
-    "unseen": {
-      "points": 73,
-      "median": 10.9,
-      "p90": 30.1
-    },
-    "p95": {
-      "points": 168,
-      "median": 12.4,
-      "p90": 28.8
-    },
-    "pointP95": {
-      "points": 54,
-      "median": 7.56,
-      "p90": 32.6
-    },
-    "cpu": {
-      "points": 17,
-      "median": 2.09,
-      "p90": 5.85
-    },
-    "peak": {
-      "points": 95,
-      "median": 8.83,
-      "p90": 22.8
-    }
-  },
   "reports": [
     "benchmark-sysbench-v4-vs-v3.md",
     "benchmark-sysbench-v5.2.0-vs-v5.1.1.md",
