@@ -18,7 +18,7 @@ export async function clusterView(workbench: Workbench, editor: Editor, tally: T
         'topology: topology.yaml\nevents: [{ at: 0 s, fail: machine=10.8.2.2 }]\n',
       );
       await workbench.clickUntil(
-        page.locator('.activitybar').getByRole('tab', { name: 'Regionwise' }),
+        page.locator('.activitybar').getByRole('tab', { name: 'Regionwise', selected: false }),
         row(/^10\.8\.2\.1\s*down/),
       );
       await row(/^shop\s*\w.* · v8\.5\.0/).waitFor();

@@ -14,7 +14,10 @@ export async function firstMinute(workbench: Workbench, editor: Editor, tally: T
   await tally.step('an empty window has the icon, and "tidb" finds the commands', async () => {
     await page.goto(editor.url.replace(/\?.*/, '?ew=true'));
     const sample = page.locator('.sidebar .monaco-button', { hasText: 'Open a Sample' });
-    await workbench.clickUntil(page.locator('.activitybar').getByRole('tab', { name: 'Regionwise' }), sample);
+    await workbench.clickUntil(
+      page.locator('.activitybar').getByRole('tab', { name: 'Regionwise', selected: false }),
+      sample,
+    );
     const offered = await workbench.offeredCommands('TiDB');
     assertSome(offered, /Show Report/);
     assert.doesNotMatch(offered.join(), /Design…|Create Plan|Simulate Scenario|What If/);

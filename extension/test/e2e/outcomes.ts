@@ -77,7 +77,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile('six-stores/topology.yaml');
     await workbench.openFile('three-zones/topology.yaml');
     await waitForLineMark(workbench, '10.1.3.1', /✕ down/);
-    assert.equal(await outcomeOnLine(workbench, '10.1.2.1'), '');
+    await waitForLineMark(workbench, '10.1.2.1', /^$/);
   });
 
   await tally.step(
@@ -87,7 +87,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
       await workbench.goTo(1, 1);
       await workbench.type('#');
       await toast('The topology changed').waitFor();
-      assert.equal(await outcomeOnLine(workbench, '10.1.3.1'), '');
+      await waitForLineMark(workbench, '10.1.3.1', /^$/);
       await workbench.screenshot('outcomes-outdated');
     },
   );
@@ -132,7 +132,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
     const lens = (words: string | RegExp) => page.locator('.codelens-decoration a', { hasText: words });
     await workbench.goTo(1, 1);
     await workbench.clickUntil(lens('Clear'), lens('Simulate…'));
-    assert.equal(await outcomeOnLine(workbench, 'replicas: 6'), '');
+    await waitForLineMark(workbench, 'replicas: 6', /^$/);
     await workbench.closeAll();
   });
 }
@@ -140,10 +140,10 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
 /** Waits until the outcome after the first visible line that contains `text` matches `words`. */
 export async function waitForLineMark(workbench: Workbench, text: string, words: RegExp): Promise<void> {
   let found = '';
-  for (let attempt = 0; attempt < 60; attempt += 1) {
+  for (let attempt = 0; attempt < 300; attempt += 1) {
     found = await outcomeOnLine(workbench, text);
     if (words.test(found)) return;
-    await workbench.page.waitForTimeout(500);
+    await workbench.page.waitForTimeout(100);
   }
   assert.match(found, words, text);
 }

@@ -61,7 +61,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     );
     const events = workbench.webview().locator('details[id*="-events-"]');
     const link = events.getByRole('button', { name: 'line 5' }).first();
-    await workbench.clickUntil(events.locator('summary'), link);
+    await workbench.clickUntil(events.locator(':scope:not([open]) > summary'), link);
     await workbench.followLink(link, 5);
   });
 
@@ -100,7 +100,7 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
     assert.ok(names.length >= 10);
     for (const name of names) await row(`${name} (Passed)`).waitFor();
     await row('three-zones/zone-outage (Passed)').waitFor();
-    await workbench.clickUntil(row('second-failure').locator('.monaco-tl-twistie'), row('lost'));
+    await workbench.clickUntil(row('second-failure').locator('.monaco-tl-twistie.collapsed'), row('lost'));
     await page.mouse.move(720, 899);
     await workbench.screenshot('scenarios');
   });

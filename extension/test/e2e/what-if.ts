@@ -33,9 +33,12 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.showReport('Capacity');
     await answered(/TiKV−9\+/).waitFor();
     const data = workbench.webview().getByRole('slider', { name: 'Data' });
-    await workbench.repeatUntil(() => data.press('PageUp'), answered(/2\.4 → /));
+    const unmoved = answered(/TiKV−9\+/)
+      .filter({ hasNotText: /2\.4 → / })
+      .getByRole('slider', { name: 'Data' });
+    await workbench.repeatUntil(() => unmoved.press('PageUp'), answered(/2\.4 → /));
     await workbench.clickUntil(
-      button('Increase: TiKV'),
+      answered(/TiKV−9\+/).getByRole('button', { name: 'Increase: TiKV', exact: true }),
       answered(/12 TiKV would last until.*The 9 in the files.*9 → 12/s),
     );
     await workbench.screenshot('what-if');

@@ -149,7 +149,10 @@ export class Workbench {
     }, result);
   }
 
-  /** Repeats a gesture until `result` is visible. Logs the number of attempts if there was more than one. */
+  /**
+   * Repeats a gesture until `result` is visible. Logs the number of attempts if there was more than one. A slow answer
+   * looks like a lost gesture, so the target of a gesture that toggles or counts must match only before its effect.
+   */
   async repeatUntil(gesture: () => Promise<void>, result: Locator): Promise<void> {
     let attempts = 0;
     await this.untilDone(`${result} does not show`, async () => {
@@ -211,6 +214,8 @@ export class Workbench {
     await this.pressUntil(['Control+.'], action);
     await action.click();
     await action.waitFor({ state: 'hidden' });
+    // The menu closes before the edit is made. Saving in between would save nothing.
+    await this.page.locator('.editor-group-container.active .tab.active.dirty').waitFor();
   }
 
   /** Types as a person does, key by key. */
@@ -255,11 +260,6 @@ export class Workbench {
       await this.page.locator('[id="status.languageStatus"]').hover();
     }, entries.first());
     return (await entries.allInnerTexts()).join('\n');
-  }
-
-  /** Waits until the active file has unsaved changes. A command makes its edit some time after it was chosen. */
-  async waitUntilEdited(): Promise<void> {
-    await this.page.locator('.editor-group-container.active .tab.active.dirty').waitFor();
   }
 
   async save(): Promise<void> {
