@@ -46,11 +46,23 @@ function arithmetic(operator: ArithmeticOperator): (a: Column, b: Column) => Col
     if (typeof samples === 'number') return calculate(operator, sampleOf(a, 0), samples);
     const result = samples.slice();
     if (typeof a === 'number') result.fill(a);
-    if (typeof b === 'number')
-      for (let i = 0; i < result.length; i++) result[i] = calculate(operator, result[i] ?? 0, b);
-    else for (let i = 0; i < result.length; i++) result[i] = calculate(operator, result[i] ?? 0, b[i] ?? 0);
+    if (typeof b !== 'number') calculateInPlace(operator, result, b, 1);
+    else calculateInPlace(operator, result, Float64Array.of(b), 0);
     return result;
   };
+}
+
+/** Does `calculate` for each sample of `a`. With a `stride` of 0, the first number of `b` is the operand for all. */
+function calculateInPlace(
+  operator: ArithmeticOperator,
+  a: Float64Array,
+  b: Float64Array,
+  stride: 0 | 1,
+): void {
+  const { length } = a;
+  if (operator === '*') for (let i = 0; i < length; i++) a[i] = (a[i] ?? 0) * (b[i * stride] ?? 0);
+  else if (operator === '+') for (let i = 0; i < length; i++) a[i] = (a[i] ?? 0) + (b[i * stride] ?? 0);
+  else for (let i = 0; i < length; i++) a[i] = calculate(operator, a[i] ?? 0, b[i * stride] ?? 0);
 }
 
 /** Returns an operator that gives 1 if the comparison holds, 0 if not, and NaN if an operand is unknown. */

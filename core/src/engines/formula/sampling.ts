@@ -43,20 +43,26 @@ export function drawSamples(
 ): Float64Array {
   const ends = [low, mid, high];
   const isIntegerCount = unit === 'count' && ends.every(Number.isInteger);
-  const draw = () =>
-    deviationsOf(name, sampling).map((deviation, i) => {
+  const hasFixedEnds = ends.every((end) => typeof end === 'number');
+  const draw = () => {
+    const samples = deviationsOf(name, sampling).slice();
+    const [logOfLow = 0, logOfHigh = 0] = [low, high].map((end) =>
+      Math.log(sampleOf(end, 0) / sampleOf(mid, 0)),
+    );
+    for (let i = 0; i < samples.length; i++) {
+      const deviation = samples[i] ?? 0;
       const middle = sampleOf(mid, i);
       const end = sampleOf(deviation < 0 ? low : high, i);
       const distance = Math.abs(deviation);
+      const logOfEnd = hasFixedEnds ? (deviation < 0 ? logOfLow : logOfHigh) : Math.log(end / middle);
       const unclamped =
-        middle > 0 && end > 0
-          ? middle * Math.exp(distance * Math.log(end / middle))
-          : middle + (end - middle) * distance;
+        middle > 0 && end > 0 ? middle * Math.exp(distance * logOfEnd) : middle + (end - middle) * distance;
       const value = end >= 0 && middle >= 0 ? Math.max(0, unclamped) : unclamped;
-      if (unit === 'share' && end <= 1 && middle <= 1) return Math.min(1, value);
-      return isIntegerCount ? Math.round(value) : value;
-    });
-  const hasFixedEnds = ends.every((end) => typeof end === 'number');
+      if (unit === 'share' && end <= 1 && middle <= 1) samples[i] = Math.min(1, value);
+      else samples[i] = isIntegerCount ? Math.round(value) : value;
+    }
+    return samples;
+  };
   return hasFixedEnds ? cachedColumn(`${name} ${unit} ${ends.join()}`, sampling, draw) : draw();
 }
 
