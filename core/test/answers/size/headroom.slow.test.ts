@@ -61,6 +61,6 @@ describe('the most data and QPS of a cluster', () => {
       };
       if (most.mid > 0) assert.deepEqual([isShort(0.97), isShort(1.03)], [false, true]);
     });
-    fc.assert(property, { ...runs(25), endOnFailure: true });
+    fc.assert(property, { ...runs(25, 3), endOnFailure: true });
   }).timeout(0);
 });

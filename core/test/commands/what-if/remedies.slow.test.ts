@@ -129,7 +129,7 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
 describe('following the advice of size gives a tick', () => {
   for (const [name, clusters] of Object.entries({ measured, estimated }))
     it(`with ${name} loads`, () => {
-      fc.assert(fc.property(clusters, assertAdviceWorks), { ...runs(40), endOnFailure: true });
+      fc.assert(fc.property(clusters, assertAdviceWorks), { ...runs(40, 3), endOnFailure: true });
     }).timeout(0);
 });
 
