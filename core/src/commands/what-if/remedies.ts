@@ -51,6 +51,7 @@ const messages = {
   typed: tr('{name} node with {machine} ({machineType})'),
   node: tr('{name} node with {machine}'),
   remains: tr('More or larger nodes were not found to end the shortage. This remains: {reason}.'),
+  missed: tr('The plan’s objective is missed even with the new nodes: {reason}.'),
   timestamps: tr(
     'No purchase ends the shortage, because one PD hands out all timestamps. Split the workload over several clusters.',
   ),
@@ -202,11 +203,14 @@ class RemedySearch {
           (/^objectives\.|^machines$|^(query|tiflash)-load$/.test(what) ? 'unknown' : 'ok'),
       );
     const errorCount = ({ cluster, workspace }: Draft) => clusterErrors(cluster, workspace).length;
-    const remaining = after.result.outcome.conditions.find((one) => isLackOfCapacity(one) || isWorseNow(one));
+    const { conditions } = after.result.outcome;
+    const remaining = conditions.find(isLackOfCapacity) ?? conditions.find(isWorseNow);
     if (remaining !== undefined)
       this.obstacle = {
         what: remaining.what,
-        why: message(messages.remains, { reason: remaining.reason ?? '' }),
+        why: message(remaining.what.startsWith('objectives.') ? messages.missed : messages.remains, {
+          reason: remaining.reason ?? '',
+        }),
       };
     if (remaining !== undefined || errorCount(draft) > errorCount(this.start)) return undefined;
     return { draft, remedy: rendered(this.remedyOf(kind, attempt, after.result), this.options.language) };

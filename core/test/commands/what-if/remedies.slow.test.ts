@@ -88,18 +88,20 @@ function oneStepLess(order: Order): Order {
 function assertAdviceWorks(files: readonly InputFile[]): void {
   const before = asked(files);
   const { workspace, cluster } = before;
-  // More nodes do not lower the memory limits of a machine, so the order is judged without that condition.
-  const shortagesWith = (orders: readonly Order[]) => {
+  const askedWith = (orders: readonly Order[]) => {
     const draft = draftOf(workspace, cluster);
     const edited = withControlEdits(
       draft,
       orderEdits(draft, orders) ?? assert.fail('the order cannot be written'),
     );
     assert.ok(edited.ok);
-    return asked(edited.result.files).shortages.flatMap(({ what, reason }) =>
+    return asked(edited.result.files);
+  };
+  // More nodes do not lower the memory limits of a machine, so the order is judged without that condition.
+  const shortagesWith = (orders: readonly Order[]) =>
+    askedWith(orders).shortages.flatMap(({ what, reason }) =>
       what === 'memory' ? [] : `${what}: ${reason}`,
     );
-  };
   const orders = lastingOrdersOf(before.described).filter(({ short }) => short !== null);
   assert.deepEqual(shortagesWith(orders), [], 'the order');
   for (const order of orders)
@@ -109,8 +111,12 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
       `fewer ${order.component} do`,
     );
 
-  const remedies = toEnd(new WhatIf(workspace, cluster, { language }).remedying()).tried;
-  assert.equal(remedies.length > 0, before.shortages.length > 0, 'a shortage has a remedy');
+  const { tried: remedies, noRemedy = '' } = toEnd(new WhatIf(workspace, cluster, { language }).remedying());
+  // No purchase helps where the placement of the copies misses the objective.
+  if (noRemedy.includes('objective is missed'))
+    for (const { conditions } of [before, askedWith(orders)])
+      assert.equal(conditions.find(({ what }) => what === 'quorums')?.status, 'failed');
+  else assert.equal(remedies.length > 0, before.shortages.length > 0, 'a shortage has a remedy');
   for (const { remedy, draft } of remedies) {
     const after = asked(draft.files);
     assert.deepEqual(after.shortages, [], remedy.title);
@@ -131,6 +137,15 @@ describe('following the advice of size gives a tick', () => {
     it(`with ${name} loads`, () => {
       fc.assert(fc.property(clusters, assertAdviceWorks), { ...runs(40, 3), endOnFailure: true });
     }).timeout(0);
+
+  it('or names the objective that a policy misses with any number of nodes', () => {
+    const sql = `CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+zone=z1]" FOLLOWERS=2;
+ALTER RANGE global PLACEMENT POLICY=p;`;
+    const plan = 'workload: { data: 6 TB, qps: 1k }\nobjectives: { survive: zone }';
+    const { workspace, cluster } = asked(filesOfShape({ tikv: [2, 2, 2], sql }, plan));
+    const { noRemedy = '' } = toEnd(new WhatIf(workspace, cluster, { language }).remedying());
+    assert.match(noRemedy, /objective is missed even with the new nodes: If z\d fails/);
+  });
 });
 
 describe('an order for shared machines has no TiDB to spare', () => {
