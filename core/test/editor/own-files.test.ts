@@ -4,7 +4,7 @@ import { planOrScenarioCompletions } from '#core/editor/completion/own-files';
 import { cursorAt } from '#core/editor/cursor/find';
 import { planOrScenarioHover } from '#core/editor/hover/own-files';
 import { planCompletions, planHover } from '#core/editor/plan/formulas';
-import { planTree } from '#core/input/formats/plan/keys';
+import { planKeys, planTree } from '#core/input/formats/plan/keys';
 import { scenarioTree } from '#core/input/formats/scenario/keys';
 
 /** `|` is the cursor. */
@@ -56,26 +56,12 @@ describe('completion', () => {
   };
 
   it('offers keys that are not there yet', () => {
-    assert.deepEqual(labels('workload:\n  data: 5 GB\n  |'), [
-      'innodbSize',
-      'exportSize',
-      'sizeOnDisk',
-      'hotData',
-      'growth',
-      'qps',
-      'qpsGrowth',
-      'connections',
-      'tableCount',
-      'cdc',
-      'reads',
-      'statements',
-      'costPerQuery',
-      'autocommit',
-      'replicaRead',
-      'zone',
-      'tables',
-      'analytics',
-    ]);
+    const keys = planKeys.flatMap(({ path }) => /^workload\.(\w+)$/.exec(path)?.[1] ?? []);
+    assert.ok(keys.includes('growth'));
+    assert.deepEqual(
+      labels('workload:\n  data: 5 GB\n  |'),
+      keys.filter((key) => key !== 'data'),
+    );
     assert.ok(labels('|').includes('objectives'));
     assert.deepEqual(labels('hosts:\n  10.0.1.5:\n    |'), [
       'labels',

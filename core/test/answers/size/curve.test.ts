@@ -74,7 +74,8 @@ describe('the curve of the limit that decides', () => {
         cluster,
       );
       assert.ok(curve);
-      const months = needs.flatMap(({ short }) => short?.month ?? []);
+      // The curve shows the middle estimates, so an order for nodes that are only unlikely to last may come before it.
+      const months = needs.flatMap(({ short }) => (short && short.only !== 'lasts' ? short.month : []));
       if (months.length > 0) assert.ok(curve.month !== null && curve.month <= Math.min(...months));
       if (outcome.status === 'ok') assert.ok(curve.month === null || curve.month > 12);
       for (const { month, use, ordered = 0 } of curve.points) {
@@ -82,7 +83,8 @@ describe('the curve of the limit that decides', () => {
         assert.ok(ordered <= use.mid + 1e-9);
       }
     });
-    fc.assert(agrees, runs(25));
+    const unlikely = { data: 200, growth: 70, qps: 16_980, hosts: 2, survive: 'zone' } as const;
+    fc.assert(agrees, { ...runs(25, 3), examples: [[unlikely]] });
   });
 
   it('gives the headline of a simulated year of growth', () => {

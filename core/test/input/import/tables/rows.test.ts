@@ -66,6 +66,11 @@ describe('the rows of a pasted table', () => {
     ['a short row', `${commas}a,1,x\nb,2\nc,3,x\n`, 'refused in 3'],
     ['a long row', `${commas}a,1,x\nb,2,000,\nc,3,x\n`, 'refused in 3'],
     ['a wrapped number', `${middle}a\t\t10\n24\nb\t\t2\n`, 'refused in 3'],
+    [
+      'a number after an empty comment',
+      'TABLE_NAME\tTABLE_ROWS\tTABLE_COMMENT\na\t1\t""\n7\nb\t2\t\n',
+      'refused in 3',
+    ],
     ['a last row with spaces for tabs', `${middle}a\tx\t1\nb   y   2\n`, 'refused in 3'],
     ['a short row after an empty line', `${commas}a,1,x\n\nb,2\n`, 'refused in 4'],
     [
@@ -96,7 +101,9 @@ describe('the rows of a pasted table', () => {
   const raw = (rows: Rows) => rows.map((row) => `${row.join('\t')}\n`).join('');
   const comments = fc
     .array(fc.constantFrom('old', ' ', '\n', '"', ',', ';', '7', ' | ', '订单'), { maxLength: 5 })
-    .map((pieces) => pieces.join('').trimStart());
+    .map((pieces) => pieces.join('').trimStart())
+    // Printed raw, such a comment looks like an empty comment in quotes, followed by a stray line.
+    .filter((comment) => !/^" *" *\n/.test(comment));
   const tables = fc
     .tuple(fc.array(comments, { minLength: 1, maxLength: 5 }), fc.boolean())
     .map(([all, isLast]) =>
