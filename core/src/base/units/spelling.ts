@@ -41,12 +41,15 @@ const unitByWord = new Map(
   Object.entries(otherWords).flatMap(([unit, words]) => words.map((word) => [word, unit] as const)),
 );
 
+/** Matches a currency before its amount. It applies only to prices, because `min 5` does not mean five minutes. */
+const leadingCurrency = /^(US\$|[$€£¥₹₩]|[A-Za-z]{3}) ?(\d[\d.,' ]*[kKM千万]?)/;
+
 /** The rewrites that bring a figure into the order number, unit, period. They are applied in turn. */
 const rewrites: readonly (readonly [RegExp, string])[] = [
   // A Chinese keyboard types this full stop in place of the decimal point.
   [/(?<=\d)。(?=\d)/, '.'],
   [/^每([^\d\s$€£¥]+)\s*(.+)$/, '$2/$1'],
-  [/^(US\$|[$€£¥₹₩]|[A-Za-z]{3}) ?(\d[\d.,' ]*[kKM千万]?)/, '$2 $1 '],
+  [leadingCurrency, '$2 $1 '],
   [/ (?:per|an?|each|every) |每/gi, '/'],
   [/ (hour|week|month|quarter|year)ly$/i, '/$1'],
   [/ daily$/i, '/day'],
@@ -77,6 +80,7 @@ export function standardSpelling(typed: string, dimension: DimensionName, contex
   if (typed.length > maxLength) return typed.trim();
   const figure = dimension === 'oneTimePrice' ? halfWidth(typed).replace(onceWord, '') : halfWidth(typed);
   const text = rewrites
+    .filter(([pattern]) => pattern !== leadingCurrency || dimensions[dimension].exponents.usd > 0)
     .reduce((soFar, [pattern, replacement]) => soFar.replace(pattern, replacement), figure)
     .replace(groupedInteger, (integer) => integer.replace(/[,.'’ ]/g, ''));
   const [, number, rest = ''] = numberAndUnit.exec(text) ?? [];

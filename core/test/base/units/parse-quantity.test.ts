@@ -129,3 +129,15 @@ describe('two numbers in one figure', () => {
   for (const text of ['4 2TB', '1 50 GB', '1 .5 TB', '0 0'])
     it(`${text} is not read as one number`, () => assert.equal(parseQuantity(text, 'bytes').ok, false));
 });
+
+describe('only a currency may stand before its number', () => {
+  for (const [dimension, text, isRead] of [
+    ['bytes', 'KiB1', false],
+    ['duration', 'min 5', false],
+    ['duration', 'day 3', false],
+    ['share', 'pct 99', false],
+    ['oneTimePrice', 'EUR 900', true],
+  ] as const)
+    it(`${text} is ${isRead ? 'read' : 'refused'}`, () =>
+      assert.equal(parseQuantity(text, dimension).ok, isRead));
+});
