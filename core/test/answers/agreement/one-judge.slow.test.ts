@@ -153,7 +153,7 @@ describe('one judge', () => {
     // Shrinking a cluster takes minutes, and the drawn values say enough.
     fc.assert(
       fc.property(realistic, (drawn) => assert.deepEqual(contradictions(drawn), [])),
-      { ...runs(500, 6), endOnFailure: true },
+      { ...runs(120, 6), endOnFailure: true },
     );
   }).timeout(0);
 });

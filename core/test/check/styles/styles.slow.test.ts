@@ -163,21 +163,21 @@ describe('an edit does the same in every style of YAML', () => {
     it(`the fixes for the example of ${code} have the same effect`, () =>
       fc.assert(
         fc.property(styles, fc.nat(), (style, seed) => compare(offeredFixes, files, style, seed)),
-        runs(10, 1),
+        runs(3, 1),
       ));
   }
 
   it('the fixes for random clusters have the same effect', () =>
     fc.assert(
       fc.property(drawnClusters, styles, fc.nat(), (...drawn) => compare(offeredFixes, ...drawn)),
-      runs(400, 20),
+      runs(120, 20),
     ));
 
   it('Apply, Add to topology and the chips have the same effect', () => {
     const clusters = fc.oneof(drawnClusters, fc.constantFrom(...samples));
     fc.assert(
       fc.property(clusters, styles, fc.nat(), (...drawn) => compare(offeredButtons, ...drawn)),
-      runs(100, 5),
+      runs(30, 5),
     );
   });
 

@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { newestLts } from '#core/base/facts/versions';
 import { render } from '#core/base/messages/message';
 import { simulateScenario } from '#core/commands/simulate';
 import type { SimulateResult } from '#core/model/results/results';
@@ -11,7 +12,7 @@ function answer(events: readonly string[], rest = '', topology = zoned(3, 3)) {
   const texts = {
     'topology.yaml': topology,
     'topology.plan.yaml': 'hardware: { tikv: { disk: 100 GB } }\n',
-    'newer.yaml': `# regionwise: version=v8.5.9\n${topology}`,
+    'newer.yaml': `# regionwise: version=${newestLts.replace(/\d+$/, '99')}\n${topology}`,
     'more.yaml':
       'tikv_servers:\n  - { host: 10.0.3.9, config: { server.labels: { zone: z3, host: new } } }\n',
     'a.scenario.yaml': `topology: topology.yaml\nstate: { fill: 30 %, regions: 900 }\nevents:\n${events.map((event) => `  - { at: ${event} }\n`).join('')}${rest}\n`,
