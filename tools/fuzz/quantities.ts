@@ -173,7 +173,7 @@ function plainDigits(text: string): string {
   return text
     .normalize('NFKC')
     .trim()
-    .replace(/ +/g, ' ')
+    .replace(/[^\S\r\n]+/g, ' ')
     .replace(/^[+-]?[1-9]\d{0,2}(?:(?:,\d{3})+|(?: \d{3})+|(?:\.\d{3}){2,})(?![\d,])/, (integer) =>
       integer.replace(/[,. ]/g, ''),
     );

@@ -77,14 +77,21 @@ export const tooFewNodes: Rule = {
       ? ordersOf(description, 0).filter((order) => shouldReport(order, isReported))
       : [];
     for (const order of ordersToReport) {
-      // Reuse the headline of the `size` command, but only if the shortage is certain (`failed`).
-      const shortage = orderTrouble([order], wholeSteps([order]), guessesOf(description));
-      const headline = shortage?.status === 'failed' ? shortage.headlines[0] : undefined;
+      const guesses = guessesOf(description);
+      const shortage = orderTrouble([order], wholeSteps([order]), guesses);
+      // A shortage that rests on the assumed sizes of a policy's tables is a note. One on guessed hardware is left out.
+      const isCertain = shortage?.status === 'failed';
+      const restsOnTables = guesses.some(
+        ({ component, resource, missing }) =>
+          component === order.component && resource === order.because && missing === 'workload',
+      );
+      const headline = isCertain || restsOnTables ? shortage?.headlines[0] : undefined;
       if (headline === undefined) continue;
       // The fix adds the whole order of `size`, so that it leaves no shortage.
       const fix = moreNodesFix(description, lastingOrdersOf(description), clusters);
       yield {
         at: countPlace(cluster, roleOf(order.component)),
+        severity: isCertain ? 'warning' : 'information',
         template: messages.order,
         args: { order: unhashed(headline) },
         fixes: fix === undefined ? [] : [fix],

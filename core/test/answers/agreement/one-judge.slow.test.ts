@@ -135,6 +135,15 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     objective: 'host',
     dump: { other: 0.01, last: 'Down' },
   },
+  'the CPU is short only with the assumed size of a policy’s tables': {
+    zones: [3, 2, 2],
+    fill: 0.25,
+    largeMachine: 0,
+    cpu: { tidb: 0.5, tikv: 0.62 },
+    tidb: [0, 0, 1, 1, 2, 2],
+    objective: 'host',
+    placement: 'five',
+  },
   'PD may fill a disk further than size does': {
     isolation: true,
     setting: 'low-space-ratio: 0.9',
