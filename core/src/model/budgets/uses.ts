@@ -5,6 +5,7 @@
  * - A `Use` is this module's result: today's fraction, and the first month in which it exceeds its limit.
  */
 
+import { hasLearnersAmongVoters } from '../../answers/judge/losses';
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
 import { placedFleetOf } from '../capacity/assumed-domains';
@@ -133,7 +134,8 @@ function withActualFill(usage: Usage, cluster: Description, month: number, needs
 
 /**
  * Returns the use of the fullest TiKV disk with all nodes up, capped at `limit`. The cap applies because PD keeps a
- * small disk at its limit until the large disks reach the limit too.
+ * small disk at its limit until the large disks reach the limit too. PD cannot do that if learners and voters together need
+ * a copy on each store of a zone.
  */
 function fullestPlaced(
   cluster: Description,
@@ -144,6 +146,7 @@ function fullestPlaced(
   const placed = placedAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }, needsSample).find(
     ({ component }) => component === 'tikv',
   );
+  if (needsSample && hasLearnersAmongVoters(cluster)) return placed;
   return placed && { ...placed, use: Math.min(placed.use, limit) };
 }
 

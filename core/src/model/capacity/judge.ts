@@ -18,6 +18,7 @@ import { hasWorkload } from '../sizing/subject';
 import type { Outlook } from '../sizing/work';
 import { coarsenedFleet } from './coarsen';
 import type { CopyRule } from './copy-rules';
+import { displacesVoters } from './displaced-voters';
 import { singleFailures } from './failures';
 import { type Fleet, type Group, nodeCount } from './fleet';
 import { leastNodes } from './least-nodes';
@@ -161,7 +162,10 @@ function usageReader(fleet: Fleet, demand: Demand, outlook: Outlook, usagesIn: t
   // A restore runs on a cluster with all of its nodes, so it is no load during a failure.
   const isRestore = ({ work }: Load) => work.resource === 'restore';
   const failureLoads = loads.some(isRestore) ? loads.filter((load) => !isRestore(load)) : loads;
-  const diskLoads = loads.filter(({ work }) => work.resource === 'disk-space');
+  const diskLoads = withLogsInCopies(
+    fleet,
+    loads.filter(({ work }) => work.resource === 'disk-space'),
+  );
   return {
     allUp: (): Shortfall[] =>
       usagesIn(situationAllUp(fleet), loads).map((usage) => ({ failure: undefined, ...usage })),
@@ -224,11 +228,21 @@ export function repairSituations(fleet: Fleet, demand: Demand, outlook: Outlook)
 }
 
 function diskLoadsOf(fleet: Fleet, { works }: Demand, outlook: Outlook): Load[] {
-  return loadsOf(
-    works.filter(({ resource }) => resource === 'disk-space'),
-    coarsenedFleet(fleet).groups,
-    outlook,
-  );
+  const diskWorks = works.filter(({ resource }) => resource === 'disk-space');
+  return withLogsInCopies(fleet, loadsOf(diskWorks, coarsenedFleet(fleet).groups, outlook));
+}
+
+/**
+ * Counts the Raft logs as a part of the copies, so that a repair moves them too. `survive` and `simulate` do the same, and
+ * would otherwise warn of a full disk for which no nodes are ordered.
+ */
+function withLogsInCopies({ groups }: Fleet, diskLoads: readonly Load[]): Load[] {
+  return diskLoads.map(({ work, amount, perNode, growth }) => ({
+    work,
+    amount: amount + perNode * nodeCount(groups, work.component),
+    perNode: 0,
+    growth,
+  }));
 }
 
 /** Returns `situation`, which describes the `serving` groups, with the copies where PD puts them while disks have room. */
@@ -306,7 +320,10 @@ export function tooFewOf(fleet: Fleet, demand: Demand): NodeShortage[] {
     ...tikvRules.map((rule) => [rule]),
     ...groupBy(tikvRules, ({ dataClass }) => dataClass).values(),
   ];
-  if (ruleSets.some((ruleSet) => copySlotsFor(ruleSet) < sum(ruleSet.map(({ count }) => count))))
+  const lacksStores = ruleSets.some(
+    (ruleSet) => copySlotsFor(ruleSet) < sum(ruleSet.map(({ count }) => count)),
+  );
+  if (lacksStores || (tikvRules.length > 0 && displacesVoters(coarsenedFleet(fleet))))
     belowMinimum.push({ component: 'tikv' });
   const statelessComponents: Component[] = [
     ...(subject.isTikvAlone ? [] : (['tidb'] as const)),

@@ -2,6 +2,10 @@ import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { type InputFile, size } from '#core/index';
 import { measurementsOf } from '../../../../tools/conformance/measurements';
+import { quickSize } from '../../../src/answers/size/quick-size';
+import { openCluster } from '../../../src/commands/answer';
+import { describeCluster } from '../../../src/model/description/describe';
+import { filesOf } from '../../model/capacity/clusters';
 
 describe('where PD’s repair fills a disk, size orders nodes that end it', () => {
   const lines = readFileSync(`${measurementsOf('pd-verdicts')}/clusters.jsonl`, 'utf8')
@@ -23,4 +27,22 @@ describe('where PD’s repair fills a disk, size orders nodes that end it', () =
         answer.result.noRemedy ?? '',
       );
     });
+});
+
+describe('near the limit of the disks, a warning about the repair comes with an order', () => {
+  // After a loss, one disk of 1 TB holds a whole copy and two Raft logs of 10 GB. It may be 79 % full.
+  for (const isIsolated of [false, true])
+    for (const gb of [768, 772, 778, 785])
+      it(`${gb} GB${isIsolated ? ', with isolation-level' : ''}`, () => {
+        const plan = `workload: { data: ${gb} GB }\nformulas: { disk_per_byte: 1, raft_log: 10 GB }`;
+        const opened = openCluster(filesOf({ tikv: [2, 2, 2], isIsolated }, plan), { language: 'en' });
+        assert.ok(opened.ok);
+        const answer = quickSize(describeCluster(opened.result.cluster, opened.result.plan), {
+          language: 'en',
+        });
+        assert.ok(answer.ok);
+        const { outcome, needs } = answer.result;
+        const warns = outcome.conditions.some(({ what, status }) => what === 'repair' && status !== 'ok');
+        assert.deepEqual([warns, needs.some(({ short }) => short)], [gb > 770, gb > 770]);
+      });
 });

@@ -144,6 +144,12 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     objective: 'host',
     placement: 'five',
   },
+  'a learner and a voter put a whole copy on the smaller disk of their zone': {
+    zones: [2, 2, 2],
+    fill: 0.62,
+    largeMachine: 0,
+    placement: 'learner',
+  },
   'PD may fill a disk further than size does': {
     isolation: true,
     setting: 'low-space-ratio: 0.9',

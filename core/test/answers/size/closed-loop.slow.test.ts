@@ -158,6 +158,10 @@ const rare: Readonly<Record<string, readonly [Shape, Workload]>> = {
     { tikv: [2, 3, 2], storesPerMachine: 2, cold: [1, 1, 1], sql: tiers },
     { hotGb: 3016, coldGb: 2562, qps: 1000, level: 'host' },
   ],
+  'the Raft logs decide whether the repair fills a disk': [
+    { tikv: [2, 2, 2], storesPerMachine: 2, cold: [1, 1, 1], sql: tiers },
+    { hotGb: 1609, coldGb: 3433, qps: 42_623, level: 'host' },
+  ],
   'a lost store needs more room than its lost machine': [
     { tikv: [3, 2, 1], storesPerMachine: 2, rules: leadersInFirstZone },
     { hotGb: 786, coldGb: 2067, qps: 1000, level: 'zone' },

@@ -25,7 +25,7 @@ function sized(...args: Parameters<typeof filesOf>) {
 describe('the curve of the limit that decides', () => {
   for (const [workload, title, month] of [
     ['data: 1 TB, growth: 10 GB/day', 'Fullest TiKV disk after one machine is lost', 2],
-    ['data: 1 TB, growth: 1 GB/day', 'Fullest TiKV disk after one machine is lost', 16],
+    ['data: 1 TB, growth: 1 GB/day', 'Fullest TiKV disk after one machine is lost', 15],
     [
       'data: 10 GB, qps: 20000, qpsGrowth: 200 %/year',
       'Use of CPU on the busiest TiDB after one machine is lost',

@@ -17,7 +17,7 @@ import { describeCluster } from '#core/model/description/describe';
 import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';
-import { filesOf, realistic } from '../../answers/agreement/realistic';
+import { filesOf, realistic, usual } from '../../answers/agreement/realistic';
 import { filesOf as filesOfShape } from '../../model/capacity/clusters';
 
 const language = 'en';
@@ -137,6 +137,13 @@ describe('following the advice of size gives a tick', () => {
     it(`with ${name} loads`, () => {
       fc.assert(fc.property(clusters, assertAdviceWorks), { ...runs(40, 3), endOnFailure: true });
     }).timeout(0);
+
+  it('where a learner would take the only store of its zone', () => {
+    const cpu = { tidb: 0.2, tikv: 0.5 };
+    assertAdviceWorks(
+      filesOf({ ...usual, zones: [1, 1, 1], fill: 0.57, cpu, objective: 'zone', placement: 'learner' }),
+    );
+  });
 
   it('or names the objective that a policy misses with any number of nodes', () => {
     const sql = `CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+zone=z1]" FOLLOWERS=2;
