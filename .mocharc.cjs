@@ -4,7 +4,7 @@ const { availableParallelism } = require('node:os');
 module.exports = {
   // `npx mocha FILE` runs the sources. `tools/mocha/main.mjs` runs a bundle.
   require: process.env.TESTS_FOLDER ? ['./tools/mocha/bundled.cjs'] : ['tsx/cjs', './tools/mocha/seed.ts'],
-  // The limit finds a test that hangs. Properties with more than their usual fifth of cases get as much more time.
+  // The limit finds a test that hangs. Properties that draw more cases get more time.
   // The slow tests run beside the editor's with a lower priority, so they may wait long for a core.
   timeout:
     (process.env.TESTS_ARE_SLOW ? 180_000 : 60_000) *

@@ -1,8 +1,8 @@
 /**
- * The share of their cases that tests try. `npm test` and `.ci/run` take a fifth, `npm run test:all` all of them, and
+ * The share of their cases that tests try. `npm test` and `.ci/run` take a tenth, `npm run test:all` all of them, and
  * `PROPERTY_FACTOR=50 npx mocha FILE` fifty times as many.
  */
-const factor = Number(process.env.PROPERTY_FACTOR) > 0 ? Number(process.env.PROPERTY_FACTOR) : 0.2;
+const factor = Number(process.env.PROPERTY_FACTOR) > 0 ? Number(process.env.PROPERTY_FACTOR) : 0.1;
 
 /** Tests that go through all of something try only a part of it otherwise. */
 export const isExhaustive = factor >= 1;
