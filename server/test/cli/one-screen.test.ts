@@ -55,8 +55,8 @@ function assertAnswersFit(files: readonly InputFile[], language: Language, fail?
 describe('an answer in the terminal', () => {
   const samples = readdirSync('samples').filter((name) => !/^(?:README\.md|changes|scenarios)$/.test(name));
 
-  // `npm test` takes only some of them.
-  for (const [at, name] of samples.slice(0, runs(samples.length).numRuns).entries()) {
+  // `npm test` takes a fifth of them.
+  for (const [at, name] of samples.slice(0, runs(samples.length, samples.length / 5).numRuns).entries()) {
     it(`fits 30 lines of 100 columns: samples/${name}`, () => {
       const files = readdirSync(`samples/${name}`, { recursive: true, encoding: 'utf8' })
         .filter((file) => /\.(?:yaml|json|sql)$/.test(file) && !file.includes('scenario'))

@@ -196,7 +196,10 @@ export class Search {
     guess = (_: readonly Site[]) => maxMachines,
   ): Counts {
     let counts = start;
-    for (const equalSites of groupBy(sites, hardwareKey).values())
+    const kinds = [...groupBy(sites, hardwareKey).values()];
+    // The Raft logs of all stores count among the copies, so trimming one kind of store can relieve an earlier kind.
+    const relieved = kinds.filter(([{ component }]) => component === 'tikv').slice(0, -1);
+    for (const equalSites of [...kinds, ...relieved])
       counts = this.trimmed(counts, equalSites, ({ present }) => present, accepts, guess(equalSites));
     return counts;
   }

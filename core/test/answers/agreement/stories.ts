@@ -74,8 +74,10 @@ export function contradiction(question: Question): string | undefined {
   const missing = (curve.at(-1)?.underReplicated ?? 0) - gone;
   const said = `${fail}: simulate ${gone} unavailable, ${missing} missing, ${JSON.stringify(repair?.blockedBy)}; survive ${JSON.stringify(told)}; why ${reason.result.verdict.ok}`;
   const tiflashRegions = sum((repair?.blockedBy ?? []).map((one) => (one.tiflash ? one.regions : 0)));
+  // Two samples may differ by a Region or two in the size of an outage, but not in whether there is one.
+  const noise = gone > 0 && told.unavailable > 0 ? 2 / regions : 1e-3;
   const agree =
-    Math.abs(gone - told.unavailable) < 1e-3 + told.spread &&
+    Math.abs(gone - told.unavailable) < noise + told.spread &&
     (missing <= tolerance || ((told.isBlocked || told.isTiflashBlocked) && !reason.result.verdict.ok)) &&
     (tiflashRegions <= tolerance * regions || told.isTiflashBlocked || told.isBlocked) &&
     (missing > 0 || told.unavailable > 0 || !told.isTiflashBlocked) &&

@@ -162,6 +162,10 @@ const rare: Readonly<Record<string, readonly [Shape, Workload]>> = {
     { tikv: [2, 2, 2], storesPerMachine: 2, cold: [1, 1, 1], sql: tiers },
     { hotGb: 1609, coldGb: 3433, qps: 42_623, level: 'host' },
   ],
+  'spare stores of one tier would make the other too large': [
+    { tikv: [2, 2, 3], racks: 2, cold: [1, 2, 2], sql: tiers },
+    { hotGb: 110, coldGb: 3327, qps: 7917, level: 'zone' },
+  ],
   'a lost store needs more room than its lost machine': [
     { tikv: [3, 2, 1], storesPerMachine: 2, rules: leadersInFirstZone },
     { hotGb: 786, coldGb: 2067, qps: 1000, level: 'zone' },
