@@ -4,7 +4,7 @@
  */
 
 import { cached, groupBy } from '../../base/collections/maps';
-import { once } from '../../base/collections/remembered';
+import { once, remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { nodeCount } from '../../model/capacity/fleet';
@@ -219,8 +219,8 @@ export class LikelyCounts {
   }
 
   /**
-   * Returns a function that says whether the components of a search miss a future. More machines never do harm, so
-   * each result also decides all smaller or larger counts. The load only grows, so a future that is not missed at the
+   * Returns a function that says whether the components of a search miss a future. More machines seldom do harm, so
+   * each result also decides most smaller or larger counts. The load only grows, so a future that is not missed at the
    * horizon is not missed earlier.
    */
   private missTest(search: Search, fleet: FleetCounts, month: number) {
@@ -234,14 +234,24 @@ export class LikelyCounts {
     return (future: Demand, index: number): boolean => {
       byFuture[index] ??= { short: [], enough: [] };
       const { short, enough } = byFuture[index];
-      if (enough.some((other) => covers(counts, other))) return false;
-      if (!short.some((other) => covers(other, counts))) {
+      if (enough.some((other) => this.isNoWorse(counts, other))) return false;
+      if (!short.some((other) => this.isNoWorse(other, counts))) {
         const isShort = isShortIn(future, this.horizon);
         (isShort ? short : enough).push(counts);
         if (!isShort) return false;
       }
       return month === this.horizon || isShortIn(future, month);
     };
+  }
+
+  /**
+   * Returns true if `larger` is enough wherever `smaller` is. With only one store for each copy, nothing can be repaired.
+   * More stores then need room for a repair, and can be short where fewer were not.
+   */
+  private isNoWorse(larger: Counts, smaller: Counts): boolean {
+    if (!covers(larger, smaller)) return false;
+    const stores = tikvMachinesIn(smaller);
+    return stores > this.cluster.demand.subject.replicas || stores === tikvMachinesIn(larger);
   }
 }
 
@@ -278,3 +288,7 @@ function covers(a: Counts, b: Counts): boolean {
   for (const [site, count] of b) if ((a.get(site) ?? 0) < count) return false;
   return true;
 }
+
+const tikvMachinesIn = remembered((counts: Counts) =>
+  sum([...counts].map(([{ component }, count]) => (component === 'tikv' ? count : 0))),
+);

@@ -101,7 +101,7 @@ export function contradictions(drawn: Realistic): string[] {
   return [
     ...found,
     ...marksAgainstFigures(simulated, fail, drawn.placement === 'learner'),
-    ...figures(failure, simulated, sized, rows.length === 1),
+    ...figures(failure, simulated, sized, rows.length === 1, drawn.placement === 'learner'),
     ...changedByIdleEvent(drawn, fail, simulated),
   ];
 }
@@ -168,6 +168,7 @@ function figures(
   simulated: SimulateResult,
   sized: SizeResult,
   isAllData: boolean,
+  isRestless: boolean,
 ): string[] {
   const found: string[] = [];
   const compare = (what: string, one: number | undefined, other: number | undefined, tolerance: number) => {
@@ -197,6 +198,8 @@ function figures(
   const planned = sized.uses.find(
     ({ component, resource }) => component === 'tikv' && resource === 'disk-space',
   )?.use;
-  compare('the fullest disk today in size and simulate', planned, fullest, fillTolerance);
+  // Beside a learner, size takes the fuller of PD's two states, so it may only be too high.
+  if (!isRestless || (planned ?? 0) < fullest)
+    compare('the fullest disk today in size and simulate', planned, fullest, fillTolerance);
   return found;
 }

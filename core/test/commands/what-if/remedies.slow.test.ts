@@ -145,6 +145,11 @@ describe('following the advice of size gives a tick', () => {
     );
   });
 
+  it('where the new stores need room for a repair, and the three old ones did not', () => {
+    const plan = 'workload: { data: 1200 GB, qps: 26k, growth: 0 % }\nobjectives: { survive: zone }';
+    assertAdviceWorks(filesOfShape({ tikv: [1, 1, 1], isShared: true, isIsolated: true }, plan));
+  });
+
   it('or names the objective that a policy misses with any number of nodes', () => {
     const sql = `CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+zone=z1]" FOLLOWERS=2;
 ALTER RANGE global PLACEMENT POLICY=p;`;
