@@ -23,6 +23,10 @@ export function measureSliders(): Promise<Figure[]> {
       ]);
       await report.getByRole('tab', { name: 'Capacity' }).click();
       const measure = async (what: string, control: Locator, key: string, barsAim?: number) => {
+        // Below remedies, the controls are folded.
+        const fold = report.locator('details:not([open]) > summary', { hasText: 'Try other values' });
+        await control.or(fold).filter({ visible: true }).first().waitFor();
+        if (await fold.isVisible()) await fold.click();
         const times = await pressTimes(report, control, key);
         const add = (to: string, aim: number, values: number[]) =>
           figures.push({ name: `${what} at ${stores} stores, to the ${to}`, unit: 'ms', aim, values });
