@@ -5,10 +5,10 @@
  * - A `Use` is this module's result: today's fraction, and the first month in which it exceeds its limit.
  */
 
-import { hasLearnersAmongVoters } from '../../answers/judge/losses';
 import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
 import { placedFleetOf } from '../capacity/assumed-domains';
+import { placesTikvLearners } from '../capacity/copy-rules';
 import { placedAllUp, usagesAllUp } from '../capacity/judge';
 import { hotLeaderUse } from '../capacity/limit/hot-region';
 import { measuredFillStep } from '../capacity/other-bytes';
@@ -146,7 +146,7 @@ function fullestPlaced(
   const placed = placedAllUp(placedFleetOf(cluster), demand, { month: 0, end: 'mid' }, needsSample).find(
     ({ component }) => component === 'tikv',
   );
-  if (needsSample && hasLearnersAmongVoters(cluster)) return placed;
+  if (needsSample && placedFleetOf(cluster).rules.some(placesTikvLearners)) return placed;
   return placed && { ...placed, use: Math.min(placed.use, limit) };
 }
 

@@ -109,3 +109,8 @@ export function rulesFor(
     rule.component === component && matchesConstraints(store, rule.labelConstraints) ? [index] : [],
   );
 }
+
+/** Returns true for a rule that places only learners, and does so on TiKV. */
+export function placesTikvLearners({ component, leaderPriority }: CopyRule): boolean {
+  return component === 'tikv' && leaderPriority === leaderPriorityByRole.learner;
+}

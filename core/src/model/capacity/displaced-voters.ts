@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import type { CopyRule } from './copy-rules';
+import { type CopyRule, placesTikvLearners } from './copy-rules';
 import type { Fleet, Group } from './fleet';
 import { domainPath } from './tolerance';
 
@@ -12,9 +12,7 @@ import { domainPath } from './tolerance';
  * Source: tikv/pd pkg/schedule/checker/rule_checker.go, addRulePeer.
  */
 export function displacesVoters({ groups, rules, tolerance: { keys } }: Fleet): boolean {
-  const isLearner = ({ component, leaderPriority }: CopyRule) =>
-    component === 'tikv' && !Number.isFinite(leaderPriority);
-  if (keys.length === 0 || !rules.some(isLearner)) return false;
+  if (keys.length === 0 || !rules.some(placesTikvLearners)) return false;
   const domains = [...groupBy(groups, ({ location }) => domainPath(location, keys)).values()];
   const storesFor = (domain: readonly Group[], ruleSet: readonly CopyRule[]) =>
     sum(
@@ -25,9 +23,10 @@ export function displacesVoters({ groups, rules, tolerance: { keys } }: Fleet): 
             .length,
       ),
     );
-  return rules.filter(isLearner).some((learners) => {
+  return rules.filter(placesTikvLearners).some((learners) => {
     const voters = rules.filter(
-      (rule) => rule.component === 'tikv' && rule.dataClass === learners.dataClass && !isLearner(rule),
+      (rule) =>
+        rule.component === 'tikv' && rule.dataClass === learners.dataClass && !placesTikvLearners(rule),
     );
     const voterDomains = domains.filter((domain) => storesFor(domain, voters) > 0);
     const [home, ...otherHomes] = domains.filter((domain) => storesFor(domain, [learners]) > 0);
