@@ -32,7 +32,7 @@ export function initialFigures(
 
 /**
  * Returns a store's current figures: those of `start`, plus the change in its simulated copies from `before` to
- * `now`, plus `extraBytes` on the disk.
+ * `now`, plus `extraBytes` on the disk. `allRegions` is the number of simulated Regions.
  */
 export function figuresAfter(
   start: StoreFigures,
@@ -40,13 +40,18 @@ export function figuresAfter(
   now: StoreHoldings,
   scale: RegionScale,
   extraBytes: number,
+  allRegions: number,
 ): StoreFigures {
+  // A dump may count copies that the rules do not put on the store. If the simulation adds them again, they count
+  // only once, because a store has at most one copy of a Region.
+  const [added, lacked] = [now.peerRegions - before.peerRegions, allRegions - start.peers / scale.regions];
+  const doubled = lacked >= 0 && added - lacked > 1e-6 ? added - lacked : 0;
   return {
     leaders: Math.max(
       0,
       Math.round(start.leaders + (now.leaderRegions - before.leaderRegions) * scale.regions),
     ),
-    peers: Math.max(0, Math.round(start.peers + (now.peerRegions - before.peerRegions) * scale.regions)),
-    usedBytes: Math.max(0, start.usedBytes + (now.bytes - before.bytes) * scale.bytes + extraBytes),
+    peers: Math.max(0, Math.round(start.peers + (added - doubled) * scale.regions)),
+    usedBytes: Math.max(0, start.usedBytes + (now.bytes - before.bytes - doubled) * scale.bytes + extraBytes),
   };
 }

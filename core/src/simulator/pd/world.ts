@@ -344,7 +344,7 @@ export class World {
     if (!held || !before || !described) return { leaders: 0, peers: 0, usedBytes: 0 };
     const scale = { regions: this.weight, bytes: this.diskBytesAt(storeIndex) };
     const start = initialFigures(this.cluster, described, before, scale);
-    return figuresAfter(start, before, held, scale, this.extraBytes[storeIndex] ?? 0);
+    return figuresAfter(start, before, held, scale, this.extraBytes[storeIndex] ?? 0, this.totalWeight);
   }
 
   /** Returns true if a store is beyond the low-space threshold, so that PD places nothing more on it. */

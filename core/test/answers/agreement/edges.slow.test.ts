@@ -42,6 +42,18 @@ describe('the repair while the last store is Offline', () => {
       { zones: [3, 2], policy: 'primary' },
       'heals',
     ],
+    [
+      'the dump counts copies for which the policy has no store, and each disk just holds all 784 GiB',
+      {
+        zones: [2, 1, 1],
+        policy: 'primary',
+        usedGb: 588,
+        diskGb: [1000, 1000, 2000, 2000],
+        level: 'zone',
+        at: 3,
+      },
+      'heals',
+    ],
     ['a policy keeps it, and its neighbour fails', { zones: [3, 2], policy: 'primary', at: 3 }, 'blocked'],
   ];
   for (const [name, cluster, expected] of rows)
