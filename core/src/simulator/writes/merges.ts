@@ -124,8 +124,10 @@ export class Merges {
       (other) =>
         other && (other.mergesFromMs ?? 0) <= this.world.nowMs && (!hasTail(piece) || other.regions <= 1),
     );
+    // The last piece of a dropped table keeps its bytes until garbage collection frees them.
     const joinsOtherTable =
       range.isDropped &&
+      piece.bytes < 1 &&
       view.config.schedule.enableCrossTableMerge &&
       this.pieces.ranges.some((other) => other !== range && other.pieces.length > 0);
     piece.mergesFromMs = undefined;
