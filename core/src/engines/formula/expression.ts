@@ -83,13 +83,20 @@ const missingOperatorPattern = /(?<=[\d)] )[a-z(]/;
 function compile(tree: MathNode, operands: Expression['operands']): Expression {
   const code = withChooseCalls(tree).compile();
   // Cache the last result. Consecutive sheets differ in few inputs, so most formulas receive the same columns again.
-  let lastCall: { readonly scope: ReadonlyMap<string, Column>; readonly result: Column } | undefined;
+  // Each number of samples has its own entry, because sizing alternates between ranges and a few sampled futures.
+  const lastCalls = new Map<number, { readonly scope: ReadonlyMap<string, Column>; readonly result: Column }>();
   const evaluate: Expression['evaluate'] = (columnOf) => {
     const scope = new Map<string, Column>();
-    for (const [symbol, operand] of operands) scope.set(symbol, operandColumn(operand, columnOf));
+    let samples = 1;
+    for (const [symbol, operand] of operands) {
+      const column = operandColumn(operand, columnOf);
+      scope.set(symbol, column);
+      if (typeof column !== 'number') samples = column.length;
+    }
+    const lastCall = lastCalls.get(samples);
     if (lastCall !== undefined && isSameScope(scope, lastCall.scope)) return lastCall.result;
     const result: Column = code.evaluate(scope);
-    if (typeof result !== 'number') lastCall = { scope, result };
+    lastCalls.set(samples, { scope, result });
     return result;
   };
   return { operands, tree, evaluate };

@@ -62,6 +62,9 @@ const maxDerivationSize = 300;
 
 const noExplanation = tr('');
 
+/** All sheets without overrides use this list as their cache key, so that they share their entries. */
+const noOverrides: readonly Override[] = [];
+
 /**
  * Evaluates formulas on demand. `mid` comes from the middle value of every input. `low` and `high` cover 80 % of the
  * samples, and are computed only when they are read. A formula has no value if it divides by zero or needs an unknown
@@ -81,7 +84,7 @@ export class Sheet {
     private readonly overrides: readonly Override[] = [],
     private readonly sampling: Sampling = defaultSampling,
   ) {
-    this.entries = entriesOf(formulas, overrides);
+    this.entries = entriesOf(formulas, overrides.length > 0 ? overrides : noOverrides);
   }
 
   /** Returns a sheet with the same formulas and with added or replaced inputs. */
