@@ -150,6 +150,14 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     largeMachine: 0,
     placement: 'learner',
   },
+  'balancing relieves a disk that the repair has filled': {
+    isolation: true,
+    fill: 0.54,
+    tiflash: [0, 1, 2],
+    objective: 'host',
+    pick: 664768098,
+    placement: 'leader',
+  },
   'PD may fill a disk further than size does': {
     isolation: true,
     setting: 'low-space-ratio: 0.9',

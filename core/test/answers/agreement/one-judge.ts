@@ -151,7 +151,11 @@ function marksAgainstFigures(
   const fills = stores
     .filter(({ role, address }) => role === 'tikv' && !failed.includes(address))
     .map((store) => diskFill(store, 'after'));
-  const isRoomy = Math.max(...fills) < lowSpaceRatio - fillTolerance && repair?.blockedBy.length === 0;
+  // Balancing can later relieve a disk that the repair has filled.
+  const isRoomy =
+    Math.max(...fills) < lowSpaceRatio - fillTolerance &&
+    repair?.blockedBy.length === 0 &&
+    !stores.some(({ fullAtMs }) => typeof fullAtMs === 'number');
   // PD does not rebuild a Region that has no quorum, so such a simulation plays only a part of the repair.
   if (statusOf(outcome, 'quorums') !== 'ok') return [];
   if (status === 'ok' && isBlocked) return [`${fail}: simulate runs out of room below a tick`];
