@@ -60,10 +60,12 @@ const shipped = [
   // The library. With this build of `yaml` it needs no module of Node.
   { file: 'index.js', entry: 'core/src/index.ts', options: { ...node, alias: both.alias } },
 ];
+// These tests run much of the core, which `tsx` slows down.
+const testFolders = { browser: 'server/test', kubernetes: 'server/test' };
 const tools = names.map((name) => ({
   file: `${name}.cjs`,
-  entry: `tools/${name}/main.ts`,
-  options: { ...node, minify: false, external: ['esbuild', 'playwright-core'] },
+  entry: `${testFolders[name] ?? 'tools'}/${name}/main.ts`,
+  options: { ...node, minify: false, external: ['axe-core', 'esbuild', 'playwright-core'] },
 }));
 
 const variant = production ? 'production' : 'development';
@@ -88,7 +90,7 @@ async function buildAll(bundles) {
   const inlined = Object.values(scripts).flatMap(({ inputs }) => inputs);
   mkdirSync(folder, { recursive: true });
   // The bundles are CommonJS whatever the name of the file.
-  writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }\n');
+  if (bundles === shipped) writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }\n');
   const built = await Promise.all(
     bundles.map(async ({ file, entry, options }) => {
       const outfile = join(folder, file);

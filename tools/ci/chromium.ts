@@ -16,10 +16,13 @@ const args = [
   '--disable-sync',
 ];
 
+/** The pages and workers of tests live too briefly to gain from V8's slowest optimizer. Benchmarks keep it. */
+export const testArgs = ['--js-flags=--no-turbofan'];
+
 /** Starts a headless Chromium; the caller closes it. */
-export function launchChromium(): Promise<Browser> {
+export function launchChromium(moreArgs: readonly string[] = []): Promise<Browser> {
   if (!existsSync(executablePath)) {
     throw new Error(`${executablePath} is missing: run tools/ci/setup-editor.sh, or set CHROMIUM`);
   }
-  return chromium.launch({ executablePath, args, headless: true });
+  return chromium.launch({ executablePath, args: [...args, ...moreArgs], headless: true });
 }

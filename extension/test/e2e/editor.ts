@@ -41,6 +41,9 @@ const settings = {
   'testing.automaticallyOpenTestResults': 'neverOpen',
   'update.mode': 'none',
   'workbench.colorTheme': 'Default Light Modern',
+  // Without a GPU, rounded corners and shadows are slow to draw.
+  'workbench.experimental.modernUI': false,
+  'workbench.shadows': false,
   // A newly loaded webview takes the focus, which would close the list that a step is about to use.
   'workbench.quickOpen.closeOnFocusLost': false,
   'workbench.reduceMotion': 'on',

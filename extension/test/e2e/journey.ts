@@ -131,7 +131,6 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
   });
 
   await tally.step('a machine picked in the report is drawn as failed, beside the text', async () => {
-    await workbench.reload();
     await workbench.closeAll();
     await workbench.openFile('six-stores/topology.yaml');
     await workbench.runCommand('View: Toggle Primary Side Bar Visibility');

@@ -4,7 +4,7 @@
  */
 
 import { mkdirSync } from 'node:fs';
-import { launchChromium } from '../../../tools/ci/chromium';
+import { launchChromium, testArgs } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
 import { acts } from './acts';
 import { changes } from './changes';
@@ -56,7 +56,7 @@ async function main(): Promise<void> {
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {
     process.once(signal, () => void editor.stop().finally(() => process.exit(1)));
   }
-  const browser = await launchChromium();
+  const browser = await launchChromium(testArgs);
   try {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     const workbench = new Workbench(page, screenshots);

@@ -10,6 +10,14 @@ const retryMs = 2000;
 /** The timeout of one attempt that needs an answer from the extension or the server. */
 const answerMs = 10_000;
 
+/**
+ * VS Code still fades scroll bars and turns icons with `workbench.reduceMotion`, and each frame costs CPU. The durations
+ * are above zero, because VS Code waits for the end of some transitions. This style does not reach into webviews.
+ */
+const noAnimations = `
+  *, ::before { animation-duration: 1ms !important; animation-iteration-count: 1 !important }
+  .scrollbar, .progress-bit { transition-duration: 1ms !important }`;
+
 /** Drives VS Code as a user does: with keys, clicks and what is visible on the screen. */
 export class Workbench {
   /** The violations of a Content Security Policy that the browser has logged. */
@@ -38,6 +46,7 @@ export class Workbench {
 
   private async waitUntilLoaded(): Promise<void> {
     await this.page.locator('.monaco-workbench').waitFor();
+    await this.page.addStyleTag({ content: noAnimations });
     // Extensions are active once the explorer shows the folder. If the side bar is hidden, wait for a restored tab
     // instead.
     const ready = '.explorer-folders-view .monaco-list-row, .monaco-workbench.nosidebar .tabs-container .tab';

@@ -8,8 +8,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import type { Language } from '#core/base/messages/message';
 import { isScenarioName } from '#core/workspace/neighbours';
-import { buildReportScript } from '../../../tools/build/report-script.mjs';
-import { launchChromium } from '../../../tools/ci/chromium';
+import { launchChromium, testArgs } from '../../../tools/ci/chromium';
 import { Tally } from '../../../tools/ci/tally';
 import { playground } from './playground';
 import { reports } from './reports';
@@ -116,10 +115,8 @@ function playedInBrowser(page: Page, text: string, fail: string): Promise<{ sent
 }
 
 async function main(): Promise<void> {
-  // Reports are rendered from source here, where no bundler defines their script.
-  Object.assign(globalThis, { REGIONWISE_REPORT_SCRIPT: (await buildReportScript()).text });
   const site = await serveBundles();
-  const browser = await launchChromium();
+  const browser = await launchChromium(testArgs);
   try {
     const page = await browser.newPage();
     await page.goto(site.url);

@@ -32,6 +32,8 @@ export class ApiServer {
     PATH: process.env.PATH,
     HOME: this.folder,
     KUBECONFIG: join(this.folder, 'kubeconfig'),
+    // Go collects garbage less often, which shortens each start of kubectl.
+    GOGC: '800',
   };
 
   async start(): Promise<void> {
