@@ -1,8 +1,9 @@
 import { strict as assert } from 'node:assert';
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { cached } from '#core/base/collections/maps';
+import { runInThread } from '../server/test/cli/command';
 
 /** The pages that people read show real output and lead to what exists. */
 const pages = execFileSync('git', ['ls-files', '*.md'], { encoding: 'utf8' })
@@ -44,8 +45,6 @@ const anchors = (text: string) =>
 const outputs = new Map<string, string>();
 
 describe('the documentation', () => {
-  before(() => assert.ok(existsSync('dist/cli.cjs'), 'run `npm run build` first'));
-
   it('shows commands with their output', () => {
     assert.ok(shown.length >= 5);
   });
@@ -55,7 +54,7 @@ describe('the documentation', () => {
       const stdout = cached(
         outputs,
         command,
-        () => spawnSync('node', ['dist/cli.cjs', ...command.split(' ')], { encoding: 'utf8' }).stdout,
+        () => runInThread({ args: command.split(' '), cwd: process.cwd(), env: {} }).out,
       );
       const printed = flat(stdout);
       for (const part of output.split('…\n').map(flat)) {

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { buildSync } from 'esbuild';
+import { nodeFlags } from '../node-flags';
 import type { Errand, ThreadData } from './command-thread';
 import type { Outcome } from './in-process';
 
@@ -106,7 +107,7 @@ export class Desk {
     const command = builtCommand();
     const isRoot = process.getuid?.() === 0;
     if (humbly && isRoot) chmodSync(this.folder, 0o755);
-    const done = spawnSync(process.execPath, [command, ...args], {
+    const done = spawnSync(process.execPath, [...nodeFlags, command, ...args], {
       cwd: this.folder,
       input: stdin,
       env: { PATH: process.env.PATH, LC_ALL: 'C', ...env },
@@ -119,7 +120,7 @@ export class Desk {
 
   /** The same through a shell, the command as `regionwise`. */
   shell(script: string, { shell = 'sh' }: { readonly shell?: 'sh' | 'bash' } = {}): Outcome {
-    const text = `regionwise() { "${process.execPath}" "${builtCommand()}" "$@"; }\n${script}`;
+    const text = `regionwise() { "${process.execPath}" ${nodeFlags.join(' ')} "${builtCommand()}" "$@"; }\n${script}`;
     const done = spawnSync(shell, ['-c', text], {
       cwd: this.folder,
       env: { PATH: process.env.PATH, LC_ALL: 'C' },

@@ -18,6 +18,7 @@ import type {
 } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { StatusParams } from '#server/protocol/requests';
+import { nodeFlags } from '../node-flags';
 
 /** The server that is tested and measured: the one that ships, or another build of it. */
 export const serverBundle = process.env.REGIONWISE_SERVER ?? 'server/bin/server.cjs';
@@ -117,10 +118,7 @@ export class LanguageClient {
   static spawn(options: ClientOptions = {}): LanguageClient {
     const { script = serverBundle, args = [] } = options;
     if (!existsSync(script)) throw new Error(`${script} is missing: run \`npm run build\``);
-    // The servers of tests live too briefly to gain from inlining (see .mocharc.cjs).
-    // Benchmarks and a packed server run without flags, as users do.
-    const flags = process.env.TESTS_FOLDER && !process.env.REGIONWISE_SERVER ? ['--no-turbo-inlining'] : [];
-    const child = spawn(process.execPath, [...flags, script, ...args, '--stdio'], {
+    const child = spawn(process.execPath, [...nodeFlags, script, ...args, '--stdio'], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
     const reader = new StreamMessageReader(child.stdout);

@@ -5,6 +5,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { serve, type TestServer } from '../../import/servers/http';
 import { madeUpPd } from '../../import/servers/made-up-pd';
+import { nodeFlags } from '../../node-flags';
 import { builtCommand, Desk } from '../command';
 import { runInProcess } from '../in-process';
 
@@ -39,7 +40,7 @@ describe('an import that is interrupted while it writes', () => {
     const state = join(desk.folder, 'prod/state');
     const count = () => (existsSync(state) ? readdirSync(state).length : 0);
     const before = count();
-    const child = spawn(process.execPath, [builtCommand(), ...argsFor(large, flags)], {
+    const child = spawn(process.execPath, [...nodeFlags, builtCommand(), ...argsFor(large, flags)], {
       cwd: desk.folder,
       stdio: 'ignore',
     });

@@ -1,12 +1,16 @@
 import { execFile } from 'node:child_process';
 import { builtCommand, type Desk, type Outcome } from '../../cli/command';
+import { nodeFlags } from '../../node-flags';
 
 /** Runs the command in its own process without blocking this one, whose servers must answer it. */
 export function run(desk: Desk, args: readonly string[], env: Record<string, string> = {}): Promise<Outcome> {
   const options = { cwd: desk.folder, env: { LC_ALL: 'C', ...env }, timeout: 50_000 };
   return new Promise((resolve) => {
-    const child = execFile(process.execPath, [builtCommand(), ...args], options, (_, out, err) =>
-      resolve({ code: child.exitCode, out, err }),
+    const child = execFile(
+      process.execPath,
+      [...nodeFlags, builtCommand(), ...args],
+      options,
+      (_, out, err) => resolve({ code: child.exitCode, out, err }),
     );
   });
 }

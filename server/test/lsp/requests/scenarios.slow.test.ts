@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,6 +11,7 @@ import type {
   SimulateAnswer,
   SimulateParams,
 } from '#server/protocol/requests';
+import { runInThread } from '../../cli/command';
 import { LanguageClient } from '../language-client';
 
 const scenarioOn = (topology: string, fail: string) => `topology: ${topology}
@@ -75,8 +75,7 @@ describe('language server: scenarios', () => {
         withoutReport: true,
       });
       const printed = JSON.parse(
-        spawnSync('node', ['dist/cli.cjs', 'simulate', path, '--format', 'json'], { encoding: 'utf8' })
-          .stdout,
+        runInThread({ args: ['simulate', path, '--format', 'json'], cwd: process.cwd(), env: {} }).out,
       );
       assert.deepEqual([sentence, expect], [printed.verdict.sentence, printed.expect]);
     });

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert';
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { SimulateAnswer } from '#server/protocol/requests';
 import { topology } from '../../../../tools/bench/topologies';
+import { runInThread } from '../../cli/command';
 import { LanguageClient } from '../language-client';
 import { healthy } from '../topologies';
 
@@ -112,11 +112,7 @@ describe('language server: long work', () => {
           '--format',
           'json',
         ];
-        const { stdout } = spawnSync('node', [join(process.cwd(), 'dist/cli.cjs'), ...args], {
-          cwd: folder,
-          encoding: 'utf8',
-        });
-        const { verdict, curve } = JSON.parse(stdout);
+        const { verdict, curve } = JSON.parse(runInThread({ args, cwd: folder, env: {} }).out);
         const answer = await simulate(client, uri, 'zone=z3', { seed });
         assert.equal(answer?.sentence, verdict.sentence);
         assert.ok(curve.length > 0);
