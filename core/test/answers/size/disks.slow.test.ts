@@ -123,7 +123,7 @@ describe('the headline of size on disks', () => {
         ['stored_data * held_share * growth', 3],
         ['stored_old_versions * held_share * growth', 3],
         ['raft_log', 1],
-        ['stored_copies * repair_share * growth', 3],
+        ['stored_copies * repair_share * growth + raft_log * stores * repair_share', 5],
         ['disk * (1 - usable_share)', 2],
       ].map(([expression, terms], at) => [expression, budget?.parts[at]?.bytes.mid, terms]),
     );

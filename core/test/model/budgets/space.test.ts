@@ -51,28 +51,28 @@ describe('the space budget of a store', () => {
   const plan = (more = '', disk = '1 TB') =>
     `workload: { data: 2 TB, growth: 100 %/year }\nhardware: { tikv: { disk: ${disk} } }\n${measured}\n${more}`;
   const zone = 'objectives: { survive: zone }';
-  // One copy takes 1,000 GB, and 200 GB of old versions.
+  // One copy takes 1,000 GB, and 200 GB of old versions. A repair also spreads the lost Raft logs, of 10.7 GB each.
   const rows = [
     [
       'four in a zone',
       zones(4),
       plan(),
       0,
-      'ok 1000: data 250, old-versions 50, raft-log 11, repair 100, reserve 210',
+      'ok 1000: data 250, old-versions 50, raft-log 11, repair 104, reserve 210',
     ],
     [
       'a year later',
       zones(4),
       plan(),
       12,
-      'failed 1000: data 500, old-versions 100, raft-log 11, repair 200, reserve 210',
+      'failed 1000: data 500, old-versions 100, raft-log 11, repair 204, reserve 210',
     ],
     [
       'two in a zone',
       zones(2),
       plan(),
       0,
-      'failed 1000: data 500, old-versions 100, raft-log 11, repair 600, reserve 210',
+      'failed 1000: data 500, old-versions 100, raft-log 11, repair 611, reserve 210',
     ],
     [
       'one in a zone',
@@ -86,14 +86,14 @@ describe('the space budget of a store', () => {
       zones(4),
       plan(zone),
       0,
-      'ok 1000: data 250, old-versions 50, raft-log 11, repair 100, reserve 210',
+      'ok 1000: data 250, old-versions 50, raft-log 11, repair 104, reserve 210',
     ],
     [
       'a lost zone that is rebuilt',
       zones(4, ''),
       plan(zone),
       0,
-      'ok 1000: data 250, old-versions 50, raft-log 11, repair 150, reserve 210',
+      'ok 1000: data 250, old-versions 50, raft-log 11, repair 155, reserve 210',
     ],
     [
       'no failure',
@@ -107,7 +107,7 @@ describe('the space budget of a store', () => {
       zones(4),
       `workload: { data: 2 TB }\n${measured}`,
       0,
-      'unknown null: data 250, old-versions 50, raft-log 11, repair 100, reserve 109',
+      'unknown null: data 250, old-versions 50, raft-log 11, repair 104, reserve 110',
     ],
     ['unknown data', zones(4), 'hardware: { tikv: { disk: 1 TB } }', 0, 'unknown 1000: '],
     [
