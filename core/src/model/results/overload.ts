@@ -3,6 +3,7 @@
 import { roleName } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { partName } from './names';
 import { type Resource, resourceNames } from './resource';
 
 /** The use of a resource after a failure. The resource is busy from 80 % of its capacity, and overloaded above 100 %. */
@@ -34,7 +35,7 @@ export function overloadOf({
 /** Returns a message such as `TiDB needs 112.5 % of its CPU`. */
 export function overloadMessage({ scope, resource, at }: Overload): Message {
   return message(overloadTemplate, {
-    scope: roleName(scope),
+    scope: partName(roleName(scope)),
     resource: message(resourceNames[resource]),
     at: printShare(at),
   });
