@@ -84,7 +84,10 @@ function compile(tree: MathNode, operands: Expression['operands']): Expression {
   const code = withChooseCalls(tree).compile();
   // Cache the last result. Consecutive sheets differ in few inputs, so most formulas receive the same columns again.
   // Each number of samples has its own entry, because sizing alternates between ranges and a few sampled futures.
-  const lastCalls = new Map<number, { readonly scope: ReadonlyMap<string, Column>; readonly result: Column }>();
+  const lastCalls = new Map<
+    number,
+    { readonly scope: ReadonlyMap<string, Column>; readonly result: Column }
+  >();
   const evaluate: Expression['evaluate'] = (columnOf) => {
     const scope = new Map<string, Column>();
     let samples = 1;

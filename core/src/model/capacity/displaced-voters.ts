@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { type CopyRule, placesTikvLearners } from './copy-rules';
-import type { Fleet, Group } from './fleet';
+import { type Fleet, type Group, storesMatching } from './fleet';
 import { domainPath } from './tolerance';
 
 /**
@@ -15,14 +15,7 @@ export function displacesVoters({ groups, rules, tolerance: { keys } }: Fleet): 
   if (keys.length === 0 || !rules.some(placesTikvLearners)) return false;
   const domains = [...groupBy(groups, ({ location }) => domainPath(location, keys)).values()];
   const storesFor = (domain: readonly Group[], ruleSet: readonly CopyRule[]) =>
-    sum(
-      domain.map(
-        ({ count, processes }) =>
-          count *
-          processes.filter((store) => ruleSet.some((rule) => store.rules.includes(rules.indexOf(rule))))
-            .length,
-      ),
-    );
+    sum(domain.map((group) => group.count * storesMatching(group, ruleSet, rules)));
   return rules.filter(placesTikvLearners).some((learners) => {
     const voters = rules.filter(
       (rule) =>

@@ -270,6 +270,16 @@ export function nodeCount(groups: readonly Group[], component: Component): numbe
   return sum(groups.map((group) => group.count * processesOf(group, component).length));
 }
 
+/** Returns how many stores on each machine of a group match any rule of `ruleSet`. `rules` are all rules of the fleet. */
+export function storesMatching(
+  { processes }: Group,
+  ruleSet: readonly CopyRule[],
+  rules: readonly CopyRule[],
+): number {
+  return processes.filter((store) => ruleSet.some((rule) => store.rules.includes(rules.indexOf(rule))))
+    .length;
+}
+
 /** Formats labels as a path, such as `zone=z1/rack=r2`. */
 export function pathOf(labels: Iterable<readonly [string, string]>): string {
   return [...labels].map(([key, value]) => `${key}=${value}`).join('/');

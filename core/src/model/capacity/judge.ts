@@ -20,7 +20,7 @@ import { coarsenedFleet } from './coarsen';
 import type { CopyRule } from './copy-rules';
 import { displacesVoters } from './displaced-voters';
 import { singleFailures } from './failures';
-import { type Fleet, type Group, nodeCount } from './fleet';
+import { type Fleet, type Group, nodeCount, storesMatching } from './fleet';
 import { leastNodes } from './least-nodes';
 import { maxSkewOf, placedCopies, proportionalCopies, type StoreWithCopies } from './placed-copies';
 import { sampledCopies } from './sampled-copies';
@@ -307,11 +307,9 @@ export function tooFewOf(fleet: Fleet, demand: Demand): NodeShortage[] {
   // unless the plan need not survive any failure.
   const copySlotsFor = (ruleSet: readonly CopyRule[]) =>
     sum(
-      groups.map(({ count, processes }) => {
-        const stores = processes.filter((store) =>
-          ruleSet.some((rule) => store.rules.includes(rules.indexOf(rule))),
-        ).length;
-        return count * (tolerance.unit === 'nothing' ? stores : Math.min(1, stores));
+      groups.map((group) => {
+        const stores = storesMatching(group, ruleSet, rules);
+        return group.count * (tolerance.unit === 'nothing' ? stores : Math.min(1, stores));
       }),
     );
   const tikvRules = subject.workload.knowsData ? rules.filter(({ component }) => component === 'tikv') : [];
