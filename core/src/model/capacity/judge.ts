@@ -13,7 +13,7 @@ import { companionRoles } from '../../base/facts/hardware';
 import { keepsRepairRoom } from '../../input/formats/plan/plan';
 import type { Component } from '../results/size-result';
 import { carriesLoad } from '../sizing/companions';
-import { type Demand, knowsLoad } from '../sizing/demand';
+import { type Demand, diskWorkOf, knowsLoad } from '../sizing/demand';
 import { hasWorkload } from '../sizing/subject';
 import type { Outlook } from '../sizing/work';
 import { coarsenedFleet } from './coarsen';
@@ -24,7 +24,7 @@ import { type Fleet, type Group, nodeCount, storesMatching } from './fleet';
 import { leastNodes } from './least-nodes';
 import { maxSkewOf, placedCopies, proportionalCopies, type StoreWithCopies } from './placed-copies';
 import { sampledCopies } from './sampled-copies';
-import { type Situation, situationOf } from './shares';
+import { type Share, type Situation, situationOf } from './shares';
 import { isBeyond, type Load, loadsOf, type Usage, usagesBeyond, usagesOf } from './usage';
 
 /**
@@ -216,13 +216,28 @@ export function repairFillsDisk(fleet: Fleet, demand: Demand, outlook: Outlook, 
   );
 }
 
-/** Returns the situations after the repairs for which the disks must have room. */
+/**
+ * Returns the situations after the repairs for which the disks must have room. A store needs its `room` in copies of the
+ * data, and its own Raft log besides.
+ */
 export function repairSituations(fleet: Fleet, demand: Demand, outlook: Outlook): Situation[] {
   const diskLoads = diskLoadsOf(fleet, demand, outlook);
+  const work = diskWorkOf(demand, 'tikv');
+  const { groups } = coarsenedFleet(fleet);
+  const [tikv] = loadsOf(work ? [work] : [], groups, outlook);
+  // Placed copies include their part of all Raft logs. What exceeds the store's own log is added to its room.
+  const withMovedLogs = (share: Share): Share => {
+    if (share.component !== 'tikv' || !tikv?.amount) return share;
+    const movedLogs = (share.room / tikv.work.copies) * nodeCount(groups, 'tikv') - 1;
+    return { ...share, room: share.room + (movedLogs * tikv.perNode) / (tikv.amount / tikv.work.copies) };
+  };
   return (keepsRepairRoom(demand.subject.plan) ? judgedFailures(fleet, demand) : []).flatMap(
     ({ survivors, situation }) => [
       situation(),
-      placedSituation(fleet, survivors, situation(), demand, diskLoads),
+      placedSituation(fleet, survivors, situation(), demand, diskLoads).map(({ group, shares }) => ({
+        group,
+        shares: shares.map(withMovedLogs),
+      })),
     ],
   );
 }

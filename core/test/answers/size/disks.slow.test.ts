@@ -17,7 +17,7 @@ function sized(workload: string, more = '', text = exampleTopology(nine)) {
   return answer.result;
 }
 
-// After the loss of its neighbour a store holds 30 % of the data and 11 GB of log. It may fill 79 % of its disk.
+// After the loss of its neighbour a store holds 30 % of the data and 1.5 logs of 10.7 GB. It may fill 79 % of its disk.
 describe('the headline of size on disks', () => {
   const compute = serverAt(
     '10.0.7.3',
@@ -26,9 +26,9 @@ describe('the headline of size on disks', () => {
   const write = (host: string) => serverAt(host, 'config: { flash.disaggregated_mode: tiflash_write }');
   const onS3 = exampleTopology({ ...nine, tiflash: [write('10.0.7.1'), write('10.0.7.2'), compute] });
   const rows = [
-    ['data: 2 TB', '', 'unknown: Each store needs a disk of at least 774 GB'],
+    ['data: 2 TB', '', 'unknown: Each store needs a disk of at least 780 GB'],
     ['data: 2 TB, growth: 100 %/year', '', 'unknown: Each store needs a disk of at least 1.54 TB'],
-    ['data: 20 TB', '', 'unknown: Each store needs a disk of at least 7.61 TB, more than the advised 4 TB'],
+    ['data: 20 TB', '', 'unknown: Each store needs a disk of at least 7.62 TB, more than the advised 4 TB'],
     // PD and TiDB take room on 10.0.1.1, so the other stores of its zone hold more.
     [
       'data: 2 TB',
@@ -70,6 +70,15 @@ describe('the headline of size on disks', () => {
     it(expected, () => {
       const { status, headline } = sized(workload, more, topology).outcome;
       assert.equal(`${status}: ${headline}`, expected);
+    });
+
+  for (const data of ['500 GB', '2 TB', '7 TB'])
+    it(`names the smallest disk that gives a tick for ${data}`, () => {
+      const workload = `data: ${data}, growth: 0, qps: 0`;
+      const [, amount, unit] = /at least ([\d.]+) (\w+)/.exec(sized(workload).outcome.headline) ?? [];
+      const isEnough = (factor: number) =>
+        sized(workload, disks(`${factor * Number(amount)} ${unit}`)).outcome.status === 'ok';
+      assert.deepEqual([1, 0.99].map(isEnough), [true, false]);
     });
 
   const paired = [1, 2, 3].flatMap((zone) =>
@@ -123,7 +132,7 @@ describe('the headline of size on disks', () => {
         ['stored_data * held_share * growth', 3],
         ['stored_old_versions * held_share * growth', 3],
         ['raft_log', 1],
-        ['stored_copies * repair_share * growth + raft_log * stores * repair_share', 5],
+        ['stored_copies * repair_share * growth', 3],
         ['disk * (1 - usable_share)', 2],
       ].map(([expression, terms], at) => [expression, budget?.parts[at]?.bytes.mid, terms]),
     );

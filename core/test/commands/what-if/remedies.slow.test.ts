@@ -150,6 +150,11 @@ describe('following the advice of size gives a tick', () => {
     assertAdviceWorks(filesOfShape({ tikv: [1, 1, 1], isShared: true, isIsolated: true }, plan));
   });
 
+  it('where the order just fits a disk that TiKV shares with PD', () => {
+    const plan = 'workload: { data: 4800 GB, qps: 4k, growth: 60 % }\nobjectives: { survive: zone }';
+    assertAdviceWorks(filesOfShape({ tikv: [1, 1, 1], isShared: true }, plan));
+  });
+
   it('or names the objective that a policy misses with any number of nodes', () => {
     const sql = `CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+zone=z1]" FOLLOWERS=2;
 ALTER RANGE global PLACEMENT POLICY=p;`;

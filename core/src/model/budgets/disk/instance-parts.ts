@@ -16,7 +16,7 @@ import { componentOf } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
 import { diskWorkOf } from '../../sizing/demand';
 import { nonRegionPartsReader } from '../../sizing/disk/own-parts';
-import { type DiskPart, type Factor, formulaPart, grownPart, lazyBytes } from '../../sizing/disk/part';
+import { type DiskPart, type Factor, formulaPart, grownPart } from '../../sizing/disk/part';
 import { hasWorkload } from '../../sizing/subject';
 
 /**
@@ -90,26 +90,13 @@ function storeParts(demand: Demand, month: number, component: 'tikv' | 'tiflash'
     source,
   });
   const heldShare = shareFactor('held', titles.placement);
-  const repairShare = shareFactor('repair', titles.failure);
-  const { perNode: raftLog } = work;
-  // The judge counts the Raft logs as a part of the copies that a repair moves.
-  const withLogs = (part: DiskPart): DiskPart =>
-    raftLog === undefined
-      ? part
-      : {
-          ...part,
-          bytes: lazyBytes(
-            (end) => part.bytes[end] + raftLog[end] * demand.subject.stores * repairShare.value,
-          ),
-          expression: `${part.expression} + raft_log * stores * repair_share`,
-        };
   // In each call of `grownPart`, the first argument names the part. The argument `'data'` after the formula says that
   // the part grows at the rate of the data.
   return [
     ...grownPart('data', demand, month, dataFormula, 'data', heldShare),
     ...grownPart('old-versions', demand, month, oldVersionsFormula, 'data', heldShare),
-    ...(raftLog === undefined ? [] : formulaPart('raft-log', demand.sheet, 'raft_log')),
-    ...grownPart('repair', demand, month, totalFormula, 'data', repairShare).map(withLogs),
+    ...(work.perNode === undefined ? [] : formulaPart('raft-log', demand.sheet, 'raft_log')),
+    ...grownPart('repair', demand, month, totalFormula, 'data', shareFactor('repair', titles.failure)),
   ];
 }
 
