@@ -52,6 +52,9 @@ const messages = {
   node: tr('{name} node with {machine}'),
   remains: tr('More or larger nodes were not found to end the shortage. This remains: {reason}.'),
   missed: tr('The plan’s objective is missed even with the new nodes: {reason}.'),
+  costsQuorum: tr(
+    'Change the placement rules before you add nodes, for example so that followers avoid the leader’s zone. Otherwise the new nodes have this effect: {reason}.',
+  ),
   timestamps: tr(
     'No purchase ends the shortage, because one PD hands out all timestamps. Split the workload over several clusters.',
   ),
@@ -113,6 +116,8 @@ export function* remediesOf(start: Draft, options: RemedyOptions): Steps<Remedie
   const search = new RemedySearch(start, before.result, options);
   const byNodes = search.judged('nodes', search.unchanged);
   const found = byNodes ? [byNodes] : [];
+  // The order is shown beside any other remedy, so the answer always says if it would cost a quorum.
+  const warning = search.obstacle.costsQuorum ? none(search.obstacle.why) : undefined;
   for (const kind of ['setting', 'machines', 'objective'] as const) {
     yield;
     const attempt = search[kind]();
@@ -121,7 +126,7 @@ export function* remediesOf(start: Draft, options: RemedyOptions): Steps<Remedie
     if (tried !== undefined && !(cost && costOfNodes && cost >= costOfNodes)) found.push(tried);
   }
   const isHot = (markOf(before.result, 'hot-region') ?? 'ok') !== 'ok' && search.obstacle.what === 'machines';
-  if (found.length === 0) return none(isHot ? message(messages.hotRegion) : search.obstacle.why);
+  if (found.length === 0) return warning ?? none(isHot ? message(messages.hotRegion) : search.obstacle.why);
   const priceOf = ({ costPerMonth, costOnce }: Remedy) => costOnce ?? costPerMonth ?? Number.MAX_VALUE;
   found.sort(
     ({ remedy: a }, { remedy: b }) =>
@@ -129,13 +134,15 @@ export function* remediesOf(start: Draft, options: RemedyOptions): Steps<Remedie
       priceOf(a) - priceOf(b) ||
       remedyKinds.indexOf(a.kind) - remedyKinds.indexOf(b.kind),
   );
-  return { tried: found };
+  return { ...warning, tried: found };
 }
 
 class RemedySearch {
   readonly unchanged: Attempt;
   /** Why the last attempt that was judged is no remedy. */
-  obstacle: { readonly what?: string; readonly why: Message } = { why: message(messages.untried) };
+  obstacle: { readonly what?: string; readonly why: Message; readonly costsQuorum?: boolean } = {
+    why: message(messages.untried),
+  };
   private readonly horizon: number;
 
   constructor(
@@ -205,7 +212,16 @@ class RemedySearch {
     const errorCount = ({ cluster, workspace }: Draft) => clusterErrors(cluster, workspace).length;
     const { conditions } = after.result.outcome;
     const remaining = conditions.find(isLackOfCapacity) ?? conditions.find(isWorseNow);
-    if (remaining !== undefined)
+    // PD keeps apart only the copies of one rule. In a zone that has grown, those of several rules can meet.
+    const lostQuorum = conditions.find(
+      (one) => one.what === 'quorums' && one.status === 'failed' && isWorseNow(one),
+    );
+    if (lostQuorum !== undefined && draft.cluster.placement)
+      this.obstacle = {
+        costsQuorum: true,
+        why: message(messages.costsQuorum, { reason: lostQuorum.reason ?? '' }),
+      };
+    else if (remaining !== undefined)
       this.obstacle = {
         what: remaining.what,
         why: message(remaining.what.startsWith('objectives.') ? messages.missed : messages.remains, {

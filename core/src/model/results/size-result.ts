@@ -63,7 +63,7 @@ export interface SizeResult extends Warned {
   readonly workload: Words;
   /** The ways to end a shortage, the cheapest first. Empty without a shortage, or if nothing was found to end it. */
   readonly remedies: readonly Remedy[];
-  /** Why a shortage has no remedy. */
+  /** Why a shortage has no remedy, or why more nodes would cost a quorum. */
   readonly noRemedy?: Words;
   /** When the first shortage comes if the data grows half as fast again. Absent if that is no earlier. */
   readonly ifFaster?: Words;

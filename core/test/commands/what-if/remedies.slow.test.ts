@@ -112,10 +112,24 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
     );
 
   const { tried: remedies, noRemedy = '' } = toEnd(new WhatIf(workspace, cluster, { language }).remedying());
+  // An order that costs a quorum comes with the advice to mend the policy first, and that advice must work too.
+  const losesQuorum = ({ conditions }: typeof before) =>
+    conditions.some(({ what, status }) => what === 'quorums' && status === 'failed');
+  if (orders.length > 0 && !losesQuorum(before) && losesQuorum(askedWith(orders))) {
+    assert.match(noRemedy, /^Change the placement rules before you add nodes/);
+    const mended = files.map(({ path, text }) => ({
+      path,
+      text: text.replace(
+        '"[+zone=z1]" FOLLOWERS',
+        '"[+zone=z1]" FOLLOWER_CONSTRAINTS="[-zone=z1]" FOLLOWERS',
+      ),
+    }));
+    assert.notDeepEqual(mended, files, 'there is a policy to mend');
+    assertAdviceWorks(mended);
+  }
   // No purchase helps where the placement of the copies misses the objective.
-  if (noRemedy.includes('objective is missed'))
-    for (const { conditions } of [before, askedWith(orders)])
-      assert.equal(conditions.find(({ what }) => what === 'quorums')?.status, 'failed');
+  else if (noRemedy.includes('objective is missed'))
+    assert.ok([before, askedWith(orders)].every(losesQuorum));
   else assert.equal(remedies.length > 0, before.shortages.length > 0, 'a shortage has a remedy');
   for (const { remedy, draft } of remedies) {
     const after = asked(draft.files);
@@ -153,6 +167,23 @@ describe('following the advice of size gives a tick', () => {
   it('where the order just fits a disk that TiKV shares with PD', () => {
     const plan = 'workload: { data: 4800 GB, qps: 4k, growth: 60 % }\nobjectives: { survive: zone }';
     assertAdviceWorks(filesOfShape({ tikv: [1, 1, 1], isShared: true }, plan));
+  });
+
+  it('where more stores in the leader’s zone would draw its followers there', () => {
+    const files = filesOf({
+      ...usual,
+      isolation: true,
+      fill: 0.72,
+      tiflash: [0, 1],
+      analyticCores: 45,
+      placement: 'leader',
+    }).map(({ path, text }) => ({ path, text: text.replace('workload: {', 'workload: { growth: 20 %,') }));
+    const { workspace, cluster } = asked(files);
+    assert.match(
+      toEnd(new WhatIf(workspace, cluster, { language }).remedying()).noRemedy ?? '',
+      /^Change the placement/,
+    );
+    assertAdviceWorks(files);
   });
 
   it('or names the objective that a policy misses with any number of nodes', () => {
