@@ -8,6 +8,7 @@ import { numberPattern } from '../../base/units/exact';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import type { Instance } from '../../input/cluster/cluster';
 import type { Observed } from '../../input/formats/plan/plan';
+import { copiesOf } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import { componentOf, instancesOf, roleOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';
@@ -23,8 +24,9 @@ export function rescaleObserved(
   changed: readonly (readonly Instance[])[],
   sign: 1 | -1,
 ): Edit[] {
-  const { demand } = description;
+  const { demand, classes, view } = description;
   const { cluster } = demand.subject;
+  const copiesOn = (storeCount: number) => copiesOf(classes, storeCount, view.stores);
   const queryingTiflash = instancesOf(cluster, 'tiflash-compute').length > 0 ? 'tiflash-compute' : 'tiflash';
   const componentByKey = [
     ['storeUsed', 'tikv'],
@@ -42,9 +44,11 @@ export function rescaleObserved(
     const capacityBefore = capacityOf(instancesOf(cluster, component));
     const capacityAdded =
       sign * sum(changed.map((nodes) => capacityOf(nodes.filter((node) => componentOf(node) === component))));
-    return capacityAdded === 0
-      ? []
-      : scaleObserved(description, key, capacityBefore / (capacityBefore + capacityAdded));
+    if (capacityAdded === 0) return [];
+    const capacityAfter = capacityBefore + capacityAdded;
+    // While there are fewer stores than replicas, each new store adds a copy of the data.
+    const copyFactor = key === 'storeUsed' ? copiesOn(capacityAfter) / (copiesOn(capacityBefore) || 1) : 1;
+    return scaleObserved(description, key, (copyFactor * capacityBefore) / capacityAfter);
   });
 }
 

@@ -186,6 +186,21 @@ describe('following the advice of size gives a tick', () => {
     assertAdviceWorks(files);
   });
 
+  for (const zones of [
+    [1, 1, 1],
+    [2, 1, 1],
+  ])
+    it(`where the new stores add the copies that stores in zones of ${zones} could not hold`, () => {
+      const { workspace, cluster } = asked(filesOf({ ...usual, zones, replicas: 5, objective: 'host' }));
+      const { tried } = toEnd(new WhatIf(workspace, cluster, { language }).remedying());
+      assert.ok(tried.length > 0);
+      // Each store holds one whole copy today: 70 % of 2,000 GiB.
+      for (const { draft } of tried) {
+        const bytes = asked(draft.files).described.demand.subject.measured.usedBytes?.value.mid ?? 0;
+        assert.equal((bytes / (1400 * 2 ** 30)).toFixed(1), '5.0');
+      }
+    });
+
   it('or names the objective that a policy misses with any number of nodes', () => {
     const sql = `CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+zone=z1]" FOLLOWERS=2;
 ALTER RANGE global PLACEMENT POLICY=p;`;
