@@ -21,7 +21,7 @@ import type { Copysets } from './copies/copysets';
 import { convolve } from './copies/failed-copies';
 import { type Hit, hitOf } from './copies/hit';
 import { marginOfError, type RegionSample } from './copies/region-sample';
-import { failedCopyBounds, failedCopyChances, type RulePart, sharesStores } from './copies/rule-parts';
+import { failedCopyBounds, failedCopyChances, type RulePart } from './copies/rule-parts';
 import {
   copiesToBreakQuorum,
   extremesOf,
@@ -240,13 +240,9 @@ function sampledDamage(
     const least = sum(bounds.map((bound) => bound.least));
     const most = Math.max(
       stores.size === worst.size ? maxCountedVoters : 0,
-      // Rules may share stores, and a store holds at most one copy of a Region.
-      Math.min(
-        stores.size,
-        unavailable > 0 || ignoresLocations
-          ? sum(bounds.map((bound) => bound.most))
-          : uncheckedVoters(model, stores),
-      ),
+      // PD's balancing keeps apart only the copies of one rule, so the rules add up (tikv/pd pkg/schedule/placement/fit.go,
+      // Replace). A store holds at most one copy of a Region.
+      Math.min(stores.size, sum(bounds.map((bound) => bound.most))),
     );
     const mean = meanVotersOn(sample, [...stores]);
     return { most, range: rangeWithin({ least: Math.min(least, mean), mean, most }, placed) };
@@ -271,20 +267,6 @@ function sampledDamage(
 function lacksLabels({ locations: { values } }: RulePart): boolean {
   return values.some((labels) =>
     labels.some((value, level) => (value === '') !== (values[0]?.[level] === '')),
-  );
-}
-
-/**
- * Returns the most voters of a Region that PD's rule checker would leave on these stores. It keeps the copies of rules
- * apart that share stores and have location labels, so only the sample can show more than one such rule allows.
- */
-function uncheckedVoters(model: SurvivalModel, stores: ReadonlySet<number>): number {
-  const parts = votingParts(model);
-  const isKeptApart = (part: RulePart) => part.rule.locationLabels.length > 0 && sharesStores(part, parts);
-  const mostOf = (part: RulePart) => failedCopyBounds(part, stores, false).most;
-  return (
-    Math.max(0, ...parts.filter(isKeptApart).map(mostOf)) +
-    sum(parts.filter((part) => !isKeptApart(part)).map(mostOf))
   );
 }
 
