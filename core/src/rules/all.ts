@@ -105,6 +105,7 @@ export { oneDisk } from './plan/one-disk';
 export { p99TooLow } from './plan/p99-too-low';
 export { rpoNotKept } from './plan/rpo-not-kept';
 export { tooFewNodes } from './plan/too-few-nodes';
+export { followerBesideLeader } from './policies/follower-beside-leader';
 export { policyIsolationLost } from './policies/isolation-lost';
 export { preferencesNotYet } from './policies/preferences-not-yet';
 export { policyRulesOff } from './policies/rules-off';
