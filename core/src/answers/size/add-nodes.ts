@@ -9,6 +9,7 @@ import { appendYaml, setPath } from '../../base/text/edit/edit';
 import { flowText, stringText } from '../../base/text/edit/render';
 import type { Edit, MapNode } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
+import { blankStore, type Store } from '../../engines/placement/model/store';
 import { isTombstone } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
@@ -44,8 +45,17 @@ export function addNodes(
       : addReplicas(cluster, machines);
   if (editLists.some((edits) => edits.length === 0)) return undefined;
   const templates = machines.map(({ processes }) => processes.flatMap(({ like }) => like ?? []));
+  const newStores = machines.flatMap(({ component, processes }) =>
+    component === 'tikv' ? processes.map(storeOf) : [],
+  );
   // The plan's measured use is per node, so it changes with the number of nodes.
-  return [...editLists.flat(), ...rescaleObserved(description, templates, 1)];
+  return [...editLists.flat(), ...rescaleObserved(description, templates, 1, newStores)];
+}
+
+/** Returns a new TiKV as PD will see it: with its own labels, and the other labels of its template. */
+function storeOf({ like, labels }: NewProcess): Store {
+  const own = Object.entries(labels).map(([key, value]) => ({ key, value }));
+  return { ...blankStore, labels: [...own, ...(like?.labels ?? []).filter(({ key }) => !(key in labels))] };
 }
 
 /** One list of edits for each thing to change. An empty list means that the thing cannot be changed. */

@@ -6,6 +6,7 @@ import type { Edit, YamlNode } from '../../base/text/tree/node';
 import { asMap, asSequence, find, resolve } from '../../base/text/tree/walk';
 import { numberPattern } from '../../base/units/exact';
 import { parseQuantity } from '../../base/units/parse-quantity';
+import type { Store } from '../../engines/placement/model/store';
 import type { Instance } from '../../input/cluster/cluster';
 import type { Observed } from '../../input/formats/plan/plan';
 import { copiesOf } from '../../model/description/data';
@@ -17,16 +18,16 @@ import { coresOf } from '../../model/sizing/core-pools';
  * Returns edits that rescale the measurements when nodes are added (`sign` is 1) or removed (`sign` is -1). Each
  * measurement is a mean over the nodes, so more nodes give a lower value.
  * `changed` lists the added or removed nodes, grouped so that nodes that share a host's cores are in the same list. A
- * new node is represented by the existing instance that it is modelled on.
+ * new node is represented by the existing instance that it is modelled on. `newStores` have the new TiKV's labels.
  */
 export function rescaleObserved(
   description: Description,
   changed: readonly (readonly Instance[])[],
   sign: 1 | -1,
+  newStores: readonly Store[] = [],
 ): Edit[] {
   const { demand, classes, view } = description;
   const { cluster } = demand.subject;
-  const copiesOn = (storeCount: number) => copiesOf(classes, storeCount, view.stores);
   const queryingTiflash = instancesOf(cluster, 'tiflash-compute').length > 0 ? 'tiflash-compute' : 'tiflash';
   const componentByKey = [
     ['storeUsed', 'tikv'],
@@ -46,8 +47,12 @@ export function rescaleObserved(
       sign * sum(changed.map((nodes) => capacityOf(nodes.filter((node) => componentOf(node) === component))));
     if (capacityAdded === 0) return [];
     const capacityAfter = capacityBefore + capacityAdded;
-    // While there are fewer stores than replicas, each new store adds a copy of the data.
-    const copyFactor = key === 'storeUsed' ? copiesOn(capacityAfter) / (copiesOn(capacityBefore) || 1) : 1;
+    // New stores add the copies that too few stores, or `isolation-level`, did not allow.
+    const copyFactor =
+      key === 'storeUsed'
+        ? copiesOf(classes, capacityAfter, [...view.stores, ...newStores]) /
+          (copiesOf(classes, capacityBefore, view.stores) || 1)
+        : 1;
     return scaleObserved(description, key, (copyFactor * capacityBefore) / capacityAfter);
   });
 }

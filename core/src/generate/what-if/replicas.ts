@@ -5,6 +5,7 @@ import type { Rule } from '../../engines/placement/model/rule';
 import type { Cluster } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
 import { isForTiflash, voterCount } from '../../model/description/classes';
+import { copiesOf } from '../../model/description/data';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { acceptedEdits, type ControlDefinition } from './control-definition';
 import type { Draft } from './draft';
@@ -30,7 +31,7 @@ const key = 'replication.max-replicas';
 /** Returns the control. Its value is the number of voters in `classes[0]`, the data under the cluster's default rules. */
 export function replicasControl({ cluster, plan }: Draft): ControlDefinition {
   const described = describeCluster(cluster, plan);
-  const { classes, standings, demand } = described;
+  const { classes, standings, demand, view } = described;
   const voters = voterCount(classes[0]?.rules ?? []);
   const dumpedSetting = findPath(cluster.running?.state.config, key)?.value;
   const hasPd = cluster.kubernetes?.podSets.some(({ role }) => role === 'pd') ?? true;
@@ -50,14 +51,16 @@ export function replicasControl({ cluster, plan }: Draft): ControlDefinition {
           ? undefined
           : message(messages.noPd)),
     write: (count) => {
-      // A store holds at most one copy of a Region, so replicas beyond the number of stores add no data.
       const { copies, stores } = demand.subject;
-      const addedCopies = (classes[0]?.share ?? 1) * (Math.min(count, stores) - Math.min(voters, stores));
-      // The measured disk use in the plan grows in proportion to the copies.
+      const newClasses = classes.map((dataClass) => ({
+        ...dataClass,
+        rules: dataClass.rules.map((rule) => (isDefaultRule(rule) ? { ...rule, count } : rule)),
+      }));
+      // The measured disk use in the plan grows in proportion to the copies that the stores can hold.
       const scaledMeasurements = scaleMeasurements(
         { cluster, plan },
         ['storeUsed'],
-        (copies + addedCopies) / copies,
+        copiesOf(newClasses, stores, view.stores) / copies,
       );
       return acceptedEdits({
         edits: [...setReplication(cluster, 'max-replicas', count), ...scaledMeasurements.edits],
