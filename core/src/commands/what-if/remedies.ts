@@ -80,12 +80,15 @@ export interface TriedRemedy {
   readonly draft: Draft;
 }
 
-export interface Remedies extends Pick<SizeResult, 'noRemedy'> {
+export interface Remedies extends Pick<SizeResult, 'noRemedy' | 'costsQuorum'> {
   readonly tried: readonly TriedRemedy[];
 }
 
 /** Returns the fields that the remedies add to the result of `size`. */
-export function remedyFields({ tried, ...rest }: Remedies): Pick<SizeResult, 'remedies' | 'noRemedy'> {
+export function remedyFields({
+  tried,
+  ...rest
+}: Remedies): Pick<SizeResult, 'remedies' | 'noRemedy' | 'costsQuorum'> {
   return { remedies: tried.map(({ remedy }) => remedy), ...rest };
 }
 
@@ -117,7 +120,9 @@ export function* remediesOf(start: Draft, options: RemedyOptions): Steps<Remedie
   const byNodes = search.judged('nodes', search.unchanged);
   const found = byNodes ? [byNodes] : [];
   // The order is shown beside any other remedy, so the answer always says if it would cost a quorum.
-  const warning = search.obstacle.costsQuorum ? none(search.obstacle.why) : undefined;
+  const warning = search.obstacle.costsQuorum
+    ? { ...none(search.obstacle.why), costsQuorum: true }
+    : undefined;
   for (const kind of ['setting', 'machines', 'objective'] as const) {
     yield;
     const attempt = search[kind]();
@@ -213,9 +218,7 @@ class RemedySearch {
     const { conditions } = after.result.outcome;
     const remaining = conditions.find(isLackOfCapacity) ?? conditions.find(isWorseNow);
     // PD keeps apart only the copies of one rule. In a zone that has grown, those of several rules can meet.
-    const lostQuorum = conditions.find(
-      (one) => one.what === 'quorums' && one.status === 'failed' && isWorseNow(one),
-    );
+    const lostQuorum = conditions.find((one) => one.what === 'quorums' && isWorseNow(one));
     if (lostQuorum !== undefined && draft.cluster.placement)
       this.obstacle = {
         costsQuorum: true,

@@ -65,6 +65,8 @@ export interface SizeResult extends Warned {
   readonly remedies: readonly Remedy[];
   /** Why a shortage has no remedy, or why more nodes would cost a quorum. */
   readonly noRemedy?: Words;
+  /** True if the placement rules must change before the nodes are added. `noRemedy` has the reason. */
+  readonly costsQuorum?: boolean;
   /** When the first shortage comes if the data grows half as fast again. Absent if that is no earlier. */
   readonly ifFaster?: Words;
   /** The factor by which the data grows until the horizon, by the middle figures. */

@@ -261,9 +261,11 @@ export function printNodeHardware(
 
 /** Returns the most urgent next step. The sizing has already checked the counts and locations of new nodes. */
 function nextSteps(
-  { needs, additions, measureNext, outcome, remedies }: SizeResult,
+  { needs, additions, measureNext, outcome, remedies, costsQuorum }: SizeResult,
   language: Language,
 ): NextStep[] {
+  // The explanation below the headline already says to change the placement rules first.
+  if (costsQuorum) return [];
   const format = formatIn(language);
   const orders = needs
     .filter(({ short }) => short !== null)

@@ -113,9 +113,9 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
 
   const { tried: remedies, noRemedy = '' } = toEnd(new WhatIf(workspace, cluster, { language }).remedying());
   // An order that costs a quorum comes with the advice to mend the policy first, and that advice must work too.
-  const losesQuorum = ({ conditions }: typeof before) =>
-    conditions.some(({ what, status }) => what === 'quorums' && status === 'failed');
-  if (orders.length > 0 && !losesQuorum(before) && losesQuorum(askedWith(orders))) {
+  const quorums = ({ conditions }: typeof before) =>
+    conditions.find(({ what }) => what === 'quorums')?.status ?? 'ok';
+  if (orders.length > 0 && isWorse(quorums(askedWith(orders)), quorums(before))) {
     assert.match(noRemedy, /^Change the placement rules before you add nodes/);
     const mended = files.map(({ path, text }) => ({
       path,
@@ -129,7 +129,7 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
   }
   // No purchase helps where the placement of the copies misses the objective.
   else if (noRemedy.includes('objective is missed'))
-    assert.ok([before, askedWith(orders)].every(losesQuorum));
+    assert.deepEqual([before, askedWith(orders)].map(quorums), ['failed', 'failed']);
   else assert.equal(remedies.length > 0, before.shortages.length > 0, 'a shortage has a remedy');
   for (const { remedy, draft } of remedies) {
     const after = asked(draft.files);
@@ -200,6 +200,21 @@ describe('following the advice of size gives a tick', () => {
         assert.equal((bytes / (1400 * 2 ** 30)).toFixed(1), '5.0');
       }
     });
+
+  it('where new machines add the copies that isolation by host did not allow', () => {
+    const plan = 'observed: { storeUsed: 700 GB }\nobjectives: { survive: host }';
+    const files = filesOfShape({ tikv: [1, 1, 1], storesPerMachine: 2, replicas: 5, isIsolated: true }, plan);
+    const { workspace, cluster } = asked(
+      files.map(({ path, text }) => ({ path, text: text.replace('level: zone', 'level: host') })),
+    );
+    const { tried } = toEnd(new WhatIf(workspace, cluster, { language }).remedying());
+    assert.ok(tried.length > 0);
+    // Each machine holds one whole copy today, on two stores.
+    for (const { draft } of tried) {
+      const bytes = asked(draft.files).described.demand.subject.measured.usedBytes?.value.mid ?? 0;
+      assert.equal((bytes / 1400e9).toFixed(1), '5.0');
+    }
+  });
 
   it('or names the objective that a policy misses with any number of nodes', () => {
     const sql = `CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+zone=z1]" FOLLOWERS=2;
