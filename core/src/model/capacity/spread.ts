@@ -33,6 +33,8 @@ interface Leaf extends StoreOfGroup {
   readonly weight: number;
   readonly holding: Holding;
   held: number;
+  /** The fraction of the Regions of which the store can still take a copy. */
+  room: number;
 }
 
 /**
@@ -43,6 +45,8 @@ interface Branch {
   readonly count: number;
   /** The most copies of one Region that the branch can hold. */
   readonly slots: number;
+  /** The slots that the Region's other rules leave free, as a mean over all Regions. */
+  readonly room: number;
   /** `weight` and `held` are the sums over the stores in the branch. */
   readonly weight: number;
   readonly held: number;
@@ -52,6 +56,8 @@ interface Branch {
 
 /** The number of passes if rules share stores. Each pass places every rule again, given the copies of the others. */
 const passCount = 3;
+
+const roundingError = 1e-9;
 
 /** Returns the copies on each of these stores. Copies for which a rule has no store are left out. */
 export function spreadCopies(
@@ -66,6 +72,7 @@ export function spreadCopies(
       weight: options.byDisk ? store.diskWeight : 1,
       holding: new Map(),
       held: 0,
+      room: 1,
     }),
   );
   // Pair each rule with the stores that it may use. The rules with the fewest stores come first, because they have the
@@ -78,40 +85,51 @@ export function spreadCopies(
     .filter(({ ruleLeaves }) => ruleLeaves.length > 0)
     .sort((a, b) => a.ruleLeaves.length - b.ruleLeaves.length);
   const rulesShareStores = leaves.some(({ process: store }) => store.rules.length > 1);
-  for (let pass = 0; pass < (rulesShareStores ? passCount : 1); pass++) {
-    for (const { rule, ruleLeaves } of leavesByRule) {
-      for (const leaf of ruleLeaves) leaf.held -= leaf.holding.get(rule) ?? 0;
-      let root = branch(1, branchesOf(ruleLeaves, rule, 0, options), false);
-      // If the rule has too few machines for its copies, let the copies share machines.
-      if (options.separatesMachines && root.slots < rule.count)
-        root = branch(1, branchesOf(ruleLeaves, rule, 0, { ...options, separatesMachines: false }), false);
-      distribute(root, Math.min(rule.count, root.slots), rule, options.isCrowded);
-    }
+  for (let pass = 0; pass < (rulesShareStores ? passCount : 1); pass++)
+    for (const { rule, ruleLeaves } of leavesByRule) placeRule(rule, ruleLeaves, options);
+  // A store holds at most one copy of a Region, however many rules of the Region may use it. The surplus goes to the
+  // rule's other stores.
+  for (const { rule, ruleLeaves } of rulesShareStores ? leavesByRule : []) {
+    for (const leaf of ruleLeaves) leaf.room = roomFor(rule, leaf.holding);
+    if (ruleLeaves.some(({ holding, room }) => (holding.get(rule) ?? 0) > room * rule.share + roundingError))
+      placeRule(rule, ruleLeaves, options);
   }
-  if (rulesShareStores) for (const { holding } of leaves) limitToOneCopy(holding);
   return leaves.map(({ holding }) => holding);
 }
 
-/** A store holds at most one copy of a Region, however many rules of the Region may use it. */
-function limitToOneCopy(holding: Holding): void {
-  const heldByClass: number[] = [];
-  for (const [rule, wanted] of holding) {
-    const held = heldByClass[rule.dataClass] ?? 0;
-    if (held > 0) holding.set(rule, Math.max(0, Math.min(wanted, rule.share - held)));
-    heldByClass[rule.dataClass] = held + wanted;
+/** Divides a rule's copies anew among its stores, given the copies of the other rules. */
+function placeRule(rule: CopyRule, leaves: readonly Leaf[], options: SpreadOptions): void {
+  for (const leaf of leaves) leaf.held -= leaf.holding.get(rule) ?? 0;
+  let root = branch(1, branchesOf(leaves, rule, 0, options), false);
+  // If the rule has too few machines for its copies, let the copies share machines.
+  if (options.separatesMachines && root.room < rule.count - roundingError)
+    root = branch(1, branchesOf(leaves, rule, 0, { ...options, separatesMachines: false }), false);
+  distribute(root, Math.min(rule.count, root.room), rule, options.isCrowded);
+}
+
+/** Returns the fraction of a rule's Regions of which a store holds no copy under the rules that were placed before it. */
+function roomFor(rule: CopyRule, holding: Holding): number {
+  let room = 1;
+  for (const [earlier, copies] of holding) {
+    if (earlier === rule) break;
+    if (earlier.dataClass === rule.dataClass) room -= copies / rule.share;
   }
+  return Math.max(0, room);
 }
 
 function branch(count: number, children: readonly Branch[], holdsAtMostOneCopy: boolean): Branch {
   let slots = 0;
+  let room = 0;
   let weight = 0;
   let held = 0;
   for (const child of children) {
     slots += child.count * child.slots;
+    room += child.count * child.room;
     weight += child.count * child.weight;
     held += child.count * child.held;
   }
-  return { count, children, slots: holdsAtMostOneCopy ? 1 : slots, weight, held, leaf: undefined };
+  if (holdsAtMostOneCopy) slots = 1;
+  return { count, children, slots, room: Math.min(room, slots), weight, held, leaf: undefined };
 }
 
 /** Builds the tree of the rule's location labels from `depth` down. */
@@ -156,7 +174,7 @@ function machineBranches(leaves: readonly Leaf[], holdsAtMostOneCopy: boolean): 
 }
 
 function storeBranch(leaf: Leaf, count: number): Branch {
-  return { count, children: [], slots: 1, weight: leaf.weight, held: leaf.held, leaf };
+  return { count, children: [], slots: 1, room: leaf.room, weight: leaf.weight, held: leaf.held, leaf };
 }
 
 /**
@@ -173,14 +191,21 @@ function distribute({ children, leaf }: Branch, copies: number, rule: CopyRule, 
   const wholeCopies = Math.floor(copies);
   const [below, above] = [boundReader(children, wholeCopies), boundReader(children, Math.ceil(copies))];
   const meanBound = (child: Branch, bound: Bound) =>
-    (1 + wholeCopies - copies) * below(child, bound) + (copies - wholeCopies) * above(child, bound);
+    Math.min(
+      child.room,
+      (1 + wholeCopies - copies) * below(child, bound) + (copies - wholeCopies) * above(child, bound),
+    );
+  // If other rules have taken the places of an even spread, the remaining copies go wherever there is room.
+  const isDisplaced =
+    children.some(({ room, slots }) => room < slots) &&
+    sum(children.map((child) => child.count * meanBound(child, 'most'))) < copies - roundingError;
   // Each child takes a part of the copies between its `least` and `most`, so that all become equally full.
   const takers = children.map((child) => ({
     count: child.count,
     weight: child.weight,
     held: child.held / rule.share,
-    least: isCrowded ? 0 : meanBound(child, 'least'),
-    most: isCrowded ? child.slots : meanBound(child, 'most'),
+    least: isCrowded ? 0 : meanBound(child, isDisplaced ? 'most' : 'least'),
+    most: isCrowded || isDisplaced ? child.room : meanBound(child, 'most'),
   }));
   let parts = divideToEqualFill(takers, copies);
   // If a child gets more than one copy, some of its own children may be saturated, that is, unable to take more copies.
@@ -250,7 +275,7 @@ function withoutSaturated(
   let { weight, held } = taker;
   for (const child of children) {
     const maxHeld = child.held / share + Math.min(child.slots, maxPerChild);
-    if (fill * child.weight <= maxHeld + 1e-9) continue;
+    if (fill * child.weight <= maxHeld + roundingError) continue;
     weight -= child.count * child.weight;
     held -= child.count * maxHeld;
   }

@@ -1,10 +1,13 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { ordersOf } from '#core/answers/size/needs';
+import { sum } from '#core/base/collections/sum';
 import { render } from '#core/base/messages/message';
 import { openCluster } from '#core/commands/answer';
 import { simulate } from '#core/commands/simulate';
 import { size } from '#core/commands/size';
+import { placedFleetOf } from '#core/model/capacity/assumed-domains';
+import { crowdedCopies, proportionalCopies } from '#core/model/capacity/placed-copies';
 import { describeCluster } from '#core/model/description/describe';
 import { runs } from '../../../../tools/mocha/runs';
 import { resultOf } from '../../answers/survive/three-zones';
@@ -24,6 +27,8 @@ const reads = (observed: string) => `workload: { reads: 100 % }\nobserved: { ${o
 const zone = '\nobjectives: { survive: zone }';
 const six = { tikv: [2, 2, 2] };
 const fiveCopies = 'CREATE PLACEMENT POLICY p FOLLOWERS=4;\nALTER RANGE global PLACEMENT POLICY=p;';
+const pinnedLeader = (followers: number) =>
+  fiveCopies.replace('FOLLOWERS=4', `LEADER_CONSTRAINTS="[+zone=z1]" FOLLOWERS=${followers}`);
 
 describe('the busiest node', () => {
   const rows: readonly (readonly [string, Shape, plan: string, expected: string])[] = [
@@ -65,6 +70,19 @@ describe('the busiest node', () => {
       { tikv: [1, 1, 1], cold: [3, 3, 3], sql: tiers },
       tables(900, 300),
       '10.0.1.1:20160 disk-space 0.90',
+    ],
+    [
+      'a large store that has the leaders takes no follower',
+      { tikv: [1, 1, 1], first: 'disk: 4 TB', sql: pinnedLeader(2) },
+      stored('data: 600 GB'),
+      'zone=z2 disk-space 0.60',
+    ],
+    // The six stores of the other zones share the four followers.
+    [
+      'the followers that the leader’s store cannot take go to the other zones',
+      { tikv: [1, 3, 3], first: 'disk: 4 TB', sql: pinnedLeader(4) },
+      stored('data: 900 GB'),
+      'zone=z2 disk-space 0.60',
     ],
     // 30 % of 55 cores, a sixth of it on 5.
     [
@@ -124,6 +142,27 @@ describe('the busiest node', () => {
         assert.ok(Math.abs(placed / judged - 1) < 0.05, `${placed} placed, ${judged} judged`);
       }),
       runs(25),
+    );
+  });
+
+  it('holds at most one copy, and no copy is lost, where two rules share stores', () => {
+    const shapes = fc.record({
+      tikv: fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 2, maxLength: 4 }),
+      first: fc.constantFrom('disk: 500 GB', 'disk: 1 TB', 'disk: 8 TB'),
+      racks: fc.constantFrom(1, 2),
+    });
+    fc.assert(
+      fc.property(shapes, fc.constantFrom(2, 4), (shape, followers) => {
+        const files = filesOf({ ...shape, sql: pinnedLeader(followers) }, stored('data: 100 GB'));
+        const { cluster, plan } = resultOf(openCluster(files, { language }));
+        const { groups, rules } = placedFleetOf(describeCluster(cluster, plan));
+        for (const stores of [proportionalCopies(groups, rules), crowdedCopies(groups, rules)]) {
+          assert.ok(stores.every(({ held }) => held < 1.000001));
+          const copies = sum(stores.map(({ group, held }) => group.count * held));
+          assert.equal(copies.toFixed(6), Math.min(1 + followers, sum(shape.tikv)).toFixed(6));
+        }
+      }),
+      runs(300),
     );
   });
 });
