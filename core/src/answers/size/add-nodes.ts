@@ -14,6 +14,7 @@ import { isTombstone } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import type { Description } from '../../model/description/describe';
+import { withHost } from '../../model/description/stores';
 import type { Component } from '../../model/results/size-result';
 import { instancesOf, roleOf } from '../../model/sizing/components';
 import { type NewMachine, type NewProcess, newMachinesOf, type Ordered } from './new-machines';
@@ -45,17 +46,25 @@ export function addNodes(
       : addReplicas(cluster, machines);
   if (editLists.some((edits) => edits.length === 0)) return undefined;
   const templates = machines.map(({ processes }) => processes.flatMap(({ like }) => like ?? []));
-  const newStores = machines.flatMap(({ component, processes }) =>
-    component === 'tikv' ? processes.map(storeOf) : [],
+  const newStores = machines.flatMap(({ component, processes }, index) =>
+    component === 'tikv' ? processes.map((one) => storeOf(one, `new machine ${index}`, cluster)) : [],
   );
   // The plan's measured use is per node, so it changes with the number of nodes.
   return [...editLists.flat(), ...rescaleObserved(description, templates, 1, newStores)];
 }
 
 /** Returns a new TiKV as PD will see it: with its own labels, and the other labels of its template. */
-function storeOf({ like, labels }: NewProcess): Store {
+function storeOf({ like, labels }: NewProcess, machine: string, cluster: Cluster): Store {
   const own = Object.entries(labels).map(([key, value]) => ({ key, value }));
-  return { ...blankStore, labels: [...own, ...(like?.labels ?? []).filter(({ key }) => !(key in labels))] };
+  const inherited = (like?.labels ?? []).filter(({ key }) => !(key in labels));
+  return {
+    ...blankStore,
+    labels: withHost(
+      [...own, ...inherited],
+      { machine, ...(like?.host && { address: like.host.value }) },
+      cluster,
+    ),
+  };
 }
 
 /** One list of edits for each thing to change. An empty list means that the thing cannot be changed. */

@@ -45,7 +45,7 @@ import { type Requests, requestsOf } from './settings/requests';
 import { type Schedulers, schedulersOf } from './settings/schedulers';
 import { snapshotBytesPerSecond } from './settings/snapshots';
 import { type StoreLimits, storeLimitsOf } from './settings/store-limits';
-import { type DescribedStore, labelledStores, storesOf } from './stores';
+import { type DescribedStore, hasUndumpedPod, labelledStores, storesOf } from './stores';
 import { tablesOf, unlistedAssumption } from './tables';
 import { withStatedReplicas } from './tiflash/replicas';
 import { spreadAssumption, unlabelledReplicas } from './tiflash/spread';
@@ -177,12 +177,12 @@ export function describeAnew(
   const nodes = nodesOf(cluster);
   const unknownLabelKeys = unknownLabels(cluster, nodes);
   const tables = tablesOf(cluster, plan, (table) => tableBytes(table)?.mid);
-  const storesWithLabels = standings.storeLabels === 'unknown' ? [] : labelledStores(cluster);
+  const storesWithLabels = standings.storeLabels === 'unknown' ? [] : labelledStores(cluster, nodes);
   const statedRules = rulesOf(
     cluster,
     tables,
     statedConfig,
-    cluster.placement === undefined ? [] : storesWithLabels,
+    cluster.placement === undefined || hasUndumpedPod(cluster) ? [] : storesWithLabels,
   );
   const { config, rules, openIsolation } = knownIsolation(statedConfig, statedRules.set, unknownLabelKeys);
   const splitBytes = config.regionLimits.splitSizeMib * 1024 ** 2;

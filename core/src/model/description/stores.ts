@@ -99,19 +99,19 @@ export function refusedLabelKeys(
   return [...new Set(strictMismatches([...labels, ...engineLabels], levels, version))];
 }
 
-/**
- * Returns stores with only an id and labels, for matching placement rules. Returns an empty list if some labels are
- * unknown. That is the case for a fragment, and for a Pod that no dump lists, because a Pod gets its labels from its
- * Kubernetes Node.
- */
-export function labelledStores({ instances, running, fragment }: Cluster): readonly Store[] {
-  const stores = instances.filter(holdsRegions);
-  if (fragment || stores.some((store) => store.host === undefined && !running?.storeOf.has(store))) return [];
-  return stores.map((store, index) => ({
-    ...blankStore,
-    id: index + 1,
-    labels: storeLabels(store, running?.storeOf.get(store)),
-  }));
+/** Returns stores with only an id and their known labels, for matching placement rules. Empty for a fragment. */
+export function labelledStores(cluster: Cluster, nodes: readonly Node[]): readonly Store[] {
+  const { instances, running, fragment } = cluster;
+  const nodeOf = new Map(nodes.map((node) => [node.id, node]));
+  return (fragment ? [] : instances.filter(holdsRegions)).map((store, index) => {
+    const [node, labels] = [nodeOf.get(store.id), storeLabels(store, running?.storeOf.get(store))];
+    return { ...blankStore, id: index + 1, labels: node ? withHost(labels, node, cluster) : labels };
+  });
+}
+
+/** Returns true if a store is a Pod that no dump lists. Its Kubernetes Node may give it labels that no file shows. */
+export function hasUndumpedPod({ instances, running }: Cluster): boolean {
+  return instances.some((one) => holdsRegions(one) && one.host === undefined && !running?.storeOf.has(one));
 }
 
 /** Describes every store of the cluster, and lists the assumptions that were needed for it. */
@@ -183,9 +183,9 @@ export function storesOf(cluster: Cluster, inputs: StoreInputs): StoresSnapshot 
  * Adds the missing host label to a Pod's store, if the finest location label stands for the machine. In a real cluster,
  * TiDB Operator copies that label from the Pod's Kubernetes Node.
  */
-function withHost(
+export function withHost(
   labels: readonly StoreLabel[],
-  node: Node,
+  node: Pick<Node, 'address' | 'machine'>,
   { replication }: Cluster,
 ): readonly StoreLabel[] {
   const finest = replication.locationLabels.value.at(-1);

@@ -133,6 +133,8 @@ export interface DataUnit {
   /** The bytes of this kind for each byte of `workload.data`. */
   readonly factor: number;
   readonly family: ByteFamily;
+  /** The copies that the measured disk use includes. Only present if the rules ask for more than exist. */
+  readonly measuredCopies?: number;
 }
 
 /** An upper limit on data or QPS, and the resource that sets it. */

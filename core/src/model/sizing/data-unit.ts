@@ -16,15 +16,18 @@ const amounts: Readonly<Record<SizeKind, Template>> = {
 };
 
 /** Returns the kind and the units of the size that the plan states. Data that PD has counted is logical. */
-export function dataUnitOf({ cluster, plan, measured, workload }: Subject): DataUnit {
-  const family = familiesOf(cluster, plan).data;
+export function dataUnitOf({ cluster, plan, measured, workload, copies, replicas }: Subject): DataUnit {
+  const common = {
+    family: familiesOf(cluster, plan).data,
+    ...(measured.usedBytes !== undefined && copies < replicas && { measuredCopies: copies }),
+  };
   const data = workload.given.get('data');
   const kind = measured.dataBytes === undefined ? plan?.workload.dataFrom : undefined;
-  if (kind !== undefined) return { kind, factor: 1 / dataPerByteOf(kind), family };
+  if (kind !== undefined) return { kind, factor: 1 / dataPerByteOf(kind), ...common };
   // The plan gives only `observed.storeUsed`, and the data is estimated from the measurements.
   if (data?.source === sources.measured && data.value.mid > 0 && measured.usedBytes !== undefined)
-    return { kind: 'sizeOnDisk', factor: measured.usedBytes.value.mid / data.value.mid, family };
-  return { kind: 'data', factor: 1, family };
+    return { kind: 'sizeOnDisk', factor: measured.usedBytes.value.mid / data.value.mid, ...common };
+  return { kind: 'data', factor: 1, ...common };
 }
 
 /** Prints logical bytes in the user's unit, such as `130 TB`, with at most `digits` significant digits. */

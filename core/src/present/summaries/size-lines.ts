@@ -79,7 +79,7 @@ function storageLine(result: QuickSizeResult, language: Language): SummaryFigure
   if (!data || !replicated || !stored) return undefined;
   const today = format(dataUnit.kind === 'sizeOnDisk' ? messages.stored : messages.converted, {
     data: dataAmount(data, dataUnit),
-    replicas: printNumber(replicated / data),
+    replicas: printNumber(dataUnit.measuredCopies ?? replicated / data),
     stored: printBytes(stored, dataUnit.family),
   });
   const months = horizonMonthsOf(result);

@@ -73,6 +73,11 @@ describe('the first screen of size', () => {
       topology,
       /Storage 1 TB in MySQL take [\d.]+ .B in 3 copies today$/m,
     ],
+    [
+      'observed: { storeUsed: 500 GB }\n',
+      `${topology}server_configs: { pd: { replication.max-replicas: 5 } }\n`,
+      /Storage 2 TB in 4 copies today/,
+    ],
     [load, topology, /TiKV memory [\d.]+ GiB: block cache 28\.8, the rest [\d.]+$/],
     [load, shared, /Machine memory [\d.]+ GiB for PD \+ TiDB \+ TiKV: block cache 28\.8,/],
   ] as const)
