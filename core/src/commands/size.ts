@@ -1,6 +1,6 @@
 /** Implements the `size` command: what a cluster holds, and how many nodes it needs. */
 
-import { lacksCapacity } from '../answers/size/outcome';
+import { hasAdviceToTry } from '../answers/size/outcome';
 import { type SizeOptions, sizeCluster } from '../answers/size/size';
 import { type Language, render } from '../base/messages/message';
 import type { Result } from '../base/result';
@@ -56,7 +56,7 @@ export function size(
 
 /** Adds the remedies to the result of `size` for the files of a draft. */
 export function withRemedies(result: SizeResult, draft: Draft, options: RemedyOptions): SizeResult {
-  if (!lacksCapacity(result.outcome)) return result;
+  if (!hasAdviceToTry(result, draft.cluster)) return result;
   return {
     ...result,
     ...remedyFields(toEnd(remediesOf(withoutDumps(draft) ?? draft, options))),

@@ -5,6 +5,7 @@
 
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
+import type { Cluster } from '../../input/cluster/cluster';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
@@ -19,7 +20,7 @@ import {
   shortageMark,
 } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
-import type { SizeResult } from '../../model/results/size-result';
+import type { QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { type Assumption, type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
 import { roleOf, scopeName } from '../../model/sizing/components';
 import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditions/assumptions';
@@ -273,6 +274,17 @@ export function isShortage(status: OutcomeStatus): boolean {
 /** Returns true if a condition of capacity fails or warns. */
 export function lacksCapacity({ conditions }: AnswerOutcome): boolean {
   return conditions.some(isLackOfCapacity);
+}
+
+/**
+ * Returns true if the advice of `size` must be tried on the files. Under placement rules, that includes an order that
+ * rests on an assumption, because new stores can cost a quorum.
+ */
+export function hasAdviceToTry(
+  { outcome, needs }: Pick<QuickSizeResult, 'outcome' | 'needs'>,
+  { placement }: Cluster,
+): boolean {
+  return lacksCapacity(outcome) || (placement !== undefined && needs.some(({ short }) => short !== null));
 }
 
 export function isLackOfCapacity({ what, status }: Condition): boolean {

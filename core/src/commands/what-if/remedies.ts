@@ -8,7 +8,13 @@ import { dateAfter } from '../../answers/size/dates';
 import { lastingOrdersOf } from '../../answers/size/lasting';
 import { ordersOf } from '../../answers/size/needs';
 import { machineText, type Order } from '../../answers/size/order';
-import { capacityConditions, isLackOfCapacity, isShortage, lacksCapacity } from '../../answers/size/outcome';
+import {
+  capacityConditions,
+  hasAdviceToTry,
+  isLackOfCapacity,
+  isShortage,
+  lacksCapacity,
+} from '../../answers/size/outcome';
 import { cents, followsHardware, monthlyPrice, oneTimePrice } from '../../answers/size/prices/bill';
 import { machineTypeOf, newNodePrice } from '../../answers/size/prices/machines';
 import { quickSize } from '../../answers/size/quick-size';
@@ -53,7 +59,7 @@ const messages = {
   remains: tr('More or larger nodes were not found to end the shortage. This remains: {reason}.'),
   missed: tr('The plan’s objective is missed even with the new nodes: {reason}.'),
   costsQuorum: tr(
-    'Change the placement rules before you add nodes, for example so that followers avoid the leader’s zone. Otherwise the new nodes have this effect: {reason}.',
+    'Change the placement rules first: for example, keep followers out of the leader’s zone. With new nodes alone: {reason}.',
   ),
   timestamps: tr(
     'No purchase ends the shortage, because one PD hands out all timestamps. Split the workload over several clusters.',
@@ -111,7 +117,7 @@ const addedNodes = (orders: readonly Order[]) => sum(orders.map(({ count, presen
  */
 export function* remediesOf(start: Draft, options: RemedyOptions): Steps<Remedies> {
   const before = quickSize(described(start), options);
-  if (!before.ok || !lacksCapacity(before.result.outcome)) return { tried: [] };
+  if (!before.ok || !hasAdviceToTry(before.result, start.cluster)) return { tried: [] };
   const none = (why: Message) => ({ tried: [], noRemedy: render(why, options.language) });
   if (markOf(before.result, 'hot-region') === 'failed') return none(message(messages.hotRegion));
   if (before.result.uses.some(({ resource, month }) => resource === 'timestamps' && month !== null))
@@ -123,6 +129,8 @@ export function* remediesOf(start: Draft, options: RemedyOptions): Steps<Remedie
   const warning = search.obstacle.costsQuorum
     ? { ...none(search.obstacle.why), costsQuorum: true }
     : undefined;
+  // An order that rests on an assumption gets only that warning, and no remedies.
+  if (!lacksCapacity(before.result.outcome)) return warning ?? { tried: [] };
   for (const kind of ['setting', 'machines', 'objective'] as const) {
     yield;
     const attempt = search[kind]();
@@ -217,7 +225,7 @@ class RemedySearch {
     const errorCount = ({ cluster, workspace }: Draft) => clusterErrors(cluster, workspace).length;
     const { conditions } = after.result.outcome;
     const remaining = conditions.find(isLackOfCapacity) ?? conditions.find(isWorseNow);
-    // PD keeps apart only the copies of one rule. In a zone that has grown, those of several rules can meet.
+    // PD's balancing keeps apart only the copies of one rule. In a zone that has grown, those of several rules can meet.
     const lostQuorum = conditions.find((one) => one.what === 'quorums' && isWorseNow(one));
     if (lostQuorum !== undefined && draft.cluster.placement)
       this.obstacle = {

@@ -9,12 +9,14 @@ import { quickSize } from '#core/answers/size/quick-size';
 import { groupBy } from '#core/base/collections/maps';
 import { toEnd } from '#core/base/steps';
 import { openCluster } from '#core/commands/answer';
+import { size } from '#core/commands/size';
 import { WhatIf } from '#core/commands/what-if/what-if';
 import { draftOf } from '#core/generate/what-if/draft';
 import { orderEdits } from '#core/generate/what-if/nodes';
 import { withControlEdits } from '#core/generate/what-if/rewrite';
 import { describeCluster } from '#core/model/description/describe';
 import { isWorse } from '#core/model/results/verdict';
+import { sizeSummary } from '#core/present/summaries/size';
 import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';
 import { filesOf, realistic, usual } from '../../answers/agreement/realistic';
@@ -65,9 +67,9 @@ function asked(files: readonly InputFile[]) {
   );
   assert.ok(opened.ok);
   const described = describeCluster(opened.result.cluster, opened.result.plan);
-  const size = quickSize(described, { language });
-  assert.ok(size.ok);
-  const { conditions } = size.result.outcome;
+  const sized = quickSize(described, { language });
+  assert.ok(sized.ok);
+  const { conditions } = sized.result.outcome;
   const shortages = conditions.filter(
     ({ what, status }) => capacityConditions.includes(what) && ['warning', 'failed'].includes(status),
   );
@@ -98,10 +100,14 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
     return asked(edited.result.files);
   };
   // More nodes do not lower the memory limits of a machine, so the order is judged without that condition.
-  const shortagesWith = (orders: readonly Order[]) =>
-    askedWith(orders).shortages.flatMap(({ what, reason }) =>
-      what === 'memory' ? [] : `${what}: ${reason}`,
-    );
+  // A further order counts too, even if it rests on assumed table sizes and so has the mark `unknown`.
+  const shortagesWith = (orders: readonly Order[]) => {
+    const { shortages, described } = askedWith(orders);
+    return [
+      ...shortages.flatMap(({ what, reason }) => (what === 'memory' ? [] : `${what}: ${reason}`)),
+      ...lastingOrdersOf(described).flatMap(({ component, short }) => (short ? `more ${component}` : [])),
+    ];
+  };
   const orders = lastingOrdersOf(before.described).filter(({ short }) => short !== null);
   assert.deepEqual(shortagesWith(orders), [], 'the order');
   for (const order of orders)
@@ -116,7 +122,11 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
   const quorums = ({ conditions }: typeof before) =>
     conditions.find(({ what }) => what === 'quorums')?.status ?? 'ok';
   if (orders.length > 0 && isWorse(quorums(askedWith(orders)), quorums(before))) {
-    assert.match(noRemedy, /^Change the placement rules before you add nodes/);
+    assert.match(noRemedy, /^Change the placement rules first/);
+    const answer = size(files, { language });
+    assert.ok(answer.ok);
+    assert.equal(answer.result.noRemedy, noRemedy);
+    assert.deepEqual(sizeSummary(answer.result, { language }).next, []);
     const mended = files.map(({ path, text }) => ({
       path,
       text: text.replace(
@@ -178,13 +188,59 @@ describe('following the advice of size gives a tick', () => {
       analyticCores: 45,
       placement: 'leader',
     }).map(({ path, text }) => ({ path, text: text.replace('workload: {', 'workload: { growth: 20 %,') }));
-    const { workspace, cluster } = asked(files);
-    assert.match(
-      toEnd(new WhatIf(workspace, cluster, { language }).remedying()).noRemedy ?? '',
-      /^Change the placement/,
-    );
+    const answer = size(files, { language });
+    assert.ok(answer.ok);
+    assert.match(answer.result.noRemedy ?? '', /^Change the placement/);
     assertAdviceWorks(files);
   });
+
+  it('where the order rests on the assumed size of a policy’s table', () => {
+    const cpu = { tidb: 0.2, tikv: 0.5 };
+    const files = filesOf({
+      ...usual,
+      zones: [1, 1, 1],
+      fill: 0.69,
+      largeMachine: 0,
+      cpu,
+      placement: 'leader',
+    });
+    assertAdviceWorks(
+      files.map(({ path, text }) => ({
+        path,
+        text: path.includes('.plan') ? `${text}workload: { growth: 20 % }\n` : text,
+      })),
+    );
+  });
+
+  // Each of the three Pods holds one whole copy today, and three zones allow no more than three.
+  for (const [level, copies] of [
+    ['host', '5.0'],
+    ['zone', '3.0'],
+  ])
+    it(`where new Pods bring a Region to ${copies} copies under isolation by ${level}`, () => {
+      const files = filesOf({
+        ...usual,
+        platform: 'kubernetes',
+        zones: [1, 1, 1],
+        replicas: 5,
+        isolation: true,
+        objective: 'host',
+      });
+      const { workspace, cluster, described } = asked(
+        files.map(({ path, text }) => ({
+          path,
+          text: text
+            .replace('level = "zone"', `level = "${level}"`)
+            .replace('["zone", "host"]', level === 'host' ? '["host"]' : '$&'),
+        })),
+      );
+      const draft = draftOf(workspace, cluster);
+      const edited = withControlEdits(draft, orderEdits(draft, lastingOrdersOf(described)) ?? assert.fail());
+      assert.ok(edited.ok);
+      const { subject } = asked(edited.result.files).described.demand;
+      assert.equal(subject.copies.toFixed(1), copies);
+      assert.equal(((subject.measured.usedBytes?.value.mid ?? 0) / (1400 * 2 ** 30)).toFixed(1), copies);
+    });
 
   for (const zones of [
     [1, 1, 1],

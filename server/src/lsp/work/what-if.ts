@@ -1,4 +1,4 @@
-import { lacksCapacity } from '#core/answers';
+import { hasAdviceToTry } from '#core/answers';
 import { render } from '#core/base';
 import type { Analysis } from '#core/check';
 import { remedyFields, sizeDescribed, WhatIf } from '#core/commands';
@@ -61,7 +61,7 @@ export function* whatIf(
   // The remedies are those of the files, so they stay on the page while other values are tried.
   if (stage !== undefined || whatIfKeys.some((key) => key in wanted)) return parts;
   const filesSize = comparison.ok ? comparison.result.before.size : null;
-  if (filesSize === null || !lacksCapacity(filesSize.outcome))
+  if (filesSize === null || !hasAdviceToTry(filesSize, cluster))
     return parts + remediesPart(undefined, view).text;
   const found = remedyFields(yield* trial.remedying());
   if (cached.size === undefined) {

@@ -25,7 +25,8 @@ button.remedy[aria-pressed=true]::before { border-color: var(--link); background
 
 /** Returns the remedies, and the button that copies the request for the `chosen` one. Empty without a shortage. */
 export function remediesPart(size: SizeResult | undefined, view: View, chosen?: RemedyKind): Markup {
-  const content = size && lacksCapacity(size.outcome) ? remedyList(size, view, chosen) : undefined;
+  const content =
+    size && (lacksCapacity(size.outcome) || size.costsQuorum) ? remedyList(size, view, chosen) : undefined;
   return html`<div id="${view.id}-remedies" data-part="remedies">${content}</div>`;
 }
 
