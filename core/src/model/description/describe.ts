@@ -45,7 +45,7 @@ import { type Requests, requestsOf } from './settings/requests';
 import { type Schedulers, schedulersOf } from './settings/schedulers';
 import { snapshotBytesPerSecond } from './settings/snapshots';
 import { type StoreLimits, storeLimitsOf } from './settings/store-limits';
-import { type DescribedStore, hasUndumpedPod, labelledStores, storesOf } from './stores';
+import { type DescribedStore, labelledStores, storesOf } from './stores';
 import { tablesOf, unlistedAssumption } from './tables';
 import { withStatedReplicas } from './tiflash/replicas';
 import { spreadAssumption, unlabelledReplicas } from './tiflash/spread';
@@ -182,7 +182,7 @@ export function describeAnew(
     cluster,
     tables,
     statedConfig,
-    cluster.placement === undefined || hasUndumpedPod(cluster) ? [] : storesWithLabels,
+    cluster.placement === undefined ? [] : storesWithLabels,
   );
   const { config, rules, openIsolation } = knownIsolation(statedConfig, statedRules.set, unknownLabelKeys);
   const splitBytes = config.regionLimits.splitSizeMib * 1024 ** 2;

@@ -99,19 +99,20 @@ export function refusedLabelKeys(
   return [...new Set(strictMismatches([...labels, ...engineLabels], levels, version))];
 }
 
-/** Returns stores with only an id and their known labels, for matching placement rules. Empty for a fragment. */
+/**
+ * Returns stores with only an id and labels, for matching rules. The list is empty for a fragment. It is also empty if
+ * there are placement rules and a Pod that no dump lists, because they may name a label that only the Pod's Node has.
+ */
 export function labelledStores(cluster: Cluster, nodes: readonly Node[]): readonly Store[] {
-  const { instances, running, fragment } = cluster;
+  const { instances, running, fragment, placement } = cluster;
+  const stores = instances.filter(holdsRegions);
+  const hasUndumpedPod = stores.some((store) => store.host === undefined && !running?.storeOf.has(store));
+  if (fragment || (placement !== undefined && hasUndumpedPod)) return [];
   const nodeOf = new Map(nodes.map((node) => [node.id, node]));
-  return (fragment ? [] : instances.filter(holdsRegions)).map((store, index) => {
+  return stores.map((store, index) => {
     const [node, labels] = [nodeOf.get(store.id), storeLabels(store, running?.storeOf.get(store))];
     return { ...blankStore, id: index + 1, labels: node ? withHost(labels, node, cluster) : labels };
   });
-}
-
-/** Returns true if a store is a Pod that no dump lists. Its Kubernetes Node may give it labels that no file shows. */
-export function hasUndumpedPod({ instances, running }: Cluster): boolean {
-  return instances.some((one) => holdsRegions(one) && one.host === undefined && !running?.storeOf.has(one));
 }
 
 /** Describes every store of the cluster, and lists the assumptions that were needed for it. */

@@ -7,9 +7,11 @@ import { openCluster } from '#core/commands/answer';
 import { simulate } from '#core/commands/simulate';
 import { size } from '#core/commands/size';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
+import { usagesAllUp } from '#core/model/capacity/judge';
 import { crowdedCopies, proportionalCopies } from '#core/model/capacity/placed-copies';
 import { describeCluster } from '#core/model/description/describe';
 import { runs } from '../../../../tools/mocha/runs';
+import { filesOf as realisticFiles, usual } from '../../answers/agreement/realistic';
 import { resultOf } from '../../answers/survive/three-zones';
 import { filesOf, leadersInFirstZone, type Shape, tiers } from './clusters';
 
@@ -165,6 +167,35 @@ describe('the busiest node', () => {
       runs(300),
     );
   });
+});
+
+describe('equal Pods that were measured at 70 % of their disks are that full', () => {
+  const isolatedBy = (level: string) => ({
+    path: 'rules.json',
+    text: JSON.stringify([
+      {
+        group_id: 'pd',
+        id: 'default',
+        role: 'voter',
+        count: 3,
+        location_labels: [level, 'host'],
+        isolation_level: level,
+      },
+    ]),
+  });
+  for (const [name, replicas, more] of [
+    ['with a zone for each replica', 3, []],
+    ['with fewer zones than replicas', 5, []],
+    ['if a rule isolates by zone', 3, [isolatedBy('zone')]],
+    ['if a rule isolates by a label that only the Nodes have', 3, [isolatedBy('rack')]],
+  ] as const)
+    it(name, () => {
+      const files = realisticFiles({ ...usual, platform: 'kubernetes', isolation: true, replicas });
+      const { cluster, plan } = resultOf(openCluster([...files, ...more], { language }));
+      const described = describeCluster(cluster, plan);
+      const usages = usagesAllUp(placedFleetOf(described), described.demand, { month: 0, end: 'mid' });
+      assert.equal(usages.find(({ resource }) => resource === 'disk-space')?.use.toFixed(2), '0.70');
+    });
 });
 
 describe('the nodes to add', () => {
