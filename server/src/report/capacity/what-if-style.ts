@@ -47,7 +47,7 @@ export const whatIfStyle = `${remedyStyle}
 .slider input:focus-visible::-moz-range-thumb { outline: 2px solid var(--focus); outline-offset: 2px; }
 .slider input:active::-webkit-slider-thumb { box-shadow: 0 0 0 4px color-mix(in srgb, var(--link) 22%, transparent); }
 .steppers { margin-top: 2px; }
-.stepper { display: grid; grid-template-columns: minmax(0, 1fr) 24px minmax(44px, auto) 24px; align-items: center; }
+.stepper { display: grid; grid-template-columns: minmax(2.2em, 1fr) 24px minmax(44px, auto) 24px; align-items: center; }
 .stepper label { line-height: 1.15; }
 .stepper .reading { padding: 0 3px; text-align: center; white-space: normal; line-height: 12px; }
 .stepper button { height: 24px; border: 1px solid var(--line); border-radius: 6px; color: var(--link); font-size: 15px; line-height: 1; touch-action: manipulation; }
