@@ -38,7 +38,10 @@ export class Disk extends MemoryStorage {
 
   /** A write that the crash interrupted: some of its entries, and nothing of what comes after them. */
   tear({ entries, snapshot }: Write, count: number): void {
-    if (snapshot === null) this.append(entries.slice(0, count));
+    if (snapshot !== null || count === 0) return;
+    this.append(entries.slice(0, count));
+    // A log is recovered in order. If these entries survive, so does the commit index that was written before them.
+    this.syncedCommit = this.hardState.commit;
   }
 
   /** The commit index must not be older than what the application remembers to have done. */

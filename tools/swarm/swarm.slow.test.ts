@@ -33,6 +33,10 @@ describe('the swarm', () => {
     assert.deepEqual([found, counts.stuck], [undefined, 0]);
   });
 
+  it('keeps the commit index that precedes a torn write of a second membership change', () => {
+    assert.equal(playSeed(575_655).found, undefined);
+  });
+
   it('plays a seed the same way every time', () => {
     const tell = (seed: number) => {
       const lines: string[] = [];
