@@ -5,7 +5,6 @@ import {
   createMessageConnection,
   type MessageConnection,
   StreamMessageReader,
-  StreamMessageWriter,
 } from 'vscode-jsonrpc/node';
 import type {
   ClientCapabilities,
@@ -19,6 +18,7 @@ import type {
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { StatusParams } from '#server/protocol/requests';
 import { nodeFlags } from '../node-flags';
+import { BatchingWriter } from './batching-writer';
 
 /** The server that is tested and measured: the one that ships, or another build of it. */
 export const serverBundle = process.env.REGIONWISE_SERVER ?? 'server/bin/server.cjs';
@@ -30,6 +30,8 @@ export interface ClientOptions {
   readonly args?: readonly string[];
   /** Announces that it pulls diagnostics, and again when it is told to. */
   readonly pull?: boolean;
+  /** No time passes on the server's clock, however slow the machine is. Its timers still fire. */
+  readonly isClockStopped?: boolean;
   readonly capabilities?: ClientCapabilities;
   readonly initializationOptions?: unknown;
   /** Files that the client reads for the server, by URI; without them it does not offer to. */
@@ -118,11 +120,14 @@ export class LanguageClient {
   static spawn(options: ClientOptions = {}): LanguageClient {
     const { script = serverBundle, args = [] } = options;
     if (!existsSync(script)) throw new Error(`${script} is missing: run \`npm run build\``);
-    const child = spawn(process.execPath, [...nodeFlags, script, ...args, '--stdio'], {
+    const clock = options.isClockStopped
+      ? ['--import', 'data:text/javascript,performance.now = () => 1e6']
+      : [];
+    const child = spawn(process.execPath, [...nodeFlags, ...clock, script, ...args, '--stdio'], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
     const reader = new StreamMessageReader(child.stdout);
-    const writer = new StreamMessageWriter(child.stdin);
+    const writer = new BatchingWriter(child.stdin);
     return new LanguageClient(child, createMessageConnection(reader, writer), options);
   }
 

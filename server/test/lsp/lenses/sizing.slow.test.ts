@@ -49,8 +49,7 @@ describe('language server: sizing', () => {
     );
     const doubtful = client.openAt('file:///d/topology.yaml', healthy);
     const tikv = async () => (await lenses(doubtful)).find((lens) => lens.startsWith('tikv_servers')) ?? '';
-    for (let tries = 0; tries < 500 && !(await tikv()).includes('Needs'); tries++)
-      await new Promise((resume) => setTimeout(resume, 20));
+    while (!(await tikv()).includes('Needs')) await new Promise((resume) => setTimeout(resume, 20));
     assert.match(await tikv(), /^tikv_servers: ▲ Needs 9, has 6$/);
   });
 

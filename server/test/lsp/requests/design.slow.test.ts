@@ -85,7 +85,9 @@ describe('language server: designs', () => {
   it('ends a search that is cancelled', async () => {
     const source = new CancellationTokenSource();
     client.connection.onUnhandledProgress(() => source.cancel());
-    const answer = client.request(designRequest, { plan, workDoneToken: 'cancelled' }, source.token);
+    // The search must outlast the cancellation's way to the server, also on a busy machine.
+    const large = 'workload: { data: 1 PB, qps: 600k }\nobjectives: { survive: zone }\ncatalogue: aws\n';
+    const answer = client.request(designRequest, { plan: large, workDoneToken: 'cancelled' }, source.token);
     await assert.rejects(answer, /cancelled/);
   });
 

@@ -196,11 +196,14 @@ describe('language server: scenarios', () => {
     client.connection.onUnhandledProgress(({ value }) => {
       if (value.percentage > 0) source.cancel();
     });
-    const params = {
-      uri: topology,
-      scenario: uriOf('scenarios/second-failure.scenario.yaml'),
-      workDoneToken: 1,
-    };
+    // The simulation must outlast the cancellation's way to the server, also on a busy machine.
+    const events = Array.from(
+      { length: 200 },
+      (_, day) => `  - { at: ${day} d, ${day % 2 ? 'heal' : 'fail'}: host=h1 }\n`,
+    );
+    const path = 'scenarios/long.scenario.yaml';
+    writeFileSync(join(folder, path), `topology: topology.yaml\nevents:\n${events.join('')}`);
+    const params = { uri: topology, scenario: uriOf(path), workDoneToken: 1 };
     const answer = client.request('regionwise/simulate', params, source.token);
     await assert.rejects(answer, { code: LSPErrorCodes.RequestCancelled });
   });
