@@ -110,8 +110,7 @@ describe('a year of failures', () => {
       assert.equal(year?.causes[0]?.what, cause);
     });
 
-  it('is compared for three and five replicas in a design', function () {
-    this.timeout(20_000);
+  it('is compared for three and five replicas in a design', () => {
     const { designs, notes } = resultOf(
       design([{ path: 'a.plan.yaml', text: `workload: { data: 100 GB }\n${hostRates}` }]),
     );

@@ -66,7 +66,7 @@ describe('catalogue: aws', () => {
     const saved = (best?.costPerMonth ?? 0) - (measured?.costPerMonth ?? 0);
     assert.ok(Math.abs(saved - (guess.savesPerMonth ?? 0)) < 1, `${saved} ${guess.savesPerMonth}`);
     assert.match(result.notes.join(), /Traffic is uncertain .*formulas\.query_bytes/);
-  }).timeout(60_000);
+  });
 
   it('offers smaller layouts for a small workload', () => {
     const { notes } = whole('data: 50 GB, qps: 500', 'host');
@@ -74,7 +74,7 @@ describe('catalogue: aws', () => {
       notes.join('\n'),
       /also fits 3 machines .* `regionwise new --machines 3`.*\nFor tests, `--environment test`/,
     );
-  }).timeout(60_000);
+  });
 
   it('keeps the price in the headline of a large design', () => {
     const { outcome } = designed('workload: { data: 60 TB, qps: 400k }\ncatalogue: aws\n').result;

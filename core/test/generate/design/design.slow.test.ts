@@ -31,9 +31,7 @@ function assertHolds(files: readonly InputFile[], level: string, horizon?: numbe
   assert.equal(additions.length > 0, (lasts ?? 1) < 0.5);
 }
 
-describe('design', function () {
-  this.timeout(120_000);
-
+describe('design', () => {
   it('warns on the first screen if PD cannot keep up with the Regions', () => {
     const { result } = designed('workload: { data: 400 TB, qps: 10k }\n');
     const { notes } = designSummary(result, { language: 'en', input: [] });

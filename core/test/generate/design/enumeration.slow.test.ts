@@ -117,9 +117,7 @@ catalogue:
 `,
   );
 
-describe('the search of design', function () {
-  this.timeout(120_000);
-
+describe('the search of design', () => {
   it('finds the cost that plain enumeration finds', () => {
     for (const text of fc.sample(plan, { numRuns: 12, seed: Number(process.env.SEED ?? 1) })) {
       const wish = wishOf(text);

@@ -21,9 +21,7 @@ function cheapest(text: string) {
   return found;
 }
 
-describe('the futures of design', function () {
-  this.timeout(120_000);
-
+describe('the futures of design', () => {
   for (const workload of [
     'data: 3 TB, qps: 10k',
     'data: { low: 2 TB, mid: 3 TB, high: 5 TB }, growth: { low: 20 %/year, mid: 40 %/year, high: 80 %/year }',

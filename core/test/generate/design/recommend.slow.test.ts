@@ -31,9 +31,7 @@ const store = (name: string, hardware: string, usd: number) =>
 const withoutStores = catalogue.replace(/.*name: store.*\n/, '');
 const toy = store('toy', 'cpu: 4, memory: 16 GiB, disk: 1 TB', 50);
 
-describe('the recommended design', function () {
-  this.timeout(120_000);
-
+describe('the recommended design', () => {
   it('is enough in 80 % of the futures, unlike cheaper counts of TiKV and TiDB', () => {
     const { wish, cheapest, best } = searched(unsure + catalogue, true);
     assert.ok(holdingShareOf(cheapest.cluster, 12) < 0.8 && holdingShareOf(best.cluster, 12) >= 0.8);

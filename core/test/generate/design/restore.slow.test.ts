@@ -11,9 +11,7 @@ catalogue:
   - { name: store, cpu: 16, memory: 64 GiB, disk: 4 TB, bandwidth: 250 MB/s, price: 900 USD/month, for: [tikv]${stock} }
 `;
 
-describe('a design with objectives.restore', function () {
-  this.timeout(120_000);
-
+describe('a design with objectives.restore', () => {
   it('has enough stores for the restore time, and the backups on its bill', () => {
     const [design] = designed(planWith('45 min')).result.designs;
     assert.equal(design?.nodes.find(({ component }) => component === 'tikv')?.count, 7);

@@ -38,9 +38,7 @@ function cheapest(text: string, survive = 'zone', platform: Platform = 'tiup') {
   return { ...found, nodes: nodes.join(', '), topology: found.files[0]?.text ?? '', alternatives };
 }
 
-describe('the shapes of a design', function () {
-  this.timeout(60_000);
-
+describe('the shapes of a design', () => {
   const usual = '3 tikv, 2 tidb, 3 pd';
   const onS3 = `${usual}, 2 tiflash-write, 2 tiflash-compute`;
   const schedule = 'schedule: { computeNodes: [{ hours: 6-12, replicas: 4 }] }\n';

@@ -4,9 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runInProcess } from '../in-process';
 
-describe('design --choose', function () {
-  this.timeout(120_000);
-
+describe('design --choose', () => {
   it('writes the recommended design under its former name too', async () => {
     const cwd = mkdtempSync(join(tmpdir(), 'regionwise-choose-'));
     try {
