@@ -22,6 +22,7 @@ import { observedMemory } from '../../model/budgets/memory/observed';
 import type { Description } from '../../model/description/describe';
 import { budgetMark } from '../../model/results/budget';
 import type { OutcomeStatus } from '../../model/results/outcome';
+import { dataUnitOf } from '../../model/sizing/data-unit';
 import { type MemoryBudget, worstExcesses } from '../../model/sizing/memory/machines';
 import type { SingleBudget } from '../../model/sizing/own-budget';
 import { fullestBudget, namedParts, usedBytesOf } from '../../present/summaries/size-budgets';
@@ -103,7 +104,11 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
     ...(totalBytes === null ? [format(sentences.diskNeeded, { months: defaultHorizon, bytes })] : []),
     ...(nodes[0]?.role === 'tikv'
       ? storageComparison(
-          { profile: described.demand.subject.profile, figures: storageFigures(described, language) },
+          {
+            profile: described.demand.subject.profile,
+            figures: storageFigures(described, language),
+            dataUnit: dataUnitOf(described.demand.subject),
+          },
           language,
         )
       : []),

@@ -6,6 +6,7 @@ import { dataPerByteOf, type SizeKind } from '../../input/formats/plan/other-siz
 import type { DataUnit } from '../results/size-result';
 import { sources } from './assumptions';
 import { familiesOf } from './families';
+import { copiesInStoredSize } from './measured-formulas';
 import type { Subject } from './subject';
 
 const amounts: Readonly<Record<SizeKind, Template>> = {
@@ -16,10 +17,12 @@ const amounts: Readonly<Record<SizeKind, Template>> = {
 };
 
 /** Returns the kind and the units of the size that the plan states. Data that PD has counted is logical. */
-export function dataUnitOf({ cluster, plan, measured, workload, copies, replicas }: Subject): DataUnit {
+export function dataUnitOf(subject: Subject): DataUnit {
+  const { cluster, plan, measured, workload, replicas } = subject;
+  const copies = copiesInStoredSize(subject);
   const common = {
     family: familiesOf(cluster, plan).data,
-    ...(measured.usedBytes !== undefined && copies < replicas && { measuredCopies: copies }),
+    ...(copies < replicas && { measuredCopies: copies }),
   };
   const data = workload.given.get('data');
   const kind = measured.dataBytes === undefined ? plan?.workload.dataFrom : undefined;

@@ -19,6 +19,7 @@ import { carriesLoad } from './companions';
 import type { Growth } from './growing';
 import { type GrowthFactors, growthFactorsOf } from './growing';
 import { lazyInterval } from './intervals';
+import { copiesInStoredSize } from './measured-formulas';
 import { memoryLoadsByComponent } from './memory/loads';
 import { type FilledSheet, fillSheet } from './sheet';
 import { storageInputs } from './storage-inputs';
@@ -125,7 +126,7 @@ function dataWorks(source: WorkSource): Work[] {
   return [
     ...work(source, 'tikv', 'disk-space', sheet.value('stored_copies'), {
       perNode: sheet.value('raft_log') ?? exactly(0),
-      copies: measured.usedBytes === undefined ? replicas : copies,
+      copies: copiesInStoredSize(source.subject),
       ...diskSpaceOptions(source, 'store_disk'),
     }),
     ...work(source, 'tikv', 'regions', sheet.value('peers_per_store'), {

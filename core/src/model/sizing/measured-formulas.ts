@@ -62,7 +62,7 @@ export function measuredCores({ plan, shapes, observedOn }: Subject): Override[]
 
 /**
  * Returns overrides for the observed amounts of data. An amount is *counted* if it comes from a dump of PD, and
- * *measured* if the plan states it. The textbook profile has its own model of disk use, which only a dump overrides.
+ * *measured* if the plan states it.
  */
 export function measuredFormulas({ plan, measured, stores }: Subject, profile: Profile): Override[] {
   const { regions, peers, usedBytes, tiflashBytes } = measured;
@@ -84,7 +84,7 @@ export function measuredFormulas({ plan, measured, stores }: Subject, profile: P
   const storedExpression = usedBytes
     ? constantExpression(usedBytes.value, 'B')
     : replicaBytes && constantExpression(replicaBytes, 'B * replicas');
-  if (storedExpression === undefined || (profile === 'textbook' && !usedBytes?.isCounted)) return overrides;
+  if (storedExpression === undefined || !usesObservedSize(measured, profile)) return overrides;
   const source = usedBytes ? sourceOf(usedBytes) : sources.measured;
   add('storage_provisioned', storedExpression, source);
   add('disk_per_byte', 'storage_provisioned / (data * replicas)', source);
@@ -95,4 +95,17 @@ export function measuredFormulas({ plan, measured, stores }: Subject, profile: P
   if (usedBytes?.isCounted && profile === 'physical') add('placeholder_share', '0', source);
   add('stored_data', 'stored_copies', source);
   return overrides;
+}
+
+/**
+ * Returns how many copies the stored size includes. A measured size includes only the copies that exist. A computed size
+ * includes all copies that the rules ask for.
+ */
+export function copiesInStoredSize({ measured, profile, copies, replicas }: Subject): number {
+  return measured.usedBytes !== undefined && usesObservedSize(measured, profile) ? copies : replicas;
+}
+
+/** The textbook profile has its own model of disk use, which only a dump overrides. */
+function usesObservedSize({ usedBytes }: Subject['measured'], profile: Profile): boolean {
+  return profile !== 'textbook' || usedBytes?.isCounted === true;
 }

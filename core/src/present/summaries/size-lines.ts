@@ -134,7 +134,7 @@ export function comparisonSection(
 
 /** Returns a text that compares the storage with the usual factor. Empty if the amount of data is unknown. */
 export function storageComparison(
-  result: Pick<QuickSizeResult, 'profile' | 'figures'>,
+  result: Pick<QuickSizeResult, 'profile' | 'figures' | 'dataUnit'>,
   language: Language,
 ): string[] {
   const format = formatIn(language);
@@ -147,13 +147,12 @@ export function storageComparison(
     isTextbook ? 'provisioned@physical' : 'provisioned@textbook',
   ].map((name) => figureNamed(result, `storage.${name}`));
   if (!data?.value || !replicated || !provisioned || !provisionedByOtherProfile) return [];
-  const factorOf = ({ value }: Figure) => printNumber(value / replicated.value);
   const compression = findInDerivation(
     (isTextbook ? provisionedByOtherProfile : provisioned).derivation,
     'compression_ratio',
   );
   const comparison = {
-    factor: factorOf(provisionedByOtherProfile),
+    factor: printNumber(provisionedByOtherProfile.value / replicated.value),
     bytes: textWithoutRange(provisionedByOtherProfile),
     share: printShare(compression?.mid ?? 1),
   };
@@ -167,10 +166,11 @@ export function storageComparison(
     : provisionedByOtherProfile.value === provisioned.value
       ? messages.counted
       : ifGiven;
+  const copies = result.dataUnit.measuredCopies ?? replicated.value / data.value;
   const product = format(messages.product, {
     data: textWithoutRange(data),
-    replicas: printNumber(replicated.value / data.value),
-    factor: factorOf(provisioned),
+    replicas: printNumber(copies),
+    factor: printNumber(provisioned.value / data.value / copies),
     stored: textWithoutRange(provisioned),
   });
   return [template ? product + punctuation(language).sentence + format(template, comparison) : product];

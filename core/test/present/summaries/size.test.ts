@@ -99,6 +99,34 @@ describe('the first screen of size', () => {
       assert.match(sections.find(({ id }) => id === 'rules-of-thumb')?.items?.join() ?? '', text);
     });
 
+  // Four stores hold at most four copies, and have 4 × 300 GB in use.
+  for (const [profile, replicas, text] of [
+    ['physical', 3, /1 TB × 3 replicas × 0\.4 = 1\.2 TB/],
+    ['textbook', 5, /1 TB × 5 replicas × 1\.8 = 9 TB/],
+    ['physical', 5, /1 TB × 4 replicas × 0\.3 = 1\.2 TB/],
+  ] as const)
+    it(`names the copies that the ${profile} size includes, with max-replicas ${replicas}`, () => {
+      const { sections } = summaryOf(
+        `profile: ${profile}\nworkload: { data: 1 TB }\nobserved: { storeUsed: 300 GB }\n${hardware}`,
+        `server_configs: { pd: { replication.max-replicas: ${replicas} } }\n`,
+      );
+      assert.match(sections.find(({ id }) => id === 'rules-of-thumb')?.items?.join() ?? '', text);
+    });
+
+  for (const replicas of [3, 5, 7])
+    it(`fills a textbook disk equally with and without storeUsed, with max-replicas ${replicas}`, () => {
+      const disksWith = (observed: string) =>
+        column(
+          summaryOf(
+            `profile: textbook\nworkload: { data: 500 GB }\n${observed}${hardware}`,
+            `server_configs: { pd: { replication.max-replicas: ${replicas} } }\n`,
+          ),
+          5,
+        );
+      assert.match(disksWith(''), /\d % of 2 TB/);
+      assert.equal(disksWith('observed: { storeUsed: 300 GB }\n'), disksWith(''));
+    });
+
   // The minimums are those for tests in TiDB's "Software and Hardware Requirements".
   for (const [machine, more, headline] of [
     ['tidb: { memory: 8 GiB }', '', /^TiDB has less than the 8 cores and 16 GB/],
