@@ -2,7 +2,9 @@ import { strict as assert } from 'node:assert';
 import { readCorpus } from './corpus';
 import { differs, type Reader } from './reader';
 import { readers } from './readers';
+import { sql } from './sql';
 import { drawText, shrinkText, tryText } from './try';
+import { yaml } from './yaml';
 
 const corpus = readCorpus(['samples']);
 
@@ -25,6 +27,23 @@ describe('the fuzzer', () => {
       assert.ok(new Set(draw(7)).size > 10);
     });
   }
+
+  for (const text of [
+    's:\n- ?\n ! :',
+    '? """\n---\n\'',
+    '? \u200b-',
+    '\u2028...',
+    '%YAML',
+    '%YAML 1.2',
+    'a: &b\n  c: &b d\n<<: *b',
+  ])
+    it(`finds nothing in the YAML text ${JSON.stringify(text)}`, () =>
+      assert.equal(tryText(yaml, text), undefined));
+
+  it('finds nothing in an SQL comment that starts with an unusual space', () => {
+    for (const space of '\u0085\u00a0\u3000')
+      assert.equal(tryText(sql, `create placement policy--${space} R`), undefined);
+  });
 
   /** Readers with a fault of their own, and the shortest text that shows it. */
   const faulty: readonly (readonly [fault: string, compare: Reader['compare'], shortest: string])[] = [

@@ -128,7 +128,7 @@ function answer(text: string): string {
 
 /** Strings, comments, the heads of those that are code, white space, words, and whatever else there is, letter by letter. */
 const pieces =
-  /'(?:[^'\\]|\\.|'')*'|"(?:[^"\\]|\\.|"")*"|`(?:[^`]|``)*`|(?:--(?=\s|$)|#)[^\n]*|\/\*(?:T!(?:\[[\w,]*\])?|M?!\d*|.*?\*\/)|\s+|\w+|./gsu;
+  /'(?:[^'\\]|\\.|'')*'|"(?:[^"\\]|\\.|"")*"|`(?:[^`]|``)*`|(?:--(?=[\s\u0085]|$)|#)[^\n]*|\/\*(?:T!(?:\[[\w,]*\])?|M?!\d*|.*?\*\/)|\s+|\w+|./gsu;
 
 /** Nothing where a string or a comment is not closed, or in other quotes: what it takes with it is anybody's guess. */
 function respelled(text: string): string | undefined {
@@ -137,7 +137,7 @@ function respelled(text: string): string | undefined {
     if (/^['"`“”＂‘’＇]$/.test(piece) || (piece === '/' && text[index + 1] === '*')) return undefined;
     // Two dashes are a comment or none by what stands behind them.
     const gap = written.at(-1) === '-' ? '/* other */\n' : '\n/* other */\t';
-    if (/^(?:\s|--\s|--$|#|\/\*(?![TM]?!))/.test(piece)) written.push(gap);
+    if (/^(?:\s|--[\s\u0085]|--$|#|\/\*(?![TM]?!))/.test(piece)) written.push(gap);
     else if (/^\w+$/.test(piece)) written.push(otherCase(piece));
     else written.push(piece);
   }

@@ -1,15 +1,28 @@
 /** What the package `yaml` reads, printed like our own tree. */
-import { type Document, isAlias, isMap, isScalar, isSeq, parseAllDocuments, type Scalar } from 'yaml';
+import { type Document, isAlias, isMap, isScalar, isSeq, parseAllDocuments, type Scalar, visit } from 'yaml';
+
+const options = { prettyErrors: false, logLevel: 'silent', uniqueKeys: false, schema: 'failsafe' } as const;
 
 /** Keys, values and where each of them stands; nothing where the package refuses the text, or all decoders would. */
 export function answerOf(text: string, places = true): string | undefined {
-  const options = { prettyErrors: false, logLevel: 'silent', uniqueKeys: false, schema: 'failsafe' } as const;
   const documents = parseAllDocuments(text, options);
   // A text without a document comes as an empty list that carries the errors.
   const stream = 'empty' in documents ? documents.errors : [];
   if (stream.length > 0 || documents.some(({ errors }) => errors.length > 0)) return undefined;
   const printed = documents.map((document) => new Printer(document, text, places).print(document.contents));
   return printed.some((each) => each.includes(undecodable)) ? undefined : joined(printed);
+}
+
+/** Returns whether a text has a `? key` without a value. The package overlooks syntax errors that follow such a key. */
+export function hasKeyWithoutValue(text: string): boolean {
+  let isFound = false;
+  for (const document of parseAllDocuments(text, options))
+    visit(document, {
+      Map(_, { flow, items }) {
+        isFound ||= !flow && items.some(({ value }) => value === null);
+      },
+    });
+  return isFound;
 }
 
 /** Of a document without a value only a mark is left. */

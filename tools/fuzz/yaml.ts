@@ -6,7 +6,7 @@ import { absolute } from '#core/base/text/tree/place';
 import { change, excerpt } from './change';
 import { expand, type Grammar } from './grammar';
 import { differs, type Reader } from './reader';
-import { answerOf, joined } from './yaml-package';
+import { answerOf, hasKeyWithoutValue, joined } from './yaml-package';
 
 const grammar: Grammar = {
   file: [
@@ -172,6 +172,8 @@ export const yaml: Reader = {
     return change(text, signs, random);
   },
   compare: (text) => {
+    // Go's decoders and our reader see a document's mark after a Unicode line separator, and the package does not.
+    if (/[\u2028\u2029](?:---|\.\.\.)/.test(text)) return undefined;
     const { documents, problems } = parseFile('x.yaml', text);
     const mark = text.startsWith('\ufeff') ? 1 : 0;
     // To the package only a line feed ends a line, and it stumbles over a list behind a byte order mark. At the end of a
@@ -191,7 +193,10 @@ export const yaml: Reader = {
     }
     if (reference === undefined) return undefined;
     const error = problems.find(({ code }) => code === 'yaml/syntax');
-    if (error !== undefined) return { ours: `refused: ${JSON.stringify(error.args)}`, reference };
+    if (error !== undefined)
+      return hasKeyWithoutValue(lines)
+        ? undefined
+        : { ours: `refused: ${JSON.stringify(error.args)}`, reference };
     // What was read as something else, and said to be.
     if (problems.some(isReadOtherwise)) return undefined;
     return differs(printAll(documents, mark), reference);

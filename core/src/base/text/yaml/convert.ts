@@ -87,7 +87,8 @@ function convert(conversion: Conversion, value: unknown, fallbackOffset: number)
   // nor to the node itself.
   if (isNode(value) && !isAlias(value) && value.anchor !== undefined) conversion.anchors.delete(value.anchor);
   const node = convertKind(conversion, value, fallbackOffset);
-  if (node.kind !== 'alias' && node.anchor !== undefined) {
+  // An anchor of the same name inside this node comes later in the text, so later aliases refer to that one.
+  if (node.kind !== 'alias' && node.anchor !== undefined && !conversion.anchors.has(node.anchor)) {
     conversion.anchors.set(node.anchor, { node, size: conversion.nodeCount - countBefore });
   }
   return node;

@@ -54,9 +54,9 @@ export function splitDocuments(text: string): readonly DocumentSpan[] {
   return spans;
 }
 
-/** Returns a range without `---` as one document, or as none if it has only comments and directives. */
+/** Returns a range without `---` as one document, or as none if it has only comments. */
 function unmarkedDocument(text: string, from: number, to: number): readonly DocumentSpan[] {
-  const hasContent = /^(?!%)[ \t]*[^ \t\r\n#]/m.test(text.slice(from, to));
+  const hasContent = /^[ \t]*[^ \t\r\n#]/m.test(text.slice(from, to));
   return hasContent ? [{ from, to }] : [];
 }
 
