@@ -3,6 +3,7 @@
  * offered only if `size` then finds no shortage. So the price and the date are those that the edited files give.
  */
 
+import { hasLearnersAmongVoters } from '../../answers/judge/losses';
 import { defaultHorizon } from '../../answers/size/count-nodes';
 import { dateAfter } from '../../answers/size/dates';
 import { lastingOrdersOf } from '../../answers/size/lasting';
@@ -60,6 +61,9 @@ const messages = {
   missed: tr('The plan’s objective is missed even with the new nodes: {reason}.'),
   costsQuorum: tr(
     'Change the placement rules first: for example, keep followers out of the leader’s zone. With new nodes alone: {reason}.',
+  ),
+  costsQuorumWithLearners: tr(
+    'Change the placement rules first: for example, replace the voters’ rule with one for each zone. With new nodes alone: {reason}.',
   ),
   timestamps: tr(
     'No purchase ends the shortage, because one PD hands out all timestamps. Split the workload over several clusters.',
@@ -230,7 +234,10 @@ class RemedySearch {
     if (lostQuorum !== undefined && draft.cluster.placement)
       this.obstacle = {
         costsQuorum: true,
-        why: message(messages.costsQuorum, { reason: lostQuorum.reason ?? '' }),
+        why: message(
+          hasLearnersAmongVoters(described(draft)) ? messages.costsQuorumWithLearners : messages.costsQuorum,
+          { reason: lostQuorum.reason ?? '' },
+        ),
       };
     else if (remaining !== undefined)
       this.obstacle = {

@@ -87,6 +87,30 @@ function oneStepLess(order: Order): Order {
   return { ...order, add: add.filter(({ count }) => count > 0) };
 }
 
+function withFollowersElsewhere({ path, text }: InputFile): InputFile {
+  return {
+    path,
+    text: text.replace('"[+zone=z1]" FOLLOWERS', '"[+zone=z1]" FOLLOWER_CONSTRAINTS="[-zone=z1]" FOLLOWERS'),
+  };
+}
+
+/** Divides the voters of the default rule among one rule for each of three zones. */
+function withVotersByZone({ path, text }: InputFile): InputFile {
+  if (!path.endsWith('rules.json')) return { path, text };
+  const rules: { id: string; count: number }[] = JSON.parse(text);
+  const divided = rules.flatMap((rule) =>
+    rule.id === 'default'
+      ? ['z1', 'z2', 'z3'].map((zone, index) => ({
+          ...rule,
+          id: index === 0 ? rule.id : zone,
+          count: Math.floor((rule.count + index) / 3),
+          label_constraints: [{ key: 'zone', op: 'in', values: [zone] }],
+        }))
+      : rule,
+  );
+  return { path, text: JSON.stringify(divided) };
+}
+
 function assertAdviceWorks(files: readonly InputFile[]): void {
   const before = asked(files);
   const { workspace, cluster } = before;
@@ -127,13 +151,9 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
     assert.ok(answer.ok);
     assert.equal(answer.result.noRemedy, noRemedy);
     assert.deepEqual(sizeSummary(answer.result, { language }).next, []);
-    const mended = files.map(({ path, text }) => ({
-      path,
-      text: text.replace(
-        '"[+zone=z1]" FOLLOWERS',
-        '"[+zone=z1]" FOLLOWER_CONSTRAINTS="[-zone=z1]" FOLLOWERS',
-      ),
-    }));
+    const mended = files.map(
+      noRemedy.includes('one for each zone') ? withVotersByZone : withFollowersElsewhere,
+    );
     assert.notDeepEqual(mended, files, 'there is a policy to mend');
     assertAdviceWorks(mended);
   }
@@ -167,6 +187,23 @@ describe('following the advice of size gives a tick', () => {
     assertAdviceWorks(
       filesOf({ ...usual, zones: [1, 1, 1], fill: 0.57, cpu, objective: 'zone', placement: 'learner' }),
     );
+  });
+
+  it('where a second machine in a zone would let a learner push two voters there', () => {
+    const cpu = { tidb: 0.2, tikv: 0.62 };
+    const files = filesOf({
+      ...usual,
+      zones: [3, 1, 1],
+      storesPerMachine: 2,
+      fill: 0.63,
+      cpu,
+      objective: 'zone',
+      placement: 'learner',
+    });
+    const answer = size(files, { language });
+    assert.ok(answer.ok);
+    assert.match(answer.result.noRemedy ?? '', /rule with one for each zone/);
+    assertAdviceWorks(files);
   });
 
   it('where the new stores need room for a repair, and the three old ones did not', () => {
