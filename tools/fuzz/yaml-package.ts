@@ -13,8 +13,9 @@ export function answerOf(text: string, places = true): string | undefined {
   return printed.some((each) => each.includes(undecodable)) ? undefined : joined(printed);
 }
 
-/** Returns whether a text has a `? key` without a value. The package overlooks syntax errors that follow such a key. */
+/** Returns whether a text has a `? key` without a value. The package can overlook the text that follows such a key. */
 export function hasKeyWithoutValue(text: string): boolean {
+  if (!text.includes('?')) return false;
   let isFound = false;
   for (const document of parseAllDocuments(text, options))
     visit(document, {

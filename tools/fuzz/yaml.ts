@@ -191,12 +191,9 @@ export const yaml: Reader = {
       if (deeper === undefined) return { ours: 'no problem', reference: 'refused' };
       return differs(printAll(documents), deeper);
     }
-    if (reference === undefined) return undefined;
+    if (reference === undefined || hasKeyWithoutValue(lines)) return undefined;
     const error = problems.find(({ code }) => code === 'yaml/syntax');
-    if (error !== undefined)
-      return hasKeyWithoutValue(lines)
-        ? undefined
-        : { ours: `refused: ${JSON.stringify(error.args)}`, reference };
+    if (error !== undefined) return { ours: `refused: ${JSON.stringify(error.args)}`, reference };
     // What was read as something else, and said to be.
     if (problems.some(isReadOtherwise)) return undefined;
     return differs(printAll(documents, mark), reference);

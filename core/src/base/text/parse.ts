@@ -12,7 +12,7 @@ import { BlockCache, type ReadBlock, readDocument } from './yaml/blocks';
 import { composeDocument } from './yaml/compose';
 import { controlCharacters } from './yaml/control-characters';
 import { findDirectives, isSql } from './yaml/directives';
-import { splitDocuments } from './yaml/documents';
+import { hasOnlyDirectives, splitDocuments } from './yaml/documents';
 import { withoutFences } from './yaml/fences';
 
 /** A parsed file with its blocks, for the next parse of the same file. */
@@ -55,7 +55,9 @@ export function parseFile(path: string, text: string, previous?: ParsedFile): Pa
     const documentBlocks = readDocument(path, normalizedText, from, to, cache);
     const composed = composeDocument(fileBlock, documentBlocks);
     blocks.push(documentBlocks);
-    documents.push({ root: composed.root, place: { block: fileBlock, from, to } });
+    // YAML's directives alone make no document, but their errors are reported.
+    if (composed.root !== undefined || !hasOnlyDirectives(normalizedText, from, to))
+      documents.push({ root: composed.root, place: { block: fileBlock, from, to } });
     problems.push(concat(documentBlocks.map(({ content }) => content.problems)), composed.problems);
   }
   const allBlocks = concat(blocks);

@@ -1,4 +1,4 @@
-import { type Document, parseAllDocuments } from 'yaml';
+import { parseAllDocuments } from 'yaml';
 import type { ParsedFile } from '#core/base/text/tree/node';
 import { convertDocument } from '#core/base/text/yaml/convert';
 import { printTree } from './print';
@@ -14,7 +14,9 @@ export function judge(text: string): string | undefined {
     uniqueKeys: false,
     prettyErrors: false,
     logLevel: 'silent',
-  }) as Document.Parsed[];
+  });
+  // A text without a document comes as an empty list that carries the errors.
+  if ('empty' in documents && documents.errors.length > 0) return undefined;
   if (documents.some(({ errors }) => errors.length > 0)) return undefined;
   const block = { path: 'x.yaml', text, start: 0 };
   const trees = documents.map((document) => convertDocument(document, block, (offset) => offset, []));

@@ -60,8 +60,9 @@ function unmarkedDocument(text: string, from: number, to: number): readonly Docu
   return hasContent ? [{ from, to }] : [];
 }
 
-function hasOnlyDirectives(text: string, from: number, to: number): boolean {
-  const lines = text.slice(from, to).split('\n');
+/** Returns whether a range has a directive, and nothing else but comments and empty lines. */
+export function hasOnlyDirectives(text: string, from: number, to: number): boolean {
+  const lines = text.slice(from, to).split(/\r?\n/);
   return (
     lines.some((line) => line.startsWith('%')) && lines.every((line) => /^(?:%.*|\s*(?:#.*)?)$/.test(line))
   );

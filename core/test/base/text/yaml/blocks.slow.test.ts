@@ -39,6 +39,18 @@ describe('text/blocks', () => {
     );
   });
 
+  for (const text of [
+    '%',
+    '%YAML',
+    '%\r\n',
+    '%YAML 1.2\r\n# a\r\n---\r\na: 1\r\n',
+    '%YAML 1.2\n',
+    '# a\n%b\n\n',
+    '%YAML 1.2\n---\n',
+    '%YAML 1.2\n---\na: 1\n',
+  ])
+    it(`agree with the whole text for the directive in ${JSON.stringify(text)}`, () => agrees(text));
+
   it('give the same result after edits as a fresh parse', () => {
     fc.assert(
       fc.property(topologies, fc.array(edits, { minLength: 1, maxLength: 12 }), (start, changes) => {
