@@ -22,7 +22,7 @@ import type { Period, Progress } from '../../simulator/simulation/stage';
 import type { AfterLoss, Quorums } from '../conditions/breaches';
 import { tiflashAfter } from '../conditions/tiflash';
 import { allServed } from '../judge/after-loss';
-import { afterNamedLoss, repairAfterNamedLoss } from '../judge/losses';
+import { afterNamedLoss, hasLearnersAmongVoters, repairAfterNamedLoss } from '../judge/losses';
 import { perhapsFailed } from '../survive/unknown-location';
 import type { Ending } from './ending';
 import { workLoadOf } from './load';
@@ -45,13 +45,18 @@ export function statesOf(ending: Ending, figures: SimulatedFigures): AfterLoss[]
   if (judged.length === 1 && isOneLoss(script)) return judged.map(({ after }) => after);
   const measured = measuredStateOf(ending, figures);
   if (judged.length === 0) return [measured];
+  // Beside a learner, PD never stops moving voters. The judge's range already allows for those moves.
+  const coversMoves = ({ maxOffline }: Quorums) =>
+    measured.quorums.offline <= maxOffline && hasLearnersAmongVoters(script.start);
   // The likely outcome of a guessed zone comes from a second simulation.
   return judged.map(({ after: { likely: _, ...after }, start }) => ({
     ...after,
     quorums: withMeasuredOutage(
       after.quorums,
       measured.quorums.offline,
-      start.haveCopiesMoved && perhapsFailed(start.domains, 'tikv').length === 0,
+      start.haveCopiesMoved &&
+        !coversMoves(after.quorums) &&
+        perhapsFailed(start.domains, 'tikv').length === 0,
     ),
     service: measured.service,
     tiflash: measured.tiflash,

@@ -50,6 +50,10 @@ const messages = {
   ifElsewhere: tr('{headline}, if enough {roles} are elsewhere'),
   onlyIf: { ...tr('{headline}, if {condition}'), short: tr('Cannot tell: labels are unknown') },
   quorums: tr('Regions keep a quorum'),
+  unknownQuorums: {
+    ...tr('Cannot tell whether all Regions keep a quorum'),
+    short: tr('Quorums are uncertain'),
+  },
   cores: {
     ...tr('Cannot tell whether the rest carries the load: the cores are unknown'),
     short: tr('Cannot tell: the cores are unknown'),
@@ -228,6 +232,9 @@ function lossHeadlines(
       message(messages.onlyIf, { headline, condition: quorums.onlyIf ?? '' }),
     );
   }
+  // The stores' locations are known here, but PD has several ways to place the voters on them.
+  if (status === 'unknown' && what === 'quorums' && rolesOfUnknownLocation.length === 0)
+    return [message(messages.unknownQuorums)];
   if (status === 'unknown') {
     const roles = listOf(rolesOfUnknownLocation.map(roleName));
     return [

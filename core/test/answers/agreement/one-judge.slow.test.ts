@@ -150,6 +150,16 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     largeMachine: 0,
     placement: 'learner',
   },
+  'PD moves voters beside a learner just before the failure': {
+    zones: [3, 3],
+    fill: 0.62,
+    largeMachine: 2,
+    cpu: { tidb: 0.75, tikv: 0.2 },
+    tidb: [0, 1],
+    objective: undefined,
+    pick: 2147483625,
+    placement: 'learner',
+  },
   'balancing relieves a disk that the repair has filled': {
     isolation: true,
     fill: 0.54,

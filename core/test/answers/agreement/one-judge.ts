@@ -98,6 +98,10 @@ export function contradictions(drawn: Realistic): string[] {
   for (const { domains, unavailable, breaches } of allRows)
     if (unavailable > 0 && !breaches.some(({ what }) => what === 'quorums'))
       found.push(`${domains}: an outage without a breach`);
+  for (const { reason = '' } of [survived, sized, simulated, explained].flatMap(
+    ({ outcome }) => outcome.conditions,
+  ))
+    if (reason.includes('  ')) found.push(`a word is missing in: ${reason}`);
   return [
     ...found,
     ...marksAgainstFigures(simulated, fail, drawn.placement === 'learner'),
