@@ -149,7 +149,11 @@ function assertOrderIsEnough(shape: Shape, { hotGb, coldGb, qps, level }: Worklo
       month: 0,
       end: 'mid',
     });
-    assert.ok(shortfalls.some(needsNodes) || tooFew.length > 0, `fewer ${short.component} are enough`);
+    // `check` also tries the repair on a sample of Regions, which can fill a disk where the formulas find room.
+    assert.ok(
+      shortfalls.some(needsNodes) || tooFew.length > 0 || capacityFindings(smaller).length > 0,
+      `fewer ${short.component} are enough`,
+    );
   }
 }
 
@@ -169,6 +173,10 @@ const rare: Readonly<Record<string, readonly [Shape, Workload]>> = {
   'a lost store needs more room than its lost machine': [
     { tikv: [3, 2, 1], storesPerMachine: 2, rules: leadersInFirstZone },
     { hotGb: 786, coldGb: 2067, qps: 1000, level: 'zone' },
+  ],
+  'only a sample shows that a smaller order fills a disk': [
+    { tikv: [2, 2, 2], tidb: [2, 2, 2], racks: 2, first: 'disk: 3 TB', rules: [{ count: 5 }] },
+    { hotGb: 3995, coldGb: 850, qps: 79_050, level: 'zone' },
   ],
   'copies stay missing for want of stores, and the disks are nearly full': [
     {

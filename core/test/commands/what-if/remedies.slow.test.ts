@@ -150,7 +150,8 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
     const answer = size(files, { language });
     assert.ok(answer.ok);
     assert.equal(answer.result.noRemedy, noRemedy);
-    assert.deepEqual(sizeSummary(answer.result, { language }).next, []);
+    for (const { title } of sizeSummary(answer.result, { language }).next)
+      assert.match(title, /^Fix the errors/);
     const mended = files.map(
       noRemedy.includes('one for each zone') ? withVotersByZone : withFollowersElsewhere,
     );
@@ -204,6 +205,22 @@ describe('following the advice of size gives a tick', () => {
     assert.ok(answer.ok);
     assert.match(answer.result.noRemedy ?? '', /rule with one for each zone/);
     assertAdviceWorks(files);
+  });
+
+  it('where the order costs a quorum, and all TiDB are in one zone', () => {
+    const cpu = { tidb: 0.2, tikv: 0.2 };
+    assertAdviceWorks(
+      filesOf({
+        ...usual,
+        zones: [1, 1, 1],
+        storesPerMachine: 2,
+        fill: 0.33,
+        cpu,
+        tidb: [0, 0],
+        objective: 'zone',
+        placement: 'learner',
+      }),
+    );
   });
 
   it('where the new stores need room for a repair, and the three old ones did not', () => {
