@@ -87,7 +87,7 @@ jobs:
   deep:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
-    timeout-minutes: 240
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -98,4 +98,4 @@ jobs:
         env:
           # Every night draws other cases.
           SEED: ${{ github.run_number }}
-          FACTOR: 8
+          FACTOR: 16

@@ -186,7 +186,7 @@ describe('one judge', () => {
     // Shrinking a cluster takes minutes, and the drawn values say enough.
     fc.assert(
       fc.property(realistic, (drawn) => assert.deepEqual(contradictions(drawn), [])),
-      { ...runs(120, 6), endOnFailure: true },
+      { ...runs(60, 6), endOnFailure: true },
     );
   }).timeout(0);
 });

@@ -294,7 +294,7 @@ describe('a tick for a change', () => {
         );
         assert.deepEqual(worse, []);
       }),
-      { ...runs(200, 12), endOnFailure: true },
+      { ...runs(100, 12), endOnFailure: true },
     );
   }).timeout(0);
 });

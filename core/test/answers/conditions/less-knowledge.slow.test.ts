@@ -61,7 +61,7 @@ describe('a verdict with a hidden fact', () => {
             );
           }
         }),
-        runs(100, 20),
+        runs(50, 20),
       );
       assert.ok(turned > 0, 'no hidden fact decided a verdict');
     }).timeout(0);
