@@ -14,7 +14,7 @@ import type { Ending } from './ending';
 const messages = {
   autoRandom: tr('Change the key of {table} to AUTO_RANDOM.'),
   autoRandomUnless: tr(
-    'The key must be a BIGINT that TiDB fills in, and its values no longer rise. Write UNSIGNED too if it has that. This cannot be undone.',
+    'The key must be one BIGINT column that TiDB fills in. Write UNSIGNED too if it has that. Pause the inserts until the command ends: before AUTO_RANDOM_BASE is set, new ids can repeat old ones. The ids no longer rise, and this cannot be undone.',
   ),
   shard: tr('Shard the row IDs of {table}.'),
   shardUnless: tr('An index on a rising column stays hot.'),
@@ -41,6 +41,9 @@ export interface HotTableCure {
 
 /** `ALTER TABLE … PARTITION BY` is generally available from this version on. Source: TiDB 7.5.0 release notes. */
 const repartitionsSince = 'v7.5.0';
+
+/** The ids that are skipped above the largest one, for rows that are inserted while the statements run. */
+const idMargin = 1_000_000_000;
 
 /**
  * Returns a cure, or undefined if no table is hot or no statement would spread it. Source: TiDB documentation,
@@ -77,16 +80,32 @@ export function hotTableCureOf({ stage, script }: Ending): HotTableCure | undefi
   }
   if (!isClustered(table))
     return cure('shard', `ALTER TABLE ${tableInSql} SHARD_ROW_ID_BITS = 4`, withShards(16));
-  if (table.primary?.value === 'auto_increment') {
-    const statement = `SET tidb_allow_remove_auto_inc = 1; ALTER TABLE ${tableInSql} MODIFY COLUMN \${KEY_COLUMN} BIGINT AUTO_RANDOM(5)`;
-    return cure('autoRandom', statement, withShards(32));
-  }
-  if (part.partitions > 1 || !atLeast(script.start.version, repartitionsSince)) return undefined;
+  // Every unique key includes the columns that partition its table. So the key of a partitioned table has several
+  // columns, or is the partitioning column. TiDB refuses to change either to AUTO_RANDOM.
+  if (part.partitions > 1) return undefined;
+  if (table.primary?.value === 'auto_increment')
+    return cure('autoRandom', autoRandomStatements(tableInSql), withShards(32));
+  if (!atLeast(script.start.version, repartitionsSince)) return undefined;
   return cure(
     'partition',
     `ALTER TABLE ${tableInSql} PARTITION BY KEY (\${KEY_COLUMN}) PARTITIONS 16`,
     withShards(16),
   );
+}
+
+/**
+ * Returns the SQL that changes a key to AUTO_RANDOM. On a table with `AUTO_ID_CACHE=1`, TiDB then restarts the counter at
+ * 1, and inserts fail with duplicate keys (measured on v8.5.0). So the base is set above the largest id. That statement is
+ * prepared first, so that a mistake in it stops the command before the change that cannot be undone.
+ */
+function autoRandomStatements(table: string): string {
+  return [
+    `SET @rebase = (SELECT CONCAT('ALTER TABLE ${table} AUTO_RANDOM_BASE = ', IFNULL(MAX(\${KEY_COLUMN}), 0) + ${idMargin}) FROM ${table})`,
+    'PREPARE rebase FROM @rebase',
+    'SET tidb_allow_remove_auto_inc = 1',
+    `ALTER TABLE ${table} MODIFY COLUMN \${KEY_COLUMN} BIGINT AUTO_RANDOM(5)`,
+    'EXECUTE rebase',
+  ].join('; ');
 }
 
 /** Returns the steps with a split inserted just before the first write to the table. */
