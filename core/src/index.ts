@@ -9,6 +9,7 @@
 import { toEnd } from './base/steps';
 import { check as checkFiles } from './check/check';
 import { change as planChange } from './commands/change';
+import { comparing } from './commands/compare/compare';
 import { call } from './commands/library/call';
 import { linkFiles } from './commands/library/link-files';
 import { withOneEntryPerSource } from './commands/library/origins';
@@ -16,6 +17,7 @@ import { withPasted, withPastedSteps } from './commands/library/pasted';
 import type {
   ChangeOptions,
   CheckOptions,
+  CompareOptions,
   DesignOptions,
   Outcome,
   SimulateOptions,
@@ -30,6 +32,7 @@ import { why as explain } from './commands/why';
 import { designing } from './generate/design/design';
 import type { ChangeResult } from './model/results/change-result';
 import type { CheckResult } from './model/results/check-result';
+import type { CompareResult } from './model/results/compare-result';
 import type { DesignResult } from './model/results/design-result';
 import type { SimulateResult, SurviveResult } from './model/results/results';
 import type { SizeResult } from './model/results/size-result';
@@ -40,6 +43,7 @@ export type * from './commands/library/types';
 export type {
   ChangeResult,
   CheckResult,
+  CompareResult,
   DesignResult,
   InputFile,
   SimulateResult,
@@ -135,5 +139,19 @@ export function change(
 ): Outcome<ChangeResult> {
   return call('change', [today, wanted], options, (validOptions) =>
     planChange({ today: linkFiles(today), wanted: linkFiles(wanted) }, validOptions),
+  );
+}
+
+/**
+ * Puts today's cluster and other options side by side. Each item of `others` has the files of one option. An option that
+ * cannot be read has its own `problem`, and the others are still compared.
+ */
+export function compare(
+  today: readonly InputFile[],
+  others: readonly (readonly InputFile[])[] = [],
+  options: CompareOptions = {},
+): Outcome<CompareResult> {
+  return call('compare', [today, ...(Array.isArray(others) ? others : [others])], options, (validOptions) =>
+    toEnd(comparing(linkFiles(today), others.map(linkFiles), validOptions), validOptions.onStep),
   );
 }

@@ -7,10 +7,11 @@ import * as library from '#core/index';
 const readSample = (path: string) => readFileSync(`samples/three-zones/${path}`, 'utf8');
 
 describe('the library', () => {
-  it('exports seven functions', () => {
+  it('exports eight functions', () => {
     assert.deepEqual(Object.keys(library).sort(), [
       'change',
       'check',
+      'compare',
       'design',
       'simulate',
       'size',

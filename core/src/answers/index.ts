@@ -4,7 +4,6 @@
  */
 
 export { shellWord } from './actions/shell';
-export { differenceOf } from './change/difference/difference';
 export { type Phrase, phrasesOf } from './change/difference/phrases';
 export { abbreviatedList } from './conditions/name-lists';
 export { isAboutAbsentNodes } from './judge/outage-first';

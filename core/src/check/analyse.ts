@@ -13,15 +13,16 @@ import type { Language } from '../base/messages/message';
 import { LineIndex } from '../base/text/tree/lines';
 import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
-import { filesOf, holdsClusters } from '../input/cluster/described-in';
+import { filesWithNodesOf, holdsClusters } from '../input/cluster/described-in';
 import { isAboutMissingField } from '../input/formats/operator/judge';
 import { catalogue } from '../rules/catalogue';
-import type { Trial } from '../rules/context';
 import type { Rule } from '../rules/rule';
 import { runRulesOn } from '../rules/run';
 import { offlineNow } from '../rules/state/offline-now';
 import type { InputFile } from '../workspace/files';
+import { filesAbout } from '../workspace/files-about';
 import { isSameObject } from '../workspace/overlays';
+import { proposalOf } from '../workspace/proposal/proposal';
 import { silencedBySettings } from '../workspace/settings';
 import { type Clock, Stopwatch } from '../workspace/stopwatch';
 import { readSuppressions } from '../workspace/suppress';
@@ -34,7 +35,7 @@ import {
 } from '../workspace/workspace';
 import { crossClusterFindings } from './cross-cluster';
 import { withHabitsJoined } from './habits';
-import { scaleOutFindings } from './scale-out';
+import { joinedFindings } from './proposals';
 import { scenarioFindings } from './scenarios';
 import { settingsFindings } from './settings-findings';
 import { dependsOnTemplate } from './templates';
@@ -85,16 +86,13 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
     if (!options.withoutRules && !file.companion) allFindings.push(...scenarioFindings(file, workspace));
     if (file.encoding !== undefined) allFindings.push(encodingFinding(file.parsed, file.encoding));
   }
-  // A fix may keep the options alive. Drop `previous` from them, or all earlier analyses would stay in memory.
-  const { previous: _, ...optionsWithoutPrevious } = options;
   const rules = options.withoutSamples ? catalogue.filter(({ usesSample }) => !usesSample) : catalogue;
-  for (const cluster of options.withoutRules ? [] : workspace.clusters) {
-    // With `tryEdits`, a rule can see what the cluster would be like after a fix.
-    const tryEdits = trialOf(cluster, workspace, files, optionsWithoutPrevious);
-    allFindings.push(
-      ...stopwatch.time(cluster.path, () => clusterFindings(cluster, workspace, tryEdits, rules)),
-    );
-  }
+  const findingsOf = (cluster: Cluster) =>
+    options.withoutRules
+      ? []
+      : stopwatch.time(cluster.path, () => clusterFindings(cluster, workspace, rules));
+  const byCluster = new Map(workspace.clusters.map((cluster) => [cluster, findingsOf(cluster)]));
+  allFindings.push(...joinedFindings(byCluster, workspace));
   allFindings.push(...crossClusterFindings(workspace.clusters));
   const lines = new Map(workspace.files.map((file) => [file.path, lineIndexOf(file, options.previous)]));
   const reported = reportedByFile(
@@ -125,30 +123,15 @@ export function withFindingsOf(paths: ReadonlySet<string>, analysis: Analysis): 
   };
 }
 
-/**
- * Runs the rules on a cluster. A scale-out file is checked together with its base, the topology that it extends.
- */
-function clusterFindings(
-  cluster: Cluster,
-  { clusters, plans }: Workspace,
-  tryEdits: Trial,
-  rules: readonly Rule[],
-): Finding[] {
-  const isBase = ({ kind, root }: Cluster) => kind !== cluster.kind && root === cluster.root;
-  const base = cluster.kind === 'tiup-scale-out' ? clusters.find(isBase) : undefined;
-  const basePlan = base && plans.get(base);
-  // Measurements were made on the old nodes, so a plan with any does not describe the larger cluster.
-  const plan =
-    plans.get(cluster) ?? (Object.keys(basePlan?.observed ?? {}).length === 0 ? basePlan : undefined);
-  const ruleFindings = runRulesOn(cluster, { clusters, plan, tryEdits }, rules);
-  const findings =
-    cluster.running === undefined
-      ? ruleFindings
-      : ruleFindings.map((finding) => withoutFixesUnfitForDumps(finding, cluster));
-  if (cluster.kind !== 'tiup-scale-out') return findings;
-  return scaleOutFindings(cluster, findings, () =>
-    base ? runRulesOn(base, { clusters, plan: basePlan }, rules) : [],
-  );
+/** Runs the rules on a cluster. A scale-out file is checked together with its base, the topology that it extends. */
+function clusterFindings(cluster: Cluster, workspace: Workspace, rules: readonly Rule[]): Finding[] {
+  const { clusters, plans } = workspace;
+  // With `tryEdits`, a rule can see what the cluster would be like after a fix.
+  const tryEdits = trialOf(() => proposalOf(workspace, cluster));
+  const findings = runRulesOn(cluster, { clusters, plan: plans.get(cluster), tryEdits }, rules);
+  return cluster.running === undefined
+    ? findings
+    : findings.map((finding) => withoutFixesUnfitForDumps(finding, cluster));
 }
 
 /**
@@ -284,6 +267,12 @@ export function clusterErrorsAndWarnings(
   return findingsIn(cluster, workspace, ruleFindings, ['error', 'warning'], today);
 }
 
+/** Returns the errors that `check` reports in all files of one cluster, including its rules, policies and dumps. */
+export function allErrorsOf(cluster: Cluster, workspace: Workspace, today: string | undefined): Finding[] {
+  const ruleFindings = findingsOfRules(cluster, workspace, catalogue);
+  return findingsIn(cluster, workspace, ruleFindings, ['error'], today, filesAbout(cluster, workspace));
+}
+
 function findingsOfRules(
   cluster: Cluster,
   { clusters, plans }: Workspace,
@@ -292,16 +281,15 @@ function findingsOfRules(
   return runRulesOn(cluster, { clusters, plan: plans.get(cluster) }, rules);
 }
 
-/** Returns the reported findings of these severities in a cluster's files and plan, including `ruleFindings`. */
+/** Returns the reported findings of these severities at `paths`, by default a cluster's files and plan. They include `ruleFindings`. */
 function findingsIn(
   cluster: Cluster,
   workspace: Workspace,
   ruleFindings: readonly Finding[],
   severities: readonly Severity[],
   today: string | undefined,
+  paths = [...filesWithNodesOf(cluster), workspace.plans.get(cluster)?.path],
 ): Finding[] {
-  const plan = workspace.plans.get(cluster);
-  const paths = [...filesOf(cluster), plan?.path];
   const files = workspace.files
     .filter(({ path }) => paths.includes(path))
     .map((file) => ({ ...file, companion: false }));

@@ -7,7 +7,7 @@ import { withUnread } from '../answers/conditions/unread';
 import { type Language, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
 import type { Cluster } from '../input/cluster/cluster';
-import { filesOf } from '../input/cluster/described-in';
+import { filesWithNodesOf } from '../input/cluster/described-in';
 import { type AnswerOutcome, nowCondition } from '../model/results/outcome';
 import type { Warned } from '../model/results/results';
 import { trouble, withCheck } from '../model/results/verdict';
@@ -53,7 +53,7 @@ export function errorsFirst(
     deployer: cluster.kubernetes ? 'Kubernetes' : 'TiUP',
   };
   const isRefused = errors.some(
-    ({ code, at }) => refusedCodes.test(code) && filesOf(cluster).includes(at.block.path),
+    ({ code, at }) => refusedCodes.test(code) && filesWithNodesOf(cluster).includes(at.block.path),
   );
   // An outcome lists `nowCondition` only if some data is offline now.
   const isOffline = outcome.conditions.some(({ what }) => what === nowCondition);

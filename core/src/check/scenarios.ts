@@ -27,6 +27,7 @@ import type { Script } from '../simulator/simulation/script/script';
 import type { InputFile } from '../workspace/files';
 import { resolvePath } from '../workspace/paths';
 import { withPlanApplied } from '../workspace/plans';
+import { isPart } from '../workspace/proposal/whole-or-part';
 import { unanswerable } from '../workspace/unanswerable';
 import { type AnalysedFile, analyseFile, type Workspace } from '../workspace/workspace';
 
@@ -152,19 +153,20 @@ function targetOf(workspace: Workspace, base: Cluster, path: string): Target | u
   const file = workspace.files.find((candidate) => candidate.path === path);
   const [fileCluster] = file?.read.clusters ?? [];
   if (
+    file === undefined ||
     fileCluster === undefined ||
-    file?.parsed.problems.some((problem) => syntaxFinding(problem).severity === 'error')
+    file.parsed.problems.some((problem) => syntaxFinding(problem).severity === 'error')
   )
     return undefined;
   // A topology without PD can only be a list of nodes to add.
   const isAddition =
-    fileCluster.kind === 'tiup-scale-out' ||
+    isPart(fileCluster, file.parsed, base) ||
     (!fileCluster.fragment && fileCluster.missing.includes('pd_servers'));
   const workspaceCluster = clusterIn(workspace, path);
   // `running.written` is a cluster as its files describe it, without the dumps.
   const resultingCluster = isAddition
     ? joinScaleOut(fileCluster, base.running?.written ?? base)
-    : (workspaceCluster?.running?.written ?? workspaceCluster);
+    : (workspaceCluster?.proposed?.written ?? workspaceCluster?.running?.written ?? workspaceCluster);
   if (resultingCluster === undefined) return undefined;
   const plan = (workspaceCluster && workspace.plans.get(workspaceCluster)) ?? workspace.plans.get(base);
   return {

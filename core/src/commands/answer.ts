@@ -1,7 +1,7 @@
 /** Opens the files, chooses one cluster and runs a command on it. The commands share these steps. */
 
 import { syntaxRefusal } from '../base/findings/broken-text';
-import { type Language, render } from '../base/messages/message';
+import { type Language, message, render, tr } from '../base/messages/message';
 import type { Result } from '../base/result';
 import type { OnStep } from '../base/steps';
 import { withErrors } from '../check/errors-first';
@@ -11,8 +11,23 @@ import type { Plan } from '../input/formats/plan/plan';
 import type { Warned } from '../model/results/results';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
+import type { OpenedCluster } from '../workspace/proposal/proposal';
 import { unreadParts } from '../workspace/unread';
-import { openWorkspace, type VersionOptions, type Workspace } from '../workspace/workspace';
+import {
+  openWorkspace,
+  type VersionOptions,
+  type Workspace,
+  type WorkspaceOptions,
+} from '../workspace/workspace';
+
+const messages = {
+  scaledOut: tr(
+    'This answer is for the cluster after the scale-out in {path}. For today’s cluster, give only {base}.',
+  ),
+  changed: tr(
+    'This answer is for the cluster after the change to {path}. For today’s cluster, give only {base}.',
+  ),
+};
 
 /** The options of every command. `Preview` is the type of the early result that `onStep` may receive. */
 export interface AnswerOptions<Preview = never> extends VersionOptions {
@@ -23,17 +38,14 @@ export interface AnswerOptions<Preview = never> extends VersionOptions {
   readonly onStep?: OnStep<Preview>;
 }
 
-/** The chosen cluster of some files, with its plan. */
-export interface OpenedCluster {
-  readonly workspace: Workspace;
-  readonly cluster: Cluster;
-  readonly plan: Plan | undefined;
-}
-
 /** Reads the files, and returns their only cluster or the one that the options name. */
-export function openCluster(files: readonly InputFile[], options: AnswerOptions): Result<OpenedCluster> {
+export function openCluster(
+  files: readonly InputFile[],
+  options: AnswerOptions & Pick<WorkspaceOptions, 'defaultBase'>,
+  state?: 'today' | 'proposed',
+): Result<OpenedCluster> {
   const workspace = openWorkspace(files, options);
-  const chosen = chooseCluster(workspace, options.cluster);
+  const chosen = chooseCluster(workspace, options.cluster, state);
   if (!chosen.ok) return chosen;
   return {
     ok: true,
@@ -72,7 +84,14 @@ export function answerOn<T extends Warned>(
     // If a file has a syntax error, report that error instead, because it is the likely cause of the problem.
     return { ok: false, problem: syntaxRefusal(clusterFiles) ?? answer.problem };
   }
-  const warnings = unreadParts(cluster, workspace).map((part) => render(part, language));
+  const { path, base } = cluster;
+  const remarks = [
+    ...(base === undefined
+      ? []
+      : [message(cluster.kind === 'tiup-scale-out' ? messages.scaledOut : messages.changed, { path, base })]),
+    ...unreadParts(cluster, workspace),
+  ];
+  const warnings = remarks.map((remark) => render(remark, language));
   const result = withErrors(answer.result, cluster, workspace, language);
   return { ok: true, result: warnings.length === 0 ? result : { ...result, warnings } };
 }

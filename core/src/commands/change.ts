@@ -6,17 +6,13 @@
 
 import { type ChangeRequest, planningChange } from '../answers/change/plan';
 import type { Phase, RefusalKind } from '../answers/change/runbook';
-import { withDriftedNodes, withoutDrift } from '../answers/change/running/drift';
-import { withUnfinishedUpgrade } from '../answers/change/running/store-versions';
 import type { Side, Sides } from '../answers/change/sides';
 import { withUnread } from '../answers/conditions/unread';
 import { atLeast, newestLts, parseVersion } from '../base/facts/versions';
-import { firstSyntaxError } from '../base/findings/broken-text';
 import { withoutSecrets } from '../base/findings/without-secrets';
 import { type Language, type Message, message, render, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
 import type { Result } from '../base/result';
-import { refused } from '../base/result';
 import { toEnd } from '../base/steps';
 import { LineIndex } from '../base/text/tree/lines';
 import type { ParsedFile, Place } from '../base/text/tree/node';
@@ -24,28 +20,24 @@ import { absolute } from '../base/text/tree/place';
 import { errorsFirst } from '../check/errors-first';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
-import { withTodaysPodLocations } from '../input/formats/operator/domains';
 import { withMonitors } from '../input/formats/operator/monitors';
-import type { Plan } from '../input/formats/plan/plan';
+import { planPath } from '../input/formats/plan/edit';
 import { describeCluster } from '../model/description/describe';
 import type { ChangeResult } from '../model/results/change-result';
 import type { AnswerOutcome } from '../model/results/outcome';
 import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
-import type { InputFile } from '../workspace/files';
-import { withPlanApplied } from '../workspace/plans';
+import { withDriftedNodes } from '../workspace/proposal/drifted-nodes';
+import { todayUnder } from '../workspace/proposal/inherit';
+import type { OpenedCluster, Proposal } from '../workspace/proposal/proposal';
 import { unreadParts } from '../workspace/unread';
 import { unreadFiles } from '../workspace/unread-files';
 import type { Workspace } from '../workspace/workspace';
 import type { AnswerOptions } from './answer';
-import { type OpenedCluster, openCluster } from './answer';
 import { checkerOf } from './change-checker';
+import { type ChangeFiles, openProposal } from './open-proposal';
 
 const messages = {
-  syntaxError: tr('{path}, line {line}: {problem} No plan is made from half a file.'),
-  differentClusters: tr(
-    '{from} and {to} describe different clusters: they share no node, or differ in name, namespace or deployer. Compare two versions of one cluster. If every machine is replaced, give its name with --cluster-name.',
-  ),
   ambiguousPod: tr(
     'Two namespaces have a Pod {pod} in only one of {from} and {to}. Regionwise cannot plan how TidbClusters of one name gain or lose such Pods. Scale them by hand, then plan the rest.',
   ),
@@ -75,21 +67,6 @@ const codesJudgedByPlanner = /^(?:labels|pd|replicas|resources|plan|k8s|state|ti
  */
 const settingCodes = /^(?:config|tikv|policies|placement-rules)\//;
 
-export interface ChangeFiles {
-  /** The files of each side, with their plans and dumps. Dumps describe today's cluster, whichever side has them. */
-  readonly today: readonly InputFile[];
-  readonly wanted: readonly InputFile[];
-  /** True if `today` is the wanted files plus dumps. The change then makes the running cluster match the files. */
-  readonly isFromDumps?: boolean;
-}
-
-/** Both sides in two forms: as read from the files (`today`, `wanted`), and as prepared for the planner (`sides`). */
-interface OpenedSides {
-  readonly today: OpenedCluster;
-  readonly wanted: OpenedCluster;
-  readonly sides: Sides;
-}
-
 /**
  * Plans a change. Fails only on unusable input: a refused change is a normal result. `options.clusterVersion` is the
  * version that runs today.
@@ -103,12 +80,17 @@ export function* changing(
   files: ChangeFiles,
   options: AnswerOptions,
 ): Generator<unknown, Result<ChangeResult>> {
-  const both = openBothSides(files, options);
-  if (!both.ok) return both;
-  const { today, wanted, sides } = both.result;
-  const { language } = options;
-  const runbook = yield* planningChange(sides, {
-    ...runbookRequest(both.result, language),
+  const proposal = openProposal(files, options);
+  return proposal.ok ? yield* changingTo(proposal.result, options.language) : proposal;
+}
+
+/** Plans the change from today's cluster to the `wanted` one. */
+export function* changingTo(wanted: Proposal, language: Language): Generator<unknown, Result<ChangeResult>> {
+  const { today } = wanted;
+  const sides = sidesOf(wanted);
+  if (!sides.ok) return sides;
+  const runbook = yield* planningChange(sides.result, {
+    ...runbookRequest(wanted, sides.result, language),
     lineOf: lineFinder(wanted.workspace),
   });
   if (!runbook.ok) return runbook;
@@ -140,43 +122,11 @@ export function* changing(
  * for the wanted files, and `checker` for the intermediate states.
  */
 export function runbookRequest(
-  { today, wanted, sides }: OpenedSides,
+  wanted: Proposal,
+  sides: Sides,
   language: Language,
 ): Omit<ChangeRequest, 'lineOf'> {
-  return { language, check: newErrorReporter(today, wanted, sides), checker: checkerOf(sides) };
-}
-
-/** Opens both sides without planning. Fails if they are not two comparable states of one cluster. */
-export function openBothSides(files: ChangeFiles, options: AnswerOptions): Result<OpenedSides> {
-  const isDump = ({ state }: InputFile) => state === true;
-  // `clusterVersion` is today's version, so it must not apply to the wanted side.
-  const { clusterVersion: _, ...wantedOptions } = options;
-  const today = openSide(
-    [...files.today, ...(files.today.some(isDump) ? [] : files.wanted.filter(isDump))],
-    options,
-  );
-  if (!today.ok) return today;
-  const wanted = openSide(
-    files.wanted.filter((file) => !isDump(file)),
-    wantedOptions,
-  );
-  if (!wanted.ok) return wanted;
-  const sides = sidesOf(today.result, wanted.result, files.isFromDumps === true);
-  const problem = comparisonProblem(sides.today.cluster, sides.wanted.cluster);
-  return problem === undefined
-    ? { ok: true, result: { today: today.result, wanted: wanted.result, sides } }
-    : { ok: false, problem };
-}
-
-/** Opens one side. Fails if a file of the cluster or a dump has a syntax error. */
-function openSide(files: readonly InputFile[], options: AnswerOptions): Result<OpenedCluster> {
-  const opened = openCluster(files, options);
-  if (!opened.ok) return opened;
-  const { workspace, cluster } = opened.result;
-  const error = firstSyntaxError(
-    workspace.files.filter(({ path, read }) => filesOf(cluster).includes(path) || read.kind === 'pd-json'),
-  );
-  return error === undefined ? opened : refused(messages.syntaxError, error);
+  return { language, check: newErrorReporter(wanted.today, wanted, sides), checker: checkerOf(sides) };
 }
 
 /** Returns a function that converts a place in the workspace's files to a path and a line. */
@@ -192,53 +142,28 @@ function lineFinder({ files }: Workspace) {
   };
 }
 
-/**
- * Builds the two sides for the planner. A side without a plan file borrows the other side's. Both sides use the wanted
- * objectives and workload, except that today's side keeps its own `workload.tables`.
- */
-function sidesOf(today: OpenedCluster, wanted: OpenedCluster, isFromDumps: boolean): Sides {
-  const toSide = (
-    opened: OpenedCluster,
-    cluster: Cluster,
-    plan: Plan | undefined,
-    clusterToDescribe = cluster,
-  ): Side => ({
-    ...{ cluster: withMonitors(cluster, filesBeside(opened)), plan, hasOwnPlan: opened.plan !== undefined },
-    description: describeCluster(clusterToDescribe, plan),
-  });
-  // Returns a side's cluster. If it has neither a plan nor dumps, the other side's plan is applied to it.
-  const withBorrowedPlan = ({ cluster, plan }: OpenedCluster, other: OpenedCluster) =>
-    plan !== undefined || other.plan === undefined || cluster.running !== undefined
-      ? cluster
-      : {
-          ...withPlanApplied(cluster, other.plan),
-          ...(cluster.version.origin === 'default' ? {} : { version: cluster.version }),
-        };
-  const [oldPlan, wantedPlan] = [today.plan ?? wanted.plan, wanted.plan ?? today.plan];
-  const todaysPlan = oldPlan &&
-    wantedPlan && {
-      ...oldPlan,
-      objectives: wantedPlan.objectives,
-      observed: { ...oldPlan.observed, ...wantedPlan.observed },
-      workload: { ...oldPlan.workload, ...wantedPlan.workload, tables: oldPlan.workload.tables },
-    };
-  const runningCluster = withUnfinishedUpgrade(withBorrowedPlan(today, wanted));
-  const before = isFromDumps ? withoutDrift(runningCluster) : runningCluster;
-  // Each Pod stays in today's location, unless the wanted plan moves it.
-  const wantedCluster = withTodaysPodLocations(
-    withBorrowedPlan(wanted, today),
-    before,
-    wantedPlan?.sites ?? [],
-  );
-  // Wanted files that state no version keep today's.
-  const after =
-    wanted.cluster.version.origin === 'default'
-      ? { ...wantedCluster, version: before.version }
-      : wantedCluster;
-  return {
-    today: toSide(today, before, todaysPlan),
-    wanted: toSide(wanted, after, wantedPlan, withDriftedNodes(after, before)),
+/** Builds the two sides for the planner. Both have the load and the objectives of the proposal. */
+export function sidesOf(proposal: Proposal): Result<Sides> {
+  const { today, cluster, plan } = proposal;
+  const before = todayUnder(today, plan);
+  const after = cluster.proposed?.written ?? cluster;
+  const problem = comparisonProblem(before.cluster, after);
+  if (problem !== undefined) return { ok: false, problem };
+  const sides: Sides = {
+    today: {
+      cluster: withMonitors(before.cluster, filesBeside(today)),
+      plan: before.plan,
+      description: describeCluster(before.cluster, before.plan),
+    },
+    wanted: {
+      cluster: withMonitors(after, filesBeside(proposal)),
+      plan,
+      description: describeCluster(withDriftedNodes(after, before.cluster), plan),
+    },
+    hasNewPlan: plan?.root !== today.plan?.root && plan?.path !== (cluster.base && planPath(cluster.base)),
+    end: () => describeCluster(cluster, plan),
   };
+  return { ok: true, result: sides };
 }
 
 /** Returns the cluster's own files and the files that describe no cluster, such as manifests of monitors. */
@@ -248,25 +173,9 @@ function filesBeside({ workspace, cluster }: OpenedCluster): ParsedFile[] {
     .map(({ parsed }) => parsed);
 }
 
-function nameOf({ kubernetes, path, name }: Cluster): string {
-  return kubernetes === undefined
-    ? path
-    : `${path} (${kubernetes.namespace ? `${kubernetes.namespace}/` : ''}${name})`;
-}
-
-/** Returns why no change can be planned between two clusters, or undefined if one can. */
+/** Returns why no change can be planned between two versions of a cluster, or undefined if one can. */
 function comparisonProblem(before: Cluster, after: Cluster): Message | undefined {
   const paths = { from: before.path, to: after.path };
-  const ids = new Set(before.instances.map(({ id }) => id));
-  const namespaces = new Set([before, after].flatMap(({ kubernetes }) => kubernetes?.namespace || []));
-  // Two TiUP topologies are the same cluster if they share an instance or have the same name. On Kubernetes, the
-  // kind, the name and any stated namespace must match.
-  const isSameCluster =
-    (before.kubernetes ?? after.kubernetes) === undefined
-      ? after.instances.some(({ id }) => ids.has(id)) ||
-        (before.tiupName !== undefined && before.tiupName === after.tiupName)
-      : before.kind === after.kind && before.name === after.name && namespaces.size <= 1;
-  if (!isSameCluster) return message(messages.differentClusters, { from: nameOf(before), to: nameOf(after) });
   const pod = renamedPod(before, after) ?? renamedPod(after, before);
   if (pod !== undefined) return message(messages.ambiguousPod, { ...paths, pod });
   const versions = [before.version.value, after.version.value];

@@ -1,14 +1,16 @@
 /** Exports the commands, each of which takes files and returns a result, and the helpers that their callers share. */
 
-export { type ChangeFiles, changing, openBothSides } from './change';
+export { changing } from './change';
 export { collect } from './collect';
 export { importWarnings, pastedIn, wholeFiles, withPasted } from './library/pasted';
 export { maxHorizonMonths } from './library/validate';
+export { type ChangeFiles, openProposal, openToday } from './open-proposal';
 export { orderFix } from './order-fix';
 export { judgingParts, objectiveVerdict, overallVerdict, sizeVerdict, type VerdictParts } from './overall';
+export { type DeployedVersion, type PendingOrder, pendingOrder, pendingProposal } from './pending-order';
 export { report, reporting } from './report';
 export { simulatingOn } from './simulate';
-export { sizeDescribed } from './size';
+export { openWithFlags, sizeDescribed } from './size';
 export { type CapacityHeadline, filesHeadline } from './what-if/headline';
 export { priceTag } from './what-if/price-tag';
 export type { Prospects } from './what-if/prospects';

@@ -12,7 +12,6 @@ import { toCheckResult } from '../check/check';
 import { withErrors } from '../check/errors-first';
 import { runnableScenario } from '../check/scenarios';
 import { chipsOf } from '../generate/plan/chips';
-import { draftOf } from '../generate/what-if/draft';
 import type { Cluster } from '../input/cluster/cluster';
 import { clusterId } from '../input/cluster/cluster-id';
 import { filesOf } from '../input/cluster/described-in';
@@ -25,6 +24,7 @@ import type { Warned } from '../model/results/results';
 import { topologyOf } from '../model/results/topology';
 import { filesAbout } from '../workspace/files-about';
 import { withoutLaterStates, withScenarioInstances } from '../workspace/joining';
+import { proposalOf } from '../workspace/proposal/proposal';
 import { unanswerable } from '../workspace/unanswerable';
 import { unreadFiles } from '../workspace/unread-files';
 import { orderFix } from './order-fix';
@@ -50,7 +50,9 @@ export function report(analysis: Analysis, options: ReportOptions): ReportData {
       (one) => clusterId(one) === section.id && filesOf(one).includes(section.path),
     );
     const size =
-      cluster && section.size && withRemedies(section.size, draftOf(analysis, cluster), { language, today });
+      cluster &&
+      section.size &&
+      withRemedies(section.size, proposalOf(analysis, cluster), { language, today });
     return size ? { ...section, size } : section;
   });
   return { ...data, clusters };

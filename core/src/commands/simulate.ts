@@ -44,7 +44,7 @@ export function simulateScenario(
   request: ScenarioRequest,
 ): Result<SimulateResult> {
   const workspace = openWorkspace(files, request);
-  const chosen = chooseCluster(workspace, request.cluster);
+  const chosen = chooseCluster(workspace, request.cluster, 'today');
   if (!chosen.ok && request.cluster !== undefined) return chosen;
   // `companion` flags a file that was read only because another file, here the scenario, refers to it.
   const isChosenByCaller =

@@ -6,7 +6,6 @@ import { type Language, render } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { toEnd } from '../base/steps';
 import type { PlanFlags } from '../generate/plan/flags';
-import { type Draft, draftOf } from '../generate/what-if/draft';
 import { withFlags } from '../generate/what-if/flags';
 import { withoutDumps } from '../generate/what-if/without-dumps';
 import type { Cluster } from '../input/cluster/cluster';
@@ -14,8 +13,10 @@ import type { Plan } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
 import type { SizeResult } from '../model/results/size-result';
 import type { InputFile } from '../workspace/files';
+import { type Proposal, proposalOf } from '../workspace/proposal/proposal';
 import { type AnswerOptions, answerOn, openCluster } from './answer';
-import { type RemedyOptions, remediesOf, remedyFields } from './what-if/remedies';
+import type { RemedyOptions } from './what-if/effect';
+import { remediesOf, remedyFields } from './what-if/remedies';
 
 type TimeOptions = Pick<SizeOptions, 'horizon' | 'today'>;
 
@@ -30,15 +31,28 @@ export interface SizeCommandOptions extends AnswerOptions, TimeOptions {
  */
 export function size(
   files: readonly InputFile[],
-  { flags = {}, ...options }: SizeCommandOptions,
+  { flags, ...options }: SizeCommandOptions,
 ): Result<SizeResult> {
+  const proposal = openWithFlags(files, options, flags);
+  return proposal.ok ? sizeProposal(proposal.result, options) : proposal;
+}
+
+/** Opens the cluster of some files, with the values of the flags in its plan. */
+export function openWithFlags(
+  files: readonly InputFile[],
+  options: AnswerOptions,
+  flags: PlanFlags = {},
+): Result<Proposal> {
   const opened = openCluster(files, options);
   if (!opened.ok) return opened;
-  const unchanged = draftOf(opened.result.workspace, opened.result.cluster);
+  const unchanged = proposalOf(opened.result.workspace, opened.result.cluster);
   const hasFlags = Object.values(flags).some((text) => text !== undefined);
-  const draft: Result<Draft> = hasFlags ? withFlags(unchanged, flags) : { ok: true, result: unchanged };
-  if (!draft.ok) return draft;
-  const { workspace, cluster, plan, notes } = draft.result;
+  return hasFlags ? withFlags(unchanged, flags) : { ok: true, result: unchanged };
+}
+
+/** Returns the whole answer of `size` for the proposed cluster, with its remedies. */
+export function sizeProposal(proposal: Proposal, options: RemedyOptions): Result<SizeResult> {
+  const { workspace, cluster, plan, notes } = proposal;
   const { language } = options;
   const answer = answerOn(workspace, cluster, language, () =>
     sizeDescribed(cluster, plan, language, options),
@@ -48,18 +62,18 @@ export function size(
   return {
     ok: true,
     result: {
-      ...withRemedies(answer.result, draft.result, options),
+      ...withRemedies(answer.result, proposal, options),
       ...(warnings.length > 0 && { warnings }),
     },
   };
 }
 
-/** Adds the remedies to the result of `size` for the files of a draft. */
-export function withRemedies(result: SizeResult, draft: Draft, options: RemedyOptions): SizeResult {
-  if (!hasAdviceToTry(result, draft.cluster)) return result;
+/** Adds the remedies to the result of `size` for the files of a proposal. */
+export function withRemedies(result: SizeResult, proposal: Proposal, options: RemedyOptions): SizeResult {
+  if (!hasAdviceToTry(result, proposal.cluster)) return result;
   return {
     ...result,
-    ...remedyFields(toEnd(remediesOf(withoutDumps(draft) ?? draft, options))),
+    ...remedyFields(toEnd(remediesOf(withoutDumps(proposal) ?? proposal, options))),
   };
 }
 

@@ -19,6 +19,7 @@ export type {
   FixResult,
 } from './results/check-result';
 export type { CollectResult } from './results/collect-result';
+export type { ComparedOption, CompareResult } from './results/compare-result';
 export {
   type Design,
   type DesignResult,
@@ -40,7 +41,7 @@ export {
   type OutcomeStatus,
   statusMarks,
 } from './results/outcome';
-export { type Purchase, type Remedy, type RemedyKind, remedyKinds } from './results/remedy';
+export { chosenRemedy, type Purchase, type Remedy, type RemedyKind, remedyKinds } from './results/remedy';
 export type {
   Chip,
   ClusterReport,

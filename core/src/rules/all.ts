@@ -99,6 +99,7 @@ export { ruleUnknownLabel } from './placement-rules/unknown-label';
 export { hotDataTooLarge } from './plan/hot-data-too-large';
 export { idleKey } from './plan/idle-key';
 export { labelConflict } from './plan/label-conflict';
+export { measuredNodes } from './plan/measured-nodes';
 export { objectiveMissed } from './plan/objective-missed';
 export { objectiveUnknown } from './plan/objective-unknown';
 export { oneDisk } from './plan/one-disk';

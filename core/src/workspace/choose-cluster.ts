@@ -5,8 +5,10 @@ import { tr } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { refused } from '../base/result';
 import type { Cluster } from '../input/cluster/cluster';
+import { baseOf } from '../input/cluster/described-in';
 import { adviceForUnreadableFile } from '../input/import/instead';
 import { withoutLaterStates } from './joining';
+import { hasNode } from './proposal/drifted-nodes';
 import { unanswerable } from './unanswerable';
 import { unreadTopologyProblem } from './unread';
 import type { Workspace } from './workspace';
@@ -34,8 +36,15 @@ export function wholeClusters(workspace: Workspace): readonly Cluster[] {
   return requestedClusters(workspace).filter(({ fragment }) => !fragment);
 }
 
-/** Returns the only cluster, or the one with the given name or path. If several match, the problem lists them. */
-export function chooseCluster(workspace: Workspace, name: string | undefined): Result<Cluster> {
+/**
+ * Returns the only cluster, or the one with the given name or path. If several match, the problem lists them. If the files
+ * have a cluster and a proposal for it, `state` says which of the two is meant.
+ */
+export function chooseCluster(
+  workspace: Workspace,
+  name: string | undefined,
+  state: 'today' | 'proposed' = 'proposed',
+): Result<Cluster> {
   const clusters = wholeClusters(workspace);
   const [firstFragment] = requestedClusters(workspace);
   if (clusters.length === 0 && firstFragment !== undefined) {
@@ -64,15 +73,38 @@ export function chooseCluster(workspace: Workspace, name: string | undefined): R
       emptyRefusal(requestedFiles);
     return problem === undefined ? refused(messages.none) : { ok: false, problem };
   }
-  const matching = withoutLaterStates(
-    clusters.filter((cluster) => name === undefined || cluster.name === name || cluster.path === name),
-    workspace,
+  const matching = oneStateOfEach(
+    withoutLaterStates(
+      clusters.filter((cluster) => name === undefined || cluster.name === name || cluster.path === name),
+      workspace,
+    ),
+    state,
   );
   const [first, second] = matching;
   if (first === undefined) return refused(messages.unknown, { name: name ?? '', names: nameList(clusters) });
   if (second !== undefined) return refused(messages.several, { names: nameList(matching) });
   const problem = unanswerable(first, workspace);
   return problem === undefined ? { ok: true, result: first } : { ok: false, problem };
+}
+
+/**
+ * Drops the proposals, or else the clusters that they change. A scale-out file whose nodes are all in its base has been
+ * carried out, and is no proposal any more.
+ */
+function oneStateOfEach(clusters: readonly Cluster[], state: 'today' | 'proposed'): readonly Cluster[] {
+  const dropped = clusters.flatMap((cluster) => {
+    const base = baseOf(cluster, clusters);
+    if (base === undefined) return [];
+    const isCarriedOut =
+      cluster.kind === 'tiup-scale-out' &&
+      (cluster.proposed?.written ?? cluster).instances.every((node) =>
+        hasNode(base.running?.written ?? base, node),
+      );
+    return state === 'today' || isCarriedOut ? cluster : base;
+  });
+  const kept = clusters.filter((cluster) => !dropped.includes(cluster));
+  // Files that name each other as their base leave nothing.
+  return kept.length > 0 ? kept : clusters;
 }
 
 /**

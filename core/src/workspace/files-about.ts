@@ -1,13 +1,14 @@
 import type { Cluster } from '../input/cluster/cluster';
-import { filesOf } from '../input/cluster/described-in';
+import { baseOf, filesWithNodesOf } from '../input/cluster/described-in';
 import { baseDirective } from './files';
 import { folderOf, resolvePath } from './paths';
-import { clusterFor } from './placement';
+import { clustersFor } from './placement';
 import type { AnalysedFile, Workspace } from './workspace';
 
 /** Returns the paths of all files of a cluster: its topology files, plan, rules, policies and dumps. */
 export function filesAbout(cluster: Cluster, { files, clusters, plans }: Workspace): string[] {
-  const topologyAndPlanPaths = [...filesOf(cluster), plans.get(cluster)?.path];
+  const topologyAndPlanPaths = [...filesWithNodesOf(cluster), plans.get(cluster)?.path];
+  const base = baseOf(cluster, clusters);
   const dumpPath = cluster.running?.state.place.block.path;
   // If no dump could be read, the cluster's dumps are those in the folder named `state` beside its topology.
   const dumpFolder = dumpPath === undefined ? resolvePath(cluster.path, 'state') : folderOf(dumpPath);
@@ -15,7 +16,9 @@ export function filesAbout(cluster: Cluster, { files, clusters, plans }: Workspa
     if (dump !== undefined) return folderOf(path) === dumpFolder;
     if (read.rules === undefined && read.sql === undefined) return topologyAndPlanPaths.includes(path);
     // A file of rules or policies belongs to the cluster that its `base=` comment names, or else to the only cluster.
-    return clusterFor(clusters, path, baseDirective(parsed)?.value) === cluster;
+    return clustersFor(clusters, path, baseDirective(parsed)?.value).some(
+      (one) => one === cluster || one === base,
+    );
   };
   return files.filter(belongs).map(({ path }) => path);
 }

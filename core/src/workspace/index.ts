@@ -20,6 +20,7 @@ export {
 } from './neighbours';
 export { resolvePath, sameFolder } from './paths';
 export { planPath } from './plans';
+export { differenceIn, type Proposal, proposalOf } from './proposal/proposal';
 export { nearestSetting, type SettingsByPath, settingsAmong } from './settings';
 export { unanswerable } from './unanswerable';
 export { templateRefusal } from './unfilled';

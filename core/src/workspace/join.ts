@@ -5,15 +5,17 @@
 
 import type { Finding } from '../base/findings/finding';
 import { tr } from '../base/messages/message';
-import type { Directive, ParsedFile } from '../base/text/tree/node';
+import type { ParsedFile } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
+import { filesOf, isDescribedIn } from '../input/cluster/described-in';
 import type { ReadResult } from '../input/formats/read';
-import { isScaleOutName } from '../input/formats/tiup/detect';
+import { isCalledScaleOut } from '../input/formats/tiup/detect';
 import { joinScaleOut } from '../input/formats/tiup/scale-out';
 import { baseDirective, baseNotFound } from './files';
 import { joinKubernetes } from './join-kubernetes';
-import { markPatchesAsFragments } from './overlays';
+import { isSameObject, markPatchesAsFragments } from './overlays';
 import { resolvePath, sameFolder } from './paths';
+import { isPart } from './proposal/whole-or-part';
 
 /** A file with its syntax tree (`parsed`), and with the clusters, plan or rules that were read from it (`read`). */
 export interface ReadFile {
@@ -30,33 +32,51 @@ const noBase = tr(
   'The base “{base}” of this scale-out file was not found, or is not a complete topology. Rules that need the whole cluster are skipped. Correct the path, which is relative to this file.',
 );
 
-/** Joins scale-out files with their bases, and the parts of a TidbCluster. A part without a base stays a fragment. */
-export function joinClusters(files: readonly ReadFile[]): Joined {
+/**
+ * Joins scale-out files with their bases, and the parts of a TidbCluster. A part that finds no base extends the topology
+ * at `defaultBase`, or else stays a fragment. Each cluster that changes another one gets the field `base`.
+ */
+export function joinClusters(files: readonly ReadFile[], defaultBase?: string): Joined {
   const findings: Finding[] = [];
-  const clusters: Cluster[] = [];
-  for (const file of files) {
-    for (const cluster of file.read.clusters) {
-      const isOnlyNamed = cluster.kind === 'tiup' && !cluster.fragment && isScaleOutName(cluster.path);
-      if (cluster.kind !== 'tiup-scale-out' && !isOnlyNamed) {
-        clusters.push(cluster);
-        continue;
-      }
+  const withTiupBases = files.flatMap((file) =>
+    file.read.clusters.map((cluster): Cluster => {
+      if (!isPart(cluster, file.parsed)) return cluster;
       const directive = baseDirective(file.parsed);
-      const base = findBase(file, files, directive);
-      if (base === undefined && directive !== undefined) findings.push(baseNotFound(directive, noBase));
-      const part: Cluster = isOnlyNamed ? { ...cluster, kind: 'tiup-scale-out', fragment: true } : cluster;
-      if (base === undefined) clusters.push(part);
-      else clusters.push(isOnlyNamed && repeats(cluster, base) ? cluster : joinScaleOut(part, base));
-    }
-  }
+      const named = directive && resolvePath(cluster.path, directive.value);
+      const base =
+        findBase(file, files, named) ??
+        (named === undefined ? findBase(file, files, defaultBase) : undefined);
+      const part: Cluster = { ...cluster, kind: 'tiup-scale-out', fragment: true };
+      if (base === undefined) {
+        if (directive !== undefined) findings.push(baseNotFound(directive, noBase));
+        return part;
+      }
+      if (isPart(cluster, file.parsed, base)) return joinScaleOut(part, base);
+      // A whole topology is a proposal only if it says so. Its name alone does not tell which version runs today.
+      return directive === undefined ? cluster : { ...cluster, base: base.path };
+    }),
+  );
   // `markPatchesAsFragments` turns each manifest that only patches another into a fragment.
-  return { clusters: markPatchesAsFragments(joinKubernetes(clusters, basesOf(files)), files), findings };
+  const clusters = markPatchesAsFragments(joinKubernetes(withTiupBases, basesOf(files)), files);
+  return { clusters: clusters.map((cluster) => withKubernetesBase(cluster, clusters, files)), findings };
 }
 
-/** Returns true if a file lists most nodes of `base` again. It is then the whole cluster, whatever its name says. */
-function repeats({ instances }: Cluster, base: Cluster): boolean {
-  const ids = new Set(instances.map(({ id }) => id));
-  return 2 * base.instances.filter(({ id }) => ids.has(id)).length > base.instances.length;
+/** Sets the `base` of a manifest that names an earlier version of itself. */
+function withKubernetesBase(
+  cluster: Cluster,
+  clusters: readonly Cluster[],
+  files: readonly ReadFile[],
+): Cluster {
+  if (cluster.kubernetes === undefined || cluster.fragment) return cluster;
+  const named = basesOf(files.filter(({ parsed }) => isDescribedIn(cluster, parsed.path)));
+  const base = clusters.find(
+    (other) =>
+      other !== cluster &&
+      !other.fragment &&
+      isSameObject(cluster, other) &&
+      filesOf(other).some((path) => named.has(path)),
+  );
+  return base === undefined ? cluster : { ...cluster, base: base.path };
 }
 
 /** Returns the paths that other files name as their base. A base describes an earlier state of its cluster. */
@@ -68,20 +88,19 @@ function basesOf(files: readonly ReadFile[]): ReadonlySet<string> {
 }
 
 /**
- * Returns the base of a scale-out file. The candidates are the topologies in the file that the directive names, or
- * without a directive, all topologies in the same folder. Those with no missing section are preferred. Returns
+ * Returns the base of a scale-out file. The candidates are the topologies in the file at `basePath`, or
+ * without that, all topologies in the same folder. Those with no missing section are preferred. Returns
  * undefined unless exactly one candidate remains.
  */
 function findBase(
   file: ReadFile,
   files: readonly ReadFile[],
-  directive: Directive | undefined,
+  basePath: string | undefined,
 ): Cluster | undefined {
-  const basePath = directive === undefined ? undefined : resolvePath(file.parsed.path, directive.value);
   const candidates = files.filter(({ parsed }) =>
     basePath === undefined
-      ? sameFolder(parsed.path, file.parsed.path) && !isScaleOutName(parsed.path)
-      : parsed.path === basePath,
+      ? sameFolder(parsed.path, file.parsed.path) && !isCalledScaleOut(parsed)
+      : parsed.path === basePath && parsed !== file.parsed,
   );
   const topologies = candidates
     .flatMap(({ read }) => read.clusters)

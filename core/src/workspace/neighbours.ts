@@ -12,12 +12,12 @@ import { hasPrometheusOf } from '../input/formats/operator/monitors';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { isSettings } from '../input/formats/settings/read';
 import { mayBeManifest, mayBeOurs } from '../input/formats/sniff';
-import { isScaleOutName } from '../input/formats/tiup/detect';
 import { baseDirective, type InputFile } from './files';
 import type { ReadFile } from './join';
 import { isKustomization } from './overlays';
 import { resolvePath, sameFolder, withSlashes } from './paths';
 import { planPath } from './plans';
+import { areVersions, isPart } from './proposal/whole-or-part';
 import { analyseFile } from './workspace';
 
 /** A file that belongs to another one by its name. */
@@ -66,7 +66,7 @@ export function isDumpName(path: string): boolean {
 /**
  * Returns the files that belong to a file by name:
  * - to a plan: its topology, and the dumps in the folder `state`;
- * - to a topology: its plan, its scenario, and either its named base or else the dumps;
+ * - to a topology: its plan, its scenario, its named base, and the dumps beside that base or else beside itself;
  * - to a file of rules or policies: its named base, or else `topology.yaml` and `topology.yml`.
  *
  * A base always comes with its plan.
@@ -81,9 +81,13 @@ export function neighboursOf(path: string, directives: readonly Directive[]): re
   const hasBaseDirective = directives.some(({ name }) => name === 'base');
   if (isPlacementName(fileName)) return hasBaseDirective ? bases : implied(['topology.yaml', 'topology.yml']);
   const stem = fileName.replace(/\.ya?ml$/i, '');
+  const dumpFolders = hasBaseDirective
+    ? baseNames.slice(0, 1).map((name) => name.replace(/[^/]*$/, ''))
+    : [''];
   return [
     ...implied([planPath(fileName), `${stem}.scenario.yaml`]),
-    ...(hasBaseDirective ? bases : implied(dumpNames)),
+    ...bases,
+    ...implied(dumpFolders.flatMap((folder) => dumpNames.map((name) => folder + name))),
   ];
 }
 
@@ -132,14 +136,16 @@ export function isWorthReading(name: string, text: string): boolean {
  * - the cluster's other manifests, its TidbMonitor, and the base of a scale-out file;
  * - the plans of those files, and `kustomization.yaml`;
  * - the cluster's rules and policies;
- * - the scale-out files for machines that those plans list.
+ * - the scale-out files for machines that those plans list, or all of them if `mainFile` has rules or policies.
  */
 export function relatedByContent<F extends ReadFile>(mainFile: ReadFile, others: readonly F[]): readonly F[] {
   const siblings = others.filter(({ parsed }) => sameFolder(parsed.path, mainFile.parsed.path));
   const clusterFiles = clusterFilesFor(mainFile, siblings);
   const placementFiles = placementFor(mainFile, siblings, clusterFiles);
   const planPaths = new Set(clusterFiles.map(lowerCasePlanPath));
-  const scaleOutFiles = scaleOutFilesFor([mainFile, ...clusterFiles], siblings);
+  const scaleOutFiles = isPlacement(mainFile)
+    ? siblings.filter(isScaleOut)
+    : scaleOutFilesFor([mainFile, ...clusterFiles], siblings);
   return siblings.filter(
     (file) =>
       [clusterFiles, placementFiles, scaleOutFiles].some((files) => files.includes(file)) ||
@@ -173,12 +179,13 @@ function hostsOf({ read }: ReadFile): string[] {
 
 /**
  * Returns the files that describe the same cluster as `mainFile`. If `mainFile` describes no cluster, returns the
- * files of the cluster that it refers to. Returns no files if `mainFile` names a base, because `neighboursOf` finds
- * the base.
+ * files of the cluster that it refers to. If `mainFile` names a base, returns only that.
  */
 function clusterFilesFor<F extends ReadFile>(mainFile: ReadFile, siblings: readonly F[]): readonly F[] {
   const { kind, clusters } = mainFile.read;
-  if (baseDirective(mainFile.parsed) !== undefined) return [];
+  const base = baseDirective(mainFile.parsed);
+  if (base !== undefined)
+    return siblings.filter(({ parsed }) => parsed.path === resolvePath(mainFile.parsed.path, base.value));
   if (isScaleOut(mainFile) || isPlacement(mainFile)) return siblings.filter(describesCluster);
   const topologiesOfPlan =
     kind === 'plan'
@@ -207,7 +214,12 @@ function placementFor<F extends ReadFile>(
   siblings: readonly F[],
   clusterFiles: readonly F[],
 ): readonly F[] {
-  const isOnlyCluster = siblings.every((file) => clusterFiles.includes(file) || !describesCluster(file));
+  const ownClusters = [mainFile, ...clusterFiles].flatMap(({ read }) => read.clusters);
+  const isVersion = ({ read }: ReadFile) =>
+    read.clusters.every((cluster) => ownClusters.some((own) => areVersions(own, cluster)));
+  const isOnlyCluster = siblings.every(
+    (file) => clusterFiles.includes(file) || !describesCluster(file) || isVersion(file),
+  );
   const clusterPaths = new Set([mainFile, ...clusterFiles].map(({ parsed }) => parsed.path));
   return siblings.filter((file) => {
     if (!isPlacement(file)) return false;
@@ -224,7 +236,7 @@ function describesCluster(file: ReadFile): boolean {
 }
 
 function isScaleOut({ read, parsed }: ReadFile): boolean {
-  return read.kind === 'tiup-scale-out' || (read.kind === 'tiup' && isScaleOutName(parsed.path));
+  return read.kind === 'tiup-scale-out' || read.clusters.some((cluster) => isPart(cluster, parsed));
 }
 
 function isPlacement({ read }: ReadFile): boolean {

@@ -13,6 +13,7 @@ import { pdSetting } from '../model/description/settings/pd-config';
 import { baseDirective, baseNotFound } from './files';
 import type { ReadFile } from './join';
 import { resolvePath, sameFolder } from './paths';
+import { areVersions } from './proposal/whole-or-part';
 
 const noBase = tr(
   'The topology “{base}” of these policies was not found, or is not a complete cluster, so that labels are not compared. Correct the path, which is relative to this file.',
@@ -34,27 +35,28 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
     const { rules, sql } = read;
     if (rules === undefined && sql === undefined) continue;
     const base = baseDirective(parsed);
-    const cluster = clusterFor(clusters, parsed.path, base?.value);
-    const acceptsRawKeys = cluster !== undefined && pdSetting(cluster, 'pd-server.key-type') === 'raw';
+    const owners = clustersFor(clusters, parsed.path, base?.value);
+    const acceptsRawKeys = owners.some((cluster) => pdSetting(cluster, 'pd-server.key-type') === 'raw');
     // PD rejects start and end keys that are not encoded, unless it accepts raw keys. The rules of a dump need no
     // check, because PD has accepted them already.
     if (rules !== undefined && rules.isDump !== true && !acceptsRawKeys)
       findings.push(...bareKeyFindings(rules));
-    if (cluster === undefined) {
-      if (base !== undefined) findings.push(baseNotFound(base, noBase));
-      continue;
+    if (owners.length === 0 && base !== undefined) findings.push(baseNotFound(base, noBase));
+    for (const cluster of owners) {
+      if (sql?.tiflash.length)
+        tiflashByCluster.set(cluster, [...(tiflashByCluster.get(cluster) ?? []), ...sql.tiflash]);
+      if (sql?.hasPolicies === false) continue;
+      const { ruleFiles, policies, statesPolicies, attachments, words } =
+        placementByCluster.get(cluster) ?? noPlacement;
+      placementByCluster.set(cluster, {
+        ruleFiles: rules === undefined ? ruleFiles : [...ruleFiles, rules],
+        policies: sql === undefined ? policies : [...policies, ...sql.policies],
+        statesPolicies: statesPolicies === true || sql !== undefined,
+        attachments: [...attachments, ...(sql?.attachments ?? [])],
+        // `words` are the label keys and values that the user's files mention, so a dump adds none.
+        words: rules?.isDump === true ? words : [...words, ...(rules?.words ?? []), ...(sql?.words ?? [])],
+      });
     }
-    if (sql?.tiflash.length)
-      tiflashByCluster.set(cluster, [...(tiflashByCluster.get(cluster) ?? []), ...sql.tiflash]);
-    if (sql?.hasPolicies === false) continue;
-    const { ruleFiles, policies, attachments, words } = placementByCluster.get(cluster) ?? noPlacement;
-    placementByCluster.set(cluster, {
-      ruleFiles: rules === undefined ? ruleFiles : [...ruleFiles, rules],
-      policies: sql === undefined ? policies : [...policies, ...sql.policies],
-      attachments: [...attachments, ...(sql?.attachments ?? [])],
-      // `words` are the label keys and values that the user's files mention, so a dump adds none.
-      words: rules?.isDump === true ? words : [...words, ...(rules?.words ?? []), ...(sql?.words ?? [])],
-    });
   }
   const placed = clusters.map((cluster) => {
     const [placement, tiflashStatements] = [placementByCluster.get(cluster), tiflashByCluster.get(cluster)];
@@ -65,23 +67,19 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
 }
 
 /**
- * Returns the cluster that the file at `path` applies to. If `base` is given, looks only in that file. Otherwise looks
- * in the folder of `path`, or among all clusters if that folder has none. Returns undefined unless it finds exactly
- * one.
+ * Returns the cluster that the file at `path` applies to, with its other versions. If `base` is given, looks only in
+ * that file. Otherwise looks in the folder of `path`, or among all clusters if that folder has none. Returns none if it
+ * finds different clusters. A proposal is left out unless `base` names it, because it takes over the rules of today.
  */
-export function clusterFor(
-  clusters: readonly Cluster[],
-  path: string,
-  base: string | undefined,
-): Cluster | undefined {
-  const wholeClusters = clusters.filter(({ fragment, kind }) => !fragment && kind !== 'tiup-scale-out');
-  const basePath = base === undefined ? undefined : resolvePath(path, base);
-  if (basePath !== undefined)
-    return soleCluster(wholeClusters.filter((cluster) => cluster.path === basePath));
-  const inSameFolder = wholeClusters.filter((cluster) => sameFolder(cluster.path, path));
-  return soleCluster(inSameFolder.length === 0 ? wholeClusters : inSameFolder);
+export function clustersFor(clusters: readonly Cluster[], path: string, base: string | undefined): Cluster[] {
+  const wholeClusters = clusters.filter(({ fragment }) => !fragment);
+  if (base !== undefined)
+    return ofOneCluster(wholeClusters.filter((one) => one.path === resolvePath(path, base)));
+  const deployed = wholeClusters.filter((cluster) => cluster.base === undefined);
+  const inSameFolder = deployed.filter((cluster) => sameFolder(cluster.path, path));
+  return ofOneCluster(inSameFolder.length === 0 ? deployed : inSameFolder);
 }
 
-function soleCluster(clusters: readonly Cluster[]): Cluster | undefined {
-  return clusters.length === 1 ? clusters[0] : undefined;
+function ofOneCluster([first, ...others]: readonly Cluster[]): Cluster[] {
+  return first !== undefined && others.every((other) => areVersions(first, other)) ? [first, ...others] : [];
 }

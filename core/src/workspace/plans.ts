@@ -14,7 +14,7 @@ import {
   withPlan,
 } from '../input/cluster/apply-plan';
 import type { Cluster, Label } from '../input/cluster/cluster';
-import { filesOf } from '../input/cluster/described-in';
+import { baseOf, filesOf } from '../input/cluster/described-in';
 import { fullLevelName } from '../input/cluster/level-names';
 import type { Sourced } from '../input/cluster/source';
 import { isRegionKey, withSites } from '../input/formats/operator/domains';
@@ -28,12 +28,19 @@ import {
   speedAlone,
 } from '../input/formats/plan/plan';
 import type { Scenario } from '../input/formats/scenario/scenario';
+import { proposedPlan } from './proposal/proposed-plan';
 import { scenarioTargets } from './scenario-targets';
 
 /** A plan with the file that it was read from. */
 export interface PlanWithPath {
   readonly path: string;
   readonly plan: Plan;
+}
+
+/** A plan, and its cluster with the plan's values applied. */
+export interface PlannedCluster {
+  readonly cluster: Cluster;
+  readonly plan: Plan | undefined;
 }
 
 export interface PlannedClusters {
@@ -65,18 +72,14 @@ export function applyPlans(
 ): PlannedClusters {
   const planByCluster = new Map<Cluster, Plan>();
   const planByPath = new Map(plans.map(({ path, plan }) => [path.toLowerCase(), plan]));
+  const planOf = (cluster: Cluster, seen: readonly Cluster[] = []): Plan | undefined => {
+    const [own] = filesOf(cluster).flatMap((path) => planByPath.get(planPath(path).toLowerCase()) ?? []);
+    const base = seen.includes(cluster) ? undefined : baseOf(cluster, clusters);
+    return base === undefined ? own : proposedPlan(planOf(base, [...seen, cluster]), own, cluster);
+  };
   const plannedClusters = clusters.map((cluster) => {
-    const [plan] = filesOf(cluster).flatMap((path) => planByPath.get(planPath(path).toLowerCase()) ?? []);
-    if (plan === undefined) {
-      // A scale-out file extends a base topology, whose path is `root.block.path`. It takes its hardware from the
-      // base's plan. That plan is not recorded in `planByCluster`, because its measurements were made with fewer
-      // stores.
-      const basePlan =
-        cluster.kind === 'tiup-scale-out'
-          ? planByPath.get(planPath(cluster.root?.block.path ?? '').toLowerCase())
-          : undefined;
-      return basePlan === undefined ? cluster : withPlanApplied(cluster, basePlan);
-    }
+    const plan = planOf(cluster);
+    if (plan === undefined) return cluster;
     const plannedCluster = withPlanApplied(cluster, plan);
     planByCluster.set(plannedCluster, withFullLevel(plan, cluster));
     return plannedCluster;
@@ -102,7 +105,7 @@ function laterStates(
 ): Cluster[] {
   const paths = new Set(clustersOfPlan.map(({ path }) => path));
   return [
-    ...allClusters.filter(({ kind, root }) => kind === 'tiup-scale-out' && paths.has(root?.block.path ?? '')),
+    ...allClusters.filter(({ base }) => base !== undefined && paths.has(base)),
     ...scenarioTargets(scenarios, allClusters).flatMap(({ base, target }) =>
       clustersOfPlan.includes(base) ? [target] : [],
     ),
@@ -125,7 +128,7 @@ export function withPlanApplied(cluster: Cluster, plan: Plan): Cluster {
  * Expands the level in the plan's `objectives.survive` to the cluster's full label name. For example, `zone` may become
  * `topology.kubernetes.io/zone`.
  */
-function withFullLevel(plan: Plan, { replication }: Cluster): Plan {
+export function withFullLevel(plan: Plan, { replication }: Cluster): Plan {
   const { survive } = plan.objectives;
   if (survive === undefined) return plan;
   const value = fullLevelName(survive.value, replication.locationLabels.value);
@@ -151,7 +154,9 @@ function unknownHosts(plan: Plan, clustersOfPlan: readonly Cluster[]): Finding[]
   const hosts = new Set(
     clustersOfPlan.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? [])),
   );
-  const topology = clustersOfPlan[0]?.path.split('/').at(-1) ?? '';
+  const topology =
+    (clustersOfPlan.find(({ base }) => base === undefined) ?? clustersOfPlan[0])?.path.split('/').at(-1) ??
+    '';
   return [...plan.hosts].flatMap(([host, { key }]): Finding[] => {
     if (hosts.has(host) || hosts.size === 0) return [];
     const nearestHost = nearest(host, [...hosts]);

@@ -23,26 +23,22 @@ export function applyState(planned: PlannedClusters, dumps: readonly Dump[]): Pl
 
 /**
  * Returns the clusters that own a folder of dumps. A cluster owns the folder named `state` next to its topology file,
- * and those dumps apply to no other cluster. Fragments own no folder.
+ * and those dumps apply to no other cluster. Fragments own no folder, and neither do proposals, which do not run yet.
  */
 export function clustersBeside(folder: string, clusters: readonly Cluster[]): Cluster[] {
-  return clusters.filter(({ path, fragment }) => !fragment && folder === resolvePath(path, 'state'));
+  return clusters.filter(
+    ({ path, fragment, base }) => !fragment && base === undefined && folder === resolvePath(path, 'state'),
+  );
 }
 
 /** Applies the dumps of one folder. Reports them if they match no cluster. */
 function applyFolder(planned: PlannedClusters, folder: string, dumps: readonly Dump[]): PlannedClusters {
   const { state, findings } = stateOf(dumps);
   if (state === undefined) return { ...planned, findings: [...planned.findings, ...findings] };
-  const wholeClusters = planned.clusters.filter(({ fragment }) => !fragment);
+  const wholeClusters = planned.clusters.filter(({ fragment, base }) => !fragment && base === undefined);
   const adjacentClusters = clustersBeside(folder, wholeClusters);
   const candidates = adjacentClusters.length > 0 ? adjacentClusters : wholeClusters;
-  // The cluster of a scale-out file includes the base topology, so it may match more stores than the base does. The
-  // base must get the dumps too, so a second search leaves out the scale-out files.
-  const withoutScaleOuts = candidates.filter(({ kind }) => kind !== 'tiup-scale-out');
-  const matchedClusters = new Set([
-    ...bestMatches(candidates, state),
-    ...(withoutScaleOuts.length < candidates.length ? bestMatches(withoutScaleOuts, state) : []),
-  ]);
+  const matchedClusters = new Set(bestMatches(candidates, state));
   const plans = new Map(planned.plans);
   const clusters = planned.clusters.map((cluster) => {
     if (!matchedClusters.has(cluster)) return cluster;

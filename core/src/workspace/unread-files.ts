@@ -46,7 +46,10 @@ export function unreadFiles(cluster: Cluster, { files, clusters }: Workspace): r
       );
     // A dump belongs to the clusters next to its folder or, if there are none, to every cluster.
     const adjacentClusters = clustersBeside(folderOf(path), clusters);
-    return adjacentClusters.length === 0 || adjacentClusters.some((one) => one.path === cluster.path);
+    return (
+      adjacentClusters.length === 0 ||
+      adjacentClusters.some(({ path }) => path === cluster.path || path === cluster.base)
+    );
   });
 }
 
@@ -86,9 +89,9 @@ function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** Returns the files whose plans apply to a cluster. A scale-out file also uses the plan of the topology it extends. */
+/** Returns the files whose plans apply to a cluster. A proposal also uses the plan of its base. */
 function plannedFiles(cluster: Cluster): string[] {
-  return [...filesOf(cluster), cluster.root?.block.path ?? cluster.path];
+  return [...filesOf(cluster), cluster.base ?? cluster.path];
 }
 
 const unreadAmong = remembered((files: readonly AnalysedFile[]): readonly UnreadFile[] =>

@@ -7,7 +7,7 @@ import { type Message, message, tr } from '../base/messages/message';
 import { LineIndex } from '../base/text/tree/lines';
 import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
-import { filesOf, holdsClusters, isIn } from '../input/cluster/described-in';
+import { filesOf, filesWithNodesOf, holdsClusters, isIn } from '../input/cluster/described-in';
 import { planCodes } from '../input/formats/plan/reader';
 import { isSameObject } from './overlays';
 import { planPath } from './plans';
@@ -52,10 +52,9 @@ export function unreadTopologyProblem({ files }: Workspace): Message | undefined
 export function unreadParts(cluster: Cluster, workspace: Workspace): Message[] {
   const { files, findings, clusters } = workspace;
   const paths = new Set([
-    cluster.path,
-    ...(cluster.parts ?? []).map(({ path }) => path),
+    ...filesWithNodesOf(cluster),
     ...(cluster.placement?.ruleFiles ?? []).map(({ path }) => path),
-    ...filesOf(cluster).map(planPath),
+    ...[...filesOf(cluster), cluster.base ?? []].flat().map(planPath),
   ]);
   // A plan with a syntax error is still used in part, so it is left to `errorMessagesOf`.
   const unusedFiles = unreadFiles(cluster, workspace).filter(({ file }) => file.read.plan === undefined);

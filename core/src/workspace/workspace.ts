@@ -21,6 +21,7 @@ import { kubernetesUpdates } from './kubernetes-updates';
 import { folderOf } from './paths';
 import { applyPlacement } from './placement';
 import { applyPlans } from './plans';
+import { withProposals } from './proposal/inherit';
 import { nearestSetting, type SettingsByPath } from './settings';
 import { applyState } from './state';
 import { Stopwatch } from './stopwatch';
@@ -63,6 +64,13 @@ export interface VersionOptions {
   readonly clusterName?: string | undefined;
   /** The version for files that state none. It comes from a settings file. */
   readonly defaultVersion?: string;
+}
+
+export interface WorkspaceOptions extends VersionOptions {
+  /** Today's date, such as `2027-06-30`. */
+  readonly today?: string | undefined;
+  /** The path of the topology that a scale-out file extends if it finds no other. */
+  readonly defaultBase?: string | undefined;
 }
 
 /** Parses and reads one file. Pass the last result for the same path as `previous` to reuse the work on unchanged blocks. */
@@ -111,7 +119,7 @@ function readInput(file: InputFile, previous?: AnalysedFile): AnalysedFile {
  */
 export function openWorkspace(
   files: readonly InputFile[],
-  options: VersionOptions & { readonly today?: string | undefined } = {},
+  options: WorkspaceOptions = {},
   previous?: Workspace,
   stopwatch = new Stopwatch(),
 ): Workspace {
@@ -126,7 +134,7 @@ export function openWorkspace(
       unreadable: file.unreadable,
     };
   });
-  const joined = joinClusters(analysed);
+  const joined = joinClusters(analysed, options.defaultBase);
   const planFiles = analysed.flatMap(({ path, read }) =>
     read.plan === undefined ? [] : [{ path, plan: read.plan }],
   );
@@ -164,7 +172,12 @@ export function openWorkspace(
   );
   // Apply the plans, then the load of other clusters on the same machines (tenants), and then the dumps.
   const running = applyState(withTenants(applyPlans(withPlacement.clusters, planFiles, scenarios)), dumps);
-  const { clusters, plans, findings } = withSuspectLabels(running, analysed, settings, options.today);
+  const { clusters, plans, findings } = withSuspectLabels(
+    withProposals(running),
+    analysed,
+    settings,
+    options.today,
+  );
   return {
     files: analysed,
     clusters,

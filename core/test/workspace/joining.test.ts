@@ -46,17 +46,18 @@ describe('a machine of the plan that the topology lacks', () => {
 });
 
 describe('what a scenario adds or applies is no second cluster', () => {
-  for (const [names, clusters] of [
-    ['now more add', 'now.yaml'],
-    ['now next apply', 'now.yaml'],
-    ['now more', 'now.yaml more.yaml'],
-    ['(now) more (add)', 'more.yaml'],
-    ['now next apply undo', 'now.yaml next.yaml'],
+  // The files, the clusters of the report, and the one that an answer is about.
+  for (const [names, clusters, answered] of [
+    ['now more add', 'now.yaml', 'now.yaml'],
+    ['now next apply', 'now.yaml', 'now.yaml'],
+    ['now more', 'now.yaml more.yaml', 'more.yaml'],
+    ['(now) more (add)', 'more.yaml', 'more.yaml'],
+    ['now next apply undo', 'now.yaml next.yaml', false],
   ] as const)
     it(`${names}: ${clusters}`, () => {
       const analysis = analysed(names);
       const chosen = chooseCluster(analysis, undefined);
-      assert.equal(chosen.ok && chosen.result.path, !clusters.includes(' ') && clusters);
+      assert.equal(chosen.ok && chosen.result.path, answered);
       const shown = report(analysis, { title: '', madeBy: { version: '' } }).clusters;
       assert.equal(shown.map(({ path }) => path).join(' '), clusters);
     });

@@ -2,6 +2,7 @@ import type { Command } from './command';
 import { change } from './commands/change';
 import { check } from './commands/check';
 import { collect } from './commands/collect';
+import { compare } from './commands/compare';
 import { demo } from './commands/demo';
 import { design } from './commands/design';
 import { explain } from './commands/explain';
@@ -23,6 +24,7 @@ export const commands: readonly Command[] = [
   survive,
   simulate,
   why,
+  compare,
   change,
   collect,
   explain,

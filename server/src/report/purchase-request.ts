@@ -6,6 +6,7 @@
 import { dateAfter, lacksCapacity, monthName, orderReasons } from '#core/answers';
 import {
   formatIn,
+  joinList,
   type Language,
   printNumber,
   punctuation,
@@ -14,7 +15,14 @@ import {
   tr,
   trAs,
 } from '#core/base';
-import { formatOutcome, type Purchase, type Remedy, type RemedyKind, type SizeResult } from '#core/model';
+import {
+  chosenRemedy,
+  formatOutcome,
+  type Purchase,
+  type Remedy,
+  type RemedyKind,
+  type SizeResult,
+} from '#core/model';
 import {
   arePriced,
   componentName,
@@ -31,6 +39,7 @@ export const copyRequestLabel = tr('Copy the purchase request');
 
 const messages = {
   title: tr('Purchase request: {cluster}'),
+  newCluster: tr('Buy a new cluster of {nodes}'),
   dueNow: tr('{title} now'),
   dueLater: tr('{title} by {when}'),
   priced: tr('{order}: {reason}'),
@@ -52,19 +61,22 @@ const messages = {
   doubts: tr('What could change this'),
 };
 
-/** Returns the remedy of a kind. By default it is the first, but giving up an objective is never chosen for the user. */
-export function chosenRemedy({ remedies }: SizeResult, kind: RemedyKind | undefined): Remedy | undefined {
-  return remedies.find((remedy) => (kind === undefined ? remedy.kind !== 'objective' : remedy.kind === kind));
-}
-
-/** Returns the request for one remedy: what to buy, by when, for how much and why. Without a shortage it lists the machines. */
-export function purchaseRequest(size: SizeResult, language: Language, kind?: RemedyKind): string {
+/**
+ * Returns the request for one remedy: what to buy, by when, for how much and why. `chosen` is the remedy or its kind. A
+ * new cluster requests all its machines. Otherwise, without a remedy or a shortage, the text only lists the machines.
+ */
+export function purchaseRequest(size: SizeResult, language: Language, chosen?: RemedyKind | Remedy): string {
   const format = formatIn(language);
   const { cluster, outcome, remedies, currency = 'USD' } = size;
-  const remedy = chosenRemedy(size, kind);
+  const remedy = typeof chosen === 'object' ? chosen : chosenRemedy(remedies, chosen);
+  const newNodes = size.isNew ? presentNodes(size, language).map((line) => ({ ...line, month: 0 })) : [];
+  const lead =
+    size.isNew && size.unread === undefined
+      ? newClusterLead(size, language)
+      : remedy && leadOf(remedy, size, language);
   const head = [
     `# ${inlineMarkdown(format(messages.title, { cluster }))}`,
-    `**${inlineMarkdown(remedy ? leadOf(remedy, size, language) : formatOutcome(outcome))}**`,
+    `**${inlineMarkdown(lead ?? formatOutcome(outcome))}**`,
   ];
   if (size.unread !== undefined) return `${head.join('\n\n')}\n`;
   const prose = (...sentences: readonly (string | undefined)[]) =>
@@ -85,7 +97,10 @@ export function purchaseRequest(size: SizeResult, language: Language, kind?: Rem
         remedy.drawback,
       ]
     : [
-        outcome.decidedBy?.startsWith('objectives.') ? undefined : size.answer,
+        size.isNew ? outcome.headline + punctuation(language).stop : undefined,
+        outcome.decidedBy?.startsWith('objectives.') || (size.isNew && size.additions.length === 0)
+          ? undefined
+          : size.answer,
         size.noRemedy ?? (size.additions.length > 0 ? format(messages.untried) : undefined),
       ];
   // The first sentence of a note states a fact. The others advise the DBA, and are of no use to a buyer.
@@ -98,10 +113,10 @@ export function purchaseRequest(size: SizeResult, language: Language, kind?: Rem
     : unknown?.reason && unknown.reason + punctuation(language).stop;
   const paragraphs = [
     ...head,
-    purchaseTable(remedy?.purchases ?? orderedNodes(size, language), currency, language),
+    purchaseTable([...newNodes, ...(remedy?.purchases ?? orderedNodes(size, language))], currency, language),
     ...section(messages.why, prose(size.workload, ...reasons)),
     ...section(messages.alternatives, alternatives.join('\n')),
-    ...(lacksCapacity(outcome) || size.additions.length > 0
+    ...(remedy || size.isNew || lacksCapacity(outcome) || size.additions.length > 0
       ? []
       : section(messages.machines, purchaseTable(presentNodes(size, language), currency, language))),
     ...section(messages.doubts, prose(unknownText, size.ifFaster, ...doubts, outcome.assumes)),
@@ -126,9 +141,18 @@ function leadOf(
     : order;
 }
 
+/** Returns the first line of a new cluster's request, such as `Buy a new cluster of 9 TiKV, 8 TiDB and 3 PD`. */
+function newClusterLead({ needs }: SizeResult, language: Language): string {
+  const nodes = needs.flatMap(({ component, present }) =>
+    present > 0 ? `${present} ${componentName(component, language)}` : [],
+  );
+  return formatIn(language)(messages.newCluster, { nodes: joinList(nodes, language) });
+}
+
 /** Says what runs short and from when, if nothing is done. */
 function shortageSentences({ needs, additions: [first], outcome }: SizeResult, language: Language): string[] {
-  if (first === undefined) return [outcome.headline + punctuation(language).stop];
+  if (first === undefined)
+    return lacksCapacity(outcome) ? [outcome.headline + punctuation(language).stop] : [];
   const today = dateAfter(first.date ?? undefined, -first.month) ?? undefined;
   return needs.flatMap((need) =>
     need.short ? orderReasons(need, today).map((reason) => render(reason, language)) : [],

@@ -100,6 +100,10 @@ describe('every command', () => {
         /tiup cluster scale-out.*tiup cluster scale-in.*10\.1\.1\.12:20160/,
       );
     },
+    compare() {
+      desk.write({ 'more.yaml': 'tidb_servers: [{ host: 10.1.9.1 }]\n' });
+      assert.match(output('compare shop more.yaml'), /TiKV 6 .*TiDB \d .*Change /);
+    },
     collect() {
       assert.match(output('collect shop'), /10\.1\.1\.1:2379.*store\.json/);
     },

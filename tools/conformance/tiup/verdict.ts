@@ -1,12 +1,13 @@
 /** What `check` and `change` say about an operation of TiUP, in the words of TiUP's cases. */
 import { parseDocument } from 'yaml';
-import { differenceOf } from '#core/answers/change/difference/difference';
 import type { Finding } from '#core/base/findings/finding';
 import { render } from '#core/base/messages/message';
 import { analyse } from '#core/check/analyse';
-import { change, openBothSides } from '#core/commands/change';
+import { change } from '#core/commands/change';
+import { openProposal } from '#core/commands/open-proposal';
 import { type EffectiveTopology, idOf } from '#core/input/formats/tiup/effective';
 import { topologyOf } from '#core/input/formats/tiup/of-cluster';
+import { differenceOf } from '#core/model/difference/difference';
 import { breaksLater } from '../corpus/stricter';
 
 export type Operation =
@@ -130,10 +131,10 @@ function sides(today: string, wanted: string, version: string): Parameters<typeo
 
 /** Whether `change` needs no more than `edit-config`. Otherwise it replaces instances, or refuses. */
 function isEdit({ base = '', yaml, version }: Request): boolean {
-  const both = openBothSides(...sides(base, yaml, version));
+  const both = openProposal(...sides(base, yaml, version));
   if (!both.ok) throw new Error(render(both.problem, 'en'));
-  const { today, wanted } = both.result.sides;
-  const { added, removed, redeployed, fields } = differenceOf(today.cluster, wanted.cluster);
+  const { today, cluster } = both.result;
+  const { added, removed, redeployed, fields } = differenceOf(today.cluster, cluster);
   return (
     added.length + removed.length + redeployed.length === 0 && fields.every(({ isEditable }) => isEditable)
   );

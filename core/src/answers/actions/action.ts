@@ -5,8 +5,8 @@
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
+import type { KubernetesObjects } from '../../model/difference/kubectl-objects';
 import type { MasterKey } from './encryption/master-key';
-import type { KubernetesObjects } from './kubectl-objects';
 import type { StoredTopology } from './stored-topology';
 
 /** The names and addresses that commands need to reach a cluster. An empty or absent value becomes a shell variable. */

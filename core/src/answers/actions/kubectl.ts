@@ -4,9 +4,15 @@ import { message, type Template, tr } from '../../base/messages/message';
 import type { Json } from '../../base/text/json/value';
 import { asObject, type JsonObject, valueAt } from '../../base/text/json/value';
 import { components } from '../../input/schemas/operator/tidb-cluster';
+import {
+  inversePatch,
+  mergePatch,
+  type ObjectName,
+  objectKey,
+  withValueAt,
+} from '../../model/difference/kubectl-objects';
 import { type Action, type ActionResult, type ClusterAccess, type ClusterState, withEntry } from './action';
 import { checkEncryptedStart, noWayBack, rollbackStateWithKeys } from './encryption/starts';
-import { inversePatch, mergePatch, type ObjectName, objectKey, withValueAt } from './kubectl-objects';
 import { commandsByNamespace, podName } from './pods';
 import { type Secrets, SecretVariables } from './secret-variables';
 import { shellWord, wordOrVariable } from './shell';

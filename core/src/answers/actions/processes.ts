@@ -88,6 +88,23 @@ export function startNodes(nodes: readonly NodeName[]): Action {
   };
 }
 
+/**
+ * Returns an action that stops the nodes of one machine for work on it, and starts them again. TiUP moves their leaders
+ * away first. `work` and `undoingWork` become a comment between the two commands.
+ */
+export function stopForWork(nodes: readonly NodeName[], work: string, undoingWork: string): Action {
+  const selection = nodesFlag(idsOf(nodes));
+  return {
+    commands: (access) => [
+      tiupCommand(access, 'stop', `${selection} --evict-leaders`),
+      `# ${work}`,
+      tiupCommand(access, 'start', `${selection} --restore-leaders`),
+    ],
+    apply: (state) => refusalIfDead(state, nodes) ?? { state },
+    undo: () => [stopForWork(nodes, undoingWork, work)],
+  };
+}
+
 /** The maximum number of addresses in one command. A longer list is unreadable. */
 const maxListedNodes = 12;
 

@@ -13,7 +13,7 @@ import { judgeUpdate } from '../../input/formats/operator/judge';
 import { untypedMounts } from '../../input/formats/operator/needs-release';
 import { isZoneSpread, requiredZones, selectedZone } from '../../input/formats/operator/scheduling';
 import { celRules } from '../../input/schemas/operator/cel-rules';
-import { counterpart, manifestsOf } from './difference/manifests';
+import { counterpart, manifestsOf } from '../../model/difference/manifests';
 import { podSetsWith } from './kubectl';
 import type { Phase, RefusalKind } from './runbook';
 

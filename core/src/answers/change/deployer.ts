@@ -1,8 +1,8 @@
 /** Defines the interface through which a change uses its deployer, which is TiUP or TiDB Operator. */
 
 import type { Instance } from '../../input/cluster/cluster';
+import type { Difference } from '../../model/difference/difference';
 import type { Command } from '../actions/action';
-import type { Difference } from './difference/difference';
 
 /** The changes to write into the topology or the manifests. */
 export type Edits = Partial<Pick<Difference, 'settings' | 'fields' | 'manifests' | 'relabelled'>>;

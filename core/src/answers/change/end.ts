@@ -3,17 +3,13 @@
  * becomes a refusal or a risk.
  */
 
-import { remembered } from '../../base/collections/remembered';
 import { roleName } from '../../base/facts/roles';
 import { message, type Template, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
-import { describeAfterChange } from '../../model/description/after-change';
 import type { Description } from '../../model/description/describe';
 import { ordersOf } from '../size/needs';
 import { type Fault, worsening } from '../size/worsened';
-import { changesPlacement } from './difference/placement';
 import type { Runbook } from './runbook';
-import { withDriftedNodes } from './running/drift';
 
 const afterChange = tr('After the change: {why}');
 
@@ -43,41 +39,18 @@ const alternatives: Readonly<Record<string, Template>> = {
 };
 
 /**
- * Describes the cluster after the change: the new files with today's dumps and load. The observed values come from
- * today's plan, because they were measured on today's nodes.
- */
-export const describeEndOfChange = remembered(
-  ({ sides: { today, wanted }, difference }: Runbook): Description => {
-    const { removed, redeployed, relabelled, settings, placement } = difference;
-    const pdSettings = settings.flatMap(({ role, key }) => (role === 'pd' ? key : []));
-    const { observed = {}, workload } = today.plan ?? {};
-    const plan = wanted.plan && {
-      ...wanted.plan,
-      observed,
-      workload: { ...workload, ...wanted.plan.workload },
-    };
-    return describeAfterChange(today.description, withDriftedNodes(wanted.cluster, today.cluster), plan, {
-      replaced: new Set([...removed, ...redeployed.map(([old]) => old)].map(({ id }) => id)),
-      relabelled: new Set(relabelled.map(({ id }) => id)),
-      pdSettings,
-      rules: changesPlacement(placement) || pdSettings.some((key) => key.startsWith('replication.')),
-    });
-  },
-);
-
-/**
  * Returns the number of TiKV stores that `size` recommends after the change. Call it only if the change leaves too few
  * stores.
  */
 export function storesNeeded(runbook: Runbook): number {
-  const tikv = ordersOf(describeEndOfChange(runbook), 0).find(({ component }) => component === 'tikv');
+  const tikv = ordersOf(runbook.sides.end(), 0).find(({ component }) => component === 'tikv');
   return tikv === undefined ? 0 : Math.max(tikv.present + 1, tikv.count.mid);
 }
 
 /** Refuses a change that ends overloaded or misses an objective of its plan. Reports other regressions as risks. */
 export function* judgingEnd(runbook: Runbook): Steps<void> {
   const { today, wanted } = runbook.sides;
-  const end = describeEndOfChange(runbook);
+  const end = runbook.sides.end();
   const { worse: faults, old: oldFaults } = yield* worsening(today.description, end);
   const fatal = runbook.steps.length === 0 ? [] : faults.filter(({ isFatal }) => isFatal);
   const objective = wanted.plan?.objectives.survive;

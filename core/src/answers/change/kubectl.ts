@@ -11,6 +11,9 @@ import { asScalar } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
+import type { Difference } from '../../model/difference/difference';
+import { objectKey, withValueAt } from '../../model/difference/kubectl-objects';
+import { fullPath, type Manifest, type ManifestChange, manifestsOf } from '../../model/difference/manifests';
 import type { Action, ClusterAccess, ClusterState } from '../actions/action';
 import {
   createObject,
@@ -23,10 +26,7 @@ import {
   showPods,
   waitUntilGone,
 } from '../actions/kubectl';
-import { objectKey, withValueAt } from '../actions/kubectl-objects';
 import type { Deployer } from './deployer';
-import type { Difference } from './difference/difference';
-import { fullPath, type Manifest, type ManifestChange, manifestsOf } from './difference/manifests';
 
 /** Sets the field at `path` to `value`, or deletes it if `value` is null. An empty `path` means the whole object. */
 type Patch = Pick<ManifestChange, 'manifest' | 'path' | 'value'>;

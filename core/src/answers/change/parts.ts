@@ -44,7 +44,7 @@ export function tiflashStoreCount({ description }: Side): number {
 }
 
 /** Returns the parts. They share today's data as the classes of a description do, or equally if a size is unknown. */
-export function partsOf({ today, wanted }: Sides): Part[] {
+export function partsOf({ today, wanted, hasNewPlan }: Sides): Part[] {
   const [oldList, newList] = [tablesIn(today), tablesIn(wanted)];
   const qualified = tableQualifier([...oldList, ...newList].map(({ name }) => name));
   const [oldTables, newTables] = [byFullName(oldList, qualified), byFullName(newList, qualified)];
@@ -55,7 +55,7 @@ export function partsOf({ today, wanted }: Sides): Part[] {
     const [oldTable, newTable] = [oldTables.get(key), newTables.get(key)];
     // A table has `tiflashLabels` if an SQL statement has set its TiFlash replicas. Those replicas stay, unless the
     // wanted files have a statement or a plan entry for the table.
-    const isPlanned = wanted.hasOwnPlan && newTable?.isTiflashPlanned === true;
+    const isPlanned = hasNewPlan && newTable?.isTiflashPlanned === true;
     const keepsTiflash =
       oldTable?.tiflashLabels !== undefined && newTable?.tiflashLabels === undefined && !isPlanned;
     const wantedPlacement = {

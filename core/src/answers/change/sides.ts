@@ -10,10 +10,13 @@ export interface Side {
   readonly description: Description;
   /** The side's own plan, or else the plan of the other side. */
   readonly plan: Plan | undefined;
-  readonly hasOwnPlan: boolean;
 }
 
 export interface Sides {
   readonly today: Side;
   readonly wanted: Side;
+  /** True if the wanted cluster has a plan of its own, and does not just keep today's. */
+  readonly hasNewPlan: boolean;
+  /** Describes the wanted cluster as it will run: with today's load, and with the dumps that remain true. */
+  readonly end: () => Description;
 }

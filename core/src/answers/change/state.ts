@@ -7,13 +7,13 @@ import type { PlacementPolicy } from '../../input/cluster/placement';
 import type { Description } from '../../model/description/describe';
 import { rulesOf } from '../../model/description/rules';
 import { pdConfigOf } from '../../model/description/settings/pd-config';
+import type { Difference } from '../../model/difference/difference';
+import { objectsIn } from '../../model/difference/manifests';
+import { isPersistedByPd, valueInForce } from '../../model/difference/settings';
 import type { ClusterState } from '../actions/action';
 import { ruleGroupIn, ruleJson, ruleKey } from '../actions/pd-rules';
 import { policyEntry, targetEntry } from '../actions/sql';
 import { storedTopologyOf } from '../actions/stored-topology';
-import type { Difference } from './difference/difference';
-import { objectsIn } from './difference/manifests';
-import { isPersistedByPd, valueInForce } from './difference/settings';
 import type { DeadNodes } from './running/dead-machines';
 
 /** Returns the state before the first step. `cluster` is today's cluster plus the stores that will join. */

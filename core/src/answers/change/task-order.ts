@@ -6,12 +6,13 @@
 import { groupBy } from '../../base/collections/maps';
 import type { Steps } from '../../base/steps';
 import type { Instance, Role } from '../../input/cluster/cluster';
-import type { Difference } from './difference/difference';
+import type { Difference } from '../../model/difference/difference';
+import { isPersistedByPd, type SettingChange } from '../../model/difference/settings';
 import { isObsoleteKey, onlyDropping } from './difference/old-keys';
-import { isPersistedByPd, type SettingChange } from './difference/settings';
 import { temporaryFlaws } from './judge/passing';
 import { type Task, writingInOrder } from './judge/search';
 import type { StateJudge } from './judge/state';
+import { largerHardwarePhase, smallerHardwarePhase } from './phases/hardware';
 import { addRevertedLabelsRisk } from './phases/labels';
 import { addPdSettingsStep, recordPdSettings } from './phases/pd-settings';
 import { placementPhase } from './phases/placement';
@@ -35,7 +36,7 @@ export function* writingSteps(runbook: Runbook, judge: StateJudge): Steps<void> 
 }
 
 /**
- * Returns the tasks in the preferred order. Volumes grow early, restarts come before any data moves, and new nodes join
+ * Returns the tasks in the preferred order. Volumes and machines grow early, restarts come before any data moves, and new nodes join
  * before old ones leave. A task's `follows` names the tasks that must precede it.
  */
 function tasksOf(runbook: Runbook): Task[] {
@@ -85,6 +86,7 @@ function tasksOf(runbook: Runbook): Task[] {
   return [
     { name: 'remove dead pd', run: () => addScaleInSteps(runbook, pdLeavingFirst) },
     { name: 'volumes', run: volumesPhase },
+    { name: 'larger hardware', run: largerHardwarePhase },
     { name: 'shared fields', run: addSharedFieldSteps },
     ...configureTasks('first'),
     { name: 'old keys of PD', run: dropOldPdKeys },
@@ -115,6 +117,7 @@ function tasksOf(runbook: Runbook): Task[] {
     { name: 'TiFlash', run: tiflashPhase },
     ...configureTasks('joined'),
     ...removalTasks('remove', retiring),
+    { name: 'smaller hardware', run: smallerHardwarePhase },
     { name: 'TLS', follows: ['remove dead pd', 'add pd', 'remove pd'], run: tlsPhase },
   ];
 }

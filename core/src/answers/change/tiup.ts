@@ -3,6 +3,8 @@
 import { groupBy } from '../../base/collections/maps';
 import type { Instance } from '../../input/cluster/cluster';
 import { storeLabels } from '../../model/description/stores';
+import type { Difference } from '../../model/difference/difference';
+import { deployedAs, type FieldChange } from '../../model/difference/tiup-fields';
 import type { ClusterAccess, ClusterState } from '../actions/action';
 import { labelsKey, storedTopologyOf } from '../actions/stored-topology';
 import {
@@ -18,8 +20,6 @@ import {
   versionFlags,
 } from '../actions/tiup';
 import type { Deployer, Edits } from './deployer';
-import type { Difference } from './difference/difference';
-import { deployedAs, type FieldChange } from './difference/tiup-fields';
 
 /** Returns the deployer for TiUP. `state` returns the cluster's state after the steps written so far. */
 export function tiupDeployer(

@@ -9,16 +9,14 @@ import { appendYaml, setPath } from '../../base/text/edit/edit';
 import { flowText, stringText } from '../../base/text/edit/render';
 import type { Edit, MapNode } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
-import { blankStore, type Store } from '../../engines/placement/model/store';
 import { isTombstone } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import type { Description } from '../../model/description/describe';
-import { withHost } from '../../model/description/stores';
 import type { Component } from '../../model/results/size-result';
 import { instancesOf, roleOf } from '../../model/sizing/components';
 import { type NewMachine, type NewProcess, newMachinesOf, type Ordered } from './new-machines';
-import { rescaleObserved } from './observed';
+import { recordMeasuredOn } from './observed';
 
 /**
  * Returns the edits, which may be in several files; `edit.at.block.path` names the file of each. Returns undefined if
@@ -31,7 +29,7 @@ export function addNodes(
   usedAddresses: readonly string[] = [],
 ): Edit[] | undefined {
   const { cluster, plan } = description.demand.subject;
-  if (cluster.kind !== 'tiup' && cluster.kubernetes === undefined) return undefined;
+  if (cluster.kind !== 'tiup' && (cluster.scaleOutRoot ?? cluster.kubernetes) === undefined) return undefined;
   // Add nothing if the file already has undeployed stores of a role that is being ordered. The order was computed for
   // the running cluster, so these stores may already fulfil it.
   const undeployedStores = [...(cluster.running?.absent ?? [])].filter(
@@ -45,34 +43,16 @@ export function addNodes(
       ? [...addServers(cluster, machines), ...addHosts(plan?.root, machines)]
       : addReplicas(cluster, machines);
   if (editLists.some((edits) => edits.length === 0)) return undefined;
-  const templates = machines.map(({ processes }) => processes.flatMap(({ like }) => like ?? []));
-  const newStores = machines.flatMap(({ component, processes }, index) =>
-    component === 'tikv' ? processes.map((one) => storeOf(one, `new machine ${index}`, cluster)) : [],
-  );
-  // The plan's measured use is per node, so it changes with the number of nodes.
-  return [...editLists.flat(), ...rescaleObserved(description, templates, 1, newStores)];
-}
-
-/** Returns a new TiKV as PD will see it: with its own labels, and the other labels of its template. */
-function storeOf({ like, labels }: NewProcess, machine: string, cluster: Cluster): Store {
-  const own = Object.entries(labels).map(([key, value]) => ({ key, value }));
-  const inherited = (like?.labels ?? []).filter(({ key }) => !(key in labels));
-  return {
-    ...blankStore,
-    labels: withHost(
-      [...own, ...inherited],
-      { machine, ...(like?.host && { address: like.host.value }) },
-      cluster,
-    ),
-  };
+  // These edits come first, because `hosts` may be appended to the plan at the same offset.
+  return [...recordMeasuredOn(description), ...editLists.flat()];
 }
 
 /** One list of edits for each thing to change. An empty list means that the thing cannot be changed. */
 type EditLists = (readonly Edit[])[];
 
-/** Returns the edits that add the machines to the `*_servers` sections of a TiUP topology. */
-function addServers({ root }: Cluster, machines: readonly NewMachine[]): EditLists {
-  const top = asMap(root);
+/** Returns the edits that add the machines to the `*_servers` sections of a TiUP topology or its scale-out file. */
+function addServers({ root, scaleOutRoot }: Cluster, machines: readonly NewMachine[]): EditLists {
+  const top = asMap(scaleOutRoot ?? root);
   const sections = [
     ...groupBy(machines, ({ component }) => `${component === 'ticdc' ? 'cdc' : roleOf(component)}_servers`),
   ];
@@ -82,19 +62,24 @@ function addServers({ root }: Cluster, machines: readonly NewMachine[]): EditLis
   return sections.map(([section, sectionMachines]) => {
     const list = find(top, section)?.value;
     if (top === undefined || list?.kind === 'alias') return [];
-    if (list?.kind !== 'sequence' || list.items.length === 0)
-      return setPath(top, [section], sectionMachines.map(firstServer));
-    return appendYaml(
-      list,
+    const copies = (isFlow: boolean) =>
       sectionMachines.flatMap((machine) =>
         machine.processes.map((server) => {
           const yamlNode = server.like?.node;
           if (yamlNode === undefined) return [flowText(firstServer(machine))];
           const replace = replacer(machine.address, server);
-          return list.flow ? [copyInFlow(yamlNode, replace)] : copyLines(yamlNode, replace);
+          return isFlow ? [copyInFlow(yamlNode, replace)] : copyLines(yamlNode, replace);
         }),
-      ),
-    );
+      );
+    if (list?.kind === 'sequence' && list.items.length > 0) return appendYaml(list, copies(list.flow));
+    if (sectionMachines.every(({ processes }) => processes[0]?.like === undefined))
+      return setPath(top, [section], sectionMachines.map(firstServer));
+    // A scale-out file may lack a section whose entries in the base are the templates.
+    const items = copies(true).flat();
+    const inFlow = `${section}: [${items.join(', ')}]`;
+    const entry = find(top, section);
+    if (entry !== undefined) return [{ at: entry, newText: inFlow }];
+    return appendYaml(top, [top.flow ? [inFlow] : [`${section}:`, ...items.map((item) => `  - ${item}`)]]);
   });
 }
 

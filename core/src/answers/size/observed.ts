@@ -1,75 +1,67 @@
-/** Builds the edits that keep a plan's measurements (`observed`) true when the cluster changes. */
+/** Builds the edits that keep a plan's measurements (`observed`) true when the cluster or its workload changes. */
 
-import { sum } from '../../base/collections/sum';
-import { replaceScalar } from '../../base/text/edit/edit';
+import { replaceScalar, setPath } from '../../base/text/edit/edit';
 import type { Edit, YamlNode } from '../../base/text/tree/node';
-import { asMap, asSequence, find, resolve } from '../../base/text/tree/walk';
+import { asMap, asSequence, find, mapAt, resolve } from '../../base/text/tree/walk';
 import { numberPattern } from '../../base/units/exact';
 import { parseQuantity } from '../../base/units/parse-quantity';
-import type { Store } from '../../engines/placement/model/store';
-import type { Instance } from '../../input/cluster/cluster';
-import type { Observed } from '../../input/formats/plan/plan';
-import { copiesOf } from '../../model/description/data';
+import { type MeasuredRole, measuredRoles, measuresRole, type Observed } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
-import { componentOf, instancesOf, roleOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';
+import { measurableNodes } from '../../model/sizing/measured-on';
+
+/** The measurements that follow the amount of data or the QPS. */
+export type ScaledKey = keyof Pick<Observed, 'storeUsed' | 'regions' | 'ingest'>;
+
+/** What is about to change, apart from the numbers of nodes: the cores of a role, or the copies of a Region. */
+type Changing = MeasuredRole | 'replicas';
 
 /**
- * Returns edits that rescale the measurements when nodes are added (`sign` is 1) or removed (`sign` is -1). Each
- * measurement is a mean over the nodes, so more nodes give a lower value.
- * `changed` lists the added or removed nodes, grouped so that nodes that share a host's cores are in the same list. A
- * new node is represented by the existing instance that it is modelled on. `newStores` have the new TiKV's labels.
+ * Returns the edits that record on which nodes the plan's measurements were made, so that they stay true when the
+ * cluster changes. They write `observed.nodes`. They write `observed.cores` and `observed.replicas` only if those would
+ * not follow from the changed files. A key that the plan has is kept.
  */
-export function rescaleObserved(
-  description: Description,
-  changed: readonly (readonly Instance[])[],
-  sign: 1 | -1,
-  newStores: readonly Store[] = [],
-): Edit[] {
-  const { demand, classes, view } = description;
-  const { cluster } = demand.subject;
-  const queryingTiflash = instancesOf(cluster, 'tiflash-compute').length > 0 ? 'tiflash-compute' : 'tiflash';
-  const componentByKey = [
-    ['storeUsed', 'tikv'],
-    ['tikvCpu', 'tikv'],
-    ['tidbCpu', 'tidb'],
-    ['tiflashCpu', queryingTiflash],
-    ['tiflashDiskBandwidth', queryingTiflash],
-    ['tiflashNetwork', queryingTiflash],
-  ] as const;
-  return componentByKey.flatMap(([key, component]) => {
-    const defaultCores = demand.sheet.value(`${roleOf(component)}_node_cores`)?.mid ?? 1;
-    // A CPU measurement is a mean over the cores, and any other is a mean over the nodes.
-    const capacityOf = (nodes: readonly Instance[]) =>
-      key.endsWith('Cpu') ? sum(coresOf(nodes).map((cores) => cores ?? defaultCores)) : nodes.length;
-    const capacityBefore = capacityOf(instancesOf(cluster, component));
-    const capacityAdded =
-      sign * sum(changed.map((nodes) => capacityOf(nodes.filter((node) => componentOf(node) === component))));
-    if (capacityAdded === 0) return [];
-    const capacityAfter = capacityBefore + capacityAdded;
-    // New stores add the copies that too few stores, or `isolation-level`, did not allow.
-    const copyFactor =
-      key === 'storeUsed'
-        ? copiesOf(classes, capacityAfter, [...view.stores, ...newStores]) /
-          (copiesOf(classes, capacityBefore, view.stores) || 1)
-        : 1;
-    return scaleObserved(description, key, (copyFactor * capacityBefore) / capacityAfter);
-  });
+export function recordMeasuredOn({ demand }: Description, changing: readonly Changing[] = []): Edit[] {
+  const { cluster, plan, measuredOn, replicas } = demand.subject;
+  const observed = mapAt(plan?.root, 'observed');
+  if (plan === undefined || observed === undefined) return [];
+  const byRole = (key: 'nodes' | 'cores', figureOf: (role: MeasuredRole) => number | undefined) => {
+    const figures = measuredRoles.flatMap((role) => {
+      const figure = plan.observed[key]?.[role] === undefined ? figureOf(role) : undefined;
+      return figure ? [[role, Number(figure.toPrecision(6))] as const] : [];
+    });
+    if (mapAt(observed, key)?.pairs.length)
+      return figures.flatMap(([role, figure]) => setPath(observed, [key, role], figure));
+    return figures.length === 0 ? [] : setPath(observed, [key], Object.fromEntries(figures));
+  };
+  const needsCores = (role: MeasuredRole) =>
+    plan.observed[`${role}Cpu`] !== undefined &&
+    (changing.includes(role) || new Set(coresOf(measurableNodes(cluster, role))).size > 1);
+  // New stores may add the copies that too few stores, or `isolation-level`, did not allow.
+  const needsReplicas =
+    measuresRole(plan, 'tikv') &&
+    plan.observed.replicas === undefined &&
+    (changing.includes('replicas') || measuredOn.copies < replicas);
+  return [
+    ...byRole('nodes', (role) => (measuresRole(plan, role) ? measuredOn[role].count : undefined)),
+    ...byRole('cores', (role) => (needsCores(role) ? measuredOn[role].cores : undefined)),
+    ...(needsReplicas ? setPath(observed, ['replicas'], Number(measuredOn.copies.toPrecision(6))) : []),
+  ];
 }
 
 /**
  * Returns edits that multiply a measurement and both ends of its range. Empty if the plan lacks the measurement. A used
  * share of the disks is rewritten in bytes, because it would mean another amount on other disks.
  */
-export function scaleObserved({ demand }: Description, key: keyof Observed, factor: number): readonly Edit[] {
-  const { plan, measured, stores } = demand.subject;
+export function scaleObserved({ demand }: Description, key: ScaledKey, factor: number): readonly Edit[] {
+  const { plan, measuredOn } = demand.subject;
   const stated = plan?.observed[key]?.value;
   if (stated === undefined) return [];
-  const usedBytes = key === 'storeUsed' && stated.dimension === 'share' && measured.usedBytes?.value.mid;
+  const diskBytes = stated.dimension === 'share' && measuredOn.diskBytes;
   const spell = (text: string) => {
     const figure = parseQuantity(text, stated.dimension);
     if (!figure.ok) return text;
-    return usedBytes ? `${((figure.value.mid / stated.mid) * usedBytes) / stores / 1e9} GB` : figure.spelling;
+    return diskBytes ? `${(figure.value.mid * diskBytes) / measuredOn.tikv.count / 1e9} GB` : figure.spelling;
   };
   return scaleNumbers(find(asMap(find(plan?.root, 'observed')?.value), key)?.value, factor, spell);
 }

@@ -47,6 +47,7 @@ import { headroomOf } from './headroom';
 import { lastingOrdersOf, lastingShareOf, safeCountsOf, withLasting } from './lasting';
 import { limitCurve } from './limit-curve';
 import { measureNext } from './measure-next';
+import { measuredNodesNotes } from './measured-notes';
 import { needOf, ordersOf } from './needs';
 import type { Order } from './order';
 import { isEnough, orderSentence } from './order';
@@ -54,6 +55,7 @@ import { outOfReach } from './out-of-reach';
 import { diskSpeedMonths, monthsAhead, sizeChecks, sizeOutcome } from './outcome';
 import { billOf, priceFacts, totalOf } from './prices/bill';
 import { costOf, machineInputs, machineTypeOf } from './prices/machines';
+import { isNewCluster } from './prices/purchases';
 import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
 import { sizeLossChecks } from './verdict/losses';
 import type { Step } from './verdict/order-headline';
@@ -148,6 +150,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     ...unknownDiskNotes(described, horizon),
     ...speedNotes(described, diskSpeedMonths(needs, horizon)),
   ];
+  const measuredNotes = measuredNodesNotes(described, needs);
   const bill = billOf(described, horizon);
   const unread = unreadForCounts(subject.plan);
   const ifFaster = unread ? undefined : fasterGrowthText(described, additions[0]?.month ?? 0, today);
@@ -197,7 +200,9 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     growth,
     forecast: forecastOf(subject, sheet, growth),
     curve: limitCurve(described, counters, needs, { horizon, today }),
+    ...(isNewCluster(described) && { isNew: true }),
     ...(notes.length === 0 ? {} : { notes }),
+    ...(measuredNotes.length === 0 ? {} : { measuredNotes }),
     assumptions: withoutRepeats(assumptions),
     ...(unread && {
       unread,

@@ -13,10 +13,11 @@ import { partName } from '../../model/results/names';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import { statusMarks } from '../../model/results/outcome';
 import { type Check, trouble, verdictOf } from '../../model/results/verdict';
-import type { Breach } from '../conditions/breaches';
+import type { AfterLoss, Breach } from '../conditions/breaches';
 import { lossChecks } from '../conditions/loss-checks';
 import { abbreviatedList } from '../conditions/name-lists';
 import { wideDomains } from '../diagnosis/advice/whole-domains';
+import { afterLoss, type Models } from '../judge/after-loss';
 import { companionLosses } from '../judge/companions';
 import { acceptedModels, judgingLosses, modelsToJudge } from '../judge/losses';
 import { survivalModels } from '../judge/model';
@@ -50,24 +51,14 @@ export function* judgingTakeDowns(
   language: Language,
 ): Generator<void, Map<string, TakeDown>> {
   const answers = new Map<string, TakeDown>();
-  // `models` is undefined if the failures of this cluster cannot be computed. `sample` selects the models that fall
-  // back on a sample of Regions when there is no exact formula.
-  const models =
-    modelsToJudge(cluster, 'sample') && acceptedModels(survivalModels(cluster, simulated))?.sample;
+  const models = sampledModels(cluster, simulated);
   if (models === undefined) return answers;
-  const [{ byRole }] = models;
   const downInFiles = [...absentNodes(cluster).silent];
   const down = new Set([...downInFiles, ...simulated.flatMap(({ nodes }) => nodes)]);
-  // Each machine becomes a failure domain, unless it is down already. `possibleMembers`, the nodes that may or may not
-  // be in a domain, is empty for a machine.
+  // Each machine becomes a failure domain, unless it is down already.
   const machines = [...groupBy(cluster.nodes, ({ machineName }) => machineName)]
     .filter(([, nodes]) => nodes.some((node) => !down.has(node)))
-    .map(([path, nodes]) => ({
-      path,
-      nodes,
-      ...membersAmong(byRole, nodes),
-      possibleMembers: membersAmong(byRole, []),
-    }));
+    .map(([path, nodes]) => machineDomain(models, path, nodes));
   const nodesByMachine = new Map(machines.map(({ path, nodes }) => [path, nodes]));
   const downNotes = countedAsDown(cluster, downInFiles, simulated);
   const survivesHeadlines = [message(messages.yes)];
@@ -97,6 +88,26 @@ export function* judgingTakeDowns(
     }
   }
   return answers;
+}
+
+/** Returns the state without one machine, or undefined if that cannot be computed. */
+export function afterMachineLoss(cluster: Description, machine: string): AfterLoss | undefined {
+  const models = sampledModels(cluster, []);
+  const nodes = cluster.nodes.filter(({ machineName }) => machineName === machine);
+  return models && afterLoss(models, [machineDomain(models, machine, nodes)]);
+}
+
+/**
+ * Returns the models that fall back on a sample of Regions where there is no exact formula. Undefined if the failures of
+ * this cluster cannot be computed.
+ */
+function sampledModels(cluster: Description, simulated: readonly FailedDomain[]) {
+  return modelsToJudge(cluster, 'sample') && acceptedModels(survivalModels(cluster, simulated))?.sample;
+}
+
+/** Returns a machine as a failure domain. `possibleMembers`, the nodes that may or may not be in a domain, is empty for it. */
+function machineDomain([{ byRole }]: Models, path: string, nodes: readonly Node[]) {
+  return { path, nodes, ...membersAmong(byRole, nodes), possibleMembers: membersAmong(byRole, []) };
 }
 
 /** Returns the question with its answer, and then the notes. */

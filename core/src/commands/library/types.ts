@@ -131,3 +131,10 @@ export interface DesignOptions extends Pick<CommonOptions, 'language'>, Progress
 }
 
 export interface ChangeOptions extends ClusterOptions, ProgressOptions {}
+
+export interface CompareOptions extends ClusterOptions, ProgressOptions {
+  /** The names of today's cluster and of the other options, in their order. Default: the path of each topology. */
+  readonly names?: readonly string[] | undefined;
+  /** Today's date, such as `2027-06-30`. Without it, the result has no dates. */
+  readonly today?: string | undefined;
+}

@@ -113,6 +113,7 @@ const optionsByCall = {
     from: optionType(tr('an array of { path, text }'), isFileList),
   },
   change: { ...clusterOptions, onStep: callback },
+  compare: { ...clusterOptions, onStep: callback, today, names: texts },
 };
 
 export type CallName = keyof typeof optionsByCall;

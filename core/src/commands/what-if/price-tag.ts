@@ -3,7 +3,9 @@
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { printNumber } from '../../base/units/print';
-import type { Description } from '../../model/description/describe';
+import { describeCluster } from '../../model/description/describe';
+import { todayUnder } from '../../workspace/proposal/inherit';
+import type { Proposal } from '../../workspace/proposal/proposal';
 import { type Lasting, lastingOf } from './lasting';
 import { type Capacity, capacityOf } from './prospects';
 
@@ -22,18 +24,16 @@ const messages = {
 };
 
 /** Returns phrases such as `+1,900 USD a month` and `lasts 9 months longer`. Omits unchanged or unknown figures. */
-export function* priceTag(before: Description, after: Description, language: Language): Steps<string[]> {
-  if (after.demand.subject.plan === undefined) return [];
+export function* priceTag({ today, cluster, plan }: Proposal, language: Language): Steps<string[]> {
+  if (plan === undefined) return [];
+  const running = todayUnder(today, plan);
+  const [before, after] = [describeCluster(running.cluster, running.plan), describeCluster(cluster, plan)];
   const capacityBefore = yield* capacityOf(before, { language });
   const capacityAfter = yield* capacityOf(after, { language });
   const cost = addedCost(capacityBefore, capacityAfter, language);
-  // Dumps measure what a plan only estimates, so dates are comparable only if both sides have the same dumps.
-  const isComparable = before.dumps.join() === after.dumps.join();
   return [
     ...(cost === undefined ? [] : [cost]),
-    ...(isComparable
-      ? lastingWords(lastingOf(capacityBefore, language), lastingOf(capacityAfter, language), language)
-      : []),
+    ...lastingWords(lastingOf(capacityBefore, language), lastingOf(capacityAfter, language), language),
   ];
 }
 

@@ -1,23 +1,14 @@
 /**
- * Finds the remedies for a shortage of capacity. Each is tried on a draft, an edited copy of the cluster's files, and is
+ * Finds the remedies for a shortage of capacity. Each is tried on a proposal, an edited copy of the cluster's files, and is
  * offered only if `size` then finds no shortage. So the price and the date are those that the edited files give.
  */
 
 import { hasLearnersAmongVoters } from '../../answers/judge/losses';
 import { defaultHorizon } from '../../answers/size/count-nodes';
-import { dateAfter } from '../../answers/size/dates';
 import { lastingOrdersOf } from '../../answers/size/lasting';
 import { ordersOf } from '../../answers/size/needs';
-import { machineText, type Order } from '../../answers/size/order';
-import {
-  capacityConditions,
-  hasAdviceToTry,
-  isLackOfCapacity,
-  isShortage,
-  lacksCapacity,
-} from '../../answers/size/outcome';
-import { cents, followsHardware, monthlyPrice, oneTimePrice } from '../../answers/size/prices/bill';
-import { machineTypeOf, newNodePrice } from '../../answers/size/prices/machines';
+import type { Order } from '../../answers/size/order';
+import { hasAdviceToTry, isLackOfCapacity, isShortage, lacksCapacity } from '../../answers/size/outcome';
 import { quickSize } from '../../answers/size/quick-size';
 import { relievesDisk } from '../../answers/size/verdict/disks';
 import { groupBy } from '../../base/collections/maps';
@@ -27,7 +18,6 @@ import { listOf, paragraph } from '../../base/messages/punctuation';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Steps } from '../../base/steps';
 import { clusterErrors } from '../../check/analyse';
-import type { Draft } from '../../generate/what-if/draft';
 import { newError } from '../../generate/what-if/read-back';
 import {
   cacheStep,
@@ -40,23 +30,17 @@ import {
 } from '../../generate/what-if/remedy-steps';
 import { withControlEdits } from '../../generate/what-if/rewrite';
 import { budgetsOf } from '../../model/budgets/budgets';
-import { hasGrowth } from '../../model/capacity/limit/deciding';
 import { describeCluster } from '../../model/description/describe';
 import { type Condition, markOf } from '../../model/results/outcome';
-import { type Purchase, type Remedy, type RemedyKind, remedyKinds } from '../../model/results/remedy';
+import { type Remedy, type RemedyKind, remedyKinds } from '../../model/results/remedy';
 import type { Component } from '../../model/results/resource';
 import type { QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
-import { componentNames, roleOf } from '../../model/sizing/components';
-import { familiesOf } from '../../model/sizing/families';
-import { lastingOf } from './lasting';
-import type { ProspectOptions } from './prospects';
+import { roleOf } from '../../model/sizing/components';
+import { asToday, type Proposal } from '../../workspace/proposal/proposal';
+import { effectOf, type RemedyOptions } from './effect';
 
 const messages = {
-  until: tr('until {when}'),
-  noGrowth: tr('without growth'),
-  typed: tr('{name} node with {machine} ({machineType})'),
-  node: tr('{name} node with {machine}'),
   remains: tr('More or larger nodes were not found to end the shortage. This remains: {reason}.'),
   missed: tr('The plan’s objective is missed even with the new nodes: {reason}.'),
   costsQuorum: tr(
@@ -79,15 +63,10 @@ const messages = {
 /** A remedy that adds more nodes than this is a new design, and is not tried. */
 const maxAddedNodes = 500;
 
-export interface RemedyOptions extends ProspectOptions {
-  /** The months for which a remedy must last. Default: 12. */
-  readonly horizon?: number | undefined;
-}
-
 /** A remedy with the edited files that it leads to. */
 export interface TriedRemedy {
   readonly remedy: Remedy;
-  readonly draft: Draft;
+  readonly proposal: Proposal;
 }
 
 export interface Remedies extends Pick<SizeResult, 'noRemedy' | 'costsQuorum'> {
@@ -102,24 +81,21 @@ export function remedyFields({
   return { remedies: tried.map(({ remedy }) => remedy), ...rest };
 }
 
-/** A draft with the steps that led to it. Each step has the draft from which it started. */
+/** A proposal with the steps that led to it. `addsNodes` marks the step of an order. */
 interface Attempt {
-  readonly draft: Draft;
-  readonly steps: readonly (RemedyStep & {
-    readonly from: Draft;
-    readonly to: Draft;
-    readonly orders?: readonly Order[];
-  })[];
+  readonly proposal: Proposal;
+  readonly steps: readonly (RemedyStep & { readonly addsNodes?: true })[];
 }
 
-const described = ({ cluster, plan }: Draft) => describeCluster(cluster, plan);
+const described = ({ cluster, plan }: Proposal) => describeCluster(cluster, plan);
 const addedNodes = (orders: readonly Order[]) => sum(orders.map(({ count, present }) => count.mid - present));
 
 /**
- * Returns at most one remedy of each kind, the cheapest first and `objective` last. `start` must have no dump of the
+ * Returns at most one remedy of each kind, the cheapest first and `objective` last. `proposal` must have no dump of the
  * stores, which would override the edits. A kind that saves nothing against more nodes is left out.
  */
-export function* remediesOf(start: Draft, options: RemedyOptions): Steps<Remedies> {
+export function* remediesOf(proposal: Proposal, options: RemedyOptions): Steps<Remedies> {
+  const start = asToday(proposal);
   const before = quickSize(described(start), options);
   if (!before.ok || !hasAdviceToTry(before.result, start.cluster)) return { tried: [] };
   const none = (why: Message) => ({ tried: [], noRemedy: render(why, options.language) });
@@ -154,6 +130,13 @@ export function* remediesOf(start: Draft, options: RemedyOptions): Steps<Remedie
   return { ...warning, tried: found };
 }
 
+/** Joins clauses that start in lower case into a title. */
+export function titleOf(clauses: readonly Message[]): Message {
+  return localized((language) =>
+    render(listOf(clauses), language).replace(/^[a-z]/, (first) => first.toUpperCase()),
+  );
+}
+
 class RemedySearch {
   readonly unchanged: Attempt;
   /** Why the last attempt that was judged is no remedy. */
@@ -163,18 +146,18 @@ class RemedySearch {
   private readonly horizon: number;
 
   constructor(
-    private readonly start: Draft,
+    private readonly start: Proposal,
     private readonly before: QuickSizeResult,
     private readonly options: RemedyOptions,
   ) {
-    this.unchanged = { draft: start, steps: [] };
+    this.unchanged = { proposal: start, steps: [] };
     this.horizon = options.horizon ?? defaultHorizon;
   }
 
   setting(): Attempt {
     const caches = markOf(this.before, 'memory') === undefined ? undefined : cacheStep(this.start);
     const attempt = withStep(this.unchanged, caches) ?? this.unchanged;
-    return this.lacksDisks() ? this.best(attempt, [() => isolationStep(attempt.draft)]) : attempt;
+    return this.lacksDisks() ? this.best(attempt, [() => isolationStep(attempt.proposal)]) : attempt;
   }
 
   objective(): Attempt {
@@ -201,22 +184,22 @@ class RemedySearch {
       ...groupBy(scarce, ([component, resource]) => `${roleOf(component)} ${resource}`).values(),
     ].reduce(
       (attempt, [[component, resource]]) =>
-        this.best(attempt, upgradeSteps(attempt.draft, roleOf(component), resource)),
+        this.best(attempt, upgradeSteps(attempt.proposal, roleOf(component), resource)),
       this.unchanged,
     );
   }
 
   /** Adds the nodes that an attempt still needs. Returns its remedy, or undefined if the result is not good enough. */
   judged(kind: RemedyKind, withoutNodes: Attempt): TriedRemedy | undefined {
-    const orders = this.shortOrders(withoutNodes.draft);
+    const orders = this.shortOrders(withoutNodes.proposal);
     if (addedNodes(orders) > maxAddedNodes) return undefined;
     const attempt =
       orders.length === 0
         ? withoutNodes
-        : withStep(withoutNodes, orderStep(withoutNodes.draft, orders), orders);
+        : withStep(withoutNodes, orderStep(withoutNodes.proposal, orders), true);
     if (attempt === undefined) return undefined;
-    const { draft } = attempt;
-    const after = quickSize(described(draft), this.options);
+    const { proposal } = attempt;
+    const after = quickSize(described(proposal), this.options);
     if (!after.ok) return undefined;
     // While nodes are missing, `size` judges neither the objectives nor a guessed or missing load. A condition that only
     // appears afterwards as unknown is therefore not worse.
@@ -226,16 +209,18 @@ class RemedySearch {
         markOf(this.before, what) ??
           (/^objectives\.|^machines$|^(query|tiflash)-load$/.test(what) ? 'unknown' : 'ok'),
       );
-    const errorCount = ({ cluster, workspace }: Draft) => clusterErrors(cluster, workspace).length;
+    const errorCount = ({ cluster, workspace }: Proposal) => clusterErrors(cluster, workspace).length;
     const { conditions } = after.result.outcome;
     const remaining = conditions.find(isLackOfCapacity) ?? conditions.find(isWorseNow);
     // PD's balancing keeps apart only the copies of one rule. In a zone that has grown, those of several rules can meet.
     const lostQuorum = conditions.find((one) => one.what === 'quorums' && isWorseNow(one));
-    if (lostQuorum !== undefined && draft.cluster.placement)
+    if (lostQuorum !== undefined && proposal.cluster.placement)
       this.obstacle = {
         costsQuorum: true,
         why: message(
-          hasLearnersAmongVoters(described(draft)) ? messages.costsQuorumWithLearners : messages.costsQuorum,
+          hasLearnersAmongVoters(described(proposal))
+            ? messages.costsQuorumWithLearners
+            : messages.costsQuorum,
           { reason: lostQuorum.reason ?? '' },
         ),
       };
@@ -246,92 +231,43 @@ class RemedySearch {
           reason: remaining.reason ?? '',
         }),
       };
-    if (remaining !== undefined || errorCount(draft) > errorCount(this.start)) return undefined;
-    return { draft, remedy: rendered(this.remedyOf(kind, attempt, after.result), this.options.language) };
+    if (remaining !== undefined || errorCount(proposal) > errorCount(this.start)) return undefined;
+    return { proposal, remedy: rendered(this.remedyOf(kind, attempt, after.result), this.options.language) };
   }
 
-  private remedyOf(kind: RemedyKind, { draft, steps }: Attempt, after: QuickSizeResult): Unrendered<Remedy> {
-    const { month, when } = lastingOf({ size: after }, this.options.language);
-    const purchases = steps.flatMap((step) => this.purchasesOf(step));
-    const clauses = listOf(steps.map(({ title }) => title));
-    const isPriced = steps.every(
-      ({ upgrade }) => upgrade === undefined || followsHardware(draft.plan, upgrade.role),
-    );
-    const costOnce =
-      isPriced && (oneTimePrice(described(draft)) ?? 0) - (oneTimePrice(described(this.start)) ?? 0);
-    const isUnknown = ([...capacityConditions, 'query-load', 'tiflash-load'] as const).some(
-      (what) => markOf(after, what) === 'unknown',
-    );
+  private remedyOf(
+    kind: RemedyKind,
+    { proposal, steps }: Attempt,
+    after: QuickSizeResult,
+  ): Unrendered<Remedy> {
+    const { purchases, ...effect } = effectOf(proposal, this.before, after, this.options);
     return {
       kind,
-      title: localized((language) =>
-        render(clauses, language).replace(/^[a-z]/, (first) => first.toUpperCase()),
-      ),
+      title: titleOf(steps.map(({ title }) => title)),
       changes: steps.flatMap(({ changes }) => changes),
-      costPerMonth: isPriced ? this.addedPrice(this.start, draft) : null,
-      ...(costOnce && { costOnce }),
-      untilMonth: month !== undefined && Number.isFinite(month) ? month : null,
-      until: !hasGrowth(described(draft).demand)
-        ? message(messages.noGrowth)
-        : Number.isFinite(month)
-          ? message(messages.until, { when })
-          : when,
-      status: isUnknown ? 'unknown' : 'ok',
+      ...effect,
       drawback: paragraph(
-        steps
-          .filter(({ orders }) => orders === undefined || kind === 'nodes')
-          .map(({ drawback }) => drawback),
+        steps.filter(({ addsNodes }) => !addsNodes || kind === 'nodes').map(({ drawback }) => drawback),
       ),
       purchases,
     };
   }
 
-  private purchasesOf({ from, to, upgrade, orders = [] }: Attempt['steps'][number]): Unrendered<Purchase>[] {
-    const dated = (month = 0) => ({ month, date: dateAfter(this.options.today, month) });
-    if (upgrade !== undefined) {
-      const { role, item, count } = upgrade;
-      const need = this.before.needs.find(({ component, short }) => roleOf(component) === role && short);
-      const costPerMonth = followsHardware(to.plan, role) ? this.addedPrice(from, to) : null;
-      return [{ item, count, ...dated(need?.short?.month), costPerMonth }];
-    }
-    const { subject } = described(from).demand;
-    return orders.map((order) => {
-      const [count, price] = [addedNodes([order]), newNodePrice(order, subject)];
-      const type = machineTypeOf(order, subject);
-      const args = {
-        ...type,
-        name: componentNames[order.component],
-        machine: machineText(order.each, familiesOf(from.cluster, from.plan)),
-      };
-      return {
-        item: message(type.machineType ? messages.typed : messages.node, args),
-        count,
-        ...dated(order.short?.month),
-        costPerMonth: price === undefined ? null : cents(count * price),
-      };
-    });
-  }
-
-  private addedPrice(from: Draft, to: Draft): number | null {
-    const [oldPrice, newPrice] = [from, to].map((draft) => monthlyPrice(described(draft), this.horizon));
-    return oldPrice === undefined || newPrice === undefined ? null : cents(newPrice - oldPrice);
-  }
-
   /** Returns the attempt with the first of the steps that leaves least to do, or unchanged if no step helps. */
   private best(attempt: Attempt, steps: readonly (() => RemedyStep | undefined)[]): Attempt {
-    let [best, least] = [attempt, this.shortfallOf(attempt.draft)];
+    let [best, least] = [attempt, this.shortfallOf(attempt.proposal)];
     for (const step of steps) {
       const next = least > 0 ? withStep(attempt, step()) : undefined;
-      const shortfall = next ? this.shortfallOf(next.draft) : least;
+      const shortfall = next ? this.shortfallOf(next.proposal) : least;
       if (next !== undefined && shortfall < least) [best, least] = [next, shortfall];
     }
     return best;
   }
 
-  /** Counts what a draft still lacks: the missing nodes, and the machines that are too small although no node is missing. */
-  private shortfallOf(draft: Draft): number {
-    const orders = this.shortOrders(draft);
-    const smallMachines = budgetsOf(described(draft), this.horizon).filter(
+  /** Counts what a proposal still lacks: the missing nodes, and the machines that are too small although no node is missing. */
+  private shortfallOf(proposal: Proposal): number {
+    const orders = this.shortOrders(proposal);
+    const smallMachines = budgetsOf(described(proposal), this.horizon).filter(
       ({ status, resource, components }) =>
         isShortage(status) &&
         (resource === 'memory' ||
@@ -343,12 +279,12 @@ class RemedySearch {
     return (
       addedNodes(orders) +
       smallMachines.length +
-      ordersOf(described(draft), this.horizon).filter(({ larger }) => larger).length
+      ordersOf(described(proposal), this.horizon).filter(({ larger }) => larger).length
     );
   }
 
-  private shortOrders(draft: Draft): Order[] {
-    return lastingOrdersOf(described(draft), this.horizon).filter(({ short }) => short !== null);
+  private shortOrders(proposal: Proposal): Order[] {
+    return lastingOrdersOf(described(proposal), this.horizon).filter(({ short }) => short !== null);
   }
 
   private lacksDisks(): boolean {
@@ -361,14 +297,14 @@ class RemedySearch {
 
 /** Returns the attempt after one more step, or undefined if there is no step or the files cannot take it. */
 function withStep(
-  { draft, steps }: Attempt,
+  { proposal, steps }: Attempt,
   step: RemedyStep | undefined,
-  orders?: readonly Order[],
+  addsNodes?: true,
 ): Attempt | undefined {
-  const next = step && withControlEdits(draft, step.edits);
-  if (step === undefined || !next?.ok || newError(draft, next.result) !== undefined) return undefined;
+  const next = step && withControlEdits(proposal, step.edits);
+  if (step === undefined || !next?.ok || newError(proposal, next.result) !== undefined) return undefined;
   return {
-    draft: next.result,
-    steps: [...steps, { ...step, from: draft, to: next.result, ...(orders && { orders }) }],
+    proposal: next.result,
+    steps: [...steps, { ...step, ...(addsNodes && { addsNodes }) }],
   };
 }

@@ -1,5 +1,5 @@
 /**
- * Implements *What if*, which tries other values on a draft: an edited copy of a cluster's files. It compares the
+ * Implements *What if*, which tries other values on a proposal: an edited copy of a cluster's files. It compares the
  * answers (`Prospects`) before and after the edits.
  */
 
@@ -13,7 +13,6 @@ import { composeChanges, type FileChange } from '../../base/text/edit/checked-ed
 import { clusterErrorsAndWarnings } from '../../check/analyse';
 import type { Wanted } from '../../generate/what-if/control-definition';
 import { controlsOf, type WhatIfControl } from '../../generate/what-if/controls';
-import { type Draft, draftOf, reopened } from '../../generate/what-if/draft';
 import { hasOldPrice } from '../../generate/what-if/hardware';
 import { hasExampleAddresses } from '../../generate/what-if/nodes';
 import { type ControlValue, changedControlValues, withControlValue } from '../../generate/what-if/rewrite';
@@ -22,6 +21,14 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { describeCluster } from '../../model/description/describe';
 import type { Budget } from '../../model/results/budget';
+import {
+  asToday,
+  differenceIn,
+  type OpenedCluster,
+  type Proposal,
+  proposalOf,
+  reopened,
+} from '../../workspace/proposal/proposal';
 import { unanswerable } from '../../workspace/unanswerable';
 import type { Workspace } from '../../workspace/workspace';
 import { type CapacityHeadline, filesHeadline, triedHeadline } from './headline';
@@ -50,31 +57,33 @@ export interface WhatIfResult {
 
 /** The *What if* state of one cluster. Reuse it while the files are unchanged, because it caches their answers. */
 export class WhatIf {
-  private readonly callersDraft: Draft;
+  private readonly callersProposal: Proposal;
   /** The reason why no values can be tried on this cluster. */
   private readonly problem: Message | undefined;
   /**
-   * Returns the unedited draft. It parses its own copy of the files, because the editor mutates the caller's parsed
+   * Returns the unedited proposal. It parses its own copy of the files, because the editor mutates the caller's parsed
    * files at the next keystroke.
    */
-  private readonly uneditedDraft = once(
-    () => reopened(this.callersDraft, this.callersDraft.files, []) ?? this.callersDraft,
+  private readonly uneditedProposal = once(() =>
+    asToday(reopened(this.callersProposal, this.callersProposal.files, []) ?? this.callersProposal),
   );
   /**
-   * Returns the unedited draft without the dumps of the stores, because they would override some tried values. Their
+   * Returns the unedited proposal without the dumps of the stores, because they would override some tried values. Their
    * measurements move into the plan. If the files cannot express what the dumps show, the dumps stay.
    */
-  private readonly draftWithoutDumps = once(() => withoutDumps(this.uneditedDraft()) ?? this.uneditedDraft());
-  /** The prospects of each draft, cached because successive requests often use the same draft. */
-  private readonly prospectsCache = new WeakMap<Draft, Prospects>();
+  private readonly proposalWithoutDumps = once(
+    () => withoutDumps(this.uneditedProposal()) ?? this.uneditedProposal(),
+  );
+  /** The prospects of each proposal, cached because successive requests often use the same proposal. */
+  private readonly prospectsCache = new WeakMap<Cluster, Prospects>();
   /**
-   * The steps of the last request. Each step applied one control's value (`setting`) to `from`, and produced `draft`.
+   * The steps of the last request. Each step applied one control's value (`setting`) to `from`, and produced `proposal`.
    * The next request usually differs in only one value, so it reuses the steps before that value.
    */
   private stepCache: readonly {
-    readonly from: Draft;
+    readonly from: Proposal;
     readonly setting: ControlValue;
-    readonly draft: Draft;
+    readonly proposal: Proposal;
   }[] = [];
 
   private remedyCache: Remedies | undefined;
@@ -84,103 +93,109 @@ export class WhatIf {
     cluster: Cluster,
     private readonly options: ProspectOptions,
   ) {
-    this.callersDraft = draftOf(workspace, cluster);
+    this.callersProposal = proposalOf(workspace, cluster);
     const isFragment = cluster.fragment || cluster.kind === 'tiup-scale-out';
     this.problem = isFragment ? message(fragmentProblem) : unanswerable(cluster, workspace);
   }
 
   /** Returns the controls for the values that can be changed. A cluster that cannot be modelled has none. */
   readonly controls = once((): readonly WhatIfControl[] =>
-    this.problem === undefined ? controlsOf(this.draftWithoutDumps(), this.options.language) : [],
+    this.problem === undefined ? controlsOf(this.proposalWithoutDumps(), this.options.language) : [],
   );
 
   /** Returns the remedies for the files' shortage of capacity. The list is empty if they have none. */
   *remedying(): Steps<Remedies> {
     if (this.problem !== undefined) return { tried: [] };
-    this.remedyCache ??= yield* remediesOf(this.draftWithoutDumps(), this.options);
+    this.remedyCache ??= yield* remediesOf(this.proposalWithoutDumps(), this.options);
     return this.remedyCache;
   }
 
-  /** Returns true if the wanted values add machines whose addresses the user must still replace. */
-  usesExampleAddresses(wanted: Wanted): boolean {
-    const drafted = toEnd(this.drafting(wanted));
-    return drafted.ok && hasExampleAddresses(drafted.result.draft);
+  /** Says whether the wanted values add machines whose addresses the user must still replace, and whether they change hardware. */
+  sideEffects(wanted: Wanted): { readonly hasExampleAddresses: boolean; readonly changesHardware: boolean } {
+    const proposed = toEnd(this.proposing(wanted));
+    return {
+      hasExampleAddresses: proposed.ok && hasExampleAddresses(proposed.result),
+      changesHardware: proposed.ok && differenceIn(proposed.result).hardware.length > 0,
+    };
   }
 
   /** Returns the changes that the *Apply* button makes, one for each file. The list is empty if no value differs. */
   changes(wanted: Wanted): Result<readonly FileChange[]> {
-    const drafted = toEnd(this.drafting(wanted));
-    return drafted.ok ? { ok: true, result: composeChanges(drafted.result.draft.changes) } : drafted;
+    const proposed = toEnd(this.proposing(wanted));
+    return proposed.ok ? { ok: true, result: composeChanges(proposed.result.changes) } : proposed;
   }
 
   /** Returns today's memory and disk budgets with the wanted values. This is a quick first part of `comparing`. */
   *budgeting(wanted: Wanted): Steps<Result<readonly Budget[]>> {
-    const drafted = yield* this.drafting(wanted);
-    return drafted.ok ? { ok: true, result: budgetsIn(drafted.result.draft) } : drafted;
+    const proposed = yield* this.proposing(wanted);
+    return proposed.ok ? { ok: true, result: budgetsIn(proposed.result) } : proposed;
   }
 
   /** Compares the cluster before and after the wanted values. Fails if a value cannot be written to the files. */
   *comparing(wanted: Wanted): Steps<Result<WhatIfResult>> {
     const { options } = this;
     const { language } = options;
-    const drafted = yield* this.drafting(wanted);
-    if (!drafted.ok) return drafted;
-    const { start, draft } = drafted.result;
-    const isChanged = draft !== start;
+    const proposed = yield* this.proposing(wanted);
+    if (!proposed.ok) return proposed;
+    const proposal = proposed.result;
+    const { today } = proposal;
+    const isChanged = proposal.cluster !== today.cluster;
     // `withSequel` extends the growth curve, so that it is at least as long as the curve after the edits.
-    const before = yield* this.cachedProspects(start, { ...options, withSequel: true });
-    const after = yield* this.cachedProspects(draft, options);
-    const findings = isChanged ? newFindings(start, draft, options) : [];
-    const noteTexts = [...new Set(draft.notes.map((note) => render(note, language)))];
-    // The starting draft has notes only if its dumps were removed, and the first note says so.
-    const [caveat, notes] =
-      start.notes.length > 0 ? [noteTexts[0], noteTexts.slice(1)] : [undefined, noteTexts];
-    const sideEffects = { hasNewError: findings[0]?.severity === 'error', isPriceOld: hasOldPrice(draft) };
+    const before = yield* this.cachedProspects(today, { ...options, withSequel: true });
+    const after = yield* this.cachedProspects(proposal, options);
+    const findings = isChanged ? newFindings(today, proposal, options) : [];
+    const noteTexts = [...new Set(proposal.notes.map((note) => render(note, language)))];
+    // If the dumps were removed, the first note says so.
+    const lacksDumps = today.cluster !== this.uneditedProposal().cluster;
+    const [caveat, notes] = lacksDumps ? [noteTexts[0], noteTexts.slice(1)] : [undefined, noteTexts];
+    const sideEffects = { hasNewError: findings[0]?.severity === 'error', isPriceOld: hasOldPrice(proposal) };
     const verdict = isChanged
       ? triedHeadline(before, after, sideEffects, language)
       : filesHeadline(before, language);
-    const budgets = budgetsIn(draft);
+    const budgets = budgetsIn(proposal);
     return { ok: true, result: { isChanged, before, after, verdict, budgets, findings, caveat, notes } };
   }
 
-  private *cachedProspects(draft: Draft, options: ProspectOptions): Steps<Prospects> {
-    const prospects =
-      this.prospectsCache.get(draft) ?? (yield* prospectsOf(draft.cluster, draft.workspace, options));
-    this.prospectsCache.set(draft, prospects);
+  private *cachedProspects(
+    { cluster, workspace }: OpenedCluster,
+    options: ProspectOptions,
+  ): Steps<Prospects> {
+    const prospects = this.prospectsCache.get(cluster) ?? (yield* prospectsOf(cluster, workspace, options));
+    this.prospectsCache.set(cluster, prospects);
     return prospects;
   }
 
   /**
-   * Returns two drafts: `start` is unedited, and `draft` has the wanted values. If a dump would override one of the
-   * values, the dumps are removed from both drafts, so that the two differ only in the values.
+   * Returns the proposal with the wanted values. If a dump would override one of them, today's cluster loses the dumps
+   * too, so that the two differ only in the values.
    */
-  private *drafting(wanted: Wanted): Steps<Result<{ readonly start: Draft; readonly draft: Draft }>> {
+  private *proposing(wanted: Wanted): Steps<Result<Proposal>> {
     if (this.problem !== undefined) return { ok: false, problem: this.problem };
     if (wanted.remedy !== undefined) {
       const tried = (yield* this.remedying()).tried.find(({ remedy }) => remedy.kind === wanted.remedy);
       // A remedy that the files no longer need, as after *Apply*, changes nothing.
-      if (tried) return { ok: true, result: { start: this.draftWithoutDumps(), draft: tried.draft } };
+      if (tried) return { ok: true, result: tried.proposal };
     }
-    const settings = changedControlValues(this.draftWithoutDumps(), wanted);
+    const settings = changedControlValues(this.proposalWithoutDumps(), wanted);
     const start = settings.some(([key]) => dumpedKeys.includes(key))
-      ? this.draftWithoutDumps()
-      : this.uneditedDraft();
+      ? this.proposalWithoutDumps()
+      : this.uneditedProposal();
     const lastSteps = this.stepCache;
     const steps: (typeof lastSteps)[number][] = [];
-    let draft = start;
+    let proposal = start;
     for (const [index, setting] of settings.entries()) {
       const lastStep = lastSteps[index];
-      if (lastStep?.from === draft && lastStep.setting.join() === setting.join()) steps.push(lastStep);
+      if (lastStep?.from === proposal && lastStep.setting.join() === setting.join()) steps.push(lastStep);
       else {
-        const drafted = withControlValue(draft, setting);
-        if (!drafted.ok) return drafted;
-        steps.push({ from: draft, setting, draft: drafted.result });
+        const proposed = withControlValue(proposal, setting);
+        if (!proposed.ok) return proposed;
+        steps.push({ from: proposal, setting, proposal: proposed.result });
         yield;
       }
-      draft = steps.at(-1)?.draft ?? draft;
+      proposal = steps.at(-1)?.proposal ?? proposal;
     }
     this.stepCache = steps;
-    return { ok: true, result: { start, draft } };
+    return { ok: true, result: proposal };
   }
 }
 
@@ -190,11 +205,11 @@ interface WhatIfFinding {
   readonly message: string;
 }
 
-const budgetsIn = remembered(({ cluster, plan }: Draft) =>
+const budgetsIn = remembered(({ cluster, plan }: Proposal) =>
   mergedBudgets(budgetsOf(describeCluster(cluster, plan), 0)),
 );
 
-const errorsAndWarningsOf = remembered(({ cluster, workspace }: Draft, today: string) =>
+const errorsAndWarningsOf = remembered(({ cluster, workspace }: OpenedCluster, today: string) =>
   clusterErrorsAndWarnings(cluster, workspace, today || undefined),
 );
 
@@ -202,7 +217,11 @@ const errorsAndWarningsOf = remembered(({ cluster, workspace }: Draft, today: st
  * Returns one finding for each rule that reports only in `after`, or with a higher severity there. A finding is not new
  * just because the numbers in its message changed.
  */
-function newFindings(before: Draft, after: Draft, { language, today }: ProspectOptions): WhatIfFinding[] {
+function newFindings(
+  before: OpenedCluster,
+  after: Proposal,
+  { language, today }: ProspectOptions,
+): WhatIfFinding[] {
   const kindOf = ({ code, severity }: Finding) => `${severity} ${code}`;
   // An error that turns into a warning is an improvement, so that warning does not count as new.
   const oldKinds = new Set(

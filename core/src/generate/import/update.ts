@@ -40,6 +40,13 @@ const tiedKeys: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(cpuKeys.map((key) => [key, cpuKeys])),
 };
 
+/** For each mean over nodes, the keys that say on which nodes it was measured. The first is their number. */
+const measuredOnKeys = new Map<string, readonly [string, ...string[]]>([
+  ['observed.storeUsed', ['observed.nodes.tikv', 'observed.replicas']],
+  ['observed.tikvCpu', ['observed.nodes.tikv', 'observed.cores.tikv', 'observed.replicas']],
+  ['observed.tidbCpu', ['observed.nodes.tidb', 'observed.cores.tidb']],
+]);
+
 /**
  * Copies the measured values from a new import's plan into the old plan. Replaces values that have a measurement
  * comment, and adds missing ones; all other bytes are unchanged. A value without that comment is the user's, and is
@@ -56,7 +63,10 @@ export function updatePlan(path: string, oldText: string, newText: string): Plan
     const measured = measuredAt(newText, key);
     if (measured === undefined) continue;
     const { value, comment } = measured;
-    const tied = [key, ...(tiedKeys[key] ?? [])];
+    // A number of nodes changes only together with a mean over those nodes.
+    const isNumberOfNodes = key.startsWith('observed.nodes.');
+    if (isNumberOfNodes && !changes.some((change) => measuredOnKeys.get(change.key)?.[0] === key)) continue;
+    const tied = [key, ...(tiedKeys[key] ?? []), ...(measuredOnKeys.get(key) ?? [])];
     // Do not update the key if it or a tied key is user-written or stale. Stale means that the old plan has a
     // measurement of it but the new import has none.
     const isStale = (tiedKey: string) =>

@@ -41,7 +41,14 @@ export function clusterFiles(
     { path: name, text: topology },
     {
       path: planPath(name),
-      text: [...explanationLines('plan', language, 0), ...planLines, ...hosts, ''].join('\n'),
+      text: [
+        ...explanationLines('plan', language, 0),
+        ...explanationLines('undeployed', language, 0),
+        '# regionwise: deployed=no',
+        ...planLines,
+        ...hosts,
+        '',
+      ].join('\n'),
     },
   ];
 }

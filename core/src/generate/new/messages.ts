@@ -60,6 +60,9 @@ const commentTexts = {
     'The Compute Nodes of TiFlash. A TidbCluster has one configuration for TiFlash, so a second one joins the first.',
   ),
   plan: tr('What the cluster has to hold and to survive. Regionwise reads it together with the topology.'),
+  undeployed: tr(
+    'Remove the next line once the cluster runs. Until then, the purchase request lists all machines.',
+  ),
   data: tr('One copy with its indexes, before compression.'),
   objective: tr('Any one of these may fail. Regionwise reports what prevents it.'),
   hardware: tr('The machines. Replace these figures with yours: sizes are checked against them.'),

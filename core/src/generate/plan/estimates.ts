@@ -10,6 +10,8 @@ import { parseQuantity } from '../../base/units/parse-quantity';
 import { printNumber } from '../../base/units/print';
 import { levelNamed } from '../../input/cluster/level-names';
 import { instanceLocations } from '../../input/cluster/location';
+import { meansByRole, measuredRoles } from '../../input/formats/plan/plan';
+import { typedEntry } from '../../input/formats/plan/typed';
 import type { Description } from '../../model/description/describe';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
 import { widestLevel } from '../../model/sizing/round-trips';
@@ -33,6 +35,7 @@ const messages = {
   headroom: tr('How much of each disk must stay free?'),
   hot: tr('How much of the data is read often?'),
   used: tr('How much disk space does a TiKV store use on average?'),
+  measuredNodes: tr('On how many {name} nodes did you measure?'),
   ingest: tr('How much does the application write, before compression?'),
   cdc: tr('How many changed rows a second does TiCDC read?'),
   allWrites: tr('All writes'),
@@ -66,12 +69,39 @@ export function estimateQuestions(cluster: Description): PlanQuestion[] {
     ...dataQuestions(cluster),
     ...queryQuestions(cluster),
     ...cpuQuestions(cluster),
+    ...measuredNodesQuestions,
     ...latencyQuestions(cluster),
     ...failureQuestions(cluster),
   ].map(({ example, ...question }) =>
-    optionalQuestion({ entries: (answer) => acceptTyped(question.id, answer), ...question }, example),
+    optionalQuestion(
+      { entries: (answer) => typedEntries(cluster, question.id, answer), ...question },
+      example,
+    ),
   );
 }
+
+/** Returns the entries for a typed value. A mean over nodes also records their number, unless the plan has that. */
+function typedEntries({ demand }: Description, key: string, answer: string) {
+  const { plan, measuredOn } = demand.subject;
+  const counts = measuredRoles.flatMap((role) => {
+    const isMean = meansByRole[role].some((mean) => key === `observed.${mean}`);
+    const { count } = measuredOn[role];
+    return isMean && count > 0 && !plan?.observed.nodes?.[role]
+      ? { path: ['observed', 'nodes', role], yaml: String(count) }
+      : [];
+  });
+  return acceptWithEntries(typedEntry(key.split('.'), answer), ...counts);
+}
+
+/** These questions are never open. The form shows them once the plan has the key, so that it can be corrected. */
+const measuredNodesQuestions = measuredRoles.map(
+  (role): EstimateQuestion => ({
+    id: `observed.nodes.${role}`,
+    title: filled(messages.measuredNodes, { name: roleName(role) }),
+    example: '6',
+    isOpen: false,
+  }),
+);
 
 function dataQuestions({ demand: { subject } }: Description): EstimateQuestion[] {
   const { plan, workload, measured } = subject;

@@ -4,10 +4,10 @@
  */
 
 import { type Language, message, tr } from '../../base/messages/message';
-import { trialFiles } from '../../check/trial';
 import type { Cluster } from '../../input/cluster/cluster';
 import { clusterId } from '../../input/cluster/cluster-id';
 import type { InputFile } from '../../workspace/files';
+import { filesToReopen } from '../../workspace/proposal/proposal';
 import { openWorkspace, type Workspace } from '../../workspace/workspace';
 import { withEntries } from './ask';
 import { type AnswerField, type FieldDefinition, toField } from './field';
@@ -27,17 +27,16 @@ export interface FormOptions {
 }
 
 /**
- * Returns the form's fields for a cluster, and the plan's new text. `workspace` must have been opened from `files`. A
+ * Returns the form's fields for a cluster, and the plan's new text. A
  * field shows its answer, or else the plan's value. A field with an invalid answer has a `problem`, and only the
  * valid answers are written.
  */
 export function answerForm(
   cluster: Cluster,
   workspace: Workspace,
-  files: readonly InputFile[],
   { plan, answers, language }: FormOptions,
 ): { readonly fields: readonly AnswerField[]; readonly text: string } {
-  const otherFiles = trialFiles(cluster, workspace, files).filter(({ path }) => path !== plan.path);
+  const otherFiles = filesToReopen(cluster, workspace).filter(({ path }) => path !== plan.path);
   let { text } = plan;
   const readWithCurrentText = (): PlannedCluster => {
     const { clusters, plans } = openWorkspace([...otherFiles, { path: plan.path, text }]);

@@ -2,17 +2,12 @@
 
 import { filled, type Template, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
-import type { Cluster } from '../../input/cluster/cluster';
 import type { PlanEntry } from '../../input/formats/plan/entries';
-import type { Plan } from '../../input/formats/plan/plan';
 import { typedEntry } from '../../input/formats/plan/typed';
+import type { PlannedCluster } from '../../workspace/plans';
 import { type Choice, choice, type QuestionDefinition } from '../new/question';
 
-/** A plan, and its cluster with the plan's values applied. */
-export interface PlannedCluster {
-  readonly cluster: Cluster;
-  readonly plan: Plan | undefined;
-}
+export type { PlannedCluster };
 
 /** The answers, keyed by question id. */
 export type Answers = Readonly<Record<string, string>>;

@@ -1,31 +1,31 @@
 /** Finds the control of *What if* for a key. */
 
+import type { Proposal } from '../../workspace/proposal/proposal';
 import type { ControlDefinition, WhatIfKey } from './control-definition';
-import type { Draft } from './draft';
 import { diskControl, memoryControl } from './hardware';
 import { nodeControl } from './nodes';
 import { replicasControl } from './replicas';
 import { dataControl, growthControl, qpsControl } from './workload';
 
 /**
- * Returns the control for a draft, which is an editable copy of a cluster's files. Returns undefined if the cluster
+ * Returns the control for a proposal, which is a changed copy of a cluster's files. Returns undefined if the cluster
  * has no such value, such as the number of TiFlash nodes in a cluster without TiFlash.
  */
-export function controlFor(draft: Draft, key: WhatIfKey): ControlDefinition | undefined {
+export function controlFor(proposal: Proposal, key: WhatIfKey): ControlDefinition | undefined {
   switch (key) {
     case 'data':
-      return dataControl(draft);
+      return dataControl(proposal);
     case 'qps':
-      return qpsControl(draft);
+      return qpsControl(proposal);
     case 'growth':
-      return growthControl(draft);
+      return growthControl(proposal);
     case 'disk':
-      return diskControl(draft);
+      return diskControl(proposal);
     case 'memory':
-      return memoryControl(draft);
+      return memoryControl(proposal);
     case 'replicas':
-      return replicasControl(draft);
+      return replicasControl(proposal);
     default:
-      return nodeControl(draft, key);
+      return nodeControl(proposal, key);
   }
 }

@@ -3,9 +3,9 @@
 import { headroomOf } from '../../answers/size/headroom';
 import { type Language, message, render, tr, translate } from '../../base/messages/message';
 import { describeCluster } from '../../model/description/describe';
+import type { Proposal } from '../../workspace/proposal/proposal';
 import { type WhatIfKey, whatIfKeys } from './control-definition';
 import { controlFor } from './control-for';
-import type { Draft } from './draft';
 
 const unknownText = tr('unknown');
 const limitText = tr('The nodes take up to {most}');
@@ -37,10 +37,10 @@ export interface WhatIfControl {
   readonly refusal?: string;
 }
 
-/** Returns one control for each value that the cluster has. A draft is an editable copy of the cluster's files. */
-export function controlsOf(draft: Draft, language: Language): WhatIfControl[] {
-  const headroom = () => headroomOf(describeCluster(draft.cluster, draft.plan));
-  const controls = whatIfKeys.flatMap((key) => controlFor(draft, key) ?? []);
+/** Returns one control for each value that the cluster has. */
+export function controlsOf(proposal: Proposal, language: Language): WhatIfControl[] {
+  const headroom = () => headroomOf(describeCluster(proposal.cluster, proposal.plan));
+  const controls = whatIfKeys.flatMap((key) => controlFor(proposal, key) ?? []);
   return controls.map(({ key, label, present, presentText, defaultValue, print, refusal, ...control }) => {
     const presentLabel = render(
       presentText ?? (present === undefined ? message(unknownText) : print(present)),

@@ -1,13 +1,13 @@
-/** Writes the workload flags of `size` into a draft, which is an editable copy of a cluster's files. */
+/** Writes the workload flags of `size` into a proposal, which is a changed copy of a cluster's files. */
 
 import { unreadHeadlines } from '../../answers/conditions/unread';
 import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { intendedLevel } from '../../input/formats/schema/intended-word';
+import type { Proposal } from '../../workspace/proposal/proposal';
 import { removals } from '../plan/field';
 import { flagEntries, type PlanFlags, planOfEntries } from '../plan/flags';
 import type { ControlEdits } from './control-definition';
-import type { Draft } from './draft';
 import { withControlEdits } from './rewrite';
 import { withoutDumps } from './without-dumps';
 import { dataControl, qpsControl } from './workload';
@@ -17,29 +17,29 @@ const messages = {
 };
 
 /**
- * Returns the draft with the values of the flags in its plan. Measurements are scaled along, as in *What if*, because
- * they would otherwise outrank the flags. The draft's notes say so.
+ * Returns the proposal with the values of the flags in its plan. Measurements are scaled along, as in *What if*, because
+ * they would otherwise outrank the flags. The proposal's notes say so.
  */
-export function withFlags(original: Draft, flags: PlanFlags): Result<Draft> {
+export function withFlags(original: Proposal, flags: PlanFlags): Result<Proposal> {
   const entries = flagEntries(flags);
   if (!entries.ok) return entries;
   const { workload, objectives } = planOfEntries(entries.result).plan;
   const near = intendedLevel(objectives.survive, original.cluster);
   if (near !== undefined) return refused(messages.level, { level: flags.survive ?? '', near });
-  const draft = (workload.data && withoutDumps(original)) || original;
+  const proposal = (workload.data && withoutDumps(original)) || original;
   const sideEffects: ControlEdits[] = [];
   for (const [figure, controlOf] of [
     [workload.data, dataControl],
     [workload.qps, qpsControl],
   ] as const) {
     if (figure === undefined) continue;
-    const { refusal, write } = controlOf(draft);
+    const { refusal, write } = controlOf(proposal);
     if (refusal !== undefined) return { ok: false, problem: refusal };
     const written = write(figure.value.mid);
     if (!written.ok) return written;
     sideEffects.push(written.result);
   }
-  const result = withControlEdits(draft, {
+  const result = withControlEdits(proposal, {
     edits: sideEffects.flatMap(({ edits = [] }) => edits),
     notes: sideEffects.flatMap(({ notes = [] }) => notes),
     entries: [

@@ -10,8 +10,8 @@ import { type Message, message, type Template, tr, verbatim } from '../../base/m
 import { printBytes } from '../../base/units/print';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { describeCluster } from '../../model/description/describe';
+import type { Proposal } from '../../workspace/proposal/proposal';
 import { acceptedEdits, type ControlDefinition } from './control-definition';
-import type { Draft } from './draft';
 import { limitOf, scaleLimits } from './limits';
 import { plannedSize, type SizedResource, writePlannedSize } from './planned-sizes';
 import { overriddenByDump, ownedByTiUP } from './refusals';
@@ -33,10 +33,10 @@ const messages = {
 };
 
 /**
- * Returns true if the draft (the files as edited so far) has new TiKV hardware, but still the price of the old
+ * Returns true if the proposal (the files as edited so far) has new TiKV hardware, but still the price of the old
  * hardware.
  */
-export function hasOldPrice({ notes }: Draft): boolean {
+export function hasOldPrice({ notes }: Proposal): boolean {
   return notes.some(({ template }) => template === messages.priceUnchanged);
 }
 
@@ -45,9 +45,11 @@ const diskSteps = [100, 200, 300, 500, 750, 1000, 1500, 2000, 3000, 4000, 6000, 
 const memorySteps = [8, 16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512];
 
 /** Returns the control for the data disk, in bytes. Stores that share a disk divide it. */
-export function diskControl(draft: Draft): ControlDefinition | undefined {
-  const firstDumpedStore = [...(draft.cluster.running?.storeOf ?? [])].find(([store]) => isTiKV(store))?.[1];
-  const control = sizeControl(draft, 'disk', diskSteps, 2000);
+export function diskControl(proposal: Proposal): ControlDefinition | undefined {
+  const firstDumpedStore = [...(proposal.cluster.running?.storeOf ?? [])].find(([store]) =>
+    isTiKV(store),
+  )?.[1];
+  const control = sizeControl(proposal, 'disk', diskSteps, 2000);
   return (
     control && {
       ...control,
@@ -57,20 +59,20 @@ export function diskControl(draft: Draft): ControlDefinition | undefined {
 }
 
 /** Returns the control for the memory, in bytes. */
-export function memoryControl(draft: Draft): ControlDefinition | undefined {
-  return sizeControl(draft, 'memory', memorySteps, 64);
+export function memoryControl(proposal: Proposal): ControlDefinition | undefined {
+  return sizeControl(proposal, 'memory', memorySteps, 64);
 }
 
 function sizeControl(
-  draft: Draft,
+  proposal: Proposal,
   resource: SizedResource,
   steps: readonly number[],
   defaultGigabytes: number,
 ): ControlDefinition | undefined {
-  const { cluster, plan } = draft;
+  const { cluster, plan } = proposal;
   const stores = describeCluster(cluster, plan).demand.subject.cluster.instances.filter(isTiKV);
   if (stores.length === 0) return undefined;
-  const sizes = new Map(stores.map((store) => [store, sizeOf(draft, store, resource)]));
+  const sizes = new Map(stores.map((store) => [store, sizeOf(proposal, store, resource)]));
   const distinctSizes = [...new Set([...sizes.values()].flatMap((size) => size?.bytes ?? []))].sort(
     (a, b) => a - b,
   );
@@ -105,7 +107,7 @@ function sizeControl(
       const storesToEditInPlan = stores.filter(
         (store) => !sizes.get(store)?.isLimit || (plannedSize(store, resource) ?? bytes) < bytes,
       );
-      const planChanges = writePlannedSize(draft, resource, storesToEditInPlan, sizeYaml(bytes));
+      const planChanges = writePlannedSize(proposal, resource, storesToEditInPlan, sizeYaml(bytes));
       const shrinks =
         resource === 'disk' && cluster.kubernetes !== undefined && distinctSizes.some((size) => size > bytes);
       const notes: (Message | false)[] = [
@@ -134,7 +136,7 @@ function sizeControl(
  * origin `state`) always wins. Otherwise, a Pod's limit wins over its Node's size. With TiUP it is the other way round:
  * the machine's size wins over the process's limit.
  */
-function sizeOf({ cluster }: Draft, store: Instance, resource: SizedResource) {
+function sizeOf({ cluster }: Proposal, store: Instance, resource: SizedResource) {
   const { diskBytes } = store.resources;
   if (resource === 'disk' && diskBytes?.origin === 'state') return { bytes: diskBytes.value, isLimit: false };
   const [limit, machineBytes] = [limitOf(cluster, store, resource), plannedSize(store, resource)];

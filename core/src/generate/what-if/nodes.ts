@@ -3,31 +3,30 @@
 import { addNodes, scalePodSet } from '../../answers/size/add-nodes';
 import { newMachinesOf, type Ordered } from '../../answers/size/new-machines';
 import { newNodesOf } from '../../answers/size/new-nodes';
-import { rescaleObserved } from '../../answers/size/observed';
+import { recordMeasuredOn } from '../../answers/size/observed';
 import { type Counts, sitesOf } from '../../answers/size/sites';
 import { groupBy } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
 import { type Message, message, tr, verbatim } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { refused } from '../../base/result';
-import { editsOverlap } from '../../base/text/edit/edit';
 import { removeEntries } from '../../base/text/edit/remove-entries';
 import { flowText } from '../../base/text/edit/render';
 import type { Edit } from '../../base/text/tree/node';
 import { asMap, asSequence, find, resolve } from '../../base/text/tree/walk';
 import { printShare } from '../../base/units/print';
-import type { Instance } from '../../input/cluster/cluster';
+import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { describeCluster } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { componentNames, instancesOf } from '../../model/sizing/components';
+import { type Proposal, textIn } from '../../workspace/proposal/proposal';
 import {
   acceptedEdits,
   type ControlDefinition,
   type ControlEdits,
   type nodeKeys,
 } from './control-definition';
-import { type Draft, textIn } from './draft';
 import { type NodeStep, nodeSteps, nodesToRemove } from './node-steps';
 import { overriddenByDump, ownedByTiUP, placeInStoresDump } from './refusals';
 
@@ -43,31 +42,30 @@ const messages = {
   examples: tr('The new {name} get example addresses: {addresses}. Replace them with yours.'),
   removed: tr('These {name} are removed: {addresses}.'),
   more: tr('{names} and {count} more'),
-  observed: tr('The measured use of each {name} in the plan is scaled to the new number.'),
 };
 
 /** Returns the control, or undefined if the cluster does not have the component. */
 export function nodeControl(
-  draft: Draft,
+  proposal: Proposal,
   component: (typeof nodeKeys)[number],
 ): ControlDefinition | undefined {
-  const { cluster, plan } = draft;
+  const { cluster, plan } = proposal;
   const described = describeCluster(cluster, plan);
   const presentCount = instancesOf(described.demand.subject.cluster, component).length;
   if (presentCount === 0) return undefined;
   const name = componentNames[component];
-  const isTiKV = component === 'tikv';
+  const isForTikv = component === 'tikv';
   const sites = once(() => sitesOf(placedFleetOf(described), component));
   const steps = once((): NodeStep[] =>
     ([-1, 1] as const)
-      .flatMap((sign) => nodeSteps(sites(), sign, Math.max(2 * presentCount, 12 * sites().length), isTiKV))
+      .flatMap((sign) => nodeSteps(sites(), sign, Math.max(2 * presentCount, 12 * sites().length), isForTikv))
       .filter(({ nodeDelta }) => presentCount + nodeDelta > 0),
   );
   // Returns true if the slider should offer only counts that keep the sites equal in size. If TiKV has no more zones
   // than replicas, every zone holds a full copy of the data. The smallest zone then limits the capacity, so uneven
   // growth gains nothing. Zones are counted per tier, which is a set of stores under the same placement rules.
   const needsEvenSites = () =>
-    isTiKV &&
+    isForTikv &&
     new Set(sites().map(({ tier }) => tier)).size * Math.ceil(described.demand.subject.replicas) >=
       sites().length;
   const isScheduled = component === 'tiflash-compute' && (plan?.computeNodes.length ?? 0) > 0;
@@ -91,38 +89,30 @@ export function nodeControl(
     write: (count) => {
       const step = steps().find(({ nodeDelta }) => presentCount + nodeDelta === count);
       if (step === undefined) return refused(messages.noCount, { count, name });
-      const measuredCpuShare =
-        plan?.observed[isTiKV ? 'tikvCpu' : component === 'tidb' ? 'tidbCpu' : 'tiflashCpu']?.value.high ?? 0;
+      const role = component === 'tikv' || component === 'tidb' ? component : 'tiflash';
+      const measuredCpuShare = plan?.observed[`${role}Cpu`]?.value.high ?? 0;
+      const { count: measuredCount, cores: measuredCores } = described.demand.subject.measuredOn[role];
+      const { cpuCores } = described.demand.subject.shapes[role];
+      const busyNodes =
+        measuredCpuShare * (measuredCores && cpuCores ? measuredCores / cpuCores : measuredCount);
       // Refuse if the measured load would exceed 100 % of the CPUs of the new number of nodes.
-      if (measuredCpuShare * presentCount > count && component !== 'tiflash-write')
+      if (count < presentCount && busyNodes > count && component !== 'tiflash-write')
         return refused(messages.overloaded, { share: printShare(measuredCpuShare), name, count });
-      const changes = (count > presentCount ? editsToAdd : editsToRemove)(draft, component, step.counts);
-      if (changes === undefined) return refused(messages.notEditable, { name });
-      const observedSection = find(plan?.root, 'observed');
-      // If an edit touches the plan's `observed` section, the measurements were scaled to the new count. Tell the user.
-      const isScaled =
-        observedSection !== undefined &&
-        changes.edits?.some(
-          (edit) =>
-            editsOverlap(edit, { at: observedSection, newText: '' }) && edit.at.block.path === plan?.path,
-        );
-      return acceptedEdits({
-        ...changes,
-        notes: [...(changes.notes ?? []), ...(isScaled ? [message(messages.observed, { name })] : [])],
-      });
+      const changes = (count > presentCount ? editsToAdd : editsToRemove)(proposal, component, step.counts);
+      return changes === undefined ? refused(messages.notEditable, { name }) : acceptedEdits(changes);
     },
   };
 }
 
-function editsToAdd(draft: Draft, component: Component, counts: Counts): ControlEdits | undefined {
-  return orderEdits(draft, [
-    { component, add: newNodesOf(describeCluster(draft.cluster, draft.plan), counts, component) },
+function editsToAdd(proposal: Proposal, component: Component, counts: Counts): ControlEdits | undefined {
+  return orderEdits(proposal, [
+    { component, add: newNodesOf(describeCluster(proposal.cluster, proposal.plan), counts, component) },
   ]);
 }
 
 /** Returns the changes that add the nodes of some orders, or undefined if the files cannot take them. */
 export function orderEdits(
-  { cluster, plan, usedAddresses }: Draft,
+  { cluster, plan, usedAddresses }: Proposal,
   orders: Ordered,
 ): ControlEdits | undefined {
   const described = describeCluster(cluster, plan);
@@ -152,11 +142,11 @@ export function orderEdits(
   };
 }
 
-function editsToRemove(draft: Draft, component: Component, counts: Counts): ControlEdits | undefined {
+function editsToRemove(proposal: Proposal, component: Component, counts: Counts): ControlEdits | undefined {
   const ids = [...counts].flatMap(([site, count]) => nodesToRemove(site, count).map(({ id }) => id));
-  const edits = removeNodes(draft, new Set(ids));
+  const edits = removeNodes(proposal, new Set(ids));
   // Kubernetes chooses which Pods are removed, so no note names them.
-  if (edits === undefined || draft.cluster.kubernetes !== undefined) return edits && { edits };
+  if (edits === undefined || proposal.cluster.kubernetes !== undefined) return edits && { edits };
   return {
     edits,
     notes: [message(messages.removed, { name: componentNames[component], addresses: abbreviatedList(ids) })],
@@ -176,20 +166,23 @@ function abbreviatedList(items: readonly string[]): Message | string {
  * Returns the edits that remove the nodes `ids` of one component, or undefined if the files do not list each node
  * separately.
  */
-function removeNodes(draft: Draft, ids: ReadonlySet<string>): Edit[] | undefined {
-  const { cluster, plan } = draft;
+function removeNodes(proposal: Proposal, ids: ReadonlySet<string>): Edit[] | undefined {
+  const { cluster, plan } = proposal;
   const removedInstances = cluster.instances.filter(({ id }) => ids.has(id));
   const edits =
-    cluster.kubernetes === undefined ? removeServers(draft, removedInstances) : removePods(draft, ids);
+    cluster.kubernetes === undefined ? removeServers(proposal, removedInstances) : removePods(proposal, ids);
   if (edits.length === 0) return undefined;
+  const described = describeCluster(cluster, plan);
+  const { stores, replicas } = described.demand.subject;
+  const losesCopies = stores - removedInstances.filter(isTiKV).length < replicas;
   return [
     ...edits,
-    ...removeHosts(draft, ids),
-    ...rescaleObserved(describeCluster(cluster, plan), [removedInstances], -1),
+    ...removeHosts(proposal, ids),
+    ...recordMeasuredOn(described, losesCopies ? ['replicas'] : []),
   ];
 }
 
-function removeServers({ cluster, files }: Draft, removedInstances: readonly Instance[]): Edit[] {
+function removeServers({ cluster, files }: Proposal, removedInstances: readonly Instance[]): Edit[] {
   const list = asSequence(find(asMap(cluster.root), removedInstances[0]?.section ?? '')?.value);
   const nodes = new Set(removedInstances.map(({ node }) => resolve(node)));
   const items = list?.items.filter((item) => nodes.has(resolve(item))) ?? [];
@@ -197,7 +190,7 @@ function removeServers({ cluster, files }: Draft, removedInstances: readonly Ins
   return removeEntries(textIn(files, list.block.path), list, new Set(items));
 }
 
-function removePods({ cluster }: Draft, ids: ReadonlySet<string>): Edit[] {
+function removePods({ cluster }: Proposal, ids: ReadonlySet<string>): Edit[] {
   return (cluster.kubernetes?.podSets ?? []).flatMap((podSet) => {
     const removedCount = podSet.instances.filter((id) => ids.has(id)).length;
     return removedCount === 0 ? [] : scalePodSet(cluster, podSet, -removedCount);
@@ -205,7 +198,7 @@ function removePods({ cluster }: Draft, ids: ReadonlySet<string>): Edit[] {
 }
 
 /** Removes the machines that become empty from the plan's `hosts`, because a host without an instance is an error. */
-function removeHosts({ cluster, plan, files }: Draft, ids: ReadonlySet<string>): Edit[] {
+function removeHosts({ cluster, plan, files }: Proposal, ids: ReadonlySet<string>): Edit[] {
   const hosts = asMap(find(plan?.root, 'hosts')?.value);
   if (hosts === undefined) return [];
   const machines = groupBy(cluster.instances, ({ host }) => host?.value);
@@ -213,7 +206,7 @@ function removeHosts({ cluster, plan, files }: Draft, ids: ReadonlySet<string>):
   return removeEntries(textIn(files, hosts.block.path), hosts, new Set(empty));
 }
 
-/** Returns true if a draft has new machines whose addresses are only examples. */
-export function hasExampleAddresses({ notes }: Draft): boolean {
+/** Returns true if a proposal has new machines whose addresses are only examples. */
+export function hasExampleAddresses({ notes }: Proposal): boolean {
   return notes.some(({ template }) => template === messages.examples);
 }

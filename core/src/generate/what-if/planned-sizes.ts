@@ -12,7 +12,7 @@ import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import type { Disk, Hardware, Plan } from '../../input/formats/plan/plan';
-import type { Draft } from './draft';
+import type { Proposal } from '../../workspace/proposal/proposal';
 
 export type SizedResource = 'disk' | 'memory';
 
@@ -27,7 +27,7 @@ export function plannedSize({ resources }: Instance, resource: SizedResource): n
  * under `hosts` if the machine also runs something else.
  */
 export function writePlannedSize(
-  { cluster, plan }: Draft,
+  { cluster, plan }: Proposal,
   resource: SizedResource,
   stores: readonly Instance[],
   yaml: string,

@@ -1,15 +1,14 @@
 /**
  * Checks the edits of a control by reading the edited files back: they must have the wanted value, and no new error.
- * A draft is an editable copy of a cluster's files.
  */
 
 import { groupBy } from '../../base/collections/maps';
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFinding } from '../../base/findings/syntax';
 import { type Message, message, tr } from '../../base/messages/message';
+import type { Proposal } from '../../workspace/proposal/proposal';
 import type { ControlDefinition } from './control-definition';
 import { controlFor } from './control-for';
-import type { Draft } from './draft';
 
 const messages = {
   error: tr('With this value {path} would get an error: {error}'),
@@ -27,12 +26,12 @@ export function isCloseTo(actual: number | undefined, expected: number, toleranc
 }
 
 /**
- * Returns what is wrong with the draft `after`, or undefined if it is correct. `after` is the result of setting the
+ * Returns what is wrong with the proposal `after`, or undefined if it is correct. `after` is the result of setting the
  * control to `value` in `before`.
  */
 export function readBackProblem(
-  before: Draft,
-  after: Draft,
+  before: Proposal,
+  after: Proposal,
   { key, label, print }: ControlDefinition,
   value: number,
 ): Message | undefined {
@@ -54,14 +53,14 @@ export function readBackProblem(
  * Returns an error of syntax or structure that `after` has and `before` does not. Errors are compared by counting
  * those of each code.
  */
-export function newError(before: Draft, after: Draft): Finding | undefined {
+export function newError(before: Proposal, after: Proposal): Finding | undefined {
   const oldErrorsByCode = groupBy(readingErrors(before), ({ code }) => code);
   return [...groupBy(readingErrors(after), ({ code }) => code)]
     .find(([code, errors]) => errors.length > (oldErrorsByCode.get(code)?.length ?? 0))?.[1]
     .at(-1);
 }
 
-function readingErrors({ workspace }: Draft): Finding[] {
+function readingErrors({ workspace }: Proposal): Finding[] {
   return workspace.files
     .flatMap(({ parsed, read }) => [...parsed.problems.map(syntaxFinding), ...read.findings])
     .filter(({ severity }) => severity === 'error');

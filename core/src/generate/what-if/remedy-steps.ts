@@ -1,9 +1,9 @@
 /**
- * Lists the steps from which remedies are made. Each step is a set of edits of a draft, an editable copy of a cluster's
+ * Lists the steps from which remedies are made. Each step is a set of edits of a proposal, a changed copy of a cluster's
  * files. The steps are only candidates: `commands/what-if/remedies.ts` applies them and judges the result.
  */
 
-import { scaleObserved } from '../../answers/size/observed';
+import { recordMeasuredOn } from '../../answers/size/observed';
 import type { Order } from '../../answers/size/order';
 import { groupBy } from '../../base/collections/maps';
 import type { SizedRole } from '../../base/facts/hardware';
@@ -21,9 +21,9 @@ import { componentNames, machineOf } from '../../model/sizing/components';
 import { dividedMemory } from '../../rules/resources/memory/divide-memory';
 import { memoryShortages } from '../../rules/resources/memory/shortages';
 import { textOf, writeSizes } from '../../rules/resources/memory/write-sizes';
+import type { Proposal } from '../../workspace/proposal/proposal';
 import type { ControlEdits } from './control-definition';
 import { controlFor } from './control-for';
-import type { Draft } from './draft';
 import { scaleQuantity } from './limits';
 import { orderEdits } from './nodes';
 import { ownedByTiUP } from './refusals';
@@ -36,8 +36,6 @@ export interface RemedyStep {
   readonly drawback: Message;
   readonly changes: Remedy['changes'];
   readonly edits: ControlEdits;
-  /** The hardware that the step replaces by larger hardware. */
-  readonly upgrade?: { readonly role: SizedRole; readonly item: Message; readonly count: number };
 }
 
 const titles = {
@@ -51,12 +49,6 @@ const titles = {
   replace: tr('replace a lost machine yourself'),
 };
 
-const items = {
-  disk: tr('{name} disk, from {old} to {size}'),
-  memory: tr('{name} memory, from {old} to {size}'),
-  cpu: tr('{name} machine, from {old} to {size} cores'),
-};
-
 const drawbacks = {
   stores: tr('PD has to move about {share} of the data to the new stores.'),
   nodes: tr('There are more machines to run.'),
@@ -68,8 +60,8 @@ const drawbacks = {
 };
 
 /** Returns the step that adds the nodes of these orders, or undefined if the files cannot take them. */
-export function orderStep(draft: Draft, orders: readonly Order[]): RemedyStep | undefined {
-  const edits = orderEdits(draft, orders);
+export function orderStep(proposal: Proposal, orders: readonly Order[]): RemedyStep | undefined {
+  const edits = orderEdits(proposal, orders);
   const nodes = orders.map(({ component, count, present }) =>
     message(titles.some, { more: count.mid - present, name: componentNames[component] }),
   );
@@ -98,7 +90,7 @@ export const replaceStep: RemedyStep = {
  * Returns the step that keeps PD from rebuilding a lost zone in the other zones, which then need no room for it. That
  * applies only if each zone has exactly one copy, and if PD takes its settings from the topology.
  */
-export function isolationStep({ cluster, plan }: Draft): RemedyStep | undefined {
+export function isolationStep({ cluster, plan }: Proposal): RemedyStep | undefined {
   const { survivalDomains, replicas } = describeCluster(cluster, plan).demand.subject;
   const { level, domains } = survivalDomains.domains;
   if (
@@ -118,11 +110,17 @@ export function isolationStep({ cluster, plan }: Draft): RemedyStep | undefined 
 }
 
 /** Returns the step that fits the settings to the memory, with the sizes of the quick fix of `check`. */
-export function cacheStep({ cluster, plan, workspace, files, versions }: Draft): RemedyStep | undefined {
+export function cacheStep(proposal: Proposal): RemedyStep | undefined {
+  const { cluster, plan } = proposal;
   const topics = ['cache-in-limit', 'caches', 'processes'] as const;
   const [first, ...others] = topics.flatMap((topic) => memoryShortages(cluster, plan, topic).flat());
   const sizes = first
-    ? dividedMemory(cluster, plan, trialOf(cluster, workspace, files, versions), [first, ...others])
+    ? dividedMemory(
+        cluster,
+        plan,
+        trialOf(() => proposal),
+        [first, ...others],
+      )
     : [];
   if (sizes.length === 0) return undefined;
   const changes = [...groupBy(sizes, ({ key }) => key)].map(([key, ofKey]) => ({
@@ -137,7 +135,7 @@ export function cacheStep({ cluster, plan, workspace, files, versions }: Draft):
   };
 }
 
-export type Upgrade = keyof typeof items;
+export type Upgrade = 'disk' | 'memory' | 'cpu';
 
 /** The sizes to which a node can grow. The largest are TiKV's documented limit of a disk, and TiDB Cloud's largest nodes. */
 const largerSizes: Readonly<Record<Upgrade, readonly number[]>> = {
@@ -150,12 +148,12 @@ const binaryDiskSizes = [256, 512, 1024, 1536, 2048, 3072, 4096].map((gib) => gi
 
 /** Returns the steps that give all nodes of a role more of one resource, the smallest first. */
 export function upgradeSteps(
-  draft: Draft,
+  proposal: Proposal,
   role: SizedRole,
   resource: Upgrade,
 ): (() => RemedyStep | undefined)[] {
-  const shape = describeCluster(draft.cluster, draft.plan).demand.subject.shapes[role];
-  const control = role === 'tikv' && resource !== 'cpu' ? controlFor(draft, resource) : undefined;
+  const shape = describeCluster(proposal.cluster, proposal.plan).demand.subject.shapes[role];
+  const control = role === 'tikv' && resource !== 'cpu' ? controlFor(proposal, resource) : undefined;
   const { count, diskBytes, memoryBytes, cpuCores } = shape;
   // A control starts at the largest present size, so no node shrinks.
   const stated = { disk: diskBytes, memory: memoryBytes, cpu: cpuCores }[resource];
@@ -171,7 +169,7 @@ export function upgradeSteps(
         ? written.ok
           ? written.result
           : undefined
-        : roleEdits(draft, role, resource, size / present, print(size));
+        : roleEdits(proposal, role, resource, size / present, print(size));
       const args = { name: roleName(role), count, old: print(present), size: print(size) };
       return (
         edits && {
@@ -179,7 +177,6 @@ export function upgradeSteps(
           drawback: message(resource === 'disk' ? drawbacks.disk : drawbacks.restart, args),
           changes: [{ key: `hardware.${role}.${resource}`, value: resource === 'cpu' ? size : print(size) }],
           edits,
-          upgrade: { role, item: message(items[resource], args), count },
         }
       );
     });
@@ -190,14 +187,14 @@ export function upgradeSteps(
  * if the role shares machines, or if its machines have sizes of their own.
  */
 function roleEdits(
-  { cluster, plan }: Draft,
+  { cluster, plan }: Proposal,
   role: SizedRole,
   resource: Upgrade,
   factor: number,
   yaml: string,
 ): ControlEdits | undefined {
   const isMeasured = resource === 'cpu' && (role === 'tidb' || role === 'tikv' || role === 'tiflash');
-  const useEdits = isMeasured ? scaleObserved(describeCluster(cluster, plan), `${role}Cpu`, 1 / factor) : [];
+  const useEdits = isMeasured ? recordMeasuredOn(describeCluster(cluster, plan), [role]) : [];
   if (cluster.kubernetes !== undefined) {
     if (resource === 'disk') return undefined;
     const sizes = cluster.kubernetes.podSets.flatMap(({ container, ...set }) =>

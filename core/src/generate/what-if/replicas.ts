@@ -1,17 +1,16 @@
 /** Defines the control for the copies of each Region: PD's `replication.max-replicas`. */
 
+import { recordMeasuredOn } from '../../answers/size/observed';
 import { message, tr, verbatim } from '../../base/messages/message';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Cluster } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
 import { isForTiflash, voterCount } from '../../model/description/classes';
-import { copiesOf } from '../../model/description/data';
 import { type Description, describeCluster } from '../../model/description/describe';
+import type { Proposal } from '../../workspace/proposal/proposal';
 import { acceptedEdits, type ControlDefinition } from './control-definition';
-import type { Draft } from './draft';
 import { overriddenByDump, ownedByTiUP, placeInStoresDump } from './refusals';
 import { setReplication } from './set-replication';
-import { scaleMeasurements } from './workload';
 
 const label = tr('Replicas');
 
@@ -21,17 +20,14 @@ const messages = {
   ),
   noPd: tr('The manifests have no PD, and the number of replicas is a setting of PD.'),
   ownRulesUnaffected: tr('Data with a placement policy or rules of its own keeps its replicas.'),
-  measureCpuAgain: tr(
-    'observed.tikvCpu was measured with {count} replicas. Each replica adds work to a write, so measure it again.',
-  ),
 };
 
 const key = 'replication.max-replicas';
 
 /** Returns the control. Its value is the number of voters in `classes[0]`, the data under the cluster's default rules. */
-export function replicasControl({ cluster, plan }: Draft): ControlDefinition {
+export function replicasControl({ cluster, plan }: Proposal): ControlDefinition {
   const described = describeCluster(cluster, plan);
-  const { classes, standings, demand, view } = described;
+  const { classes, standings } = described;
   const voters = voterCount(classes[0]?.rules ?? []);
   const dumpedSetting = findPath(cluster.running?.state.config, key)?.value;
   const hasPd = cluster.kubernetes?.podSets.some(({ role }) => role === 'pd') ?? true;
@@ -50,31 +46,16 @@ export function replicasControl({ cluster, plan }: Draft): ControlDefinition {
         : hasPd
           ? undefined
           : message(messages.noPd)),
-    write: (count) => {
-      const { copies, stores } = demand.subject;
-      const newClasses = classes.map((dataClass) => ({
-        ...dataClass,
-        rules: dataClass.rules.map((rule) => (isDefaultRule(rule) ? { ...rule, count } : rule)),
-      }));
-      // The measured disk use in the plan grows in proportion to the copies that the stores can hold.
-      const scaledMeasurements = scaleMeasurements(
-        { cluster, plan },
-        ['storeUsed'],
-        copiesOf(newClasses, stores, view.stores) / copies,
-      );
-      return acceptedEdits({
-        edits: [...setReplication(cluster, 'max-replicas', count), ...scaledMeasurements.edits],
-        notes: [
-          ...scaledMeasurements.notes,
-          ...(classes.some(({ rules }) => !followsMaxReplicas(rules))
-            ? [message(messages.ownRulesUnaffected)]
-            : []),
-          ...(plan?.observed.tikvCpu && count > voters
-            ? [message(messages.measureCpuAgain, { count: voters })]
-            : []),
+    write: (count) =>
+      acceptedEdits({
+        edits: [
+          ...setReplication(cluster, 'max-replicas', count),
+          ...recordMeasuredOn(described, ['replicas']),
         ],
-      });
-    },
+        notes: classes.some(({ rules }) => !followsMaxReplicas(rules))
+          ? [message(messages.ownRulesUnaffected)]
+          : [],
+      }),
   };
 }
 

@@ -1,24 +1,23 @@
 /**
- * Writes the wanted values of *What if* into a draft, which is an editable copy of a cluster's files. After each
+ * Writes the wanted values of *What if* into a proposal, which is a changed copy of a cluster's files. After each
  * value, the files are read again to check that the edit worked.
  */
 
 import { tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { refused } from '../../base/result';
-import { changeBetween, checkEdits, type FileChange } from '../../base/text/edit/checked-edits';
+import { changeBetween, type FileChange } from '../../base/text/edit/checked-edits';
 import { isBrokenPlan, planPath } from '../../input/formats/plan/edit';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
 import { changedFiles, type InputFile } from '../../workspace/files';
+import { changesOf, type Proposal, textIn, withChanges } from '../../workspace/proposal/proposal';
 import { type ControlEdits, nodeKeys, type Wanted, type WhatIfKey, workloadKeys } from './control-definition';
 import { controlFor } from './control-for';
-import { type Draft, reopened, textIn } from './draft';
 import { readBackProblem } from './read-back';
 
 const messages = {
   noSuchControl: tr('The cluster has no value “{key}”.'),
   brokenPlan: tr('{path} has a syntax error, so nothing can be written into it. Correct it first.'),
-  clusterLost: tr('With this value the files would no longer describe a whole cluster.'),
 };
 
 /**
@@ -32,46 +31,45 @@ const writeOrder: readonly WhatIfKey[] = ['disk', 'memory', ...nodeKeys, 'replic
 export type ControlValue = readonly [key: WhatIfKey, value: number];
 
 /** Returns the wanted values that differ from the present ones, in the order in which they are written. */
-export function changedControlValues(draft: Draft, wanted: Wanted): ControlValue[] {
+export function changedControlValues(proposal: Proposal, wanted: Wanted): ControlValue[] {
   return writeOrder.flatMap((key): ControlValue[] => {
     const value = wanted[key];
-    return value === undefined || value === controlFor(draft, key)?.present ? [] : [[key, value]];
+    return value === undefined || value === controlFor(proposal, key)?.present ? [] : [[key, value]];
   });
 }
 
 /**
- * Returns the draft with a control set to a value. Refuses if the edited files would not have that value, or would
+ * Returns the proposal with a control set to a value. Refuses if the edited files would not have that value, or would
  * have a new error.
  */
-export function withControlValue(draft: Draft, [key, value]: ControlValue): Result<Draft> {
-  const control = controlFor(draft, key);
+export function withControlValue(proposal: Proposal, [key, value]: ControlValue): Result<Proposal> {
+  const control = controlFor(proposal, key);
   if (control === undefined) return refused(messages.noSuchControl, { key });
   if (control.refusal !== undefined) return { ok: false, problem: control.refusal };
   const changes = control.write(value);
   if (!changes.ok) return changes;
-  const after = withControlEdits(draft, changes.result);
-  const problem = after.ok ? readBackProblem(draft, after.result, control, value) : undefined;
+  const after = withControlEdits(proposal, changes.result);
+  const problem = after.ok ? readBackProblem(proposal, after.result, control, value) : undefined;
   return problem === undefined ? after : { ok: false, problem };
 }
 
 /**
- * Applies the changes of a control, and returns the draft after reading its files again. `edits` replace text in any
+ * Applies the changes of a control, and returns the proposal after reading its files again. `edits` replace text in any
  * file, and `entries` set keys in the plan.
  */
-export function withControlEdits(draft: Draft, changes: ControlEdits): Result<Draft> {
+export function withControlEdits(proposal: Proposal, changes: ControlEdits): Result<Proposal> {
   const { entries = [], notes = [] } = changes;
-  const textChanges = checkEdits(
-    changes.edits ?? [],
-    draft.workspace.files.map(({ parsed }) => parsed),
-  );
+  const textChanges = changesOf(proposal, changes.edits ?? []);
   if (!textChanges.ok) return textChanges;
-  const editedFiles = changedFiles(draft.files, textChanges.result);
-  const entryChanges = planChanges(editedFiles, draft.plan?.path ?? planPath(draft.cluster.path), entries);
+  const editedFiles = changedFiles(proposal.files, textChanges.result);
+  const entryChanges = planChanges(
+    editedFiles,
+    proposal.plan?.path ?? planPath(proposal.cluster.path),
+    entries,
+  );
   if (!entryChanges.ok) return entryChanges;
-  const after = reopened(draft, changedFiles(editedFiles, entryChanges.result), draft.workspace.files);
-  if (after === undefined) return refused(messages.clusterLost);
-  const allChanges = [...draft.changes, ...textChanges.result, ...entryChanges.result];
-  return { ok: true, result: { ...after, changes: allChanges, notes: [...draft.notes, ...notes] } };
+  const after = withChanges(proposal, [...textChanges.result, ...entryChanges.result]);
+  return after.ok ? { ok: true, result: { ...after.result, notes: [...proposal.notes, ...notes] } } : after;
 }
 
 function planChanges(

@@ -1,5 +1,5 @@
 /**
- * Removes a dump of the stores from a draft (an editable copy of a cluster's files), and writes the dump's measurements
+ * Removes a dump of the stores from a proposal (a changed copy of a cluster's files), and writes the dump's measurements
  * into the plan. *What if* needs this because a dump overrides the files: with the dump in place, editing the files
  * would not change an answer.
  */
@@ -14,8 +14,8 @@ import type { PlanEntry } from '../../input/formats/plan/entries';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
 import { storesOnSameDisk } from '../../model/description/stores';
+import { asToday, type Proposal, reopened } from '../../workspace/proposal/proposal';
 import type { WhatIfKey } from './control-definition';
-import { type Draft, reopened } from './draft';
 import { writePlannedSize } from './planned-sizes';
 import { isCloseTo, newError } from './read-back';
 import { withControlEdits } from './rewrite';
@@ -45,56 +45,57 @@ interface StorePair {
 }
 
 /**
- * Returns the draft without its dump of the stores, and with the measured data and disk sizes in its plan. Returns
+ * Returns the proposal without its dump of the stores, and with the measured data and disk sizes in its plan. Returns
  * undefined if there is no such dump, or if the files cannot express what it shows:
  * - a store has different labels in the dump, or is being removed;
  * - the plan cannot describe a store's disk, or unrelated data fills that disk.
  */
-export function withoutDumps(draft: Draft): Draft | undefined {
-  const draftWithoutDumps = draft.cluster.running?.state.stores && withoutDumpFiles(draft);
-  if (draftWithoutDumps === undefined) return undefined;
+export function withoutDumps(proposal: Proposal): Proposal | undefined {
+  const proposalWithoutDumps = proposal.cluster.running?.state.stores && withoutDumpFiles(proposal);
+  if (proposalWithoutDumps === undefined) return undefined;
   const [running, stated] = [
-    describeCluster(draft.cluster, draft.plan),
-    describeCluster(draftWithoutDumps.cluster, draftWithoutDumps.plan),
+    describeCluster(proposal.cluster, proposal.plan),
+    describeCluster(proposalWithoutDumps.cluster, proposalWithoutDumps.plan),
   ];
-  const diskChanges = diskSizeChanges(pairsOf(running, stated), draftWithoutDumps);
+  const diskChanges = diskSizeChanges(pairsOf(running, stated), proposalWithoutDumps);
   const entries = [...amountEntries(running, stated), ...diskChanges.entries];
   const notes = [
     messages.balanced,
     ...(entries.length + diskChanges.edits.length > 0 ? [messages.moved] : []),
   ];
-  const measuredDraft = withControlEdits(draftWithoutDumps, {
+  const measuredProposal = withControlEdits(proposalWithoutDumps, {
     entries,
     edits: diskChanges.edits,
     notes: notes.map((note) => message(note)),
   });
-  if (!measuredDraft.ok || newError(draftWithoutDumps, measuredDraft.result) !== undefined) return undefined;
-  const readBack = describeCluster(measuredDraft.result.cluster, measuredDraft.result.plan);
+  if (!measuredProposal.ok || newError(proposalWithoutDumps, measuredProposal.result) !== undefined)
+    return undefined;
+  const readBack = describeCluster(measuredProposal.result.cluster, measuredProposal.result.plan);
   const pairs = pairsOf(running, readBack);
   const matchesDump =
     amountEntries(running, readBack).length === 0 &&
     hasSameDisks(pairs) &&
     pairs.every(hasSameLocationAndState) &&
     !hasOtherData(running, readBack);
-  return matchesDump ? measuredDraft.result : undefined;
+  return matchesDump ? asToday(measuredProposal.result) : undefined;
 }
 
-/** Returns the draft without the dumps of stores and Regions. Keeps the cluster version if it came from a dump. */
-function withoutDumpFiles(draft: Draft): Draft | undefined {
+/** Returns the proposal without the dumps of stores and Regions. Keeps the cluster version if it came from a dump. */
+function withoutDumpFiles(proposal: Proposal): Proposal | undefined {
   const {
     cluster: { version },
     workspace,
-  } = draft;
+  } = proposal;
   const dumpPaths = workspace.files.flatMap(({ path, dump }) =>
     dump?.contents?.kind === 'stores' || dump?.contents?.kind === 'regions' ? path : [],
   );
-  const versions = {
-    ...draft.versions,
+  const options = {
+    ...proposal.options,
     ...(version.origin === 'state' && { clusterVersion: version.value }),
   };
   return reopened(
-    { ...draft, versions },
-    draft.files.filter(({ path }) => !dumpPaths.includes(path)),
+    { ...proposal, options },
+    proposal.files.filter(({ path }) => !dumpPaths.includes(path)),
     workspace.files,
   );
 }
@@ -113,7 +114,9 @@ function pairsOf(running: Description, described: Description): StorePair[] {
 
 /** Returns a plan entry (a key with its value) for each measured amount that is missing or different in the files. */
 function amountEntries(running: Description, stated: Description): PlanEntry[] {
-  const { stores: storeCount } = stated.demand.subject;
+  const { measuredOn, copies } = stated.demand.subject;
+  // The mean is written for the nodes and the copies to which the plan's other measurements refer.
+  const storeCount = (measuredOn.tikv.count * copies) / measuredOn.copies;
   const amountsOf = ({ demand: { subject } }: Description) => [
     { path: ['workload', 'data'], value: subject.workload.given.get('data')?.value.mid, print: dumpedSize },
     { path: ['observed', 'regions'], value: subject.measured.regions?.value.mid, print: String },
@@ -133,7 +136,7 @@ function amountEntries(running: Description, stated: Description): PlanEntry[] {
  * Returns the changes that give the plan the dumped disk sizes. If every TiKV machine has one disk, and all have the
  * same size, that size is written once. Each other machine whose disks differ from the dump gets its own entry.
  */
-function diskSizeChanges(pairs: readonly StorePair[], draftWithoutDumps: Draft) {
+function diskSizeChanges(pairs: readonly StorePair[], proposalWithoutDumps: Proposal) {
   const machines = [...groupBy(pairs, ({ stated }) => stated.node.machineName).values()];
   const mismatchedMachines = machines.filter((machinePairs) => !hasSameDisks(machinePairs));
   const tikvMachines = machines.filter((machinePairs) =>
@@ -148,9 +151,9 @@ function diskSizeChanges(pairs: readonly StorePair[], draftWithoutDumps: Draft) 
         isCloseTo(dumpedBytes(machinePairs[0]), smallestBytes),
     );
   const commonChanges = writePlannedSize(
-    draftWithoutDumps,
+    proposalWithoutDumps,
     'disk',
-    writesCommonSize ? draftWithoutDumps.cluster.instances.filter(isTiKV) : [],
+    writesCommonSize ? proposalWithoutDumps.cluster.instances.filter(isTiKV) : [],
     dumpedSize(smallestBytes),
   );
   const remainingMachines = mismatchedMachines.filter(
@@ -160,13 +163,13 @@ function diskSizeChanges(pairs: readonly StorePair[], draftWithoutDumps: Draft) 
     edits: commonChanges.edits,
     entries: [
       ...commonChanges.entries,
-      ...remainingMachines.map((machinePairs) => machineEntry(machinePairs, draftWithoutDumps)),
+      ...remainingMachines.map((machinePairs) => machineEntry(machinePairs, proposalWithoutDumps)),
     ],
   };
 }
 
 /** Returns the plan entry for one machine. Several disks are identified by the `data_dir` of their stores. */
-function machineEntry(machinePairs: readonly [StorePair, ...StorePair[]], { cluster }: Draft): PlanEntry {
+function machineEntry(machinePairs: readonly [StorePair, ...StorePair[]], { cluster }: Proposal): PlanEntry {
   const sectionPath = ['hosts', machinePairs[0].stated.node.machineName];
   const disks = firstStorePerDisk(machinePairs, 'dumped').map((pair) => {
     const store = cluster.instances.find(({ id }) => id === pair.stated.node.id);

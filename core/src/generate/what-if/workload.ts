@@ -3,18 +3,17 @@
  * example, twice the data doubles `observed.storeUsed`.
  */
 
-import { scaleObserved } from '../../answers/size/observed';
+import { type ScaledKey, scaleObserved } from '../../answers/size/observed';
 import { type Message, message, tr, trAs, verbatim } from '../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { type Interval, isExact } from '../../base/units/quantity';
-import type { Observed } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { sources } from '../../model/sizing/assumptions';
 import { dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
 import { dataAfter } from '../../model/sizing/growing';
 import { hasTiFlashTables } from '../../model/sizing/subject';
+import type { Proposal } from '../../workspace/proposal/proposal';
 import { acceptedEdits, type ControlDefinition, type ControlEdits } from './control-definition';
-import type { Draft } from './draft';
 import { overriddenByDump, placeInStoresDump } from './refusals';
 import { gigabytes, roundNumbers, sizeYaml } from './sizes';
 
@@ -47,8 +46,8 @@ const secondsOfDay = 86_400;
  * Returns the control for the data. Its values are logical bytes, but it shows and writes the kind of size that the
  * plan states. A size that is estimated from other facts is marked as an estimate.
  */
-export function dataControl(draft: Draft): ControlDefinition {
-  const { cluster, plan } = draft;
+export function dataControl(proposal: Proposal): ControlDefinition {
+  const { cluster, plan } = proposal;
   const { subject } = describeCluster(cluster, plan).demand;
   const { workload, measured } = subject;
   const data = workload.given.get('data');
@@ -81,7 +80,7 @@ export function dataControl(draft: Draft): ControlDefinition {
     refusal: overriddenByDump(measured.usedBytes?.isCounted ? placeInStoresDump(cluster) : undefined),
     write: (bytes) => {
       const scaledMeasurements = scaleMeasurements(
-        draft,
+        proposal,
         ['storeUsed', 'regions'],
         present ? bytes / present : 1,
       );
@@ -102,8 +101,8 @@ export function dataControl(draft: Draft): ControlDefinition {
 }
 
 /** Returns the control for the peak QPS. */
-export function qpsControl(draft: Draft): ControlDefinition {
-  const { workload, observed } = draft.plan ?? {};
+export function qpsControl(proposal: Proposal): ControlDefinition {
+  const { workload, observed } = proposal.plan ?? {};
   const qpsInterval = (workload?.qps ?? observed?.qps)?.value;
   const present = qpsInterval?.mid;
   // Without `observed.qps`, the CPU is assumed to have been measured at the planned QPS. Raising that QPS would then
@@ -118,7 +117,7 @@ export function qpsControl(draft: Draft): ControlDefinition {
     steps: () => stepsAround(present, 500, 1_000_000).filter(Number.isInteger),
     print: (qps) => message(verbatim(printNumber(qps))),
     write: (qps) => {
-      const scaledMeasurements = scaleMeasurements(draft, ['ingest'], present ? qps / present : 1);
+      const scaledMeasurements = scaleMeasurements(proposal, ['ingest'], present ? qps / present : 1);
       const cpuNote = present
         ? message(messages.measuredAt, { qps: printNumber(present) })
         : message(messages.unmeasured);
@@ -144,7 +143,7 @@ const growthPercents = [0, 5, 10, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90, 100, 1
  * Returns the control for yearly growth, as a fraction. If the plan states growth in bytes per day, the present value
  * is the fraction by which the data grows in the first year.
  */
-export function growthControl({ cluster, plan }: Draft): ControlDefinition {
+export function growthControl({ cluster, plan }: Proposal): ControlDefinition {
   const growth = plan?.workload.growth;
   const { subject } = describeCluster(cluster, plan).demand;
   const data = subject.workload.given.get('data')?.value.mid;
@@ -175,9 +174,9 @@ export function growthControl({ cluster, plan }: Draft): ControlDefinition {
 }
 
 /** Returns the edits that multiply the given keys of `observed` by `factor`, and a note that names these keys. */
-export function scaleMeasurements(
-  { cluster, plan }: Pick<Draft, 'cluster' | 'plan'>,
-  keys: readonly (keyof Observed)[],
+function scaleMeasurements(
+  { cluster, plan }: Proposal,
+  keys: readonly ScaledKey[],
   factor: number,
 ): Required<Pick<ControlEdits, 'edits' | 'notes'>> {
   const statedKeys = factor === 1 ? [] : keys.filter((key) => plan?.observed[key] !== undefined);

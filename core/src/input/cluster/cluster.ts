@@ -189,6 +189,8 @@ export interface Cluster {
    * extends, because that topology's settings apply.
    */
   readonly root: YamlNode | undefined;
+  /** The root YAML map of a scale-out file itself. More new nodes are added there. */
+  readonly scaleOutRoot?: YamlNode | undefined;
   /** True for a part of a cluster, such as a patch or a scale-out file without its topology. Cluster-wide rules skip it. */
   readonly fragment: boolean;
   /** True for a fragment that a `kustomization.yaml` lists as a patch. */
@@ -220,6 +222,26 @@ export interface Cluster {
    * beside the cluster, or from comments written by `import`.
    */
   readonly shown?: Shown | undefined;
+  /**
+   * The path of the topology that this cluster changes. A scale-out file has one, and so has a second topology with the
+   * comment `# regionwise: base=FILE`.
+   */
+  readonly base?: string;
+  /** Set if this cluster is a proposal: what it takes over from the cluster that runs today. */
+  readonly proposed?: Proposed;
+}
+
+/** The link from a proposed cluster to today's, on which the plan's measurements and the dumps were made. */
+export interface Proposed {
+  /** The proposed cluster without the facts from today's dumps. */
+  readonly written: Cluster;
+  /** Today's cluster as it runs. */
+  readonly today: Cluster;
+  /** The mean number of copies that a Region has today, on TiKV and on TiFlash. */
+  readonly copies: number;
+  readonly tiflashCopies: number;
+  /** By store id, the bytes that anything but the store uses on its disk, according to a dump. */
+  readonly otherBytes: ReadonlyMap<string, number>;
 }
 
 /** The running state of a cluster, matched with the instances of its file. */

@@ -6,6 +6,20 @@ export function filesOf({ path, parts = [] }: Cluster): string[] {
   return [...new Set([path, ...parts.map((part) => part.path)])];
 }
 
+/** Returns the paths of all files that list nodes of a cluster. A scale-out file adds to the nodes of its base. */
+export function filesWithNodesOf(cluster: Cluster): string[] {
+  const { kind, base } = cluster;
+  return kind === 'tiup-scale-out' && base !== undefined ? [...filesOf(cluster), base] : filesOf(cluster);
+}
+
+/** Returns the cluster that `proposed` changes, or undefined if it has no base. */
+export function baseOf(proposed: Cluster, clusters: readonly Cluster[]): Cluster | undefined {
+  const { base, name, kubernetes } = proposed;
+  return base === undefined
+    ? undefined
+    : clusters.find((other) => other.path === base && (kubernetes === undefined || other.name === name));
+}
+
 /** Returns whether a file describes a cluster, alone or together with other files. */
 export function isDescribedIn(cluster: Cluster, path: string): boolean {
   return filesOf(cluster).includes(path);

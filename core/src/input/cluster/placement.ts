@@ -112,6 +112,8 @@ export interface Attachment {
 export interface Placement {
   readonly ruleFiles: readonly RuleFile[];
   readonly policies: readonly PlacementPolicy[];
+  /** True if a file has statements about policies, even if they only drop some. */
+  readonly statesPolicies?: boolean;
   /** The clauses that attach policies, in the order of the files. */
   readonly attachments: readonly Attachment[];
   readonly words: readonly LabelWord[];

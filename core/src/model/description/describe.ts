@@ -23,7 +23,8 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { handlesSurplusAsModelled } from '../facts/pd-versions';
 import { type Demand, demandOf } from '../sizing/demand';
 import { isWholeDump, measuredOf } from '../sizing/measured';
-import { type Subject, subjectOf } from '../sizing/subject';
+import { measuredOnOf } from '../sizing/measured-on';
+import { subjectOf } from '../sizing/subject';
 import { tableBytes } from '../sizing/tables/bytes';
 import { logicalData } from '../sizing/workload';
 import { applicationOf } from './application';
@@ -151,23 +152,8 @@ export function describeCluster(cluster: Cluster, plan?: Plan): Description {
   return description;
 }
 
-/** What was measured on an earlier state of a cluster. */
-export interface EarlierMeasurements {
-  /** The sizing inputs of that state. The plan's observations refer to its nodes and its data. */
-  readonly subject: Subject;
-  /** By store id, the disk space that was used by anything but the store's data, according to a dump. */
-  readonly otherBytes: ReadonlyMap<string, ColocatedBytes>;
-}
-
-/**
- * Returns a description without caching it. `written` is the cluster as its files state it. If `earlier` is given, the
- * load and the amount of data come from those measurements.
- */
-export function describeAnew(
-  written: Cluster,
-  plan: Plan | undefined,
-  earlier?: EarlierMeasurements,
-): Description {
+/** Returns a description without caching it. `written` is the cluster as its files state it. */
+function describeAnew(written: Cluster, plan: Plan | undefined): Description {
   const standings = standingsOf(written);
   // Merge the dumps into the cluster, and fill in likely values for what an import did not see.
   const cluster = withUnnamedZones(likelyCluster(withDumpedMembers(asRunning(written)), standings));
@@ -187,6 +173,12 @@ export function describeAnew(
   const { config, rules, openIsolation } = knownIsolation(statedConfig, statedRules.set, unknownLabelKeys);
   const splitBytes = config.regionLimits.splitSizeMib * 1024 ** 2;
   const tikvCount = nodes.filter(({ role }) => role === 'tikv').length;
+  const measuredUnder = (dataClasses: readonly DataClass[]) =>
+    measuredOnOf(
+      cluster,
+      plan,
+      (stores) => copiesOf(dataClasses, stores, storesWithLabels) || Math.max(1, copiesOf(dataClasses)),
+    );
   // The classes' shares depend on the total data, which depends on the mean number of copies. The callback breaks this
   // cycle by estimating the copies from preliminary classes.
   const { classes, areSharesAssumed } = classesOf(
@@ -196,10 +188,8 @@ export function describeAnew(
     cluster.placement,
     (preliminaryClasses) => {
       const heldCopies = copiesOf(preliminaryClasses, tikvCount, storesWithLabels) || 1;
-      return (
-        logicalData(plan, measuredOf(cluster, plan, tikvCount, heldCopies), splitBytes, heldCopies)?.value
-          .mid ?? 0
-      );
+      const measured = measuredOf(cluster, plan, measuredUnder(preliminaryClasses), heldCopies);
+      return logicalData(plan, measured, splitBytes, heldCopies)?.value.mid ?? 0;
     },
   );
   const regionDump = cluster.running?.state.regions;
@@ -217,8 +207,8 @@ export function describeAnew(
       tiflash: tiflashCopiesOf(classes),
       tiflashHeld: tiflashCopiesOf(classes, nodes.filter(({ role }) => role === 'tiflash').length),
     },
+    measuredUnder(classes),
     applicationOf(plan, nodes, classes),
-    earlier?.subject,
   );
   const demand = demandOf(subject);
   const data = dataOf(demand, splitBytes);
@@ -231,10 +221,8 @@ export function describeAnew(
     schedulers: schedulers.running,
   });
   const dumps = dumpsOf(cluster);
-  const colocated = new Map([
-    ...colocatedBytesOf({ stores: storesAtStart.stores, demand }),
-    ...(earlier?.otherBytes ?? []),
-  ]);
+  const colocated = new Map(colocatedBytesOf({ stores: storesAtStart.stores, demand }));
+  for (const [id, bytes] of cluster.proposed?.otherBytes ?? []) colocated.set(id, { bytes, growingBytes: 0 });
   // If the disk usage comes from a dump or is assumed, it already includes the colocated processes.
   const stores =
     dumps.includes('store') || data.isAssumed
@@ -375,7 +363,7 @@ export function hasTls({ root, parts = [], kubernetes }: Cluster): boolean {
  */
 export function withDumpedMembers(cluster: Cluster): Cluster {
   const members = cluster.running?.state.members;
-  if (members === undefined || cluster.kind === 'tiup-scale-out') return cluster;
+  if (members === undefined) return cluster;
   const listed = cluster.instances.filter(({ role }) => role === 'pd');
   const matched = new Set(listed.flatMap((instance) => memberOf(cluster, instance) ?? []));
   // If `import` wrote the file without seeing PD, the file's members are not real, so no match is expected.

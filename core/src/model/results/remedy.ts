@@ -32,6 +32,11 @@ export interface Remedy {
   readonly purchases: readonly Purchase[];
 }
 
+/** Returns the remedy of a kind. By default it is the first, but giving up an objective is never chosen for the user. */
+export function chosenRemedy(remedies: readonly Remedy[], kind: RemedyKind | undefined): Remedy | undefined {
+  return remedies.find((remedy) => (kind === undefined ? remedy.kind !== 'objective' : remedy.kind === kind));
+}
+
 /** One line of a purchase request. */
 export interface Purchase {
   readonly item: Words;

@@ -52,6 +52,8 @@ export interface ObjectiveVerdict extends OverallVerdict, AnswerOutcome {
 }
 
 export interface ClusterReport {
+  /** True if the files have nodes or hardware that the deployed cluster lacks. Only an editor knows that. */
+  readonly hasPendingOrder?: boolean;
   /** An id that is unique among the clusters of a file. */
   readonly id: string;
   readonly name: string;

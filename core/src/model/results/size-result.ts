@@ -88,8 +88,12 @@ export interface SizeResult extends Warned {
    * unknown.
    */
   readonly curve: LimitCurve | null;
+  /** True if the cluster does not exist yet, so that all its machines must be bought. */
+  readonly isNew?: true;
   /** Things to check before buying nodes. Absent if there are none. */
   readonly notes?: readonly Words[];
+  /** On which nodes the measurements count as made, if that decides the answer. */
+  readonly measuredNotes?: readonly Words[];
   readonly assumptions: readonly Words[];
 }
 

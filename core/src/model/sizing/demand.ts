@@ -163,7 +163,7 @@ function restoreWorks(source: WorkSource): Work[] {
 function cpuWorks(source: WorkSource): Work[] {
   const {
     sheet,
-    subject: { plan, copies, observedOn },
+    subject: { plan, copies, measuredOn },
   } = source;
   const mid = (name: string) => sheet.value(name)?.mid ?? 0;
   // `cpu_limit` is the usable fraction of a CPU. The physical formulas have already divided by it, and a work applies
@@ -190,8 +190,7 @@ function cpuWorks(source: WorkSource): Work[] {
     }),
     ...work(source, 'tikv', 'cpu', sheet.value('tikv_cores_needed'), {
       shareByCopies: writeCost / (writeCost + readCost || 1),
-      // If the CPU was measured before a change, use the number of copies at that time (`observedOn`).
-      copies: (plan?.observed.tikvCpu && observedOn?.copies) ?? copies,
+      copies: plan?.observed.tikvCpu === undefined ? copies : measuredOn.copies,
       ...cpuOptions('tikv', plan?.observed.tikvCpu),
     }),
     ...work(source, 'pd', 'cpu', sheet.value('pd_cores_needed'), {

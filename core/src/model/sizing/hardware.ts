@@ -1,7 +1,6 @@
 /** Summarises the hardware of each role, as far as the plan and the topology give it. Such a summary is called a shape. */
 
 import { groupBy } from '../../base/collections/maps';
-import { sum } from '../../base/collections/sum';
 import type { SizedRole } from '../../base/facts/hardware';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
@@ -13,8 +12,6 @@ import { diskBytesReader } from './disk-parts';
 export interface StatedShape {
   /** The number of nodes of the role. */
   readonly count: number;
-  /** The total cores of the role divided by the cores of a typical node. It equals `count` if all nodes are equal. */
-  readonly equivalentNodes: number;
   readonly cpuCores: number | undefined;
   readonly memoryBytes: number | undefined;
   /**
@@ -40,14 +37,10 @@ export function statedShapes(
     // A role without nodes takes its hardware from the plan.
     const plannedHardware =
       nodes.length > 0 ? undefined : (plan?.hardware.get(role) ?? plan?.hardware.get('default'));
-    const cores = coresOf(nodes);
-    const cpuCores = median(cores) ?? plannedHardware?.cpu?.value.mid;
+    const cpuCores = median(coresOf(nodes)) ?? plannedHardware?.cpu?.value.mid;
 
     return {
       count: nodes.length,
-      equivalentNodes: cpuCores
-        ? sum(cores.map((nodeCores = cpuCores) => nodeCores / cpuCores))
-        : nodes.length,
       requested: {
         cpuCores: median(nodes.map(({ resources }) => resources.requestedCores?.value)) ?? 0,
         memoryBytes: median(nodes.map(({ resources }) => resources.requestedMemoryBytes?.value)) ?? 0,

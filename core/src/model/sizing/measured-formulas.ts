@@ -16,7 +16,7 @@ import { sourceOf } from './workload';
  * Returns overrides for the cores that the queries need. They are based on the measured CPU use, and on the QPS during
  * that measurement.
  */
-export function measuredCores({ plan, shapes, observedOn }: Subject): Override[] {
+export function measuredCores({ plan, shapes, measuredOn }: Subject): Override[] {
   const { qps, tidbCpu, tikvCpu } = plan?.observed ?? {};
   const plannedQps = plan?.workload.qps;
   // The measured use is scaled only if the planned and the measured QPS are both known and differ. Otherwise it is
@@ -34,18 +34,17 @@ export function measuredCores({ plan, shapes, observedOn }: Subject): Override[]
     countInputName: string,
   ): Override[] => {
     if (cpuUse === undefined) return [];
-    // `shapes` has the node count and the typical hardware of each role. If the cluster has changed since the
-    // measurement, `observedOn` is the subject as it was then.
-    const { count, equivalentNodes, cpuCores } = (observedOn?.shapes ?? shapes)[role];
-    // If the nodes are equal and unchanged since the measurement, the expression refers to the input for their count.
-    // Otherwise it uses `equivalentNodes`: the total cores divided by the cores of the median node.
-    const nodesTerm =
-      count === equivalentNodes && observedOn === undefined ? countInputName : equivalentNodes;
-    // If the use was measured before a change to the cluster, take the cores that a node had then. If the cores
-    // before or after are unknown, assume that they did not change.
-    const coresTerm = (observedOn && shapes[role].cpuCores && cpuCores) ?? `${role}_node_cores`;
+    // `shapes` has the number of nodes and the cores of a typical node, as they are now.
+    const { count, cpuCores } = shapes[role];
+    const { count: measuredCount, cores } = measuredOn[role];
+    // If the cores are unknown then or now, assume that a node has as many as it had.
+    const areCoresTypical =
+      cpuCores === undefined || cores === undefined || cores === measuredCount * cpuCores;
+    const coresTerm = areCoresTypical
+      ? `${measuredCount === count ? countInputName : measuredCount} * ${role}_node_cores`
+      : cores;
     const expressionAt = (end: keyof Interval) =>
-      `${cpuUse.value[end]} * ${nodesTerm} * ${coresTerm} / cpu_limit${scalingTerm(role)}`;
+      `${cpuUse.value[end]} * ${coresTerm} / cpu_limit${scalingTerm(role)}`;
     return [
       {
         name: `${role}_cores_needed`,

@@ -9,6 +9,7 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { componentOf } from './components';
 import { diskBytesReader } from './disk-parts';
 import { scaled } from './intervals';
+import type { MeasuredOn } from './measured-on';
 
 export interface Measurement {
   readonly value: Interval;
@@ -31,23 +32,24 @@ export interface Measured {
 
 const mib = 1024 ** 2;
 
-/**
- * Returns the measurements. `stores` is the number of TiKV stores, and `copies` the mean number of copies of a Region
- * on them.
- */
+/** Returns the measurements of TiKV. They are scaled to `copies`, the mean number of copies that a Region has now. */
 export function measuredOf(
   cluster: Cluster,
   plan: Plan | undefined,
-  stores: number,
+  measuredOn: MeasuredOn,
   copies: number,
 ): Measured {
-  const fromDump = countedByPd(cluster, copies);
+  const { today = cluster, copies: countedCopies = copies } = cluster.proposed ?? {};
   const { regions, storeUsed } = plan?.observed ?? {};
-  const usedFactor = storeUsed?.value.dimension === 'share' ? totalDiskBytes(cluster) : stores;
+  const { tikv, diskBytes } = measuredOn;
+  // If the files list no TiKV, one store is assumed for each copy.
+  const usedFactor = storeUsed?.value.dimension === 'share' ? diskBytes : tikv.count || Math.ceil(copies);
   return {
     ...(regions === undefined ? {} : { regions: observed(regions.value, 1) }),
-    ...(storeUsed && usedFactor ? { usedBytes: observed(storeUsed.value, usedFactor) } : {}),
-    ...fromDump,
+    ...(storeUsed && usedFactor
+      ? { usedBytes: observed(storeUsed.value, usedFactor * (copies / measuredOn.copies)) }
+      : {}),
+    ...withMoreCopies(countedByPd(today, countedCopies), copies / countedCopies),
   };
 }
 
@@ -58,27 +60,29 @@ export function totalDiskBytes(cluster: Cluster): number | undefined {
 }
 
 /**
- * Returns the bytes that TiFlash's stores hold. Write Nodes are left out: they report their own disks, and not their
- * data in S3.
+ * Returns the bytes that TiFlash's stores hold with `copies` copies of a Region. Write Nodes are left out: they report
+ * their own disks, and not their data in S3.
  */
-export function measuredTiflash({ instances, running }: Cluster): Measured {
+export function measuredTiflash(cluster: Cluster, copies: number): Measured {
+  const { instances, running } = cluster.proposed?.today ?? cluster;
+  const countedCopies = cluster.proposed?.tiflashCopies;
   const tiflashBytes = sum(
     instances.map((instance) => {
       const store = componentOf(instance) === 'tiflash' ? running?.storeOf.get(instance) : undefined;
       return store?.regions ? (store.usedBytes?.value ?? 0) : 0;
     }),
   );
-  return tiflashBytes > 0 ? { tiflashBytes } : {};
+  return tiflashBytes > 0
+    ? { tiflashBytes: tiflashBytes * (countedCopies ? copies / countedCopies : 1) }
+    : {};
 }
 
-/** Returns the measurements of the same data with `factor` times as many copies on TiKV, and `tiflashFactor` times as many on TiFlash. */
-export function withMoreCopies(measured: Measured, factor: number, tiflashFactor: number): Measured {
-  const { peers, usedBytes, tiflashBytes } = measured;
+/** Returns the measurements of the same data with `factor` times as many copies. */
+function withMoreCopies(measured: Measured, factor: number): Measured {
+  const { peers, usedBytes } = measured;
   return {
     ...measured,
     ...(peers !== undefined && { peers: peers * factor }),
-    ...(tiflashBytes !== undefined &&
-      Number.isFinite(tiflashFactor) && { tiflashBytes: tiflashBytes * tiflashFactor }),
     ...(usedBytes && { usedBytes: { ...usedBytes, value: scaled(usedBytes.value, factor) } }),
   };
 }

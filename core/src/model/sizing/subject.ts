@@ -11,7 +11,8 @@ import { regionSplitBytes, statedSplitBytes } from '../../input/config/region-si
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Domains, domainsOf, type WantedDomains, wantedDomains } from './domains';
 import { type StatedShape, statedShapes } from './hardware';
-import { type Measured, measuredOf, measuredTiflash, withMoreCopies } from './measured';
+import { type Measured, measuredOf, measuredTiflash } from './measured';
+import type { MeasuredOn } from './measured-on';
 import { idleNeeds } from './memory/process-needs';
 import { typicalStoreSettings } from './typical-settings';
 import { type RegionSizes, type WorkloadInputs, workloadInputs } from './workload';
@@ -39,8 +40,8 @@ export interface Subject {
    */
   readonly tiflashCopies: number;
   readonly measured: Measured;
-  /** For a changed cluster, the subject before the change. The plan's observations were made on that earlier cluster. */
-  readonly observedOn?: Subject | undefined;
+  /** The cluster at the time of the plan's measurements. */
+  readonly measuredOn: MeasuredOn;
   /** The size at which a Region splits. */
   readonly regionBytes: number;
   /** The total block cache of all TiKV stores. */
@@ -71,16 +72,13 @@ export interface Copies {
   readonly tiflashHeld: number;
 }
 
-/**
- * Returns the subject of a cluster. `observedOn` is the subject before a change. If it is given, its measurements are
- * reused, scaled to the new number of copies.
- */
+/** Returns the subject of a cluster. */
 export function subjectOf(
   cluster: Cluster,
   plan: Plan | undefined,
   copies: Copies,
+  measuredOn: MeasuredOn,
   application?: Application,
-  observedOn?: Subject,
 ): Subject {
   const shapes = statedShapes(cluster, plan);
   const replicas = Math.max(1, copies.wanted);
@@ -90,16 +88,10 @@ export function subjectOf(
   // TiFlash's measured bytes are used only if its number of replicas is known. Without that number, the bytes do not
   // show how much data the loss of a node moves.
   const knowsReplicas = copies.tiflash > 0 || hasTiFlashTables(plan);
-  const measured = observedOn
-    ? withMoreCopies(
-        observedOn.measured,
-        heldCopies / observedOn.copies,
-        copies.tiflashHeld / observedOn.tiflashCopies,
-      )
-    : {
-        ...measuredOf(cluster, plan, stores, heldCopies),
-        ...(knowsReplicas && measuredTiflash(cluster)),
-      };
+  const measured = {
+    ...measuredOf(cluster, plan, measuredOn, heldCopies),
+    ...(knowsReplicas && measuredTiflash(cluster, copies.tiflashHeld)),
+  };
   const domains = domainsOf(cluster);
   return {
     cluster,
@@ -115,7 +107,7 @@ export function subjectOf(
     copies: heldCopies,
     tiflashCopies: measured.tiflashBytes === undefined ? copies.tiflash : copies.tiflashHeld,
     measured,
-    observedOn,
+    measuredOn,
     regionBytes,
     blockCacheBytes: sum([...idleNeeds(cluster, plan).values()].map(({ cacheBytes }) => cacheBytes ?? 0)),
     statesRegionSize: statedSplitBytes(cluster) !== undefined,

@@ -103,6 +103,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   const notes: Value[] = [
     ...limitsOf(result).map(({ sentence }) => ({ text: sentence })),
     ...estimates.map(({ sentence }) => ({ text: sentence })),
+    ...(result.measuredNotes ?? []).map((text) => ({ text })),
     ...headroomNotes(result, language),
     ...(result.notes ?? []).map((text) => ({ text, status: 'warning' as const })),
     ...result.memoryUse.map(({ sentence, details }) => ({

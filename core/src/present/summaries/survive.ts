@@ -10,6 +10,7 @@ import { abbreviatedList } from '../../answers/conditions/name-lists';
 import { groupBy } from '../../base/collections/maps';
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
+import type { ComparedOption } from '../../model/results/compare-result';
 import { levelSummary, type WorstFailure } from '../../model/results/level-summary';
 import { levelName, partName } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
@@ -133,15 +134,38 @@ function levelsOf({ levels, classes = [], stores }: SurviveResult): Level[] {
       : allLevels;
 }
 
-function rowsOf(levels: readonly Level[], { classes = [] }: SurviveResult, language: Language): Cell[][] {
+/** Returns the worst effect of losing one domain of each level, and of losing two machines, as the table shows them. */
+export function worstLosses(result: SurviveResult, language: Language): ComparedOption['losses'] {
+  const levels = levelsOf(result);
+  const loss = (level: Level | undefined, count: 1 | 2) => {
+    const example = (count === 1 ? level?.one : level?.two)?.example;
+    if (level === undefined || example === undefined) return [];
+    const { status = 'ok', text } = serviceCell(example, language, classOf(example, result)?.names);
+    // A level that is named after a label such as `host` is the same row as the machines of another cluster.
+    return { level: isMachineLevel(level.name) ? 'machine' : level.name, count, status, effect: text };
+  };
+  return [
+    ...levels.flatMap((level) => loss(level, 1)),
+    ...[
+      loss(
+        levels.find(({ name }) => ['machine', 'Pod'].includes(name) || isMachineLevel(name)),
+        2,
+      ),
+    ].flat(),
+  ];
+}
+
+/** Returns the data class with its own rules that a failure is about, or undefined for the data under the default rules. */
+function classOf(failure: FailureResult, { classes = [] }: SurviveResult) {
+  return classes.find(({ levels }) => levels.some(({ failures }) => failures.includes(failure)));
+}
+
+function rowsOf(levels: readonly Level[], result: SurviveResult, language: Language): Cell[][] {
   const format = formatIn(language);
   const row = (template: Template, { name, failures }: Level, worst: WorstFailure | undefined): Cell[][] => {
     if (worst === undefined) return [];
     const { example } = worst;
-    const dataClass = classes.find((candidate) =>
-      candidate.levels.some((level) => level.failures.includes(example)),
-    );
-    const service = serviceCell(example, language, dataClass?.names);
+    const service = serviceCell(example, language, classOf(example, result)?.names);
     const failuresOfSameSize = failures.filter(({ domains }) => domains.length === example.domains.length);
     // If the example interrupts the service, show its repair. Otherwise show the worst repair of the row's failures.
     const failureForRepair =

@@ -17,8 +17,7 @@ export const driftMembers: Rule = {
     const pdInstances = cluster.instances.filter(({ role }) => role === 'pd');
     const memberOfEachPd = pdInstances.map((pd) => memberOf(cluster, pd));
     for (const [index, pd] of pdInstances.entries()) {
-      // The members of a scale-out file are not expected to run yet.
-      if (memberOfEachPd[index] !== undefined || cluster.kind === 'tiup-scale-out') continue;
+      if (memberOfEachPd[index] !== undefined) continue;
       yield { at: pd.head, template: messages.noMember, args: { id: pd.id } };
     }
     for (const member of members) {

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import * as fc from 'fast-check';
-import { inversePatch, mergePatch } from '#core/answers/actions/kubectl-objects';
 import type { Json } from '#core/base/text/json/value';
+import { inversePatch, mergePatch } from '#core/model/difference/kubectl-objects';
 import { runs } from '../../../../tools/mocha/runs';
 
 describe('a merge patch', () => {

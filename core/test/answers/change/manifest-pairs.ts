@@ -1,7 +1,7 @@
 /** Manifests of both generations of TiDB Operator, and named edits of them. */
 import { stringify } from 'yaml';
-import { mergePatch } from '#core/answers/actions/kubectl-objects';
 import type { Json } from '#core/base/text/json/value';
+import { mergePatch } from '#core/model/difference/kubectl-objects';
 import type { InputFile } from '#core/workspace/files';
 
 /** Objects by `Kind name`, without the fields that this key gives. An edit is a merge patch of them. */

@@ -7,19 +7,14 @@ import type { Runbook } from '#core/answers/change/runbook';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import type { Json } from '#core/base/text/json/value';
-import { openBothSides, runbookRequest } from '#core/commands/change';
+import { runbookRequest } from '#core/commands/change';
 import { runs } from '../../../../tools/mocha/runs';
 import { filesOf, type Generation, type Manifests, objectsOf, v1, v2, yamlOf } from './manifest-pairs';
+import { opened } from './written';
 
 function runbook(from: readonly Json[], to: readonly Json[]): Runbook {
-  const both = openBothSides(
-    { today: filesOf(yamlOf(from)), wanted: filesOf(yamlOf(to)) },
-    { language: 'en' },
-  );
-  if (!both.ok) assert.fail(render(both.problem, 'en'));
-  return toEnd(
-    writingRunbook(both.result.sides, { ...runbookRequest(both.result, 'en'), check: () => undefined }),
-  );
+  const { proposal, sides } = opened({ today: filesOf(yamlOf(from)), wanted: filesOf(yamlOf(to)) });
+  return toEnd(writingRunbook(sides, { ...runbookRequest(proposal, sides, 'en'), check: () => undefined }));
 }
 
 /** The commands that change something, the rollback and the risks on one line; or the refusals. */

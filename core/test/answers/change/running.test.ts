@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
-import { differenceOf } from '#core/answers/change/difference/difference';
-import { openBothSides } from '#core/commands/change';
+
+import { differenceOf } from '#core/model/difference/difference';
 import { adding, base, beside, cluster, configured, table } from './table';
-import { type DumpedStore, healthDump, inputFiles, runbookOf, storeDump } from './written';
+import { type DumpedStore, healthDump, inputFiles, opened, runbookOf, storeDump } from './written';
 
 type Shown = Readonly<Record<string, Partial<DumpedStore>>>;
 
@@ -184,9 +184,7 @@ describe('a store that only a dump has', () => {
 
   it('is removed if the file is compared with the dumps alone', () => {
     const files = { today: inputFiles(running(extra)), wanted: inputFiles(base), isFromDumps: true };
-    const both = openBothSides(files, { language: 'en' });
-    assert.ok(both.ok);
-    const { today, wanted } = both.result.sides;
+    const { today, wanted } = opened(files).sides;
     assert.equal(differenceOf(today.cluster, wanted.cluster).removed.length, 3);
   });
 });

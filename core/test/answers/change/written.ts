@@ -7,7 +7,8 @@ import { printedCommands } from '#core/answers/change/step-result';
 import { type Message, message, render } from '#core/base/messages/message';
 import { rendered, type Words } from '#core/base/messages/rendered';
 import { toEnd } from '#core/base/steps';
-import { openBothSides, runbookRequest } from '#core/commands/change';
+import { runbookRequest, sidesOf } from '#core/commands/change';
+import { type ChangeFiles, openProposal } from '#core/commands/open-proposal';
 import { withDumps } from '../../dumps';
 
 /** Texts by path. Those below `state/` are dumps. A single text is the topology. */
@@ -18,11 +19,19 @@ export function inputFiles(files: Files) {
   return withDumps(Object.entries(texts).map(([path, text]) => ({ path, text })));
 }
 
+/** Returns the proposal of some files, and its two sides. Throws if the files cannot be used. */
+export function opened(files: ChangeFiles) {
+  const proposal = openProposal(files, { language: 'en' });
+  if (!proposal.ok) throw new Error(render(proposal.problem, 'en'));
+  const sides = sidesOf(proposal.result);
+  if (!sides.ok) throw new Error(render(sides.problem, 'en'));
+  return { proposal: proposal.result, sides: sides.result };
+}
+
 /** Throws if the files cannot be used. */
 export function runbookOf(today: Files, wanted: Files): Runbook {
-  const both = openBothSides({ today: inputFiles(today), wanted: inputFiles(wanted) }, { language: 'en' });
-  if (!both.ok) throw new Error(render(both.problem, 'en'));
-  return toEnd(writingRunbook(both.result.sides, runbookRequest(both.result, 'en')));
+  const { proposal, sides } = opened({ today: inputFiles(today), wanted: inputFiles(wanted) });
+  return toEnd(writingRunbook(sides, runbookRequest(proposal, sides, 'en')));
 }
 
 export function commandsOf({ steps }: Runbook): string[] {

@@ -117,6 +117,14 @@ const observed: Rows = {
   tiflashCpu: { to: '100 %', beside: inTiflash, up: ['size.nodes:tiflash', ...overload] },
   tiflashDiskBandwidth: { to: '100 %', beside: inTiflash, up: ['size.nodes:tiflash', ...overload] },
   tiflashNetwork: { to: '100 %', beside: inTiflash, up: ['size.nodes:tiflash', ...overload] },
+  // The same mean on more nodes or cores is a larger total. With fewer copies, the same bytes are more data.
+  'nodes.tikv': { from: 6, to: 30, beside: { 'observed.storeUsed': '400 GB' }, up: ['size.nodes:tikv', ...overload] },
+  'nodes.tidb': { from: 3, to: 30, beside: { 'observed.tidbCpu': '20 %' }, up: ['size.nodes:tidb', ...overload] },
+  'nodes.tiflash': { from: 3, to: 30, beside: { ...inTiflash, 'observed.tiflashCpu': '20 %' }, up: ['size.nodes:tiflash', ...overload] },
+  'cores.tikv': { from: 96, to: 960, beside: { 'observed.tikvCpu': '20 %' }, up: ['size.nodes:tikv', ...overload] },
+  'cores.tidb': { from: 48, to: 480, beside: { 'observed.tidbCpu': '20 %' }, up: ['size.nodes:tidb', ...overload] },
+  'cores.tiflash': { from: 48, to: 480, beside: { ...inTiflash, 'observed.tiflashCpu': '20 %' }, up: ['size.nodes:tiflash', ...overload] },
+  replicas: { from: 3, to: 1, beside: { 'observed.storeUsed': '600 GB' }, up: ['size.nodes:tikv', ...overload] },
   ...Object.fromEntries(memoryRoles.map((role) => [`${role}Memory`, { to: '63.9 GiB', up: ['size.trouble', 'check.findings'] }])),
 };
 

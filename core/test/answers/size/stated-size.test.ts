@@ -54,8 +54,8 @@ describe('answers use the kind of size and the unit of the plan', () => {
 
   it('takes the growth of the form in that kind, and shows it again as typed', () => {
     const form = (text: string, answers: Record<string, string>) => {
-      const { cluster, workspace, files } = opened('');
-      return answerForm(cluster, workspace, files, {
+      const { cluster, workspace } = opened('');
+      return answerForm(cluster, workspace, {
         plan: { path: 'topology.plan.yaml', text },
         answers,
         language,

@@ -5,14 +5,15 @@ import { readFileSync } from 'node:fs';
 import { structuredPatch } from 'diff';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
+import { openProposal } from '#core/commands/open-proposal';
 import { priceTag } from '#core/commands/what-if/price-tag';
 import { type Wanted, whatIfKeys } from '#core/generate/what-if/control-definition';
-import { textIn } from '#core/generate/what-if/draft';
 import { formatOutcome } from '#core/model/results/outcome';
 import { changedFiles } from '#core/workspace/files';
+import { textIn } from '#core/workspace/proposal/proposal';
 import { withDumps } from '../../dumps';
 import type { FixtureInput } from '../../fixtures';
-import { describedIn, whatIfOn } from './tried';
+import { whatIfOn } from './tried';
 
 const usual = `server_configs: { pd: { replication.location-labels: [zone] } }
 pd_servers: [{ host: 10.0.1.1 }, { host: 10.0.2.1 }, { host: 10.0.3.1 }]
@@ -85,8 +86,9 @@ function tag(input: FixtureInput): string {
   const { files, wanted, language, whatIf } = opened(input);
   const made = whatIf.changes(wanted);
   assert.ok(made.ok);
-  const after = describedIn(changedFiles(files, made.result));
-  return toEnd(priceTag(describedIn(files), after, language)).join(', ') || '(nothing)';
+  const proposal = openProposal({ today: files, wanted: changedFiles(files, made.result) }, { language });
+  assert.ok(proposal.ok);
+  return toEnd(priceTag(proposal.result, language)).join(', ') || '(nothing)';
 }
 
 export const commands = { controls, edits, compare, tag };

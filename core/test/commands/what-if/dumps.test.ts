@@ -2,9 +2,9 @@ import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
 import { size } from '#core/commands/size';
-import { textIn } from '#core/generate/what-if/draft';
 import type { InputFile } from '#core/workspace/files';
 import { changedFiles } from '#core/workspace/files';
+import { textIn } from '#core/workspace/proposal/proposal';
 import { zoned } from '../../cluster-of';
 import { exampleTopology, twoPerMachine, withLabels } from '../../examples/topology';
 import { opened, today, whatIfOn } from './tried';
@@ -96,13 +96,16 @@ describe('What if on a running cluster', () => {
       assert.deepEqual(applied.changes({ tikv }), { ok: true, result: [] });
     });
 
-  it('writes no measurement that the plan has already', () => {
+  it('keeps the measurements that the plan has already, and records on what they were made', () => {
     const files = running(`${measured}hardware:\n  tikv: { disk: 2 TiB }\n`);
     const edits = whatIfOn(files).changes({ replicas: 5 });
     assert.ok(edits.ok);
     assert.equal(
       textIn(changedFiles(files, edits.result), 'topology.plan.yaml'),
-      textIn(files, 'topology.plan.yaml').replace('400 GiB', '666.6 GiB'),
+      textIn(files, 'topology.plan.yaml').replace(
+        '400 GiB\n',
+        '400 GiB\n  nodes:\n    tikv: 6\n  replicas: 3\n',
+      ),
     );
   });
 

@@ -11,13 +11,13 @@ import { toEnd } from '#core/base/steps';
 import { openCluster } from '#core/commands/answer';
 import { size } from '#core/commands/size';
 import { WhatIf } from '#core/commands/what-if/what-if';
-import { draftOf } from '#core/generate/what-if/draft';
 import { orderEdits } from '#core/generate/what-if/nodes';
 import { withControlEdits } from '#core/generate/what-if/rewrite';
 import { describeCluster } from '#core/model/description/describe';
 import { isWorse } from '#core/model/results/verdict';
 import { sizeSummary } from '#core/present/summaries/size';
 import type { InputFile } from '#core/workspace/files';
+import { proposalOf } from '#core/workspace/proposal/proposal';
 import { runs } from '../../../../tools/mocha/runs';
 import { filesOf, realistic, usual } from '../../answers/agreement/realistic';
 import { filesOf as filesOfShape } from '../../model/capacity/clusters';
@@ -115,10 +115,10 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
   const before = asked(files);
   const { workspace, cluster } = before;
   const askedWith = (orders: readonly Order[]) => {
-    const draft = draftOf(workspace, cluster);
+    const proposal = proposalOf(workspace, cluster);
     const edited = withControlEdits(
-      draft,
-      orderEdits(draft, orders) ?? assert.fail('the order cannot be written'),
+      proposal,
+      orderEdits(proposal, orders) ?? assert.fail('the order cannot be written'),
     );
     assert.ok(edited.ok);
     return asked(edited.result.files);
@@ -162,8 +162,8 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
   else if (noRemedy.includes('objective is missed'))
     assert.deepEqual([before, askedWith(orders)].map(quorums), ['failed', 'failed']);
   else assert.equal(remedies.length > 0, before.shortages.length > 0, 'a shortage has a remedy');
-  for (const { remedy, draft } of remedies) {
-    const after = asked(draft.files);
+  for (const { remedy, proposal } of remedies) {
+    const after = asked(proposal.files);
     assert.deepEqual(after.shortages, [], remedy.title);
     // While nodes are missing, `machines` does not report that a policy's tables have no size.
     const worse = after.conditions.filter(
@@ -288,8 +288,11 @@ describe('following the advice of size gives a tick', () => {
             .replace('["zone", "host"]', level === 'host' ? '["host"]' : '$&'),
         })),
       );
-      const draft = draftOf(workspace, cluster);
-      const edited = withControlEdits(draft, orderEdits(draft, lastingOrdersOf(described)) ?? assert.fail());
+      const proposal = proposalOf(workspace, cluster);
+      const edited = withControlEdits(
+        proposal,
+        orderEdits(proposal, lastingOrdersOf(described)) ?? assert.fail(),
+      );
       assert.ok(edited.ok);
       const { subject } = asked(edited.result.files).described.demand;
       assert.equal(subject.copies.toFixed(1), copies);
@@ -305,8 +308,8 @@ describe('following the advice of size gives a tick', () => {
       const { tried } = toEnd(new WhatIf(workspace, cluster, { language }).remedying());
       assert.ok(tried.length > 0);
       // Each store holds one whole copy today: 70 % of 2,000 GiB.
-      for (const { draft } of tried) {
-        const bytes = asked(draft.files).described.demand.subject.measured.usedBytes?.value.mid ?? 0;
+      for (const { proposal } of tried) {
+        const bytes = asked(proposal.files).described.demand.subject.measured.usedBytes?.value.mid ?? 0;
         assert.equal((bytes / (1400 * 2 ** 30)).toFixed(1), '5.0');
       }
     });
@@ -320,8 +323,8 @@ describe('following the advice of size gives a tick', () => {
     const { tried } = toEnd(new WhatIf(workspace, cluster, { language }).remedying());
     assert.ok(tried.length > 0);
     // Each machine holds one whole copy today, on two stores.
-    for (const { draft } of tried) {
-      const bytes = asked(draft.files).described.demand.subject.measured.usedBytes?.value.mid ?? 0;
+    for (const { proposal } of tried) {
+      const bytes = asked(proposal.files).described.demand.subject.measured.usedBytes?.value.mid ?? 0;
       assert.equal((bytes / 1400e9).toFixed(1), '5.0');
     }
   });

@@ -6,6 +6,7 @@ const old = '# Prometheus, 2026-01-01: old';
 const now = '# 来源：Prometheus，2027-02-02，新';
 const qps = `workload:\n  qps: 900 ${now}\n`;
 const cpu = `observed:\n  qps: 900 ${now}\n  tikvCpu: 40 % ${now}\n`;
+const used = `observed:\n  storeUsed: 5 GB ${now}\n  nodes:\n    tikv: 6 ${now}\n`;
 
 /** What it shows, the old plan, the new import's plan, and the result. Without a result the plan stays, with a warning. */
 const cases: readonly (readonly [string, string, string, string?])[] = [
@@ -23,6 +24,22 @@ const cases: readonly (readonly [string, string, string, string?])[] = [
     'version: v7.5.0 # From PD, 2026-01-01\n',
     'version: v8.5.0 # From PD, 2027-02-02\n',
     'version: v8.5.0 # From PD, 2027-02-02\n',
+  ],
+  [
+    'replaces a mean together with its number of nodes',
+    `observed:\n  storeUsed: 9 GB ${old}\n  nodes:\n    tikv: 3 ${old}\n`,
+    used,
+    used,
+  ],
+  [
+    'keeps a mean whose number of nodes is the user’s',
+    `observed:\n  storeUsed: 9 GB ${old}\n  nodes:\n    tikv: 3\n`,
+    used,
+  ],
+  [
+    'keeps the number of nodes of a mean of the user’s',
+    `observed:\n  storeUsed: 9 GB\n  nodes:\n    tikv: 3 ${old}\n`,
+    used,
   ],
   ['keeps a value without a comment', 'workload:\n  qps: 5\n', qps],
   ['keeps a value with another comment', 'workload:\n  qps: 5 # From sales, 2026-01-01\n', qps],

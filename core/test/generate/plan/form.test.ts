@@ -34,7 +34,7 @@ function filled(text: string, answers: Answers, topology: keyof typeof topologie
   const [cluster] = workspace.clusters;
   assert.ok(cluster);
   const options = { plan: { path, text }, answers, language: 'en' } as const;
-  const form = answerForm(cluster, workspace, withPlan(text), options);
+  const form = answerForm(cluster, workspace, options);
   const problems = form.fields.flatMap(({ problem }) => problem ?? []).join(' ');
   const field = (id: string) => form.fields.find((one) => one.id === id);
   return { ...form, problems, field, files: withPlan(form.text) };

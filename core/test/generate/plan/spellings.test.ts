@@ -6,10 +6,10 @@ import { readWish } from '#core/generate/design/wish';
 import { beginCluster } from '#core/generate/new/begin';
 import { askPlan } from '#core/generate/plan/ask';
 import { answerForm } from '#core/generate/plan/form';
-import { draftOf } from '#core/generate/what-if/draft';
 import { withFlags } from '#core/generate/what-if/flags';
 import type { Plan } from '#core/input/formats/plan/plan';
 import { readPlan } from '#core/input/formats/plan/read';
+import { proposalOf } from '#core/workspace/proposal/proposal';
 import { openWorkspace } from '#core/workspace/workspace';
 import { threeZones } from '../../three-zones';
 
@@ -155,8 +155,8 @@ const entrances: Record<string, [RegExp, (key: Key, typed: string) => Plan | str
   'a flag of size': [
     /^workload/,
     (key, typed) => {
-      const draft = withFlags(draftOf(workspace, cluster), flagsOf(key, typed));
-      return draft.ok ? draft.result.plan : render(draft.problem, language);
+      const proposal = withFlags(proposalOf(workspace, cluster), flagsOf(key, typed));
+      return proposal.ok ? proposal.result.plan : render(proposal.problem, language);
     },
   ],
   'a flag of design': [
@@ -170,7 +170,7 @@ const entrances: Record<string, [RegExp, (key: Key, typed: string) => Plan | str
     /^(?!network)/,
     (key, typed) => {
       const answers = { dataKind: 'data', prices: 'own', [key]: typed };
-      const { fields, text } = answerForm(cluster, workspace, files, {
+      const { fields, text } = answerForm(cluster, workspace, {
         plan: { path, text: '' },
         answers,
         language,

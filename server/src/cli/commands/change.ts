@@ -1,16 +1,11 @@
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { message, tr } from '#core/base';
 import { change as planChange } from '#core/index';
 import { toJson } from '#core/model';
 import { changeDocument, changeSummary } from '#core/present';
-import type { InputFile } from '#core/workspace';
 import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
-import { readInput } from '../files/read';
-import { parseRevisionOperand, readRevision } from '../files/revision';
-import { readStateFiles } from '../files/state';
+import { readVersions } from '../files/versions';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
 import { changeText } from '../output/change-text';
 import { printWarnings } from '../output/warnings';
@@ -64,29 +59,19 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (from === undefined || to === undefined || paths.length > 2) return refuse(message(needsTwoOperands));
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
-  const todayFiles = await readSide(from, call);
+  const versions = await readVersions(paths, call);
+  if (isRefusal(versions)) return versions;
+  const [todayFiles = [], wantedFiles = []] = versions;
   if (isRefusal(todayFiles)) return todayFiles;
-  const wantedFiles = await readSide(to, call);
   if (isRefusal(wantedFiles)) return wantedFiles;
-  const [stateFolder, cluster] = [flags.text('state'), flags.text('cluster')];
-  const dumps =
-    stateFolder === undefined ? { files: [], refusals: [] } : await readStateFiles(stateFolder, terminal);
-  if (dumps.refusals[0] !== undefined) return refuse(dumps.refusals[0]);
-  // The dumps of `--state` belong only to today's cluster. The folder OLD or NEW may contain them too, so remove them
-  // from both lists, and then add them once to today's files.
-  const isNotDump = ({ path }: InputFile) => dumps.files.every(({ file }) => file.path !== path);
   const progress = new Progress('change', terminal);
-  const answer = planChange(
-    [...todayFiles.filter(isNotDump), ...dumps.files.map(({ file }) => file)],
-    wantedFiles.filter(isNotDump),
-    {
-      language,
-      cluster,
-      onStep: (fractionDone) => progress.report(fractionDone),
-      clusterName: flags.text('cluster-name'),
-      ...versionOption,
-    },
-  );
+  const answer = planChange(todayFiles, wantedFiles, {
+    language,
+    cluster: flags.text('cluster'),
+    onStep: (fractionDone) => progress.report(fractionDone),
+    clusterName: flags.text('cluster-name'),
+    ...versionOption,
+  });
   if (!answer.ok) return refuse(answer.problem);
   const result = { ...answer.result, from, to };
   printWarnings(result, call);
@@ -101,20 +86,4 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
         : changeText(result, call),
   );
   return result.ok ? exitCode.clean : exitCode.findings;
-}
-
-/**
- * Reads the files of the operand OLD or NEW. Refuses if a file is unreadable, because skipping it would look like a
- * change to the cluster.
- */
-async function readSide(operand: string, { terminal, flags }: Call): Promise<readonly InputFile[] | Refusal> {
-  // An operand that is not on the disk may have the form `REVISION:PATH`.
-  const gitOperand = existsSync(resolve(terminal.cwd, operand)) ? undefined : parseRevisionOperand(operand);
-  const withDumps = flags.text('state') === undefined;
-  const input = await (gitOperand === undefined
-    ? readInput([operand], terminal, undefined, withDumps)
-    : readRevision(gitOperand.revision, gitOperand.path, terminal));
-  if (isRefusal(input)) return input;
-  const [problem] = [...input.refusals, ...input.folderErrors];
-  return problem === undefined ? input.files : refuse(problem);
 }

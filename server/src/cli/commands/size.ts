@@ -1,12 +1,14 @@
-import { message, nearest, tr, translate } from '#core/base';
+import { message, nearest, toEnd, tr, translate } from '#core/base';
+import { type DeployedVersion, openToday, openWithFlags, pendingOrder } from '#core/commands';
 import { size as sizeFiles } from '#core/index';
-import { remedyKinds } from '#core/model';
+import { chosenRemedy, remedyKinds } from '#core/model';
 import { sizeSummary } from '#core/present';
-import { chosenRemedy, purchaseRequest } from '../../report/purchase-request';
+import { purchaseRequest } from '../../report/purchase-request';
 import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
+import { readVersion } from '../files/versions';
 import { allFlag, clusterFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
 import { cliMessages } from '../messages';
 import { derivationText } from '../output/derivation-text';
@@ -17,6 +19,7 @@ import { readWorkloadFlags, workloadFlags } from '../workload-flags';
 
 const messages = {
   chooseWithoutRequest: tr('--choose says which remedy to request. Add --format markdown.'),
+  deployedWithoutRequest: tr('--deployed says what has been bought already. Add --format markdown.'),
   noRemedy: tr('This cluster has no remedy of the kind {kind}. Leave out --choose.'),
   noFigure: tr('no figure "{name}"{near}'),
   didYouMean: tr('. Did you mean {near}?'),
@@ -66,6 +69,14 @@ export const size: Command = {
       placeholder: 'KIND',
       about: tr('the remedy of the purchase request: setting, nodes, machines or objective'),
     },
+    {
+      name: 'deployed',
+      type: 'text',
+      placeholder: 'PATH',
+      about: tr(
+        'the deployed version, whose machines the purchase request leaves out; by default, git’s HEAD',
+      ),
+    },
     allFlag,
     clusterFlag,
     stateFlag,
@@ -99,14 +110,24 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const isRequest = flags.text('format') === 'markdown' && figureName === undefined;
   const kind = remedyKinds.find((one) => one === flags.text('choose'));
   if (kind !== undefined && !isRequest) return refuse(message(messages.chooseWithoutRequest));
+  if (flags.has('deployed') && !isRequest) return refuse(message(messages.deployedWithoutRequest));
   const answer = sizeFiles(input.files, options);
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
   if (isRequest) {
-    if (kind !== undefined && chosenRemedy(result, kind) === undefined)
+    const deployed = await readDeployed(call);
+    if (isRefusal(deployed)) return deployed;
+    // Pasted output opens as no cluster here. It shows what runs, so it has no pending order.
+    const opened = openWithFlags(input.files, options, options.flags);
+    const pending = opened.ok ? toEnd(pendingOrder(opened.result, deployed, kind, options)) : undefined;
+    if (
+      kind !== undefined &&
+      pending?.remedy.kind !== kind &&
+      chosenRemedy(result.remedies, kind) === undefined
+    )
       return refuse(message(messages.noRemedy, { kind }));
     printWarnings(result, call);
-    terminal.out(purchaseRequest(result, language, kind));
+    terminal.out(purchaseRequest(pending?.size ?? result, language, pending?.remedy ?? kind));
     return exitCode.clean;
   }
   if (figureName !== undefined) {
@@ -125,6 +146,18 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   }
   printAnswer(call, result, sizeSummary);
   return exitCode.clean;
+}
+
+/** Reads the version that `--deployed` names. Without the flag, reads the last commit of the first path, if git has one. */
+async function readDeployed(call: Call): Promise<DeployedVersion | Refusal | undefined> {
+  const named = call.flags.text('deployed');
+  const files = await readVersion(named ?? `HEAD:${call.paths[0]}`, call);
+  if (isRefusal(files)) return named === undefined ? undefined : files;
+  const opened =
+    named === undefined
+      ? undefined
+      : openToday(files, { language: call.language, cluster: call.flags.text('cluster') });
+  return opened?.ok === false ? refuse(opened.problem) : { files };
 }
 
 /** Refuses an unknown figure. Suggests up to four names that begin with `name`, or else the most similar name. */

@@ -68,9 +68,11 @@ ${text}`,
 
   private summaryOf(result: Result): Summary {
     const { flags, paths, language } = this.call;
-    const flagArguments = inputFlags.flatMap((name) =>
-      flags.all(name).flatMap((value) => [`--${name}`, value]),
-    );
-    return this.summarize(result, { language, input: [...paths, ...flagArguments] });
+    return this.summarize(result, { language, input: [...paths, ...inputFlagsOf(flags)] });
   }
+}
+
+/** Returns the flags that select the cluster, with their values, for a command that a summary suggests. */
+export function inputFlagsOf(flags: Call['flags']): string[] {
+  return inputFlags.flatMap((name) => flags.all(name).flatMap((value) => [`--${name}`, value]));
 }

@@ -4,7 +4,7 @@
  */
 
 import { message, type Result, type Template, tr, translate } from '#core/base';
-import { type InputFile, resolvePath, toReadWith } from '#core/workspace';
+import { type InputFile, isPlanName, resolvePath, toReadWith } from '#core/workspace';
 import { decodeText } from '../../files/decode';
 import type { ChangeParams, Deployed, DeployedAnswer } from '../../protocol/requests';
 import { languageOf, type Session } from '../session';
@@ -68,6 +68,25 @@ export async function readDeployedFiles(
   return files === undefined
     ? problemWith(messages.unreadable, session, at)
     : { ok: true, result: { files } };
+}
+
+/**
+ * Returns the version whose machines have been bought, or undefined if none is known. That is the deployed version. If
+ * it cannot be read, or lacks the plan, the files before *Apply* take its place.
+ */
+export async function readBoughtVersion(
+  session: Session,
+  document: OpenDocument,
+): Promise<DeployedFiles | undefined> {
+  const read = await readDeployedFiles(session, document, document.deployed);
+  const { beforeApply } = document;
+  if (!read.ok) return beforeApply && { files: beforeApply };
+  if ('files' in read.result) return read.result;
+  const { folder } = read.result;
+  const plans = beforeApply?.filter(
+    ({ path }) => isPlanName(path) && folder.every((file) => file.path !== path),
+  );
+  return { folder: [...folder, ...(plans ?? [])] };
 }
 
 /** A cache of the texts last read from git for each document, by content hash. */

@@ -93,6 +93,8 @@ export class OpenDocument {
   lastGood: LastGoodState | undefined;
   /** The deployed version of the cluster. Lenses show how the document differs from it. */
   deployed: Deployed = { kind: 'revision', at: 'HEAD' };
+  /** The files before the first *Apply* that needed a rollout. They stand in for a deployed version that cannot be read. */
+  beforeApply: readonly InputFile[] | undefined;
   /** The time of the last edit. Opening the document does not count as an edit. */
   editedAtMs = Number.NEGATIVE_INFINITY;
   private text: TextDocument;

@@ -50,7 +50,7 @@ export async function planForm(
   const base = baseFromClient ?? plan.text;
   const answers = Object.fromEntries(Object.entries(inputs).map(([name, value]) => [name, String(value)]));
   const options = { plan: { path, text: base }, answers, language };
-  const { fields, text: textWithInputs } = answerForm(cluster, analysis, document.inputFiles, options);
+  const { fields, text: textWithInputs } = answerForm(cluster, analysis, options);
   // Do not create a plan until the form has a value.
   const resultingText = currentText === undefined && textWithInputs === base ? '' : textWithInputs;
   const target = { session, document, reading, cluster, language };

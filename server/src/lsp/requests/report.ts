@@ -2,10 +2,12 @@ import type { CancellationToken } from 'vscode-languageserver';
 import { translate } from '#core/base';
 import type { ReportPage } from '../../protocol/report-page';
 import { type ReportParams, readTab } from '../../protocol/requests';
+import { readBoughtVersion } from '../documents/deployed';
 import type { OpenDocument } from '../documents/document';
 import { progressTexts } from '../messages';
 import { withProgress } from '../progress';
 import { languageOf, type Session } from '../session';
+import type { DeployedFiles } from '../work/change';
 import type { BuiltReport, ReportJobParams } from '../work/report';
 import type { OnProgress } from '../work/slices';
 
@@ -47,6 +49,9 @@ export function toReportPage(
   };
 }
 
+/** For each document, the version whose machines had been bought when its report was last built. */
+const boughtVersions = new WeakMap<OpenDocument, DeployedFiles | undefined>();
+
 /** The cancellation token and the progress callback of a request. */
 export type JobControl = readonly [token: CancellationToken, onShare: OnProgress];
 
@@ -62,7 +67,11 @@ export async function makeReport(
 ): Promise<BuiltReport | undefined> {
   if (session.documents.read(document).kind === 'none') return undefined;
   const { path, uri } = document;
+  // A simulation only adds to the page, so it does not ask git again.
+  if (options.played === undefined || !boughtVersions.has(document))
+    boughtVersions.set(document, await readBoughtVersion(session, document));
   const jobParams = {
+    bought: boughtVersions.get(document),
     path,
     language: languageOf(session, uri),
     // A client that does not run the commands itself cannot show the page either. The server then opens the page in a

@@ -5,6 +5,7 @@ import { type Cluster, clusterId } from '#core/input';
 import { remedyKinds } from '#core/model';
 import { filesAbout, planPath, unanswerable } from '#core/workspace';
 import type { WantedValues, WhatIfAnswer, WhatIfParams } from '../../protocol/what-if';
+import { readBoughtVersion } from '../documents/deployed';
 import { fileHasSyntaxError, type Reading } from '../documents/document';
 import { languageOf, type Session } from '../session';
 
@@ -37,7 +38,18 @@ export async function whatIf(
   const validated = validateWhatIf(reading, requestedCluster, values, language);
   if ('problem' in validated) return validated;
   const { cluster, wanted } = validated;
-  const jobParams = { path: cluster.path, language, cluster: clusterId(cluster), wanted, form, stage };
+  // Only the last stage shows the purchase request.
+  const showsRequest = stage === undefined && whatIfKeys.every((key) => !(key in wanted));
+  const bought = showsRequest ? await readBoughtVersion(session, document) : undefined;
+  const jobParams = {
+    path: cluster.path,
+    language,
+    cluster: clusterId(cluster),
+    wanted,
+    form,
+    stage,
+    bought,
+  };
   const html = await session.jobRunner.run({ job: 'whatIf', params: jobParams, document, token });
   return html === undefined ? null : { html };
 }

@@ -3,12 +3,12 @@
  * the cluster in the editor (`wanted`).
  */
 
-import { differenceOf, type Phrase, phrasesOf } from '#core/answers';
+import { type Phrase, phrasesOf } from '#core/answers';
 import { render, rendered } from '#core/base';
 import type { Analysis } from '#core/check';
-import { type ChangeFiles, changing, openBothSides, priceTag } from '#core/commands';
-import { type ChangeResult, describeCluster } from '#core/model';
-import { type InputFile, withNeighbours } from '#core/workspace';
+import { type ChangeFiles, changing, type DeployedVersion, openProposal, priceTag } from '#core/commands';
+import type { ChangeResult } from '#core/model';
+import { differenceIn, type InputFile, withNeighbours } from '#core/workspace';
 import { withoutCommandLineAdvice } from '../../report/sentences';
 import type { JobParams } from './job-params';
 
@@ -63,32 +63,29 @@ export function* difference(_: Analysis, params: ChangeJobParams): Generator<unk
   const comparison =
     comparesGitWithDumps && comparisonWithoutDumps === undefined ? undefined : yield* compareSides(params);
   if (comparison === undefined) return noChange;
-  // Each side uses its own plan if it has one, because a plan's measurements belong to that side's nodes.
-  const { sides, today: deployedSide, wanted: wantedSide } = (comparisonWithoutDumps ?? comparison).both;
-  const before = describeCluster(sides.today.cluster, deployedSide.plan ?? wantedSide.plan);
-  const after = describeCluster(sides.wanted.cluster, wantedSide.plan ?? deployedSide.plan);
-  return { phrases: comparison.phrases, priceTag: yield* priceTag(before, after, language) };
+  return { phrases: comparison.phrases, priceTag: yield* priceTag(comparison.proposal, language) };
 }
 
 /**
- * Compares the two sides. Returns them as `both`, with a phrase for each difference. Returns undefined if they cannot
+ * Compares the two sides. Returns their proposal, with a phrase for each difference. Returns undefined if they cannot
  * be read or do not differ.
  */
 function* compareSides(params: ChangeJobParams) {
   const { language } = params;
-  const opened = openBothSides(sidesOf(params), { language });
+  const opened = openProposal(sidesOf(params), { language });
   if (!opened.ok) return undefined;
   yield;
-  const both = opened.result;
-  const phrases = rendered<Phrase[]>(
-    phrasesOf(differenceOf(both.sides.today.cluster, both.sides.wanted.cluster)),
-    language,
-  );
-  return phrases.length === 0 ? undefined : { both, phrases };
+  const proposal = opened.result;
+  const phrases = rendered<Phrase[]>(phrasesOf(differenceIn(proposal)), language);
+  return phrases.length === 0 ? undefined : { proposal, phrases };
 }
 
 function sidesOf({ path, today, wanted }: ChangeJobParams): ChangeFiles {
-  return 'files' in today
-    ? { today: today.files, wanted, isFromDumps: today.isFromDumps === true }
-    : { today: withNeighbours(path, today.folder), wanted };
+  const { files, isFromDumps = false } = deployedVersionOf(path, today);
+  return { today: files, wanted, isFromDumps };
+}
+
+/** Returns the deployed files of the document at `path`. */
+export function deployedVersionOf(path: string, deployed: DeployedFiles): DeployedVersion {
+  return 'files' in deployed ? deployed : { files: withNeighbours(path, deployed.folder) };
 }

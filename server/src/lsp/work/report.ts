@@ -2,11 +2,11 @@
 
 import { firstSyntaxError, type Language, remembered, render, syntaxRefusal, translate } from '#core/base';
 import type { Analysis } from '#core/check';
-import { reporting } from '#core/commands';
+import { pendingProposal, reporting } from '#core/commands';
 import { outcomeLines } from '#core/editor';
 import { type Cluster, clusterId, filesOf } from '#core/input';
-import type { ReportData, SimulateResult } from '#core/model';
-import { filesAbout, planPath, withScenarioInstances } from '#core/workspace';
+import type { ClusterReport, ReportData, SimulateResult } from '#core/model';
+import { filesAbout, planPath, proposalOf, withScenarioInstances } from '#core/workspace';
 import type { BrokenFile } from '../../protocol/report-page';
 import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
 import { takesDown } from '../../protocol/run-name';
@@ -14,6 +14,7 @@ import { reportPage } from '../../report/page';
 import { version } from '../../version';
 import { toRange } from '../convert';
 import { messages } from '../messages';
+import { type DeployedFiles, deployedVersionOf } from './change';
 import { downParts } from './down-parts';
 import type { JobParams } from './job-params';
 import { LruCache } from './lru-cache';
@@ -28,6 +29,8 @@ export interface ReportJobParams extends JobParams {
   /** The parameters with which these simulations were requested. */
   readonly shown?: Shown;
   readonly tab?: ReportTab | undefined;
+  /** The version whose machines have been bought. */
+  readonly bought?: DeployedFiles | undefined;
   /** The URI of each linked file by path, for a standalone page. */
   readonly links?: Readonly<Record<string, string>>;
 }
@@ -66,12 +69,28 @@ export function* report(
     shown: requestedRuns,
     tab,
     links,
+    bought,
   }: ReportJobParams,
 ): Generator<unknown, BuiltReport> {
   const title = `${translate(messages.report, language)} · ${path.split('/').at(-1)}`;
-  const data = yield* reportCacheOf(analysis).getOrCompute(title, () =>
+  const ofFiles = yield* reportCacheOf(analysis).getOrCompute(title, () =>
     reporting({ ...analysis, language }, { title, madeBy: { version } }),
   );
+  const isPending = ({ id, path: clusterPath, size }: ClusterReport) => {
+    const cluster = analysis.clusters.find(
+      (one) => clusterId(one) === id && filesOf(one).includes(clusterPath),
+    );
+    // A standalone page cannot ask for the order later.
+    if (cluster === undefined || size === undefined || links !== undefined) return false;
+    return (
+      pendingProposal(proposalOf(analysis, cluster), bought && deployedVersionOf(clusterPath, bought)) !==
+      undefined
+    );
+  };
+  const data = {
+    ...ofFiles,
+    clusters: ofFiles.clusters.map((one) => ({ ...one, hasPendingOrder: isPending(one) })),
+  };
   const options = { tab, ...(links && { hrefOf: (file: string) => links[file] }) };
   const shownClusters = analysis.clusters.filter((one) =>
     data.clusters.some(({ id, path }) => id === clusterId(one) && filesOf(one).includes(path)),

@@ -1,13 +1,15 @@
 import { hasAdviceToTry } from '#core/answers';
 import { render } from '#core/base';
 import type { Analysis } from '#core/check';
-import { remedyFields, sizeDescribed, WhatIf } from '#core/commands';
+import { pendingOrder, remedyFields, sizeDescribed, WhatIf } from '#core/commands';
 import { type Wanted, whatIfKeys } from '#core/generate';
 import { type Cluster, clusterId } from '#core/input';
 import type { Remedy, SizeResult } from '#core/model';
+import { proposalOf } from '#core/workspace';
 import type { WhatIfStage } from '../../protocol/what-if';
 import { remediesPart } from '../../report/capacity/remedies';
 import { barsPart, whatIfParts } from '../../report/capacity/what-if';
+import { type DeployedFiles, deployedVersionOf } from './change';
 import type { JobParams } from './job-params';
 
 export interface WhatIfJobParams extends JobParams {
@@ -22,6 +24,8 @@ export interface WhatIfJobParams extends JobParams {
    * remedies, which take long to find.
    */
   readonly stage: WhatIfStage | undefined;
+  /** The version whose machines have been bought. The purchase request asks for all others. */
+  readonly bought?: DeployedFiles | undefined;
 }
 
 /**
@@ -46,7 +50,7 @@ type ClusterParams = Pick<WhatIfJobParams, 'path' | 'language' | 'cluster'>;
  */
 export function* whatIf(
   analysis: Analysis,
-  { path, language, cluster: id, wanted, form, stage }: WhatIfJobParams,
+  { path, language, cluster: id, wanted, form, stage, bought }: WhatIfJobParams,
 ): Generator<unknown, string | undefined> {
   const cached = trialOf(analysis, { path, language, cluster: id });
   if (cached === undefined) return undefined;
@@ -60,15 +64,22 @@ export function* whatIf(
   const parts = whatIfParts(trial.controls(), result, view).text;
   // The remedies are those of the files, so they stay on the page while other values are tried.
   if (stage !== undefined || whatIfKeys.some((key) => key in wanted)) return parts;
+  const deployed = bought && deployedVersionOf(path, bought);
+  const pending = cluster.fragment
+    ? undefined
+    : yield* pendingOrder(proposalOf(analysis, cluster), deployed, wanted.remedy, {
+        language,
+        today: analysis.today,
+      });
   const filesSize = comparison.ok ? comparison.result.before.size : null;
   if (filesSize === null || !hasAdviceToTry(filesSize, cluster))
-    return parts + remediesPart(undefined, view).text;
+    return parts + remediesPart(undefined, view, undefined, pending).text;
   const found = remedyFields(yield* trial.remedying());
   if (cached.size === undefined) {
     const size = sizeDescribed(cluster, analysis.plans.get(cluster), language, { today: analysis.today });
     cached.size = size.ok ? { ...size.result, ...found } : undefined;
   }
-  return parts + remediesPart(cached.size, view, wanted.remedy).text;
+  return parts + remediesPart(cached.size, view, wanted.remedy, pending).text;
 }
 
 /** Returns the remedies for a cluster's shortage of capacity. */

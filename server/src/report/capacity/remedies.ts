@@ -2,6 +2,7 @@
 
 import { lacksCapacity } from '#core/answers';
 import { tr, translate } from '#core/base';
+import type { PendingOrder } from '#core/commands';
 import { type RemedyKind, type SizeResult, statusMarks } from '#core/model';
 import { arePriced, remedyCost } from '#core/present';
 import { copyButton } from '../command';
@@ -10,6 +11,7 @@ import { html, type Markup, prose } from '../markup';
 import { copyRequestLabel, purchaseRequest } from '../purchase-request';
 
 const label = tr('Remedies');
+const pendingLabel = tr('The deployed cluster lacks these, so they must be ordered:');
 
 export const remedyStyle = `
 .remedies { display: grid; gap: 6px; }
@@ -23,11 +25,27 @@ button.remedy[aria-pressed=true]::before { border-color: var(--link); background
 [data-part=remedies] .acts { margin: 8px 0; }
 `;
 
-/** Returns the remedies, and the button that copies the request for the `chosen` one. Empty without a shortage. */
-export function remediesPart(size: SizeResult | undefined, view: View, chosen?: RemedyKind): Markup {
-  const content =
-    size && (lacksCapacity(size.outcome) || size.costsQuorum) ? remedyList(size, view, chosen) : undefined;
-  return html`<div id="${view.id}-remedies" data-part="remedies">${content}</div>`;
+/**
+ * Returns the remedies, and the button that copies the request for the `chosen` one. A `pending` order is named above that
+ * button, which then requests it too. Empty without a shortage or such an order.
+ */
+export function remediesPart(
+  size: SizeResult | undefined,
+  view: View,
+  chosen?: RemedyKind,
+  pending?: PendingOrder,
+): Markup {
+  const { id, language } = view;
+  const short = size && (lacksCapacity(size.outcome) || size.costsQuorum) ? size : undefined;
+  const request = pending
+    ? purchaseRequest(pending.size, language, pending.remedy)
+    : short && purchaseRequest(short, language, chosen);
+  const items = pending?.remedy.purchases.map(({ item, count }) => html`<li>${count} × ${item}</li>`);
+  const order = items && html`<p>${translate(pendingLabel, language)}</p><ul class="items">${items}</ul>`;
+  const copy =
+    request &&
+    html`<p class="acts">${copyButton(request, translate(copyRequestLabel, language), language)}</p>`;
+  return html`<div id="${id}-remedies" data-part="remedies">${short && remedyList(short, view, chosen)}${order}${copy}</div>`;
 }
 
 function remedyList(
@@ -45,10 +63,5 @@ function remedyList(
       ? html`<div class="remedy">${cells}</div>`
       : html`<button type="button" class="remedy" id="${id}-remedy-${kind}" data-remedy="${kind}" aria-pressed="${String(kind === chosen)}">${cells}</button>`;
   });
-  const copy = copyButton(
-    purchaseRequest(size, language, chosen),
-    translate(copyRequestLabel, language),
-    language,
-  );
-  return html`<div class="remedies" role="group" aria-label="${translate(label, language)}">${cards}</div>${size.noRemedy && html`<p>${prose(size.noRemedy)}</p>`}<p class="acts">${copy}</p>`;
+  return html`<div class="remedies" role="group" aria-label="${translate(label, language)}">${cards}</div>${size.noRemedy && html`<p>${prose(size.noRemedy)}</p>`}`;
 }

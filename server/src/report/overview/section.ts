@@ -16,6 +16,7 @@ import { nextSteps, verdictHeading } from '../summary';
 import { leadOf, type TabHeadlines } from './lead';
 import { answerRows } from './rows';
 
+const pendingLabel = tr('What must still be ordered');
 const remediesLabel = tr('Remedies and the purchase request');
 
 export function overviewSection(
@@ -38,9 +39,13 @@ export function overviewSection(
   );
   const copyRequestButton =
     size &&
-    // The request for a shortage depends on the chosen remedy, so it is beside the remedies.
-    (lacksCapacity(size.outcome)
-      ? tabLink('capacity', translate(remediesLabel, language), view)
+    // The request for a shortage depends on the chosen remedy, so it is beside the remedies, and so is a pending order.
+    (lacksCapacity(size.outcome) || cluster.hasPendingOrder
+      ? tabLink(
+          'capacity',
+          translate(lacksCapacity(size.outcome) ? remediesLabel : pendingLabel, language),
+          view,
+        )
       : copyButton(purchaseRequest(size, language), translate(copyRequestLabel, language), language));
   return html`<div class="overview">${button && html`<div class="actions">${button}</div>`}${verdictHeading(outcome)}${reason && html`<p class="about">${prose(reason)}</p>`}
 ${cluster.restart && nextSteps([cluster.restart], { ...view, id: `${view.id}-restart` })}${answerRows(cluster, outcomes, view)}${drawing}${chipRows({ ...view, chips: rankedChips }).shown}${copyRequestButton && html`<p class="acts">${copyRequestButton}</p>`}</div>`;

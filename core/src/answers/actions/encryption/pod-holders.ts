@@ -5,8 +5,8 @@ import type { Json } from '../../../base/text/json/value';
 import { asObject, valueAt } from '../../../base/text/json/value';
 import { parseTomlText } from '../../../base/text/toml/toml';
 import { configValues } from '../../../input/formats/operator/config/config';
+import { mergePatch, withValueAt } from '../../../model/difference/kubectl-objects';
 import type { ClusterState } from '../action';
-import { mergePatch, withValueAt } from '../kubectl-objects';
 import type { KeyHolder } from './key-holder';
 import { type Encryption, encryptionPrefix, entriesUnder, type MasterKey } from './master-key';
 

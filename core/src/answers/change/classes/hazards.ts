@@ -5,7 +5,7 @@ import { message } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import type { Hazard } from '../../../input/schemas/changes/hazards';
 import { hazardExplanations } from '../../../input/schemas/changes/words';
-import type { Difference } from '../difference/difference';
+import type { Difference } from '../../../model/difference/difference';
 import type { Phase } from '../runbook';
 
 /** Returns the changed keys of each hazard. New nodes take over the clients of the old ones, so their settings count too. */

@@ -4,8 +4,8 @@ import { type Message, message, type Template, tr } from '../../../base/messages
 import type { Json } from '../../../base/text/json/value';
 import { valueAt } from '../../../base/text/json/value';
 import type { RestartPrerequisite } from '../../../input/schemas/changes/change-class';
-import type { ManifestChange } from '../difference/manifests';
-import type { SettingChange } from '../difference/settings';
+import type { ManifestChange } from '../../../model/difference/manifests';
+import type { SettingChange } from '../../../model/difference/settings';
 
 /** The message for each prerequisite that a setting can have. */
 const templateByNeed: Readonly<Record<RestartPrerequisite, Template>> = {

@@ -7,8 +7,8 @@
 import { type Template, tr } from '../../../base/messages/message';
 import type { ImmutabilityReason } from '../../../input/schemas/changes/change-class';
 import { immutabilityExplanations, procedureExplanations } from '../../../input/schemas/changes/words';
-import type { Difference } from '../difference/difference';
-import { isPersistedByPd, type SettingChange } from '../difference/settings';
+import type { Difference } from '../../../model/difference/difference';
+import { isPersistedByPd, type SettingChange } from '../../../model/difference/settings';
 import { isPartOfApiSwitch } from '../procedures/api-version';
 import type { Phase, RefusalKind } from '../runbook';
 import { keysByHazard } from './hazards';

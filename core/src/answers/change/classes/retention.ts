@@ -10,11 +10,11 @@ import type { Cluster } from '../../../input/cluster/cluster';
 import { findPath } from '../../../input/formats/keys';
 import { daysOf, prometheusRetentionDays } from '../../../input/formats/operator/monitors';
 import { retentionSize, retentionTime, retentionTimeField } from '../../../input/formats/tiup/retention';
+import type { Difference } from '../../../model/difference/difference';
+import { counterpart, type Manifest, manifestsOf } from '../../../model/difference/manifests';
+import { deployedAs } from '../../../model/difference/tiup-fields';
 import type { Action } from '../../actions/action';
 import type { Edits } from '../deployer';
-import type { Difference } from '../difference/difference';
-import { counterpart, type Manifest, manifestsOf } from '../difference/manifests';
-import { deployedAs } from '../difference/tiup-fields';
 
 const metricsLost = tr('Prometheus deletes the metrics beyond the new retention for good.');
 

@@ -4,10 +4,11 @@ import { groupBy } from '../../../base/collections/maps';
 import { holdsHiddenValue } from '../../../base/secrets/in-commands';
 import type { Json } from '../../../base/text/json/value';
 import type { Instance } from '../../../input/cluster/cluster';
+import type { Difference } from '../../../model/difference/difference';
+import { printAmount } from '../../../model/difference/hardware';
 import type { DiffLine } from '../../../model/results/change-result';
 import { ruleKey } from '../../actions/pd-rules';
 import { storedTopologyOf } from '../../actions/stored-topology';
-import type { Difference } from './difference';
 
 /** A value with more characters is left out of its line. The runbook's steps still show it in full. */
 const maxValueLength = 60;
@@ -31,6 +32,12 @@ export function differenceLines(difference: Difference): DiffLine[] {
     ...fieldLines(difference),
     ...manifestLines(difference),
     ...placementLines(difference),
+    // The lines of the manifests have the sizes of the Pods.
+    ...difference.hardware.flatMap(({ instance, resource, from, to, isOfPod }) =>
+      isOfPod
+        ? []
+        : changedLine(instance.role, resource, printAmount(resource, from), printAmount(resource, to)),
+    ),
   ];
   // Equal lines are printed once.
   return [...groupBy(lines, (line) => JSON.stringify(line)).values()].map(([line]) => line);

@@ -4,10 +4,10 @@ import { applyEdits, removePair } from '../../../base/text/edit/edit';
 import { valueAt } from '../../../base/text/json/value';
 import { parseTomlText } from '../../../base/text/toml/toml';
 import { configEntries } from '../../../input/formats/keys';
-import { type KubernetesObjects, objectKey } from '../../actions/kubectl-objects';
-import type { Difference } from './difference';
-import { fullPath, type ManifestChange } from './manifests';
-import type { SettingChange } from './settings';
+import type { Difference } from '../../../model/difference/difference';
+import { type KubernetesObjects, objectKey } from '../../../model/difference/kubectl-objects';
+import { fullPath, type ManifestChange } from '../../../model/difference/manifests';
+import type { SettingChange } from '../../../model/difference/settings';
 
 /** Returns true if the change drops a key that exists in today's version but not in the wanted version. */
 export function isObsoleteKey({ before, after }: Difference, change: SettingChange): boolean {

@@ -7,9 +7,9 @@ import { roleName } from '../../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import type { Unrendered, Words } from '../../../base/messages/rendered';
 import type { Instance, Role } from '../../../input/cluster/cluster';
-import { objectKey } from '../../actions/kubectl-objects';
-import type { Difference } from './difference';
-import { changesPlacement } from './placement';
+import type { Difference } from '../../../model/difference/difference';
+import { objectKey } from '../../../model/difference/kubectl-objects';
+import { changesPlacement } from '../../../model/difference/placement';
 
 const messages = {
   adds: { ...tr('adds {nodes}'), short: tr('+{few}') },
@@ -93,15 +93,16 @@ function keysOrCount(keys: ReadonlySet<string>): Message | string {
 }
 
 /** Returns true if all changes of a role are in `server_configs`, and none is on a single instance. */
-function areAllChangesShared({ settings, fields }: Difference, role: Role): boolean {
+function areAllChangesShared({ settings, fields, hardware }: Difference, role: Role): boolean {
   return (
+    hardware.every(({ instance }) => instance.role !== role) &&
     settings.every((setting) => setting.role !== role || !setting.isOnInstance) &&
     fields.every(({ instance }) => instance?.role !== role)
   );
 }
 
 function messagesOf(difference: Difference, role: Role): Message[] {
-  const { added, removed, redeployed, relabelled, settings, fields, manifests } = difference;
+  const { added, removed, redeployed, relabelled, settings, fields, manifests, hardware } = difference;
   const nodesMessage = (template: Template, instances: readonly Instance[]) => {
     const ofRole = instances.filter((instance) => instance.role === role);
     return ofRole.length === 0
@@ -119,6 +120,9 @@ function messagesOf(difference: Difference, role: Role): Message[] {
   // has its own phrase.
   const listedKinds = ['volumes', 'pods', 'quiet', 'unknown', ...(isUpgrade ? [] : ['version'])];
   const keys = new Set([
+    ...hardware.flatMap(({ instance, resource, isOfPod }) =>
+      instance.role === role && !isOfPod ? resource : [],
+    ),
     ...settings.flatMap((setting) => (setting.role === role ? [setting.key] : [])),
     ...fields.flatMap(({ instance, name }) => (instance?.role === role ? [name] : [])),
     ...manifests.flatMap(({ what, sets, path }) =>

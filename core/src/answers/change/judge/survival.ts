@@ -14,7 +14,6 @@ import { survivalClasses } from '../../judge/data-classes';
 import { judgedLevels } from '../../size/worsened';
 import { safetyQuestion } from '../../survive/question';
 import { answeringSafety } from '../../survive/survive';
-import { describeEndOfChange } from '../end';
 import { followRules, partsOf, takeWantedPolicies, withParts } from '../parts';
 import type { Runbook } from '../runbook';
 import { sqlEntries } from '../state';
@@ -28,7 +27,7 @@ const whyOnly = tr('{why}');
  */
 export function survivalJudge(runbook: Runbook): (state: ClusterState, ids: ReadonlySet<string>) => Flaw[] {
   const { sides } = runbook;
-  const startAndEnd = () => [sides.today.description, describeEndOfChange(runbook)];
+  const startAndEnd = () => [sides.today.description, sides.end()];
   const endInputs = once(() => startAndEnd().map(survivalInputsOf));
   const survivalAt = (cluster: Description, level: string) => {
     const question = safetyQuestion(cluster, { require: level });

@@ -3,12 +3,16 @@
 import { tr } from '../../../base/messages/message';
 import { coveredValue } from '../../../base/secrets/in-tree';
 import { withSetting } from '../../../model/description/with-setting';
+import type { Difference } from '../../../model/difference/difference';
+import {
+  isPersistedByPd,
+  notSettableByPdCtl,
+  type SettingChange,
+  valueInForce,
+} from '../../../model/difference/settings';
 import type { Action } from '../../actions/action';
 import { setPdSetting } from '../../actions/pd-settings';
 import { abbreviatedList } from '../../conditions/name-lists';
-import type { Difference } from '../difference/difference';
-import type { SettingChange } from '../difference/settings';
-import { isPersistedByPd, notSettableByPdCtl, valueInForce } from '../difference/settings';
 import type { RefusalKind, Runbook, StepKind } from '../runbook';
 
 export const setInPdStep: StepKind = {

@@ -5,12 +5,12 @@
 
 import { message, tr } from '../../../base/messages/message';
 import { withFigures } from '../../../model/description/with-stores';
+import { changesPlacement } from '../../../model/difference/placement';
+import { valueInForce } from '../../../model/difference/settings';
 import { pdCommand } from '../../actions/pd-ctl';
 import { saveRules } from '../../actions/pd-rules';
 import { setPdSetting } from '../../actions/pd-settings';
 import { countedNodes } from '../difference/phrases';
-import { changesPlacement } from '../difference/placement';
-import { valueInForce } from '../difference/settings';
 import { takeWantedPolicies } from '../parts';
 import { allHealthy, type Draft, type Phase, type Runbook, type StepKind } from '../runbook';
 import { deleteStaleLabels, widenedRules } from './labels';
@@ -58,6 +58,9 @@ const nothingLeftToMove = tr(
 );
 
 const risks = {
+  missingFile: tr(
+    'This plan removes today’s placement rules or policies, because their file is missing beside {path}. To keep them, copy the file there.',
+  ),
   database: tr('The policy of the database {name} applies only to tables that are created later.'),
   unsized: tr(
     'It is not known how much of {name} moves with its policy. The time and the fill of the disks may be far off.',
@@ -193,7 +196,13 @@ function setReplication(runbook: Runbook, name: string, text: string, old: strin
 }
 
 function changeRules(runbook: Runbook, waits: boolean): void {
-  const { policies, ruleFiles, attached } = runbook.difference.placement;
+  const { policies, ruleFiles, attached, droppedRules, droppedPolicies } = runbook.difference.placement;
+  const { path, placement } = runbook.difference.after;
+  if (
+    (droppedRules.length > 0 && !placement?.ruleFiles.length) ||
+    (droppedPolicies.length > 0 && !placement?.statesPolicies)
+  )
+    runbook.risks.push(message(risks.missingFile, { path }));
   for (const { kind, name, partition } of attached.map(({ target }) => target)) {
     if (kind === 'DATABASE') runbook.risks.push(message(risks.database, { name }));
     else if (kind === 'RANGE' || partition !== undefined)

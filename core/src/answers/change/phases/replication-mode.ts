@@ -4,7 +4,7 @@
  */
 
 import { tr } from '../../../base/messages/message';
-import { isPersistedByPd } from '../difference/settings';
+import { isPersistedByPd } from '../../../model/difference/settings';
 import type { Phase } from '../runbook';
 import { setInPd, setInPdStep } from './pd-settings';
 

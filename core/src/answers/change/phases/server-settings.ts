@@ -12,6 +12,8 @@ import { findPath } from '../../../input/formats/keys';
 import { type ConfigKey, configKey } from '../../../input/schemas/config/catalogue';
 import { snapshotKeys } from '../../../model/description/settings/snapshots';
 import { withFigures } from '../../../model/description/with-stores';
+import { isPersistedByPd, type SettingChange, valueInForce } from '../../../model/difference/settings';
+import { deployedAs } from '../../../model/difference/tiup-fields';
 import type { Action, Command } from '../../actions/action';
 import { hostPort } from '../../actions/shell';
 import { setOnline } from '../../actions/sql';
@@ -19,9 +21,6 @@ import { abbreviatedList } from '../../conditions/name-lists';
 import { prerequisites } from '../classes/prerequisites';
 import { expiredMetrics } from '../classes/retention';
 import type { Edits } from '../deployer';
-import type { SettingChange } from '../difference/settings';
-import { isPersistedByPd, valueInForce } from '../difference/settings';
-import { deployedAs } from '../difference/tiup-fields';
 import { apiConditions, apiUndo } from '../procedures/api-version';
 import { encryptionConditions, encryptionUndo } from '../procedures/encryption';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
@@ -297,12 +296,13 @@ function addEditStep(
   });
 }
 
-function takeWantedCapacities(runbook: Runbook): void {
+/** Gives the stores in the runbook's cluster their wanted capacities: those with these `ids`, or else all. */
+export function takeWantedCapacities(runbook: Runbook, ids?: ReadonlySet<string>): void {
   const wanted = new Map(
     runbook.sides.wanted.description.stores.map(({ node, store }) => [node.id, store.capacityBytes]),
   );
   runbook.cluster = withFigures(runbook.cluster, ({ node, store }) => {
-    const capacityBytes = wanted.get(node.id) || store.capacityBytes;
+    const capacityBytes = ((ids?.has(node.id) ?? true) && wanted.get(node.id)) || store.capacityBytes;
     return {
       capacityBytes,
       availableBytes: Math.max(0, store.availableBytes + capacityBytes - store.capacityBytes),

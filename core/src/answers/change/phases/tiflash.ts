@@ -60,7 +60,7 @@ export const tiflashPhase: Phase = (runbook) => {
     instances.filter(({ role }) => role === 'tiflash'),
   );
   const [oldNodeCount, newNodeCount] = [tiflashStoreCount(sides.today), tiflashStoreCount(sides.wanted)];
-  const checksReplicas = newNodeCount > 0 && newNodeCount !== oldNodeCount && sides.wanted.hasOwnPlan;
+  const checksReplicas = newNodeCount > 0 && newNodeCount !== oldNodeCount && sides.hasNewPlan;
   for (const { tables, wanted } of checksReplicas ? parts : []) {
     if (wanted.tiflash > newNodeCount && tables.length > 0)
       runbook.refuse(tooFew, tables.map(({ name }) => name).join(', '), {

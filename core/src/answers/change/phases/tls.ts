@@ -1,8 +1,8 @@
 /** Switches TLS between the components. Nodes with and without TLS cannot communicate, so all switch at once. */
 
 import { message, tr } from '../../../base/messages/message';
+import type { FieldChange } from '../../../model/difference/tiup-fields';
 import { switchTls, tlsField } from '../../actions/tiup-tls';
-import type { FieldChange } from '../difference/tiup-fields';
 import { allHealthy, type Phase, type RefusalKind, type StepKind } from '../runbook';
 import { addScaleInSteps } from './scale-in';
 import { addScaleOutSteps } from './scale-out';

@@ -7,9 +7,9 @@
 
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import { isTiKV } from '../../../input/cluster/cluster';
+import type { Difference } from '../../../model/difference/difference';
+import type { SettingChange } from '../../../model/difference/settings';
 import type { Assumption } from '../../../model/results/verdict';
-import type { Difference } from '../difference/difference';
-import type { SettingChange } from '../difference/settings';
 
 const messages = {
   precondition: tr(

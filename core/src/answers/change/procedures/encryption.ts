@@ -6,8 +6,8 @@
 
 import { roleName } from '../../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
+import type { SettingChange } from '../../../model/difference/settings';
 import { encryptionPrefix, methodKey } from '../../actions/encryption/master-key';
-import type { SettingChange } from '../difference/settings';
 
 const conditions = {
   readable: tr(

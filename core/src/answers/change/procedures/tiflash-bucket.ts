@@ -5,7 +5,7 @@
  */
 
 import { type Message, message, tr } from '../../../base/messages/message';
-import { s3LocationKeys, s3LocationMove } from '../difference/s3-location';
+import { s3LocationKeys, s3LocationMove } from '../../../model/difference/s3-location';
 import type { Phase, RefusalKind, Runbook } from '../runbook';
 
 const messages = {

@@ -5,8 +5,8 @@ import type { Message } from '../../../base/messages/message';
 import type { Cluster } from '../../../input/cluster/cluster';
 import type { Description } from '../../../model/description/describe';
 import { withStores } from '../../../model/description/with-stores';
+import { type Difference, differenceOf } from '../../../model/difference/difference';
 import type { ClusterState } from '../../actions/action';
-import { type Difference, differenceOf } from '../difference/difference';
 import { impossibilityChecks } from '../impossible';
 import { type Checker, storedText } from '../judge/files';
 import { stateJudge } from '../judge/state';
@@ -62,9 +62,11 @@ function refusalsOf(
   const [before, after] = isEdit ? [readCluster(from), readCluster(to)] : [];
   const difference =
     before && after ? differenceOf(before, after) : nodesOnly(runbook.difference, currentIds, restoredIds);
+  const restored = withOnlyNodes(to.cluster, restoredIds);
   // The checks take a runbook, so build one with swapped sides and the rollback as its only step.
   const reversed = new Runbook(
     {
+      ...sides,
       today: {
         ...sides.wanted,
         cluster: difference.before,
@@ -73,8 +75,9 @@ function refusalsOf(
       wanted: {
         ...sides.today,
         cluster: difference.after,
-        description: withOnlyNodes(to.cluster, restoredIds),
+        description: restored,
       },
+      end: () => restored,
     },
     difference,
   );

@@ -8,7 +8,7 @@ import { spareMembers } from '../../../base/facts/majority';
 import { absentNodes } from '../../../model/description/absent-nodes';
 import type { Node } from '../../../model/description/nodes';
 import { holdsRegions } from '../../../model/description/stores';
-import type { Difference } from '../difference/difference';
+import type { Difference } from '../../../model/difference/difference';
 import type { Side } from '../sides';
 
 export interface DeadNodes {

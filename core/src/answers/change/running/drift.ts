@@ -5,8 +5,8 @@
 
 import { message, tr } from '../../../base/messages/message';
 import { asRunning, isTombstone, shownStateOf } from '../../../input/cluster/as-running';
-import type { Cluster, Instance } from '../../../input/cluster/cluster';
-import { withDumpedMembers } from '../../../model/description/describe';
+import type { Cluster } from '../../../input/cluster/cluster';
+import { hasNode, onlyInDumps } from '../../../workspace/proposal/drifted-nodes';
 import type { Phase, RefusalKind } from '../runbook';
 
 const risks = {
@@ -31,43 +31,6 @@ const unlistedPods: RefusalKind = {
 };
 
 /**
- * Returns the stores and PD members that the dumps have and the file lacks. Such stores are already among
- * `today.instances`, and `running.unlisted` identifies them.
- */
-function onlyInDumps(today: Cluster): Instance[] {
-  const listed = new Set(today.instances);
-  return withDumpedMembers(asRunning(today)).instances.filter(
-    (instance) => !listed.has(instance) || today.running?.unlisted.has(instance),
-  );
-}
-
-function isIn({ instances }: Cluster, { id }: Instance): boolean {
-  return instances.some((instance) => instance.id.toLowerCase() === id.toLowerCase());
-}
-
-/** Returns the cluster after the change: the wanted nodes, plus nodes that only a dump has, minus Tombstone stores. */
-export function withDriftedNodes(wanted: Cluster, today: Cluster): Cluster {
-  const tombstoneIds = new Set(
-    today.instances.flatMap((instance) => (isTombstone(today, instance) ? instance.id : [])),
-  );
-  const staying = onlyInDumps(today).filter((instance) => !isIn(wanted, instance));
-  if (tombstoneIds.size + staying.length === 0) return wanted;
-  // Give a node that only a dump has the resources of a wanted node of its role, because a measured disk is not
-  // comparable with the disks in the wanted files.
-  const withWantedResources = (instance: Instance): Instance => ({
-    ...instance,
-    resources: wanted.instances.find(({ role }) => role === instance.role)?.resources ?? {},
-  });
-  return {
-    ...wanted,
-    instances: [
-      ...wanted.instances.filter(({ id }) => !tombstoneIds.has(id)),
-      ...staying.map(withWantedResources),
-    ],
-  };
-}
-
-/**
  * Returns today's cluster as if its file listed every node in the dumps. Use it for a change that has only the dumps
  * and the wanted file. Without an old file there is no drift: every difference between the two is a requested change.
  */
@@ -83,9 +46,9 @@ export const checkDriftedNodes: Phase = (runbook) => {
   const today = runbook.sides.today.cluster;
   const { after, manifests } = runbook.difference;
   const unlisted = onlyInDumps(today);
-  const staying = today.instances.filter((instance) => isIn(after, instance));
+  const staying = today.instances.filter((instance) => hasNode(after, instance));
   const nodesByRisk = [
-    [risks.unlisted, unlisted.filter((instance) => !isIn(after, instance))],
+    [risks.unlisted, unlisted.filter((instance) => !hasNode(after, instance))],
     [risks.tombstone, staying.filter((instance) => isTombstone(today, instance))],
     [risks.offline, staying.filter((instance) => shownStateOf(today, instance) === 'Offline')],
   ] as const;

@@ -5,9 +5,9 @@ import { type Arguments, type Message, tr, type Wording } from '../../../base/me
 import type { Place } from '../../../base/text/tree/node';
 import type { Node } from '../../../model/description/nodes';
 import { holdsRegions, refusedLabelKeys } from '../../../model/description/stores';
+import type { Difference } from '../../../model/difference/difference';
 import type { Operation } from '../../../simulator/simulation/script/script';
 import type { ClusterState } from '../../actions/action';
-import type { Difference } from '../difference/difference';
 import type { RefusalKind } from '../refusal-kind';
 import type { Sides } from '../sides';
 import type { DeadNodes } from './dead-machines';

@@ -133,7 +133,8 @@ function payerPrice(plan: Plan | undefined, payer: Payer) {
   return statedPrice(plan, payer === 'other' ? 'node' : roleOf(payer));
 }
 
-function isPaidOnce(plan: Plan | undefined, payer: Payer): boolean {
+/** Returns true if the plan gives the machines of `payer` a one-time price, and no monthly one. */
+export function isPaidOnce(plan: Plan | undefined, payer: Payer): boolean {
   return payerPrice(plan, payer)?.dimension === 'oneTimePrice';
 }
 

@@ -37,7 +37,7 @@ export function withState(cluster: Cluster, state: RunningState): Cluster {
   const instances = [...updatedByOriginal.values()];
   const absent = instances.filter((instance, index) => {
     const store = storeOf.get(cluster.instances[index] ?? instance);
-    return store === undefined ? isExpectedInDump(instance, cluster, state) : store.state === 'Tombstone';
+    return store === undefined ? isExpectedInDump(instance, state) : store.state === 'Tombstone';
   });
   const fileReplication = replicationWithDefaultRule(cluster);
   const replication =
@@ -87,11 +87,10 @@ function replicationWithDefaultRule({ replication, shown, placement }: Cluster):
 }
 
 /**
- * Returns whether PD should list an instance as a store. It is not expected to list Compute Nodes, or the instances
- * of a scale-out file.
+ * Returns whether PD should list an instance as a store. It is not expected to list Compute Nodes.
  */
-function isExpectedInDump(instance: Instance, cluster: Cluster, { stores }: RunningState): boolean {
-  if (stores === undefined || cluster.kind === 'tiup-scale-out') return false;
+function isExpectedInDump(instance: Instance, { stores }: RunningState): boolean {
+  if (stores === undefined) return false;
   return instance.role === 'tikv' || (instance.role === 'tiflash' && instance.tiflashMode !== 'compute');
 }
 

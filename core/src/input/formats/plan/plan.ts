@@ -55,6 +55,8 @@ export interface Plan {
   /** The sizing formulas that the plan overrides. */
   readonly formulas: readonly PlannedFormula[];
   readonly unread: readonly UnreadValue[];
+  /** Set by the comment `# regionwise: deployed=no`, with which `design` and `new` mark a cluster that does not exist yet. */
+  readonly isUndeployed?: true;
 }
 
 /** A value that the plan states, but that is invalid or has two meanings. */
@@ -144,7 +146,27 @@ export type MemoryRole = (typeof memoryRoles)[number];
 /** The resident memory of the largest process of each role. */
 type ObservedMemory = { readonly [Role in MemoryRole as `${Role}Memory`]?: Planned<'bytes'> };
 
+/** The keys of `observed` that are a mean over the nodes of a role, and so depend on the number of those nodes. */
+export const meansByRole = {
+  tikv: ['storeUsed', 'tikvCpu'],
+  tidb: ['tidbCpu'],
+  tiflash: ['tiflashCpu', 'tiflashDiskBandwidth', 'tiflashNetwork'],
+} as const;
+export const measuredRoles = ['tikv', 'tidb', 'tiflash'] as const;
+export type MeasuredRole = (typeof measuredRoles)[number];
+
+/** Returns true if the plan has a measurement that is a mean over the nodes of `role`. */
+export function measuresRole(plan: Plan | undefined, role: MeasuredRole): boolean {
+  return meansByRole[role].some((key) => plan?.observed[key] !== undefined);
+}
+
 export interface Observed extends ObservedMemory {
+  /** The number of nodes on which the means were measured. */
+  readonly nodes?: Partial<Record<MeasuredRole, Sourced<number>>>;
+  /** The total cores of those nodes. */
+  readonly cores?: Partial<Record<MeasuredRole, Planned<'count'>>>;
+  /** The mean number of copies that a Region had on TiKV during the measurements. */
+  readonly replicas?: Planned<'count'>;
   readonly regions?: Planned<'count'>;
   /** The mean use of one TiKV store, in bytes or as a share of its disk. */
   readonly storeUsed?: Planned<'bytes'> | Planned<'share'>;

@@ -44,7 +44,7 @@ import type {
   Table,
   Workload,
 } from './plan';
-import { type AnalyticQuery, memoryRoles, repairWays } from './plan';
+import { type AnalyticQuery, type MeasuredRole, memoryRoles, repairWays } from './plan';
 import { planCodes, TypedMapReader } from './reader';
 import { unreadValues } from './unread';
 
@@ -98,6 +98,8 @@ export function readPlan(parsed: ParsedFile): PlanFile {
     profile: reader.word('profile', profiles),
     formulas,
     unread,
+    isUndeployed:
+      parsed.directives.some(({ name, value }) => name === 'deployed' && value === 'no') || undefined,
   });
   const findings = [
     ...valueFindings,
@@ -190,7 +192,15 @@ function readTable(reader: TypedMapReader, place: MapNode): Table {
 }
 
 function readObserved(reader: TypedMapReader): Plan['observed'] {
+  const byRole = <T>(key: string, read: (map: TypedMapReader, role: MeasuredRole) => T | undefined) => {
+    const map = reader.nested(key);
+    const values = { tikv: read(map, 'tikv'), tidb: read(map, 'tidb'), tiflash: read(map, 'tiflash') };
+    return map.map && present<Partial<Record<MeasuredRole, T>>>(values);
+  };
   return present<Plan['observed']>({
+    nodes: byRole('nodes', (map, role) => map.integer(role)),
+    cores: byRole('cores', (map, role) => map.quantity(role, 'count')),
+    replicas: reader.quantity('replicas', 'count'),
     regions: reader.quantity('regions', 'count'),
     storeUsed: reader.quantity('storeUsed', 'bytes') ?? reader.quantity('storeUsed', 'share'),
     ingest: reader.quantity('ingest', 'byteRate'),

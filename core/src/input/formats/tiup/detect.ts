@@ -164,12 +164,12 @@ function isClusterOfStores(topology: MapNode): boolean {
  * Returns whether the file's name or a `# regionwise: base=…` comment marks it as a scale-out file. This takes
  * priority over the content, because users copy settings into scale-out files.
  */
-function isCalledScaleOut({ path, directives }: ParsedFile): boolean {
+export function isCalledScaleOut({ path, directives }: ParsedFile): boolean {
   return isScaleOutName(path) || directives.some(({ name }) => name === 'base');
 }
 
 /** Returns true for a name such as `scale-out.yaml`. `after-scale-out.yaml` names a whole cluster. */
-export function isScaleOutName(path: string): boolean {
+function isScaleOutName(path: string): boolean {
   return /scale[-_ .]?out[^/]*$/i.test(path) && !/(?:after|before)[^/]*$/i.test(path);
 }
 

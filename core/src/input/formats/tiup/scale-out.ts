@@ -17,11 +17,14 @@ export function joinScaleOut(scaleOut: Cluster, base: Cluster): Cluster {
   );
   return {
     ...scaleOut,
+    base: base.path,
     name: base.name,
+    tiupName: scaleOut.tiupName ?? base.tiupName,
     version: scaleOut.version.origin === 'default' ? base.version : scaleOut.version,
     instances: [...base.instances, ...addedInstances],
     replication: base.replication,
     root: base.root,
+    scaleOutRoot: scaleOut.root,
     fragment: base.fragment,
     missing: base.missing,
     shown: base.shown,

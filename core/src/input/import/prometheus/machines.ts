@@ -6,6 +6,7 @@
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import { printBytes } from '../../../base/units/print';
+import { meansByRole } from '../../formats/plan/plan';
 import type { ImportedNode } from '../inventory';
 import { messages } from './messages';
 import { type QuerySteps, valuesBy } from './query';
@@ -32,6 +33,17 @@ export interface Machines {
   readonly tidbInstances: readonly string[];
   /** Instances that Prometheus tries to scrape and cannot. */
   readonly down: ReadonlySet<string>;
+}
+
+/** Records the number of nodes for each role of which the survey has measured a mean. */
+export function addMeasuredNodes(survey: Survey, { counts }: Machines): void {
+  for (const [role, count] of counts) {
+    const hasMean = meansByRole[role].some((mean) =>
+      survey.measured.some(({ key }) => key === `observed.${mean}`),
+    );
+    if (hasMean && count > 0)
+      survey.add(`observed.nodes.${role}`, String(count), messages.metric, { metric: coresMetric[role] });
+  }
 }
 
 /** How far back, in seconds, to search for the cores of an instance that is down. */

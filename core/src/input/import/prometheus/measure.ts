@@ -9,7 +9,7 @@ import type { ImportResult, Inventory } from '../inventory';
 import { chooseCluster } from './clusters';
 import { measureData } from './data';
 import { measureLoad } from './load';
-import { coresMetric, measureMachines, tidbNodes } from './machines';
+import { addMeasuredNodes, coresMetric, measureMachines, tidbNodes } from './machines';
 import { measureMemory } from './memory';
 import { messages } from './messages';
 import { lastValue, type QuerySteps, valuesBy } from './query';
@@ -56,6 +56,7 @@ export function* measureCluster({
   const machines = yield* measureMachines(survey);
   yield* measureData(survey);
   yield* measureLoad(survey, machines);
+  addMeasuredNodes(survey, machines);
   yield* measureMemory(survey);
   const nodes = listsTidb ? tidbNodes(survey, machines) : [];
   const { measured, warnings } = survey;

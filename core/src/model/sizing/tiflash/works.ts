@@ -1,9 +1,6 @@
 /** Computes what TiFlash needs for its data, its queries and the writes that it applies. */
 
-import { sum } from '../../../base/collections/sum';
 import type { Component } from '../../results/resource';
-import { instancesOf } from '../components';
-import { coresOf } from '../core-pools';
 import { isDisaggregated } from '../subject';
 import { diskSpaceOptions, type Work, type WorkSource, work, workOfParts } from '../work';
 import { tiflashMeasures } from './queries';
@@ -14,13 +11,12 @@ import { tiflashMeasures } from './queries';
  */
 export function tiflashWorks(source: WorkSource): Work[] {
   const { sheet, subject } = source;
-  const { cluster, plan, tiflashCopies, observedOn } = subject;
+  const { cluster, plan, tiflashCopies, measuredOn } = subject;
   const isOnS3 = isDisaggregated(cluster);
   const [reader, writer]: [Component, Component] = isOnS3
     ? ['tiflash-compute', 'tiflash-write']
     : ['tiflash', 'tiflash'];
-  // If the cluster has been changed, `observedOn` is the original, on which the plan's `observed` values were measured.
-  const readerNodes = instancesOf(observedOn?.cluster ?? cluster, reader);
+  const { count: measuredCount, cores: measuredCores } = measuredOn.tiflash;
   const typicalCores = sheet.value('tiflash_node_cores')?.mid ?? 1;
   const copies = tiflashCopies || 1;
   // An observed use is a share of each node's capacity. For the CPU, multiply it by the cores of all nodes. For other
@@ -31,9 +27,9 @@ export function tiflashWorks(source: WorkSource): Work[] {
     return resource === 'cpu'
       ? work(source, reader, resource, use, {
           typicalCapacity: typicalCores,
-          factor: sum(coresOf(readerNodes).map((nodeCores) => nodeCores ?? typicalCores)),
+          factor: (subject.shapes.tiflash.cpuCores && measuredCores) ?? measuredCount * typicalCores,
         })
-      : work(source, reader, resource, use, { typicalCapacity: 1, factor: readerNodes.length });
+      : work(source, reader, resource, use, { typicalCapacity: 1, factor: measuredCount });
   });
   const cpuWork = (component: Component, formula: string, options: Partial<Work> = {}) =>
     work(source, component, 'cpu', sheet.value(formula), {

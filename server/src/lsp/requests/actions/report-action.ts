@@ -102,8 +102,7 @@ function orderAction(target: ActionTarget, { digest }: OrderAction): ReportActio
   if (cluster === undefined || order === undefined || editsDigest(order.fix) !== digest)
     return { message: translate(pageOutdatedText, language) };
   const answer = editAnswer(target, order.changes, cluster.kubernetes ? {} : { done: exampleAddressesText });
-  const rollout = rolloutOf(target, cluster, order.changes, true);
-  return 'edit' in answer && rollout ? { ...answer, rollout } : answer;
+  return 'edit' in answer ? { ...answer, rollout: rolloutOf(target, cluster, order.changes, true) } : answer;
 }
 
 const zonesWrittenTexts = {

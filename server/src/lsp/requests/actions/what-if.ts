@@ -10,8 +10,8 @@ import { type ActionTarget, editAnswer } from './target';
 const messages = {
   same: tr('The files have these values already.'),
   workload: tr('Only the workload in the plan has changed, so there is nothing to roll out.'),
-  hardware: tr(
-    'Only the plan has changed, so TiUP has nothing to roll out. The machines must get the new hardware.',
+  plan: tr(
+    'Only the plan has changed, and no machine is known to differ from it, so there is nothing to roll out.',
   ),
   examples: tr(
     'The new nodes have example addresses. Put yours into the topology, and plan the change again before you run a command.',
@@ -19,7 +19,7 @@ const messages = {
 };
 
 /**
- * Returns the edit for the *Apply* button of *What if*. If the edit changes the topology, the answer also has a
+ * Returns the edit for the *Apply* button of *What if*. If the edit changes the topology or the hardware, the answer also has a
  * `rollout` with the old and new file texts. The client uses them to request the deployment steps. Otherwise the answer
  * has a note that nothing needs deploying.
  */
@@ -35,8 +35,9 @@ export function whatIfAction(target: ActionTarget, action: WhatIfAction): Report
   if (changes.result.length === 0) return { message: translate(messages.same, language) };
   const answer = editAnswer(target, changes.result);
   if (!('edit' in answer)) return answer;
-  const rollout = rolloutOf(target, cluster, changes.result, whatIf.usesExampleAddresses(wanted));
-  if (rollout !== undefined) return { ...answer, rollout };
+  const { hasExampleAddresses, changesHardware } = whatIf.sideEffects(wanted);
+  if (changesHardware || changes.result.some(({ path }) => filesOf(cluster).includes(path)))
+    return { ...answer, rollout: rolloutOf(target, cluster, changes.result, hasExampleAddresses) };
   const changesOnlyWorkload =
     wanted.remedy === 'objective' ||
     Object.keys(wanted).every((name) => workloadKeys.some((key) => key === name));
@@ -44,19 +45,19 @@ export function whatIfAction(target: ActionTarget, action: WhatIfAction): Report
     ...answer,
     words: {
       ...answer.words,
-      note: translate(messages[changesOnlyWorkload ? 'workload' : 'hardware'], language),
+      note: translate(messages[changesOnlyWorkload ? 'workload' : 'plan'], language),
     },
   };
 }
 
-/** Returns what the client needs to request the change plan of an edit. Undefined if the topology stays as it is. */
+/** Returns what the client needs to request the change plan of an edit. The document keeps its files from before that edit. */
 export function rolloutOf(
-  { reading, language }: ActionTarget,
+  { reading, language, document }: ActionTarget,
   cluster: Cluster,
   changes: readonly FileChange[],
   addsNodes: boolean,
-): ActionEdit['rollout'] {
-  if (!changes.some(({ path }) => filesOf(cluster).includes(path))) return undefined;
+): NonNullable<ActionEdit['rollout']> {
+  document.beforeApply ??= document.inputFiles;
   const edited = changes.map(({ path, before, after }): EditedFile => {
     const exists = reading.analysis.files.some((file) => file.path === path);
     return { path, before: exists ? before : null, after };

@@ -8,7 +8,7 @@ import { roleName } from '../../../../base/facts/roles';
 import { tr } from '../../../../base/messages/message';
 import { profiles } from '../../../../engines/formula/catalogue';
 import type { KeySpec } from '../../schema/key-spec';
-import { memoryRoles, repairWays } from '../plan';
+import { measuredRoles, memoryRoles, repairWays } from '../plan';
 import {
   byteRateType,
   bytesUpTo,
@@ -68,6 +68,43 @@ const utilizationKeys: readonly KeySpec[] = [
   },
 ];
 
+/** The keys that describe the cluster at the time of the measurements. */
+const measuredOnKeys: readonly KeySpec[] = [
+  {
+    path: 'observed.nodes',
+    type: { kind: 'map' },
+    description: tr('On how many nodes the measurements were made. Later nodes share that load.'),
+  },
+  ...measuredRoles.map(
+    (role): KeySpec => ({
+      path: `observed.nodes.${role}`,
+      type: { kind: 'integer', min: 1, max: 100_000 },
+      description:
+        role === 'tiflash'
+          ? tr('Measured TiFlash nodes. With S3, the Compute Nodes.')
+          : tr('Measured {name} nodes.', { name: roleName(role) }),
+      example: role === 'tikv' ? '6' : '3',
+    }),
+  ),
+  {
+    path: 'observed.cores',
+    type: { kind: 'map' },
+    description: tr('The cores that the measured nodes had, if the hardware has changed since.'),
+  },
+  ...measuredRoles.map((role) => ({
+    path: `observed.cores.${role}`,
+    type: { ...countUpTo('10000000'), min: '0.1', interval: false },
+    description: tr('Cores of all measured {name} nodes together.', { name: roleName(role) }),
+    example: '96',
+  })),
+  {
+    path: 'observed.replicas',
+    type: { ...countUpTo('100'), min: '1', interval: false },
+    description: tr('Copies of a Region during the measurements, if that number has changed since.'),
+    example: '3',
+  },
+];
+
 /** The keys for measurements of the running cluster. */
 export const observedKeySpecs: readonly KeySpec[] = [
   {
@@ -94,6 +131,7 @@ export const observedKeySpecs: readonly KeySpec[] = [
     example: '40 GB/day',
   },
   ...utilizationKeys,
+  ...measuredOnKeys,
   ...memoryRoles.map((role) => ({
     path: `observed.${role}Memory`,
     type: { ...bytesUpTo('1 PB'), context: 'memory' as const, interval: false },

@@ -1,27 +1,27 @@
 /** Finds the fields that differ between two TiUP topologies, such as directories and ports, with defaults filled in. */
 
-import { remembered } from '../../../base/collections/remembered';
-import { atLeast, newestLts } from '../../../base/facts/versions';
-import { copyInFlowQuoted } from '../../../base/text/edit/copy-yaml';
-import { sameJson } from '../../../base/text/json/value';
-import type { MapNode, Place } from '../../../base/text/tree/node';
-import { asMap, find, mapAt } from '../../../base/text/tree/walk';
-import type { Cluster, Instance } from '../../../input/cluster/cluster';
-import { decodeUntyped, decodeUntypedMap } from '../../../input/formats/tiup/decode';
-import type { EffectiveInstance, TiupFieldValues } from '../../../input/formats/tiup/effective';
-import { expandRelativeDirs } from '../../../input/formats/tiup/expand';
-import { isEditable } from '../../../input/formats/tiup/immutable-fields';
-import { topologyOf } from '../../../input/formats/tiup/of-cluster';
-import { type Hazard, hazardOf, settingHazard } from '../../../input/schemas/changes/hazards';
-import type { ChangedValues } from '../../../input/schemas/changes/settings';
-import { type FieldClass, fieldClass } from '../../../input/schemas/changes/tiup-fields';
-import type { MapSection } from '../../../input/schemas/tiup/field';
+import { remembered } from '../../base/collections/remembered';
+import { atLeast, newestLts } from '../../base/facts/versions';
+import { copyInFlowQuoted } from '../../base/text/edit/copy-yaml';
+import { sameJson } from '../../base/text/json/value';
+import type { MapNode, Place } from '../../base/text/tree/node';
+import { asMap, find, mapAt } from '../../base/text/tree/walk';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { decodeUntyped, decodeUntypedMap } from '../../input/formats/tiup/decode';
+import type { EffectiveInstance, TiupFieldValues } from '../../input/formats/tiup/effective';
+import { expandRelativeDirs } from '../../input/formats/tiup/expand';
+import { isEditable } from '../../input/formats/tiup/immutable-fields';
+import { topologyOf } from '../../input/formats/tiup/of-cluster';
+import { type Hazard, hazardOf, settingHazard } from '../../input/schemas/changes/hazards';
+import type { ChangedValues } from '../../input/schemas/changes/settings';
+import { type FieldClass, fieldClass } from '../../input/schemas/changes/tiup-fields';
+import type { MapSection } from '../../input/schemas/tiup/field';
 import {
   componentSources,
   componentVersions,
   global,
   monitored,
-} from '../../../input/schemas/tiup/map-sections';
+} from '../../input/schemas/tiup/map-sections';
 import type { InstancePair } from './settings';
 
 export interface FieldChange {

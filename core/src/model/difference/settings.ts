@@ -1,19 +1,19 @@
 /** Finds the server settings that differ between two states of a cluster, however the files spell and nest them. */
 
-import { copyInFlowQuoted } from '../../../base/text/edit/copy-yaml';
-import type { Place, YamlNode } from '../../../base/text/tree/node';
-import { asMap, asSequence } from '../../../base/text/tree/walk';
-import type { Cluster, Instance, Role } from '../../../input/cluster/cluster';
-import { sharedConfig } from '../../../input/config/component-maps';
-import { type ConfigMap, componentOfRole, configContextOf } from '../../../input/config/maps';
-import { valueText } from '../../../input/config/same';
-import { amountOfText } from '../../../input/config/value';
-import { type ConfigEntry, configEntries, findPath } from '../../../input/formats/keys';
-import type { SettingClass } from '../../../input/schemas/changes/change-class';
-import { type Hazard, settingHazard } from '../../../input/schemas/changes/hazards';
-import { classOfChange } from '../../../input/schemas/changes/settings';
-import { type ConfigComponent, type ConfigKey, configKey } from '../../../input/schemas/config/catalogue';
-import { serverSections } from '../../../input/schemas/tiup/topology';
+import { copyInFlowQuoted } from '../../base/text/edit/copy-yaml';
+import type { Place, YamlNode } from '../../base/text/tree/node';
+import { asMap, asSequence } from '../../base/text/tree/walk';
+import type { Cluster, Instance, Role } from '../../input/cluster/cluster';
+import { sharedConfig } from '../../input/config/component-maps';
+import { type ConfigMap, componentOfRole, configContextOf } from '../../input/config/maps';
+import { valueText } from '../../input/config/same';
+import { amountOfText } from '../../input/config/value';
+import { type ConfigEntry, configEntries, findPath } from '../../input/formats/keys';
+import type { SettingClass } from '../../input/schemas/changes/change-class';
+import { type Hazard, settingHazard } from '../../input/schemas/changes/hazards';
+import { classOfChange } from '../../input/schemas/changes/settings';
+import { type ConfigComponent, type ConfigKey, configKey } from '../../input/schemas/config/catalogue';
+import { serverSections } from '../../input/schemas/tiup/topology';
 
 export interface SettingChange {
   readonly role: Role;

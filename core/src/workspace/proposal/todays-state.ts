@@ -1,4 +1,4 @@
-/** Describes the cluster after a change: the new files with today's dumps, under today's load. */
+/** Carries the facts from today's dumps over to a proposal, as far as they remain true after the change. */
 
 import type { MapNode } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
@@ -6,15 +6,17 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RunningState } from '../../input/cluster/running';
 import type { Shown, ShownState } from '../../input/cluster/shown';
 import { withState } from '../../input/formats/pd/apply';
-import type { Plan } from '../../input/formats/plan/plan';
-import { absentNodes } from './absent-nodes';
-import type { ColocatedBytes } from './colocated';
-import { type Description, describeAnew } from './describe';
-import { storeDisks } from './store-disks';
-import { holdsRegions } from './stores';
+import { absentNodes } from '../../model/description/absent-nodes';
+import { type Description, describeCluster } from '../../model/description/describe';
+import { storeDisks } from '../../model/description/store-disks';
+import { holdsRegions } from '../../model/description/stores';
+import { type Difference, differenceOf } from '../../model/difference/difference';
+import { changesPlacement } from '../../model/difference/placement';
+import type { PlannedCluster } from '../plans';
+import { withDriftedNodes } from './drifted-nodes';
 
 /** The facts from dumps that a change makes outdated. */
-export interface Outdated {
+interface Outdated {
   /** The ids of the nodes that are removed or deployed anew. */
   readonly replaced: ReadonlySet<string>;
   /** The ids of the stores whose labels change. */
@@ -25,17 +27,25 @@ export interface Outdated {
   readonly rules: boolean;
 }
 
+function outdatedBy({ removed, redeployed, relabelled, settings, placement }: Difference): Outdated {
+  const pdSettings = settings.flatMap(({ role, key }) => (role === 'pd' ? key : []));
+  return {
+    replaced: new Set([...removed, ...redeployed.map(([old]) => old)].map(({ id }) => id)),
+    relabelled: new Set(relabelled.map(({ id }) => id)),
+    pdSettings,
+    rules: changesPlacement(placement) || pdSettings.some((key) => key.startsWith('replication.')),
+  };
+}
+
 /**
- * Describes the `wanted` cluster, and carries over all facts about the running cluster that remain true after the
- * change. The CPU and disk usage under the plan's `observed` was measured on today's nodes, so it rises with fewer or
- * smaller nodes. If copies move, PD is assumed to have balanced them.
+ * Returns the cluster as it will run once today's has been changed to `written`. Its field `proposed` says that the
+ * measurements were made on today's nodes, so their use falls with more or larger nodes. If copies move, PD is assumed
+ * to have balanced them.
  */
-export function describeAfterChange(
-  today: Description,
-  wanted: Cluster,
-  plan: Plan | undefined,
-  outdated: Outdated,
-): Description {
+export function withTodaysState(written: Cluster, todays: PlannedCluster): Cluster {
+  const today = describeCluster(todays.cluster, todays.plan);
+  const wanted = withDriftedNodes(written, todays.cluster);
+  const outdated = outdatedBy(differenceOf(todays.cluster, written));
   const { subject } = today.demand;
   const { running, placement, instances } = subject.cluster;
   const stayingById = new Map(
@@ -80,13 +90,14 @@ export function describeAfterChange(
   const keepsMembers = keepsAll(({ role }) => role === 'pd');
   const state = running && stateAfter(running.state, outdated, copiesStayInPlace, keepsMembers);
   // Likewise, save what that dump showed about the disk space used by anything other than the store.
-  const otherBytes = new Map<string, ColocatedBytes>();
+  const otherBytes = new Map<string, number>();
   for (const [id, { isMeasured, otherBytes: bytes }] of copiesStayInPlace ? [] : storeDisks(today))
-    if (isMeasured && stayingById.has(id)) otherBytes.set(id, { bytes, growingBytes: 0 });
-  return describeAnew(state === undefined ? clusterAfter : withState(clusterAfter, state), plan, {
-    subject,
-    otherBytes,
-  });
+    if (isMeasured && stayingById.has(id)) otherBytes.set(id, bytes);
+  const { cluster, copies, tiflashCopies } = subject;
+  return {
+    ...(state === undefined ? clusterAfter : withState(clusterAfter, state)),
+    proposed: { written, today: cluster, copies, tiflashCopies, otherBytes },
+  };
 }
 
 function diskBytesOf({ resources }: Instance): number | undefined {

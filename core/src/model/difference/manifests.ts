@@ -1,20 +1,19 @@
 /** Finds the values that differ between Kubernetes objects, and classifies the effect of each change. */
 
-import type { Json } from '../../../base/text/json/value';
-import { valueAt } from '../../../base/text/json/value';
-import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
-import { asMap, find, mapAt, textAt } from '../../../base/text/tree/walk';
-import type { Cluster } from '../../../input/cluster/cluster';
-import type { PodSet } from '../../../input/cluster/pod-set';
-import { claimsRequestedStorage } from '../../../input/formats/operator/resources';
+import { type Json, valueAt } from '../../base/text/json/value';
+import type { MapNode, Place, YamlNode } from '../../base/text/tree/node';
+import { asMap, find, mapAt, textAt } from '../../base/text/tree/walk';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { PodSet } from '../../input/cluster/pod-set';
+import { claimsRequestedStorage } from '../../input/formats/operator/resources';
 import {
   changedLeaves,
   objectChanges,
   storedObject,
-} from '../../../input/formats/operator/update/stored-object';
-import { type Hazard, hazardOf } from '../../../input/schemas/changes/hazards';
-import { type OperatorClass, operatorClass } from '../../../input/schemas/changes/operator-fields';
-import { type KubernetesObjects, type ObjectName, objectKey } from '../../actions/kubectl-objects';
+} from '../../input/formats/operator/update/stored-object';
+import { type Hazard, hazardOf } from '../../input/schemas/changes/hazards';
+import { type OperatorClass, operatorClass } from '../../input/schemas/changes/operator-fields';
+import { type KubernetesObjects, type ObjectName, objectKey } from './kubectl-objects';
 
 /** One Kubernetes object, with the sets of Pods that it defines. */
 export interface Manifest extends ObjectName {

@@ -1,11 +1,11 @@
 /** Finds the S3 location in which TiFlash's Write Nodes keep their data. */
 
-import { withoutUrlSecrets } from '../../../base/secrets/patterns/addresses';
-import { asMap } from '../../../base/text/tree/walk';
-import type { Cluster } from '../../../input/cluster/cluster';
-import { sharedConfig } from '../../../input/config/component-maps';
-import { valueText } from '../../../input/config/same';
-import { findPath } from '../../../input/formats/keys';
+import { withoutUrlSecrets } from '../../base/secrets/patterns/addresses';
+import { asMap } from '../../base/text/tree/walk';
+import type { Cluster } from '../../input/cluster/cluster';
+import { sharedConfig } from '../../input/config/component-maps';
+import { valueText } from '../../input/config/same';
+import { findPath } from '../../input/formats/keys';
 
 export const s3LocationKeys: readonly string[] = ['endpoint', 'bucket', 'root'].map(
   (name) => `storage.s3.${name}`,

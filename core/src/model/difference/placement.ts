@@ -1,10 +1,10 @@
 /** Finds the placement policies and rules that differ between two clusters. */
 
-import type { Place } from '../../../base/text/tree/node';
-import type { Rule } from '../../../engines/placement/model/rule';
-import { lastAttachments } from '../../../input/cluster/attachments';
-import type { Cluster } from '../../../input/cluster/cluster';
-import type { Attachment, PlacementPolicy, PolicyTarget, RuleFile } from '../../../input/cluster/placement';
+import type { Place } from '../../base/text/tree/node';
+import type { Rule } from '../../engines/placement/model/rule';
+import { lastAttachments } from '../../input/cluster/attachments';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { Attachment, PlacementPolicy, PolicyTarget, RuleFile } from '../../input/cluster/placement';
 
 /** A table, partition, database or range with its placement policy. `policy` is undefined if the target has none. */
 export interface PolicyAssignment {

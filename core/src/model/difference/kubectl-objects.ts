@@ -1,7 +1,6 @@
 /** Models the objects that the Kubernetes API server holds, and JSON merge patches of them (RFC 7386). */
 
-import type { Json } from '../../base/text/json/value';
-import { asObject, fieldOf, type JsonObject } from '../../base/text/json/value';
+import { asObject, fieldOf, type Json, type JsonObject } from '../../base/text/json/value';
 
 export interface ObjectName {
   /** The kind as kubectl accepts it, such as `tidbcluster` or `tikvgroup`. */

@@ -1,9 +1,10 @@
-/** Compares today's cluster with the wanted cluster: instances, settings, fields, manifests and placement. */
+/** Compares today's cluster with the wanted cluster: instances, settings, fields, manifests, placement and hardware. */
 
-import { groupBy } from '../../../base/collections/maps';
-import { isTombstone } from '../../../input/cluster/as-running';
-import type { Cluster, Instance } from '../../../input/cluster/cluster';
-import { sameLabels } from '../../../input/formats/pd/apply';
+import { groupBy } from '../../base/collections/maps';
+import { isTombstone } from '../../input/cluster/as-running';
+import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { sameLabels } from '../../input/formats/pd/apply';
+import { type HardwareChange, hardwareChanges } from './hardware';
 import { type ManifestChange, manifestChanges } from './manifests';
 import { type PlacementChanges, placementChanges } from './placement';
 import { s3LocationMove } from './s3-location';
@@ -38,6 +39,7 @@ export interface Difference {
   readonly fields: readonly FieldChange[];
   readonly manifests: readonly ManifestChange[];
   readonly placement: PlacementChanges;
+  readonly hardware: readonly HardwareChange[];
 }
 
 /** Compares two clusters. Instances match by role and address. The dumps of `today` take precedence over its file. */
@@ -77,6 +79,9 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
   const keptChanges = settingChanges(before, after, compared);
   // Maps each of today's instances to the same instance as its file describes it, without the dumps' corrections.
   const asInFile = new Map(pairsOf(before.instances, (today.running?.written ?? before).instances));
+  const dumpedBytes = new Map(
+    [...(today.running?.storeOf ?? [])].map(([{ id }, { capacityBytes }]) => [id, capacityBytes?.value]),
+  );
   // Find the changes of shared settings that affect only `uncomparedInstances`. Pairing each instance with itself rules out
   // changes of its own settings, and so leaves only the shared ones.
   const sharedChanges = settingChanges(
@@ -104,6 +109,10 @@ export function differenceOf(today: Cluster, after: Cluster): Difference {
     fields,
     manifests: manifestChanges(before, after),
     placement: placementChanges(before, after),
+    hardware: hardwareChanges(
+      kept.map(([was, now]) => [asInFile.get(was) ?? was, now]),
+      (id) => dumpedBytes.get(id),
+    ),
   };
 }
 

@@ -1,0 +1,56 @@
+/** Says on which nodes the plan's measurements are taken to have been made, where that decides an answer of `size`. */
+
+import { type Message, message, tr } from '../../base/messages/message';
+import { isTombstone } from '../../input/cluster/as-running';
+import { type MeasuredRole, measuredRoles, measuresRole } from '../../input/formats/plan/plan';
+import type { Description } from '../../model/description/describe';
+import { roleOf } from '../../model/sizing/components';
+import { coresOf } from '../../model/sizing/core-pools';
+import { countedRoles, measurableNodes } from '../../model/sizing/measured-on';
+import type { Order } from './order';
+
+const messages = {
+  unstated: tr(
+    'The measurements count as those of the {nodes} in the files. Before you add nodes by hand, write that number in observed.nodes.',
+  ),
+  shared: tr('The measurements were made on {nodes}. If you measure again, correct observed.nodes.'),
+  firstNodes: tr(
+    'The nodes differ in cores, and the first {nodes} in the files count as the measured ones. Otherwise give observed.cores.',
+  ),
+  undeployed: tr(
+    'The files have {count} stores that the dumps lack, and they are not counted. Take new dumps once they run, or try them with `regionwise compare`.',
+  ),
+};
+
+/** Returns the notes that stay in view: what an order rests on, and that the measured nodes are no longer all nodes. */
+export function measuredNodesNotes({ demand }: Description, orders: readonly Order[]): Message[] {
+  const { cluster, plan, measuredOn, measured } = demand.subject;
+  const note = (template: Message['template'], roles: readonly MeasuredRole[]) =>
+    roles.length === 0 ? [] : [message(template, { nodes: countedRoles(measuredOn, roles) })];
+  const isOrdered = (role: string) =>
+    orders.some(({ component, short }) => short && roleOf(component) === role);
+  // A dump of the stores outranks `observed.storeUsed`.
+  const roles = measuredRoles.filter((role) =>
+    role === 'tikv' && measured.usedBytes?.isCounted ? plan?.observed.tikvCpu : measuresRole(plan, role),
+  );
+  const isStated = (role: MeasuredRole) => plan?.observed.nodes?.[role] !== undefined;
+  const outdated = roles.filter(
+    (role) => isStated(role) && measuredOn[role].count !== measurableNodes(cluster, role).length,
+  );
+  const hasUnequalCores = (role: MeasuredRole) =>
+    plan?.observed[`${role}Cpu`] !== undefined &&
+    plan.observed.cores?.[role] === undefined &&
+    new Set(coresOf(measurableNodes(cluster.proposed?.today ?? cluster, role))).size > 1;
+  const undeployed = [...(cluster.running?.absent ?? [])].filter(
+    (store) => !isTombstone(cluster, store) && isOrdered(store.role),
+  );
+  return [
+    ...note(
+      messages.unstated,
+      cluster.proposed ? [] : roles.filter((role) => !isStated(role) && isOrdered(role)),
+    ),
+    ...note(messages.shared, outdated),
+    ...note(messages.firstNodes, outdated.filter(hasUnequalCores)),
+    ...(undeployed.length === 0 ? [] : [message(messages.undeployed, { count: undeployed.length })]),
+  ];
+}

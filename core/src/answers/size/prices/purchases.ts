@@ -1,0 +1,197 @@
+/** Lists what must be bought for a proposal: the nodes and the larger hardware that today's cluster lacks. */
+
+import { groupBy } from '../../../base/collections/maps';
+import { sum } from '../../../base/collections/sum';
+import { roleName } from '../../../base/facts/roles';
+import { type Message, message, type Template, tr } from '../../../base/messages/message';
+import type { Unrendered } from '../../../base/messages/rendered';
+import type { Instance, Resources } from '../../../input/cluster/cluster';
+import { followsHardware, measuredRoles, measuresRole } from '../../../input/formats/plan/plan';
+import { type Description, describeCluster } from '../../../model/description/describe';
+import { type HardwareChange, type HardwareResource, printAmount } from '../../../model/difference/hardware';
+import type { Purchase } from '../../../model/results/remedy';
+import type { Need } from '../../../model/results/size-result';
+import {
+  componentNames,
+  componentOf,
+  instancesOf,
+  machineOf,
+  roleOf,
+} from '../../../model/sizing/components';
+import { coresOf } from '../../../model/sizing/core-pools';
+import { familiesOf } from '../../../model/sizing/families';
+import { memoryOf } from '../../../model/sizing/hardware';
+import type { Subject } from '../../../model/sizing/subject';
+import { differenceIn, type Proposal } from '../../../workspace/proposal/proposal';
+import { dateAfter } from '../dates';
+import { machineText } from '../order';
+import { cents } from './bill';
+import { isPaidOnce, listedCosts, machineTypesOf } from './machines';
+
+const messages = {
+  typed: tr('{name} node with {machine} ({machineType})'),
+  node: tr('{name} node with {machine}'),
+};
+
+const upgradeItems: Readonly<Record<HardwareResource, Template>> = {
+  disk: tr('{name} disk, from {old} to {size}'),
+  memory: tr('{name} memory, from {old} to {size}'),
+  cpu: tr('{name} machine, from {old} to {size} cores'),
+  iops: tr('{name} disk, from {old} to {size} IOPS'),
+  bandwidth: tr('{name} disk, from {old} to {size}'),
+};
+
+/** The fields of a node that hold each resource. */
+const fieldsOf: Readonly<Record<HardwareResource, readonly (keyof Resources)[]>> = {
+  cpu: ['cpuCores', 'requestedCores', 'machineCores'],
+  memory: ['memoryBytes', 'requestedMemoryBytes', 'machineMemoryBytes'],
+  disk: ['diskBytes', 'machineDiskBytes'],
+  iops: ['diskIops'],
+  bandwidth: ['diskBytesPerSecond'],
+};
+
+type Sized = Pick<Need, 'component' | 'each' | 'short'>;
+
+/** Returns true if the plan says that the cluster does not exist yet. Dumps and measured nodes show that it does. */
+export function isNewCluster({ demand, dumps }: Description): boolean {
+  const { cluster, plan } = demand.subject;
+  return (
+    plan?.isUndeployed === true &&
+    dumps.length === 0 &&
+    cluster.base === undefined &&
+    !measuredRoles.some((role) => measuresRole(plan, role))
+  );
+}
+
+/** Returns the ids of the new nodes, and the hardware that grows. */
+export function boughtIn(proposal: Proposal): {
+  readonly ids: ReadonlySet<string>;
+  readonly upgrades: readonly HardwareChange[];
+} {
+  const { added, hardware } = differenceIn(proposal);
+  // A store that today's file lists has been bought, even if it does not run.
+  const listed = new Set(proposal.today.cluster.instances.map(({ id }) => id));
+  const ofPods = new Set(
+    hardware.flatMap(({ isOfPod, instance, resource }) => (isOfPod ? `${instance.id} ${resource}` : [])),
+  );
+  return {
+    ids: new Set(
+      added.flatMap((node) => (listed.has(node.id) || componentOf(node) === undefined ? [] : node.id)),
+    ),
+    upgrades: hardware.filter(
+      ({ from, to, isOfPod, instance, resource }) =>
+        to > from && (isOfPod || !ofPods.has(`${instance.id} ${resource}`)),
+    ),
+  };
+}
+
+/**
+ * Returns the lines of a purchase request, the upgrades first. `needs` are the orders of `size` for today's cluster and
+ * for the proposed one: the former give the dates, and the latter the hardware that no file states. Each line costs what
+ * it adds to the bill after the lines before it.
+ */
+export function purchasesOf(
+  proposal: Proposal,
+  needs: { readonly today: readonly Sized[]; readonly proposed: readonly Sized[] },
+  today: string | undefined,
+): Unrendered<Purchase>[] {
+  const { subject } = describeCluster(proposal.cluster, proposal.plan).demand;
+  const { ids, upgrades } = boughtIn(proposal);
+  const dated = ({ role }: Instance) => {
+    const month =
+      needs.today.find(({ component, short }) => roleOf(component) === role && short)?.short?.month ?? 0;
+    return { month, date: dateAfter(today, month) };
+  };
+  const oldResources = new Map(proposal.today.cluster.instances.map(({ id, resources }) => [id, resources]));
+  const wanted = new Map(subject.cluster.instances.map((node) => [node.id, node]));
+  // The nodes that are paid for after the lines so far. They begin as the nodes that stay, with today's hardware.
+  const owned = new Map([...wanted].filter(([id]) => !ids.has(id)));
+  const takeResources = (
+    changes: readonly HardwareChange[],
+    resourcesOf: (id: string) => Resources | undefined,
+  ) => {
+    for (const { instance, resource } of changes) {
+      const [node, from] = [owned.get(instance.id), resourcesOf(instance.id)];
+      const taken = Object.fromEntries(fieldsOf[resource].map((field) => [field, from?.[field]]));
+      if (node !== undefined) owned.set(node.id, { ...node, resources: { ...node.resources, ...taken } });
+    }
+  };
+  const addedCost = (buy: () => void) => {
+    const before = costOf([...owned.values()], subject);
+    buy();
+    const after = costOf([...owned.values()], subject);
+    return before === undefined || after === undefined ? null : cents(after - before);
+  };
+  takeResources(upgrades, (id) => oldResources.get(id));
+  const alikeUpgrades = groupBy(
+    upgrades,
+    ({ instance, resource, from, to }) => `${instance.role} ${resource} ${from} ${to}`,
+  );
+  const upgradeLines = [...alikeUpgrades.values()].map((changes) => {
+    const [{ instance, resource, from, to }] = changes;
+    const cost = addedCost(() => takeResources(changes, (id) => wanted.get(id)?.resources));
+    const args = {
+      name: roleName(instance.role),
+      old: printAmount(resource, from),
+      size: printAmount(resource, to),
+    };
+    const isOfMachine = resource === 'cpu' || resource === 'memory';
+    const pieces = changes.map(({ instance: node }) =>
+      isOfMachine ? machineOf(node) : (node.resources.sharedDisk ?? node.id),
+    );
+    return {
+      item: message(upgradeItems[resource], args),
+      count: new Set(pieces).size,
+      ...dated(instance),
+      costPerMonth: followsHardware(subject.plan, instance.role) ? cost : null,
+    };
+  });
+  const nodeLines = needs.proposed.flatMap((need) =>
+    newNodesOf(need, ids, subject).map(({ item, nodes }) => {
+      const cost = addedCost(() => {
+        for (const node of nodes) owned.set(node.id, node);
+      });
+      const costPerMonth = isPaidOnce(subject.plan, need.component) ? null : cost;
+      return { item, count: nodes.length, ...dated(nodes[0]), costPerMonth };
+    }),
+  );
+  return [...upgradeLines, ...nodeLines];
+}
+
+/** Returns the monthly cost of the machines of some nodes, or undefined if one of them has no price. */
+function costOf(instances: readonly Instance[], subject: Subject): number | undefined {
+  const costs = listedCosts({ ...subject, cluster: { ...subject.cluster, instances } });
+  return costs && sum([...costs.values()]);
+}
+
+/** Returns the new nodes of one component, in groups of equal hardware. */
+function newNodesOf(
+  { component, each }: Sized,
+  ids: ReadonlySet<string>,
+  { cluster, plan }: Subject,
+): { readonly item: Message; readonly nodes: readonly [Instance, ...Instance[]] }[] {
+  const instances = instancesOf(cluster, component).filter(({ id }) => ids.has(id));
+  const [cores, memory] = [coresOf(instances), memoryOf(instances)];
+  const hardware = new Map(
+    instances.map((node, index) => [
+      node,
+      {
+        cores: cores[index] ?? each.cores,
+        memoryBytes: memory[index] ?? each.memoryBytes,
+        // A role that keeps no data needs no disk, whatever its machines have.
+        diskBytes: each.diskBytes && (node.resources.diskBytes?.value ?? each.diskBytes),
+      },
+    ]),
+  );
+  return [...groupBy(instances, (node) => JSON.stringify(hardware.get(node))).values()].map((nodes) => {
+    const [machineType] = followsHardware(plan, roleOf(component))
+      ? machineTypesOf({ ...cluster, instances: nodes })
+      : [];
+    const args = {
+      name: componentNames[component],
+      machine: machineText(hardware.get(nodes[0]) ?? each, familiesOf(cluster, plan)),
+      machineType: machineType ?? '',
+    };
+    return { item: message(machineType ? messages.typed : messages.node, args), nodes };
+  });
+}

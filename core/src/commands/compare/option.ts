@@ -1,0 +1,130 @@
+/** Collects the figures of one option of `compare`. It asks the other commands, and calculates nothing itself. */
+
+import { survivalWanted } from '../../answers/judge/losses';
+import { simulating } from '../../answers/simulate/simulate';
+import { sizeCluster } from '../../answers/size/size';
+import { safetyQuestion } from '../../answers/survive/question';
+import { answeringSafetyWithReasons, surviving } from '../../answers/survive/survive';
+import { groupBy } from '../../base/collections/maps';
+import { type Language, type Message, message, render, tr } from '../../base/messages/message';
+import { rendered } from '../../base/messages/rendered';
+import type { Steps } from '../../base/steps';
+import type { Interval } from '../../base/units/quantity';
+import { allErrorsOf } from '../../check/analyse';
+import { isMachineLevel, levelNamed } from '../../input/cluster/level-names';
+import { currencyOf } from '../../input/formats/plan/plan';
+import { type Description, describeCluster } from '../../model/description/describe';
+import { domainOf } from '../../model/description/nodes';
+import type { ComparedOption } from '../../model/results/compare-result';
+import { levelName } from '../../model/results/names';
+import { type Headline, headlineOf } from '../../model/results/outcome';
+import type { SurviveResult } from '../../model/results/results';
+import { serviceBreach } from '../../model/results/state';
+import { componentNames, componentOf } from '../../model/sizing/components';
+import { worstLosses } from '../../present/summaries/survive';
+import type { OpenedCluster } from '../../workspace/proposal/proposal';
+import { unreadParts } from '../../workspace/unread';
+import { judgingParts, overallVerdict } from '../overall';
+import { lastingOf } from '../what-if/lasting';
+import type { ProspectOptions } from '../what-if/prospects';
+
+const unreadable = tr('The files cannot be read');
+
+export type OptionFigures = Omit<ComparedOption, 'name' | 'change' | 'noChange'>;
+
+/** Returns the figures of a cluster, yielding every few milliseconds. */
+export function* figuresOf(
+  { workspace, cluster, plan }: OpenedCluster,
+  options: ProspectOptions,
+): Steps<OptionFigures> {
+  const { language, today } = options;
+  const described = describeCluster(cluster, plan);
+  const survival = yield* surviving(described, { language });
+  const sized = sizeCluster(described, options);
+  const parts = yield* judgingParts(described, 'simulation', options, sized);
+  const { topic: _, ...outcome } = overallVerdict(parts, cluster, workspace, language);
+  // `size` withdraws its figures if one that it needs cannot be read.
+  const size = sized.ok && sized.result.unread === undefined ? sized.result : undefined;
+  const { month, when } = size
+    ? lastingOf({ size }, language)
+    : { month: sized.ok ? undefined : 0, when: '' };
+  const write = size?.figures.find(({ name }) => name === 'latency.writeP99');
+  const wanted = survivalWanted(described);
+  const plannedLevels = wanted.unit === 'machine' ? ['machine', 'Pod'] : [levelName(wanted.value)];
+  const warnings = unreadParts(cluster, workspace).map((part) => render(part, language));
+  return {
+    outcome,
+    ...(warnings.length > 0 && { warnings }),
+    replicas: survival.replicas,
+    nodes: nodesOf(described),
+    survives: survivedLevels(survival),
+    losses: worstLosses(survival, language).map((loss) =>
+      loss.count === 1 && plannedLevels.includes(loss.level) ? { ...loss, isPlanned: true } : loss,
+    ),
+    downtimeMs: yield* downtimeOf(described, language),
+    writeMs: write ? { low: write.low, mid: write.value, high: write.high } : null,
+    untilMonth: month !== undefined && Number.isFinite(month) ? month : null,
+    until: when,
+    costPerMonth: sized.ok ? sized.result.costPerMonth : null,
+    currency: currencyOf(plan),
+    errors: allErrorsOf(cluster, workspace, today).length,
+  };
+}
+
+/** Returns an option without figures, for files that cannot be used. */
+export function unreadFigures(problem: Message, language: Language): OptionFigures {
+  return {
+    outcome: rendered<Headline>(headlineOf('unknown', message(unreadable)), language),
+    problem: render(problem, language),
+    ...{ replicas: null, nodes: [], survives: [], losses: [], downtimeMs: null, writeMs: null },
+    ...{ untilMonth: null, until: '', costPerMonth: null, currency: currencyOf(undefined), errors: null },
+  };
+}
+
+/** Counts the nodes of each component. A cluster without the level `zone` is counted by its widest level. */
+function nodesOf({ nodes, levels, hasUnnamedZones }: Description): ComparedOption['nodes'] {
+  const level = levelNamed(levels, 'zone') ?? levels.find((name) => !isMachineLevel(name)) ?? 'zone';
+  const order = ['tikv', ...Object.keys(componentNames)];
+  return [...groupBy(nodes, componentOf)]
+    .flatMap(([component, ofComponent]) => {
+      const zones = groupBy(hasUnnamedZones ? [] : ofComponent, (node) => domainOf(node, level));
+      const counts = [...zones].flatMap(([zone, { length }]) =>
+        zone === undefined ? [] : [[zone, length] as const],
+      );
+      return component === undefined
+        ? []
+        : { component, count: ofComponent.length, byZone: Object.fromEntries(counts) };
+    })
+    .sort((a, b) => order.indexOf(a.component) - order.indexOf(b.component));
+}
+
+function survivedLevels({ levels, classes = [] }: SurviveResult): ComparedOption['survives'] {
+  const allLevels = [...levels, ...classes.flatMap((dataClass) => dataClass.levels)];
+  return levels.map(({ level }) => {
+    const marks = allLevels
+      .flatMap((one) => (one.level === level ? one.failures : []))
+      .flatMap((failure) => (failure.domains.length === 1 ? (serviceBreach(failure)?.status ?? []) : []));
+    return { level, status: (['failed', 'unknown'] as const).find((mark) => marks.includes(mark)) ?? 'ok' };
+  });
+}
+
+/** Simulates one loss of each kind on the level that the plan must survive, and returns the longest interruption. */
+function* downtimeOf(cluster: Description, language: Language): Steps<Interval | null> {
+  const { value: level, unit } = survivalWanted(cluster);
+  const question = unit === 'nothing' ? undefined : safetyQuestion(cluster, { require: level });
+  if (!question?.ok) return null;
+  const { answer, troubles, examples } = yield* answeringSafetyWithReasons(
+    cluster,
+    question.result,
+    'sample',
+  );
+  if (answer === 'unknown' || troubles.some(({ kind }) => kind !== 'overload')) return null;
+  let longest: Interval | null = null;
+  for (const fail of examples) {
+    const simulated = yield* simulating(cluster, { fail, seed: 1, how: 'crash', language });
+    const recoveredMs = simulated.ok ? simulated.result.client.recoveredMs : null;
+    if (recoveredMs === null) return null;
+    if (longest === null || recoveredMs.mid > longest.mid) longest = recoveredMs;
+  }
+  return longest;
+}

@@ -1,0 +1,118 @@
+/** Opens two versions of one cluster as a proposal. `change`, `compare`, the purchase request and the Δ lens start here. */
+
+import { withoutDrift } from '../answers/change/running/drift';
+import { withUnfinishedUpgrade } from '../answers/change/running/store-versions';
+import { firstSyntaxError } from '../base/findings/broken-text';
+import { tr } from '../base/messages/message';
+import { type Result, refused } from '../base/result';
+import type { Cluster } from '../input/cluster/cluster';
+import { filesWithNodesOf } from '../input/cluster/described-in';
+import type { InputFile } from '../workspace/files';
+import { isSameObject } from '../workspace/overlays';
+import { type OpenedCluster, type Proposal, proposalBetween } from '../workspace/proposal/proposal';
+import { type AnswerOptions, openCluster } from './answer';
+
+const messages = {
+  syntaxError: tr('{path}, line {line}: {problem} Half a file gives no answer.'),
+  differentClusters: tr(
+    '{from} and {to} describe different clusters: they share no node, or differ in name, namespace or deployer. Compare two versions of one cluster. If every machine is replaced, give its name with --cluster-name.',
+  ),
+};
+
+export interface ChangeFiles {
+  /** The files of each side, with their plans and dumps. Dumps describe today's cluster, whichever side has them. */
+  readonly today: readonly InputFile[];
+  readonly wanted: readonly InputFile[];
+  /** True if `today` is the wanted files plus dumps. The change then makes the running cluster match the files. */
+  readonly isFromDumps?: boolean;
+}
+
+export const isDump = ({ state }: InputFile) => state === true;
+
+/** Opens both versions. Fails if they are not two comparable states of one cluster. */
+export function openProposal(files: ChangeFiles, options: AnswerOptions): Result<Proposal> {
+  const today = openToday(
+    [...files.today, ...(files.today.some(isDump) ? [] : files.wanted.filter(isDump))],
+    options,
+  );
+  if (!today.ok) return today;
+  const wanted = openWanted(files.wanted, today.result, options);
+  return wanted.ok ? proposalFor(today.result, wanted.result, files.isFromDumps) : wanted;
+}
+
+/** Opens today's cluster. A scale-out file beside its topology has not been carried out yet. */
+export function openToday(files: readonly InputFile[], options: AnswerOptions): Result<OpenedCluster> {
+  return withoutSyntaxErrors(openCluster(files, options, 'today'));
+}
+
+/** Opens a cluster that is no proposal for today's. It has its own version and its own dumps. */
+export function openAlone(
+  files: readonly InputFile[],
+  { clusterVersion: _, ...options }: AnswerOptions,
+): Result<OpenedCluster> {
+  return withoutSyntaxErrors(openCluster(files, options));
+}
+
+/** Opens the wanted cluster without dumps. A scale-out file that has no topology beside it extends today's. */
+function openWanted(
+  files: readonly InputFile[],
+  today: OpenedCluster,
+  options: AnswerOptions,
+): Result<OpenedCluster> {
+  // `clusterVersion` is today's version, so it must not apply to the wanted side.
+  const { clusterVersion: _, ...wantedOptions } = options;
+  const own = files.filter((file) => !isDump(file));
+  const alone = openCluster(own, wantedOptions);
+  if (alone.ok) return withoutSyntaxErrors(alone);
+  const defaultBase = today.cluster.path;
+  const baseFiles = today.workspace.files.flatMap(({ path, parsed: { text } }) =>
+    (path === defaultBase || path === today.plan?.path) && own.every((file) => file.path !== path)
+      ? { path, text, companion: true as const }
+      : [],
+  );
+  const joined = openCluster([...own, ...baseFiles], { ...wantedOptions, defaultBase });
+  return joined.ok && joined.result.cluster.base === defaultBase ? withoutSyntaxErrors(joined) : alone;
+}
+
+/** Fails if a file of the cluster or a dump has a syntax error. */
+function withoutSyntaxErrors(opened: Result<OpenedCluster>): Result<OpenedCluster> {
+  if (!opened.ok) return opened;
+  const { workspace, cluster } = opened.result;
+  const paths = filesWithNodesOf(cluster);
+  const error = firstSyntaxError(
+    workspace.files.filter(({ path, read }) => paths.includes(path) || read.kind === 'pd-json'),
+  );
+  return error === undefined ? opened : refused(messages.syntaxError, error);
+}
+
+/** Returns the proposal to change `today` to `wanted`. `ChangeFiles` explains `isFromDumps`. */
+export function proposalFor(
+  today: OpenedCluster,
+  wanted: OpenedCluster,
+  isFromDumps = false,
+): Result<Proposal> {
+  if (!isSameCluster(today.cluster, wanted.cluster))
+    return refused(messages.differentClusters, { from: nameOf(today.cluster), to: nameOf(wanted.cluster) });
+  const running = withUnfinishedUpgrade(today.cluster);
+  const cluster = isFromDumps ? withoutDrift(running) : running;
+  return { ok: true, result: proposalBetween({ ...today, cluster }, wanted) };
+}
+
+/**
+ * Returns true for two versions of one cluster. Two TiUP topologies must share an instance or have the same name. On
+ * Kubernetes, the kind, the name and any stated namespace must match.
+ */
+function isSameCluster(before: Cluster, after: Cluster): boolean {
+  if ((before.kubernetes ?? after.kubernetes) !== undefined) return isSameObject(before, after);
+  const ids = new Set(before.instances.map(({ id }) => id));
+  return (
+    after.instances.some(({ id }) => ids.has(id)) ||
+    (before.tiupName !== undefined && before.tiupName === after.tiupName)
+  );
+}
+
+function nameOf({ kubernetes, path, name }: Cluster): string {
+  return kubernetes === undefined
+    ? path
+    : `${path} (${kubernetes.namespace ? `${kubernetes.namespace}/` : ''}${name})`;
+}

@@ -1,0 +1,218 @@
+/**
+ * Finds the pending order: what the files have and the deployed cluster lacks. Writing nodes into a topology does not
+ * buy them, so the purchase request asks for them until they are deployed.
+ */
+
+import { lacksCapacity } from '../answers/size/outcome';
+import { boughtIn, isNewCluster } from '../answers/size/prices/purchases';
+import { quickSize } from '../answers/size/quick-size';
+import { groupBy } from '../base/collections/maps';
+import { roleName } from '../base/facts/roles';
+import { type Message, message, tr } from '../base/messages/message';
+import { listOf } from '../base/messages/punctuation';
+import { rendered } from '../base/messages/rendered';
+import type { Result } from '../base/result';
+import type { Steps } from '../base/steps';
+import { changeBetween } from '../base/text/edit/checked-edits';
+import { copyInFlow } from '../base/text/edit/copy-yaml';
+import { withControlEdits } from '../generate/what-if/rewrite';
+import { withoutDumps } from '../generate/what-if/without-dumps';
+import { planPath } from '../input/formats/plan/edit';
+import { type PlanEntry, planNodeAt, withPlanEntries } from '../input/formats/plan/entries';
+import { measuredRoles, measuresRole } from '../input/formats/plan/plan';
+import { describeCluster } from '../model/description/describe';
+import { chosenRemedy, type Remedy, type RemedyKind } from '../model/results/remedy';
+import type { SizeResult } from '../model/results/size-result';
+import { componentNames, componentOf, machineOf } from '../model/sizing/components';
+import type { InputFile } from '../workspace/files';
+import {
+  differenceIn,
+  type OpenedCluster,
+  type Proposal,
+  proposalOf,
+  textIn,
+  withChanges,
+} from '../workspace/proposal/proposal';
+import { openToday, proposalFor } from './open-proposal';
+import { sizeProposal } from './size';
+import { effectOf, type RemedyOptions } from './what-if/effect';
+import { remediesOf, titleOf } from './what-if/remedies';
+
+const messages = {
+  add: tr('add {nodes}'),
+  some: tr('{more} {name}'),
+  upgrade: tr('buy larger hardware for {names}'),
+  staysShort: tr('This order does not end every shortage: {reason}.'),
+};
+
+/** The files of the deployed cluster. `isFromDumps` is true if they are the present files with other dumps. */
+export interface DeployedVersion {
+  readonly files: readonly InputFile[];
+  readonly isFromDumps?: boolean;
+}
+
+/** An order as the remedy for the deployed cluster, with the answer of `size` for that cluster. */
+export interface PendingOrder {
+  readonly size: SizeResult;
+  readonly remedy: Remedy;
+}
+
+/**
+ * Returns the proposal to change the deployed cluster to that of `files`, or undefined if it buys nothing. Without a
+ * usable deployed version, only a scale-out file or a second topology is such a proposal.
+ */
+export function pendingProposal(
+  files: Proposal,
+  deployed: DeployedVersion | undefined,
+): Proposal | undefined {
+  // A new cluster requests all its machines anyway.
+  if (isNewCluster(describeCluster(files.cluster, files.plan))) return undefined;
+  const dumps = deployed?.files.some(({ state }) => state) ? [] : files.files.filter(({ state }) => state);
+  const opened = deployed && openDeployed([...deployed.files, ...dumps], files);
+  const { workspace, cluster } = opened?.ok ? opened.result : files;
+  const { today } = proposalOf(workspace, cluster);
+  if (today.cluster === files.cluster) return undefined;
+  const proposal = proposalFor(today, files, deployed?.isFromDumps);
+  if (!proposal.ok) return undefined;
+  const { ids, upgrades } = boughtIn(proposal.result);
+  return ids.size + upgrades.length > 0 ? proposal.result : undefined;
+}
+
+/**
+ * Returns the pending order, or undefined if there is none. If the cluster of `files` is still short, the order includes
+ * its remedy of the given `kind`. An order that equals a remedy of the deployed cluster is that remedy, so the request
+ * reads the same before and after *Apply*.
+ */
+export function* pendingOrder(
+  files: Proposal,
+  deployed: DeployedVersion | undefined,
+  kind: RemedyKind | undefined,
+  options: RemedyOptions,
+): Steps<PendingOrder | undefined> {
+  const pending = pendingProposal(files, deployed);
+  if (pending === undefined) return undefined;
+  const today = underPresentLoad(pending, files);
+  const before = sizeProposal(today, options);
+  yield;
+  const whole = yield* withRemedy(pending, files, kind, options);
+  const after = quickSize(describeCluster(whole.cluster, whole.plan), options);
+  if (!before.ok || !after.ok) return undefined;
+  const { outcome } = after.result;
+  const isShort = lacksCapacity(outcome);
+  const effect = effectOf(
+    { ...whole, today: deployed?.isFromDumps ? whole.today : today },
+    before.result,
+    after.result,
+    options,
+  );
+  const order = rendered<Remedy>(
+    {
+      kind: boughtIn(whole).upgrades.length > 0 ? 'machines' : 'nodes',
+      title: titleOf(clausesOf(whole)),
+      changes: [],
+      drawback: isShort ? message(messages.staysShort, { reason: outcome.headline }) : '',
+      ...effect,
+      ...(isShort && { until: '' }),
+    },
+    options.language,
+  );
+  const itemsOf = ({ purchases }: Remedy) => purchases.map(({ item, count }) => `${count} ${item}`).join();
+  const same = isShort
+    ? undefined
+    : before.result.remedies.find((remedy) => itemsOf(remedy) === itemsOf(order));
+  return { size: { ...before.result, cluster: files.cluster.name }, remedy: same ?? order };
+}
+
+/** Returns what a proposal buys, as clauses such as `add 3 TiKV`. */
+function clausesOf(proposal: Proposal): Message[] {
+  const { ids, upgrades } = boughtIn(proposal);
+  const names = [...new Set(upgrades.map(({ instance }) => roleName(instance.role)))];
+  const added = groupBy(
+    proposal.cluster.instances.filter(({ id }) => ids.has(id)),
+    componentOf,
+  );
+  const nodes = [...added].flatMap(([component, { length }]) =>
+    component ? message(messages.some, { more: length, name: componentNames[component] }) : [],
+  );
+  return [
+    ...(names.length > 0 ? [message(messages.upgrade, { names: listOf(names) })] : []),
+    ...(nodes.length > 0 ? [message(messages.add, { nodes: listOf(nodes) })] : []),
+  ];
+}
+
+/** Returns the pending proposal, with the chosen remedy if its cluster is still short. */
+function* withRemedy(
+  pending: Proposal,
+  files: Proposal,
+  kind: RemedyKind | undefined,
+  options: RemedyOptions,
+): Steps<Proposal> {
+  const { subject } = describeCluster(pending.cluster, pending.plan).demand;
+  const size = quickSize(describeCluster(pending.cluster, pending.plan), options);
+  if (!size.ok || !lacksCapacity(size.result.outcome)) return pending;
+  // The remedies are tried on the files alone, which must therefore say on which nodes the measurements were made.
+  const entries = measuredRoles.flatMap((role) =>
+    measuresRole(files.plan, role) && subject.measuredOn[role].count > 0
+      ? { path: ['observed', 'nodes', role], yaml: String(subject.measuredOn[role].count) }
+      : [],
+  );
+  const recorded = withControlEdits(files, { entries });
+  const start = recorded.ok ? recorded.result : files;
+  const { tried } = yield* remediesOf(withoutDumps(start) ?? start, options);
+  const chosen = chosenRemedy(
+    tried.map(({ remedy }) => remedy),
+    kind,
+  );
+  const remedied = tried.find(({ remedy }) => remedy === chosen)?.proposal;
+  const whole = remedied && proposalFor(pending.today, remedied);
+  return whole?.ok ? whole.result : pending;
+}
+
+/**
+ * Returns the deployed topology with the plan of `files`, whose workload and prices may be newer. That plan gets the
+ * deployed machines back.
+ */
+function underPresentLoad(pending: Proposal, files: Proposal): Proposal {
+  const { workspace, cluster, plan } = pending.today;
+  const deployed = proposalOf(
+    workspace,
+    workspace.clusters.find(({ path, name }) => path === cluster.path && name === cluster.name) ?? cluster,
+  );
+  if (files.plan === undefined) return deployed;
+  const asDeployed = (...path: string[]): PlanEntry => {
+    const node = planNodeAt(plan?.root, path);
+    return { path, yaml: node === undefined ? '' : copyInFlow(node) };
+  };
+  const machines = new Set(cluster.instances.map(machineOf));
+  const changed = new Set(
+    differenceIn(pending).hardware.flatMap(({ instance, isOfPod }) => (isOfPod ? [] : machineOf(instance))),
+  );
+  const entries = [
+    ...(changed.size > 0 ? [asDeployed('hardware')] : []),
+    ...[...new Set([...files.plan.hosts.keys(), ...(plan?.hosts.keys() ?? [])])].flatMap((host) => {
+      if (!files.plan?.hosts.has(host)) return machines.has(host) ? asDeployed('hosts', host) : [];
+      if (!machines.has(host)) return { path: ['hosts', host], yaml: '' };
+      return changed.has(host)
+        ? ['cpu', 'memory', 'disk', 'disks'].map((key) => asDeployed('hosts', host, key))
+        : [];
+    }),
+  ];
+  const path = plan?.path ?? planPath(cluster.path);
+  // The plan of a scale-out file is only a part.
+  const isPart = files.cluster.kind === 'tiup-scale-out' && files.plan.path !== path;
+  const text = withPlanEntries(
+    path,
+    textIn(isPart ? deployed.files : files.files, isPart ? path : files.plan.path),
+    entries,
+  );
+  const edited = text.ok
+    ? withChanges(deployed, [changeBetween(path, textIn(deployed.files, path), text.result)])
+    : text;
+  return edited.ok ? edited.result : deployed;
+}
+
+/** Opens the deployed version of a cluster. Its files may describe several clusters. */
+function openDeployed(deployed: readonly InputFile[], { cluster, options }: Proposal): Result<OpenedCluster> {
+  const only = openToday(deployed, { ...options, language: 'en' });
+  return only.ok ? only : openToday(deployed, { ...options, language: 'en', cluster: cluster.name });
+}

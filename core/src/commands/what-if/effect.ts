@@ -1,0 +1,59 @@
+/** Works out the effect of a proposal for a buyer: what it buys, what it adds to the bill, and how long it lasts. */
+
+import { capacityConditions } from '../../answers/size/outcome';
+import { cents, followsHardware, monthlyPrice, oneTimePrice } from '../../answers/size/prices/bill';
+import { boughtIn, purchasesOf } from '../../answers/size/prices/purchases';
+import { message, tr } from '../../base/messages/message';
+import type { Unrendered } from '../../base/messages/rendered';
+import { hasGrowth } from '../../model/capacity/limit/deciding';
+import { describeCluster } from '../../model/description/describe';
+import { markOf } from '../../model/results/outcome';
+import type { Remedy } from '../../model/results/remedy';
+import type { QuickSizeResult } from '../../model/results/size-result';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import { lastingOf } from './lasting';
+import type { ProspectOptions } from './prospects';
+
+const messages = {
+  until: tr('until {when}'),
+  noGrowth: tr('without growth'),
+};
+
+export interface RemedyOptions extends ProspectOptions {
+  /** The months for which a remedy must last. Default: 12. */
+  readonly horizon?: number | undefined;
+}
+
+/** Returns the figures of a remedy. `before` and `after` are the answers of `size` for today and for the proposal. */
+export function effectOf(
+  proposal: Proposal,
+  before: Pick<QuickSizeResult, 'needs'>,
+  after: QuickSizeResult,
+  { language, horizon, today }: RemedyOptions,
+): Unrendered<Omit<Remedy, 'kind' | 'title' | 'changes' | 'drawback'>> {
+  const from = describeCluster(proposal.today.cluster, proposal.today.plan);
+  const to = describeCluster(proposal.cluster, proposal.plan);
+  // A price that the plan states for a role says nothing about other hardware.
+  const isPriced = boughtIn(proposal).upgrades.every(({ instance }) =>
+    followsHardware(proposal.plan, instance.role),
+  );
+  const [oldPrice, newPrice] = [monthlyPrice(from, horizon), monthlyPrice(to, horizon)];
+  const costOnce = isPriced && (oneTimePrice(to) ?? 0) - (oneTimePrice(from) ?? 0);
+  const { month, when } = lastingOf({ size: after }, language);
+  const isUnknown = ([...capacityConditions, 'query-load', 'tiflash-load'] as const).some(
+    (what) => markOf(after, what) === 'unknown',
+  );
+  return {
+    costPerMonth:
+      isPriced && oldPrice !== undefined && newPrice !== undefined ? cents(newPrice - oldPrice) : null,
+    ...(costOnce && { costOnce }),
+    untilMonth: month !== undefined && Number.isFinite(month) ? month : null,
+    until: !hasGrowth(to.demand)
+      ? message(messages.noGrowth)
+      : Number.isFinite(month)
+        ? message(messages.until, { when })
+        : when,
+    status: isUnknown ? 'unknown' : 'ok',
+    purchases: purchasesOf(proposal, { today: before.needs, proposed: after.needs }, today),
+  };
+}

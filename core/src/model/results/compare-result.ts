@@ -1,0 +1,64 @@
+/** Defines the JSON of the `compare` command. Each figure equals that of another command for the same files. */
+
+import type { Interval } from '../../base/units/quantity';
+import type { Headline, OutcomeStatus } from './outcome';
+import type { Component } from './resource';
+
+export interface CompareResult {
+  readonly schema: 'regionwise/compare/1';
+  /** The mark of the last option, with a headline that names its main difference from today. */
+  readonly outcome: Headline;
+  /** Today's cluster, and then the other options in the order in which they were given. */
+  readonly options: readonly ComparedOption[];
+}
+
+export interface ComparedOption {
+  readonly name: string;
+  /** The overall verdict, which the first lens of the cluster's file shows too. */
+  readonly outcome: Headline;
+  /** Why the files cannot be used, with the line. The option then has no figures. */
+  readonly problem?: string;
+  /** What the figures leave out, because a part of the files cannot be read. */
+  readonly warnings?: readonly string[];
+  readonly replicas: number | null;
+  /** `byZone` leaves out the nodes whose zone no file gives. */
+  readonly nodes: readonly {
+    readonly component: Component;
+    readonly count: number;
+    readonly byZone: Readonly<Record<string, number>>;
+  }[];
+  /** For each level of `survive`: whether service goes on after the loss of any one of its domains. */
+  readonly survives: readonly {
+    readonly level: string;
+    readonly status: Exclude<OutcomeStatus, 'warning'>;
+  }[];
+  /** The worst effect of losing `count` domains of a level, as the table of `survive` words it. */
+  readonly losses: readonly {
+    readonly level: string;
+    readonly count: 1 | 2;
+    readonly status: OutcomeStatus;
+    readonly effect: string;
+    /** True for the loss that the plan must survive, which `downtimeMs` is about. */
+    readonly isPlanned?: true;
+  }[];
+  /** The longest interruption after the loss that the plan must survive. Null if it does not end, or is unknown. */
+  readonly downtimeMs: Interval | null;
+  /** The p99 of a write. Null without a known QPS. */
+  readonly writeMs: Interval | null;
+  /** The first month with too little capacity; 0 is today. Null if it is unknown, or beyond eight years. */
+  readonly untilMonth: number | null;
+  /** That month in words, such as `March 2028` or `over 8 years`. Empty if it is today or unknown. */
+  readonly until: string;
+  readonly costPerMonth: number | null;
+  readonly currency: string;
+  /** The number of errors that `check` finds in the option's files. */
+  readonly errors: number | null;
+  /** The way from today to this option. Null for today, and if there is none to plan: `noChange` then says why. */
+  readonly change: {
+    readonly ok: boolean;
+    readonly steps: number;
+    readonly minutes: Interval | null;
+    readonly outcome: Headline;
+  } | null;
+  readonly noChange?: string;
+}

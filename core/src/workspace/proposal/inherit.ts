@@ -1,0 +1,94 @@
+/** Gives a proposed cluster all that it does not state itself: today's rules, policies, version and running state. */
+
+import type { Cluster } from '../../input/cluster/cluster';
+import { baseOf } from '../../input/cluster/described-in';
+import type { Placement } from '../../input/cluster/placement';
+import { exceededLimits } from '../../input/formats/count-limits';
+import { withTodaysPodLocations } from '../../input/formats/operator/domains';
+import type { Plan } from '../../input/formats/plan/plan';
+import { withSlashes } from '../paths';
+import { type PlannedCluster, type PlannedClusters, withPlanApplied } from '../plans';
+import { underProposedLoad } from './proposed-plan';
+import { withTodaysState } from './todays-state';
+
+/** Turns each cluster that has a base into a proposal for that base. */
+export function withProposals(planned: PlannedClusters): PlannedClusters {
+  if (planned.clusters.every(({ base }) => base === undefined)) return planned;
+  const plans = new Map(planned.plans);
+  // A base may itself have a base. `seen` ends a circle of them.
+  const proposedOf = (cluster: Cluster, seen: readonly Cluster[]): Cluster => {
+    const base = seen.includes(cluster) ? undefined : baseOf(cluster, planned.clusters);
+    if (base === undefined || cluster.fragment) return cluster;
+    const today = { cluster: proposedOf(base, [...seen, cluster]), plan: plans.get(base) };
+    const plan = plans.get(cluster);
+    const proposed = asProposed(today, { cluster, plan });
+    if (plan !== undefined) plans.set(proposed, plan);
+    return proposed;
+  };
+  return { ...planned, clusters: planned.clusters.map((cluster) => proposedOf(cluster, [])), plans };
+}
+
+/** Returns the `stated` cluster as it would run in the place of today's. Its plan must come from `proposedPlan`. */
+export function asProposed(today: PlannedCluster, stated: PlannedCluster): Cluster {
+  const running = todayUnder(today, stated.plan);
+  const { version, tenants, tiflashStatements } = running.cluster;
+  const own = stated.cluster;
+  const placement = isCopy(own, today.cluster)
+    ? own.placement
+    : proposedPlacement(running.cluster.placement, own.placement);
+  // Each Pod stays in today's location, unless the proposal's plan moves it.
+  const written: Cluster = {
+    ...(tenants && { tenants }),
+    ...(tiflashStatements && { tiflashStatements }),
+    ...withTodaysPodLocations(own, running.cluster, stated.plan?.sites ?? []),
+    ...(placement && { placement }),
+    ...(own.version.origin === 'default' && { version }),
+  };
+  // A cluster above the limits is never described.
+  const isTooLarge = [running.cluster, own].some((cluster) => exceededLimits(cluster).length > 0);
+  return isTooLarge ? written : withTodaysState(written, running);
+}
+
+/**
+ * Returns today's cluster under the load of a proposal's plan. If it has neither a plan nor dumps, that plan also gives
+ * its hardware and its locations.
+ */
+export function todayUnder({ cluster, plan }: PlannedCluster, proposed: Plan | undefined): PlannedCluster {
+  const borrowsPlan = plan === undefined && proposed !== undefined && cluster.running === undefined;
+  return {
+    cluster: borrowsPlan ? withBorrowedPlan(cluster, proposed) : cluster,
+    plan: underProposedLoad(plan, proposed),
+  };
+}
+
+/** Applies the plan of another version of the cluster. A version that the cluster states itself is kept. */
+export function withBorrowedPlan(cluster: Cluster, plan: Plan): Cluster {
+  const { version } = cluster;
+  return { ...withPlanApplied(cluster, plan), ...(version.origin !== 'default' && { version }) };
+}
+
+/**
+ * Returns true if a cluster is another copy or revision of today's folder: its topology has the same file name, and no
+ * base. Such a folder states its rules and policies in full, so deleting their file removes them.
+ */
+function isCopy({ path, base }: Cluster, today: Cluster): boolean {
+  const nameOf = (file: string) => withSlashes(file).split('/').at(-1);
+  return base === undefined && nameOf(path) === nameOf(today.path);
+}
+
+/** Returns the proposal's own rules and policies. If it states no rules or no policies, it has today's. */
+function proposedPlacement(todays: Placement | undefined, own: Placement | undefined): Placement | undefined {
+  const todaysRules = todays?.ruleFiles.filter(({ isDump }) => isDump !== true) ?? [];
+  if (todays === undefined || (todaysRules.length === 0 && !todays.statesPolicies)) return own;
+  const rules = own?.ruleFiles.length ? own.ruleFiles : todaysRules;
+  const withPolicies = own?.statesPolicies ? own : todays;
+  const otherRuleWords = new Set(withPolicies.ruleFiles.flatMap(({ words }) => words));
+  return {
+    ...withPolicies,
+    ruleFiles: rules,
+    words: [
+      ...withPolicies.words.filter((word) => !otherRuleWords.has(word)),
+      ...rules.flatMap(({ isDump, words }) => (isDump ? [] : words)),
+    ],
+  };
+}

@@ -1,0 +1,179 @@
+/**
+ * Defines a proposal: today's cluster beside the same cluster with changes. The changes may come from a scale-out file,
+ * a second topology, a remedy or the controls of *What if*. A proposal works on copies of the files.
+ */
+
+import { type Message, tr } from '../../base/messages/message';
+import { type Result, refused } from '../../base/result';
+import { checkEdits, type FileChange } from '../../base/text/edit/checked-edits';
+import type { Edit } from '../../base/text/tree/node';
+import type { Cluster } from '../../input/cluster/cluster';
+import { baseOf } from '../../input/cluster/described-in';
+import { type Difference, differenceOf } from '../../model/difference/difference';
+import { changedFiles, type InputFile } from '../files';
+import { filesAbout } from '../files-about';
+import { type PlannedCluster, planPath, withFullLevel } from '../plans';
+import { type AnalysedFile, openWorkspace, type Workspace, type WorkspaceOptions } from '../workspace';
+import { asProposed, todayUnder, withBorrowedPlan } from './inherit';
+import { proposedPlan } from './proposed-plan';
+
+const clusterLost = tr('With this value the files would no longer describe a whole cluster.');
+
+/** A cluster with its plan, and the workspace of its files. */
+export interface OpenedCluster extends PlannedCluster {
+  readonly workspace: Workspace;
+}
+
+/** The inherited fields are those of the proposed cluster, so every command can answer for it. */
+export interface Proposal extends OpenedCluster {
+  /** The cluster as it is deployed. Before any change, it equals the proposed cluster. */
+  readonly today: OpenedCluster;
+  /** The files of the proposed cluster. */
+  readonly files: readonly InputFile[];
+  /** What the user has set outside the files, such as the version. It applies each time the files are read. */
+  readonly options: WorkspaceOptions;
+  /** The addresses of all machines in the workspace. A new node never uses one of them. */
+  readonly usedAddresses: readonly string[];
+  /** The edits of the files so far, in the order in which they were made. */
+  readonly changes: readonly FileChange[];
+  /** Notes for the user on the side effects of those edits. */
+  readonly notes: readonly Message[];
+}
+
+/** Returns a cluster of a workspace as a proposal without edits. Today's cluster is its base, or else the cluster itself. */
+export function proposalOf(workspace: Workspace, cluster: Cluster): Proposal {
+  const { version, tiupName, base } = cluster;
+  const today = baseOf(cluster, workspace.clusters) ?? cluster;
+  return {
+    workspace,
+    cluster,
+    plan: workspace.plans.get(cluster),
+    today: { workspace, cluster: today, plan: workspace.plans.get(today) },
+    files: filesToReopen(cluster, workspace),
+    options: {
+      clusterName: tiupName,
+      defaultBase: base,
+      // The origin `setting` means that a flag or an editor setting gave the version.
+      ...(version.origin === 'setting' && { clusterVersion: version.value }),
+    },
+    usedAddresses: workspace.clusters.flatMap(({ instances }) =>
+      instances.flatMap(({ host }) => host?.value ?? []),
+    ),
+    changes: [],
+    notes: [],
+  };
+}
+
+/**
+ * Returns the proposal to change `today` to `stated`, another version of that cluster from other files. It takes no
+ * edits, because its files alone lack what it has taken over from today.
+ */
+export function proposalBetween(today: OpenedCluster, stated: OpenedCluster): Proposal {
+  const written = stated.cluster.proposed?.written ?? stated.cluster;
+  const joinedPlan = proposedPlan(today.plan, stated.plan, written);
+  const plan = joinedPlan && withFullLevel(joinedPlan, written);
+  const borrowsPlan = stated.plan === undefined && plan !== undefined;
+  const cluster = asProposed(today, {
+    cluster: borrowsPlan ? withBorrowedPlan(written, plan) : written,
+    plan,
+  });
+  const { files, clusters, plans } = stated.workspace;
+  const workspace: Workspace = {
+    ...stated.workspace,
+    // With the file of a borrowed plan, the errors in that plan count for the proposal too.
+    files: [
+      ...files,
+      ...today.workspace.files.filter(
+        ({ path }) => borrowsPlan && path === plan.path && files.every((own) => own.path !== path),
+      ),
+    ],
+    clusters: clusters.map((one) => (one === stated.cluster ? cluster : one)),
+    plans: plan === undefined ? plans : new Map(plans).set(cluster, plan),
+  };
+  return { ...proposalOf(workspace, cluster), today };
+}
+
+/** Returns what the proposal changes in today's cluster. */
+export function differenceIn({ today, cluster, plan }: Proposal): Difference {
+  return differenceOf(
+    todayUnder(today, plan).cluster,
+    cluster.proposed?.written ?? cluster.running?.written ?? cluster,
+  );
+}
+
+/** Returns the proposal as the new starting point: its proposed cluster counts as today's. */
+export function asToday(proposal: Proposal): Proposal {
+  const { workspace, cluster, plan } = proposal;
+  return { ...proposal, today: { workspace, cluster, plan } };
+}
+
+/** Returns the files that must be read again after an edit. They include the cluster's plan, even if it is still empty. */
+export function filesToReopen(cluster: Cluster, workspace: Workspace): readonly InputFile[] {
+  const files = workspace.files.map(toInputFile);
+  // A cluster has `tenants` if other clusters share its machines. Those clusters and a base have files of their own.
+  if (cluster.tenants !== undefined || cluster.base !== undefined) return files;
+  const paths = new Set([
+    ...filesAbout(cluster, workspace),
+    planPath(cluster.path),
+    ...workspace.settings.keys(),
+  ]);
+  return files.filter(({ path }) => paths.has(path));
+}
+
+/**
+ * Converts an analysed file back to the input that it was read from. In the result:
+ * - `governed` lists the settings files that apply.
+ * - `whole` is the complete text, if `text` is only its beginning.
+ * - `state` is true for a dump.
+ * - `companion` is true for a file that is read only because another file needs it.
+ */
+function toInputFile({ path, parsed: { text, whole }, dump, companion, governed }: AnalysedFile): InputFile {
+  return {
+    path,
+    text,
+    governed,
+    ...(whole && { whole }),
+    ...(dump && { state: true }),
+    ...(companion && { companion }),
+  };
+}
+
+/** Returns the text of a file, or an empty text if the file does not exist. */
+export function textIn(files: readonly InputFile[], path: string): string {
+  return files.find((file) => file.path === path)?.text ?? '';
+}
+
+/** Returns the changes that edits make to the proposal's files. Refuses edits that would damage a file. */
+export function changesOf({ workspace }: Proposal, edits: readonly Edit[]): Result<readonly FileChange[]> {
+  return checkEdits(
+    edits,
+    workspace.files.map(({ parsed }) => parsed),
+  );
+}
+
+/** Returns the proposal after more changes to its files. Refuses if the files then no longer contain its cluster. */
+export function withChanges(proposal: Proposal, changes: readonly FileChange[]): Result<Proposal> {
+  const files = changes.reduce((edited, change) => changedFiles(edited, [change]), proposal.files);
+  const after = reopened(proposal, files, proposal.workspace.files);
+  return after === undefined
+    ? refused(clusterLost)
+    : { ok: true, result: { ...after, changes: [...proposal.changes, ...changes] } };
+}
+
+/**
+ * Returns the proposal after reading `files`, or undefined if they no longer contain its cluster. Reuses a file of
+ * `parsedBefore` only if its text is unchanged. An edited file is parsed from scratch, because an incremental parse
+ * would modify the old parse result, which the earlier proposal still uses.
+ */
+export function reopened(
+  proposal: Proposal,
+  files: readonly InputFile[],
+  parsedBefore: readonly AnalysedFile[],
+): Proposal | undefined {
+  const unchanged = parsedBefore.filter(({ path, parsed }) => parsed.text === textIn(files, path));
+  const workspace = openWorkspace(files, proposal.options, { ...proposal.workspace, files: unchanged });
+  const cluster = workspace.clusters.find(
+    ({ path, name }) => path === proposal.cluster.path && name === proposal.cluster.name,
+  );
+  return cluster && { ...proposal, files, workspace, cluster, plan: workspace.plans.get(cluster) };
+}

@@ -1,0 +1,68 @@
+/** Joins the plan of a proposal with the plan of today's cluster. */
+
+import { find } from '../../base/text/tree/walk';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { Hardware, Plan } from '../../input/formats/plan/plan';
+
+/**
+ * Returns the plan that applies to a proposed cluster. Without a plan of its own, that is today's. Its own plan keeps
+ * each key of today's workload and measurements that it does not state. The plan of a scale-out file is a part like that
+ * file, so it also keeps each objective, each figure of hardware and each other section that it lacks.
+ */
+export function proposedPlan(
+  todays: Plan | undefined,
+  own: Plan | undefined,
+  { kind }: Cluster,
+): Plan | undefined {
+  if (todays === undefined || own === undefined) return own ?? todays;
+  // `dataFrom` says which key gave the data, so it goes with that key.
+  const { dataFrom: _, ...otherLoad } = todays.workload;
+  const load = {
+    workload: find(own.root, 'workload')
+      ? { ...(own.workload.data ? otherLoad : todays.workload), ...own.workload }
+      : todays.workload,
+    observed: { ...todays.observed, ...own.observed },
+    unread: own.path === todays.path ? own.unread : [...own.unread, ...todays.unread.filter(isOfLoad)],
+  };
+  if (kind !== 'tiup-scale-out') return { ...own, ...load };
+  const statedSections = Object.entries(own).filter(([section]) => find(own.root, section) !== undefined);
+  return {
+    ...todays,
+    ...Object.fromEntries(statedSections),
+    ...load,
+    path: own.path,
+    place: own.place,
+    root: own.root,
+    objectives: { ...todays.objectives, ...own.objectives },
+    hardware: joinedHardware(todays.hardware, own.hardware),
+    hosts: joinedHardware(todays.hosts, own.hosts),
+    unread: [...new Set([...own.unread, ...todays.unread])],
+  };
+}
+
+/** Joins the entries of two plans for the same role or machine. An empty list of disks or labels states nothing. */
+function joinedHardware<Entry extends Hardware>(
+  todays: ReadonlyMap<string, Entry>,
+  own: ReadonlyMap<string, Entry>,
+): Map<string, Entry> {
+  const joined = new Map(todays);
+  for (const [name, entry] of own) {
+    const stated = Object.entries(entry).filter(([, value]) => !Array.isArray(value) || value.length > 0);
+    joined.set(name, { ...entry, ...todays.get(name), ...Object.fromEntries(stated) });
+  }
+  return joined;
+}
+
+function isOfLoad({ key }: Plan['unread'][number]): boolean {
+  return /^(?:workload|observed)\b/.test(key);
+}
+
+/**
+ * Returns today's plan with the load and the objectives of the proposal, so that both clusters are judged alike. Today's
+ * cluster keeps its own list of tables.
+ */
+export function underProposedLoad(todays: Plan | undefined, proposed: Plan | undefined): Plan | undefined {
+  if (todays === undefined || proposed === undefined || todays === proposed) return todays ?? proposed;
+  const { objectives, observed, workload } = proposed;
+  return { ...todays, objectives, observed, workload: { ...workload, tables: todays.workload.tables } };
+}

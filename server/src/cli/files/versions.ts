@@ -1,0 +1,50 @@
+/** This module reads the operands of the commands that take several versions of a cluster: files, folders or `REVISION:PATH`. */
+
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { InputFile } from '#core/workspace';
+import { type Call, isRefusal, type Refusal, refuse } from '../command';
+import { readInput } from './read';
+import { parseRevisionOperand, readRevision } from './revision';
+import { readStateFiles } from './state';
+
+/**
+ * Reads today's version and the others. The dumps of `--state` belong only to today's, even if another folder contains
+ * them too. Each version is its files, or the reason why one of them cannot be read.
+ */
+export async function readVersions(
+  operands: readonly string[],
+  call: Call,
+): Promise<(readonly InputFile[] | Refusal)[] | Refusal> {
+  const versions = [];
+  for (const operand of operands) versions.push(await readVersion(operand, call));
+  const stateFolder = call.flags.text('state');
+  if (stateFolder === undefined) return versions;
+  const { files, refusals } = await readStateFiles(stateFolder, call.terminal);
+  if (refusals[0] !== undefined) return refuse(refusals[0]);
+  const dumps = files.map(({ file }) => file);
+  return versions.map((version, index) =>
+    isRefusal(version)
+      ? version
+      : [
+          ...version.filter(({ path }) => dumps.every((dump) => dump.path !== path)),
+          ...(index === 0 ? dumps : []),
+        ],
+  );
+}
+
+/** Reads one version. Refuses if a file is unreadable, because skipping it would look like a change to the cluster. */
+export async function readVersion(
+  operand: string,
+  { terminal, flags }: Call,
+): Promise<readonly InputFile[] | Refusal> {
+  // An operand that is not on the disk may have the form `REVISION:PATH`.
+  const gitOperand = existsSync(resolve(terminal.cwd, operand)) ? undefined : parseRevisionOperand(operand);
+  const withDumps = flags.text('state') === undefined;
+  const input = await (gitOperand === undefined
+    ? readInput([operand], terminal, undefined, withDumps)
+    : readRevision(gitOperand.revision, gitOperand.path, terminal));
+  if (isRefusal(input)) return input;
+  const [problem] = [...input.refusals, ...input.folderErrors];
+  return problem === undefined ? input.files : refuse(problem);
+}

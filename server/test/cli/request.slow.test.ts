@@ -1,0 +1,70 @@
+import { strict as assert } from 'node:assert';
+import { WhatIf } from '#core/commands/what-if/what-if';
+import type { RemedyKind } from '#core/model/results/remedy';
+import { changedFiles } from '#core/workspace/files';
+import { openWorkspace } from '#core/workspace/workspace';
+import { healthy } from '../lsp/topologies';
+import { Desk } from './command';
+
+/** Six TiKV with 1.1 TB of 2 TB each. A zone that loses one of its two has no room for the repair. */
+const plan = `objectives: { survive: host }
+workload: { qps: 5000, growth: 3 %/month }
+observed: { storeUsed: 1.1 TB }
+hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
+prices: { node: 1000 USD/month }
+`;
+const files = [
+  { path: 'topology.yaml', text: healthy },
+  { path: 'topology.plan.yaml', text: plan },
+];
+
+/** Returns the files after *Apply* of a remedy. */
+function applied(remedy: RemedyKind) {
+  const workspace = openWorkspace(files);
+  const [cluster] = workspace.clusters;
+  assert.ok(cluster);
+  const changes = new WhatIf(workspace, cluster, { language: 'en' }).changes({ remedy });
+  assert.ok(changes.ok && changes.result.length > 0);
+  return changedFiles(files, changes.result);
+}
+
+describe('the purchase request', () => {
+  let desk: Desk;
+
+  beforeEach(() => {
+    desk = new Desk();
+    write('today/shop', files);
+  });
+  afterEach(() => desk.clear());
+
+  const write = (folder: string, written: readonly { path: string; text: string }[]) =>
+    desk.write(Object.fromEntries(written.map(({ path, text }) => [`${folder}/${path}`, text])));
+
+  function request(line: string): string {
+    const { code, out, err } = desk.run(`size ${line} --format markdown`.split(' '));
+    assert.equal(code, 0, err);
+    return out;
+  }
+
+  for (const kind of ['nodes', 'machines'] as const)
+    it(`for the remedy “${kind}” is the same before and after Apply, until that is deployed`, () => {
+      write('wanted/shop', applied(kind));
+      const before = request(`today/shop --choose ${kind}`);
+      assert.match(before, /\| Needed by/);
+      assert.equal(request('wanted/shop --deployed today/shop'), before);
+      assert.doesNotMatch(request('wanted/shop --deployed wanted/shop'), /\| Needed by/);
+    });
+
+  it('has the nodes of a scale-out file', () => {
+    desk.write({
+      'today/shop/topology.plan.yaml': plan.replace('1.1 TB', '100 GB'),
+      'today/shop/more.yaml': 'tidb_servers: [{ host: 10.1.9.1 }, { host: 10.1.9.2 }]\n',
+    });
+    assert.match(request('today/shop'), /\*\*Add 2 TiDB now: \+2,[\d,]+ USD a month/);
+  });
+
+  it('of a design that has just been written has all its machines', () => {
+    assert.equal(desk.run('design --data 500GB --qps 5k --choose safer --output new'.split(' ')).code, 0);
+    assert.match(request('new'), /\*\*Buy a new cluster of 3 TiKV, 2 TiDB,? (?:and )?3 PD/);
+  });
+});
