@@ -8,6 +8,7 @@ import { type Message, message, tr } from '../base/messages/message';
 import { LineIndex } from '../base/text/tree/lines';
 import { absolute } from '../base/text/tree/place';
 import type { Cluster } from '../input/cluster/cluster';
+import type { LabelWord } from '../input/cluster/placement';
 import { labelWordsOf, type NameUse, nameWithin, sameName, toUse } from '../workspace/names';
 import { sameFolder } from '../workspace/paths';
 import type { AnalysedFile, Workspace } from '../workspace/workspace';
@@ -44,15 +45,22 @@ export function renameRefusal(
     return message(messages.spelledDifferently, { name, ...pathAndLineOf(differentlySpelled, files) });
   if (useAtCursor.kind !== 'label-key' && useAtCursor.kind !== 'label-value') return undefined;
   // Check the files of rules and policies in the cluster's folder. Refuse if a file uses the name but belongs to no
-  // cluster, or if it has errors that may hide a use. A "word" is one occurrence of a label key or value in such a
-  // file.
-  const placesOwnedByClusters = new Set(clusters.flatMap(labelWordsOf).map(({ at }) => at));
+  // cluster or to several topologies, or if it has errors that may hide a use. A "word" is one occurrence of a label
+  // key or value in such a file.
+  const wordsByCluster = clusters.map((one) => ({
+    one,
+    places: new Set(labelWordsOf(one).map(({ at }) => at)),
+  }));
+  const hasOneOwner = ({ at }: LabelWord) => {
+    const owners = wordsByCluster.filter(({ places }) => places.has(at));
+    return owners.length > 0 && owners.filter(({ one }) => one.base === undefined).length <= 1;
+  };
   for (const file of files.filter(({ path }) => sameFolder(path, cluster.path))) {
     const words = file.read.rules?.words ?? file.read.sql?.words;
     if (words === undefined) continue;
     const { path } = file;
     const hasUseWithoutCluster = words.some(
-      (word) => !placesOwnedByClusters.has(word.at) && toUse(word).some((use) => sameName(use, useAtCursor)),
+      (word) => !hasOneOwner(word) && toUse(word).some((use) => sameName(use, useAtCursor)),
     );
     if (hasUseWithoutCluster) return message(messages.unknownCluster, { path, name });
     const wordRanges = words.map(({ at }) => absolute(at));

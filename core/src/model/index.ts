@@ -9,7 +9,6 @@ export { type Node, nodesOf } from './description/nodes';
 export { idsIn } from './results/absences';
 export { bucketPath, hasBucket, isBucket } from './results/bucket';
 export { type Budget, type BudgetPart, budgetMark } from './results/budget';
-export type { ChangedLine, ChangeResult, ChangeStep } from './results/change-result';
 export type {
   CheckedFile,
   CheckResult,
@@ -19,7 +18,6 @@ export type {
   FixResult,
 } from './results/check-result';
 export type { CollectResult } from './results/collect-result';
-export type { ComparedOption, CompareResult } from './results/compare-result';
 export {
   type Design,
   type DesignResult,
@@ -41,6 +39,8 @@ export {
   type OutcomeStatus,
   statusMarks,
 } from './results/outcome';
+export type { ChangedLine, ChangeResult, ChangeStep } from './results/proposal/change-result';
+export type { ComparedOption, CompareResult } from './results/proposal/compare-result';
 export { chosenRemedy, type Purchase, type Remedy, type RemedyKind, remedyKinds } from './results/remedy';
 export type {
   Chip,

@@ -5,7 +5,7 @@ import { type Language, render, tr, trAs, translate } from '../base/messages/mes
 import { punctuation } from '../base/messages/punctuation';
 import { printDuration } from '../base/units/print';
 import type { Interval } from '../base/units/quantity';
-import type { ChangedLine, ChangeResult, ChangeStep } from '../model/results/change-result';
+import type { ChangedLine, ChangeResult, ChangeStep } from '../model/results/proposal/change-result';
 import type { Summary } from './summary';
 import { codeBlock, summaryMarkdown } from './summary-markdown';
 

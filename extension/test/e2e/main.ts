@@ -20,6 +20,7 @@ import { lenses } from './lenses';
 import { outcomes } from './outcomes';
 import { palette } from './palette';
 import { planning } from './plan';
+import { purchases } from './purchases';
 import { scenarios } from './scenarios';
 import { whatIf } from './what-if';
 import { Workbench } from './workbench';
@@ -37,6 +38,7 @@ const walks = {
   changes,
   lenses,
   whatIf,
+  purchases,
   closedFiles,
   design,
   importClipboard,

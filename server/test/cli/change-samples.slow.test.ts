@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { resolve } from 'node:path';
-import type { ChangeResult } from '#core/model/results/change-result';
+import type { ChangeResult } from '#core/model/results/proposal/change-result';
 import { Desk } from './command';
 
 /** The first word of each step. */

@@ -102,7 +102,7 @@ describe('every command', () => {
     },
     compare() {
       desk.write({ 'more.yaml': 'tidb_servers: [{ host: 10.1.9.1 }]\n' });
-      assert.match(output('compare shop more.yaml'), /TiKV 6 .*TiDB \d .*Change /);
+      assert.match(output('compare shop more.yaml'), /TiKV, TiDB, PD 6, 2, 3 6, 3, 3 .* Getting there/);
     },
     collect() {
       assert.match(output('collect shop'), /10\.1\.1\.1:2379.*store\.json/);

@@ -7,7 +7,7 @@ import type { Json } from '#core/base/text/json/value';
 import { change } from '#core/commands/change';
 import { designing } from '#core/generate/design/design';
 import { beginCluster } from '#core/generate/new/begin';
-import type { ChangeResult } from '#core/model/results/change-result';
+import type { ChangeResult } from '#core/model/results/proposal/change-result';
 import {
   filesOf,
   type Manifests,

@@ -8,7 +8,7 @@ import type { Steps } from '../../base/steps';
 import type { Place } from '../../base/text/tree/node';
 import { printDuration } from '../../base/units/print';
 import { differenceOf } from '../../model/difference/difference';
-import type { ChangedLine, ChangeResult } from '../../model/results/change-result';
+import type { ChangedLine, ChangeResult } from '../../model/results/proposal/change-result';
 import { sumIntervals } from '../../model/sizing/intervals';
 import { sharedSetup } from '../actions/setup';
 import { withOutageFirst } from '../judge/outage-first';

@@ -8,7 +8,7 @@ import { sanitizeLine } from '../../base/messages/sanitize';
 import { printBytes, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
 import { knowsFill } from '../../model/description/fill';
-import type { ChangeStep, StepEffect } from '../../model/results/change-result';
+import type { ChangeStep, StepEffect } from '../../model/results/proposal/change-result';
 import { stopsService } from '../../model/results/service';
 import { shareAt } from '../../simulator/simulation/shares';
 import type { Progress } from '../../simulator/simulation/stage';

@@ -6,7 +6,7 @@ import { type MeasuredRole, measuredRoles, measuresRole } from '../../input/form
 import type { Description } from '../../model/description/describe';
 import { roleOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';
-import { countedRoles, measurableNodes } from '../../model/sizing/measured-on';
+import { countedRoles, measurableNodes } from '../../model/sizing/measured/measured-on';
 import type { Order } from './order';
 
 const messages = {

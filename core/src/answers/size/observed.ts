@@ -8,7 +8,7 @@ import { parseQuantity } from '../../base/units/parse-quantity';
 import { type MeasuredRole, measuredRoles, measuresRole, type Observed } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
 import { coresOf } from '../../model/sizing/core-pools';
-import { measurableNodes } from '../../model/sizing/measured-on';
+import { measurableNodes } from '../../model/sizing/measured/measured-on';
 
 /** The measurements that follow the amount of data or the QPS. */
 export type ScaledKey = keyof Pick<Observed, 'storeUsed' | 'regions' | 'ingest'>;

@@ -11,9 +11,9 @@ import {
 import { listOf } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printNumber } from '../../base/units/print';
-import type { ComparedOption } from '../../model/results/compare-result';
 import { levelWord } from '../../model/results/names';
 import { type Headline, headlineOf } from '../../model/results/outcome';
+import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { isWorse } from '../../model/results/verdict';
 import { componentNames } from '../../model/sizing/components';
 

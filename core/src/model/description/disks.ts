@@ -57,6 +57,6 @@ function statedBytes({ resources }: Instance): number {
 }
 
 /** Returns true if both instances take their disk size from the same place in the plan. */
-function sharesPlannedDisk({ resources: { diskBytes } }: Instance, other: Instance): boolean {
+export function sharesPlannedDisk({ resources: { diskBytes } }: Instance, other: Instance): boolean {
   return diskBytes?.origin === 'plan' && diskBytes.at === other.resources.diskBytes?.at;
 }

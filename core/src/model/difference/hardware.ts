@@ -1,10 +1,13 @@
 /** Finds the nodes that stay in the cluster and get other hardware. A value that was unknown before has not changed. */
 
+import { groupBy } from '../../base/collections/maps';
 import type { Place } from '../../base/text/tree/node';
 import { sourceOf } from '../../base/text/tree/place';
 import { printBytes, printNumber } from '../../base/units/print';
-import type { Resources } from '../../input/cluster/cluster';
+import type { Instance, Resources } from '../../input/cluster/cluster';
 import type { Sourced } from '../../input/cluster/source';
+import { sharesPlannedDisk } from '../description/disks';
+import { holdsRegions } from '../description/stores';
 import type { InstancePair } from './settings';
 
 export const hardwareResources = ['cpu', 'memory', 'disk', 'iops', 'bandwidth'] as const;
@@ -55,25 +58,40 @@ export function hardwareChanges(
   kept: readonly InstancePair[],
   dumpedBytesOf: (id: string) => number | undefined,
 ): HardwareChange[] {
+  const machines = groupBy(
+    kept.map(([, instance]) => instance),
+    ({ host, id }) => host?.value ?? id,
+  );
+  // A disk that several processes share changes once: for its stores, or else for the first of those processes.
+  const standsForDisk = (instance: Instance) => {
+    const onDisk = machines
+      .get(instance.host?.value ?? instance.id)
+      ?.filter((other) => sharesPlannedDisk(instance, other));
+    return holdsRegions(instance) || (onDisk?.find(holdsRegions) ?? onDisk?.[0] ?? instance) === instance;
+  };
   return kept.flatMap(([was, instance]) =>
-    hardwareResources.flatMap((resource) =>
-      [false, ...(instance.host === undefined ? [true] : [])].flatMap((isOfPod) => {
-        const amountOf = (isOfPod ? ofPod : ofMachine)[resource];
-        const [before, after] = [amountOf?.(was.resources), amountOf?.(instance.resources)];
-        if (after === undefined || before?.value === after.value) return [];
-        // The stores of a machine divide the speed of its disk, so another store lowers it without any change of hardware.
-        const isSpeed = resource === 'iops' || resource === 'bandwidth';
-        if (isSpeed && before?.at && after.at && sourceOf(before.at) === sourceOf(after.at)) return [];
-        const dumped = resource === 'disk' && !isOfPod ? dumpedBytesOf(was.id) : undefined;
-        const wantedPart = fromPlan(instance.resources.diskBytes)?.value;
-        // A plan that only learns the size which the dumps show already asks for nothing.
-        const isInPlace =
-          dumped !== undefined &&
-          (wantedPart === undefined || Math.abs(dumped / wantedPart - 1) < fileSystemShare);
-        const from = before?.value ?? (dumped && wantedPart && (dumped * after.value) / wantedPart);
-        return from && !isInPlace ? { resource, instance, from, to: after.value, isOfPod, at: after.at } : [];
-      }),
-    ),
+    hardwareResources
+      .filter((resource) => resource === 'cpu' || resource === 'memory' || standsForDisk(instance))
+      .flatMap((resource) =>
+        [false, ...(instance.host === undefined ? [true] : [])].flatMap((isOfPod) => {
+          const amountOf = (isOfPod ? ofPod : ofMachine)[resource];
+          const [before, after] = [amountOf?.(was.resources), amountOf?.(instance.resources)];
+          if (after === undefined || before?.value === after.value) return [];
+          // The stores of a machine divide the speed of its disk, so another store lowers it without any change of hardware.
+          const isSpeed = resource === 'iops' || resource === 'bandwidth';
+          if (isSpeed && before?.at && after.at && sourceOf(before.at) === sourceOf(after.at)) return [];
+          const dumped = resource === 'disk' && !isOfPod ? dumpedBytesOf(was.id) : undefined;
+          const wantedPart = fromPlan(instance.resources.diskBytes)?.value;
+          // A plan that only learns the size which the dumps show already asks for nothing.
+          const isInPlace =
+            dumped !== undefined &&
+            (wantedPart === undefined || Math.abs(dumped / wantedPart - 1) < fileSystemShare);
+          const from = before?.value ?? (dumped && wantedPart && (dumped * after.value) / wantedPart);
+          return from && !isInPlace
+            ? { resource, instance, from, to: after.value, isOfPod, at: after.at }
+            : [];
+        }),
+      ),
   );
 }
 

@@ -6,7 +6,7 @@ import { dataPerByteOf, type SizeKind } from '../../input/formats/plan/other-siz
 import type { DataUnit } from '../results/size-result';
 import { sources } from './assumptions';
 import { familiesOf } from './families';
-import { copiesInStoredSize } from './measured-formulas';
+import { copiesInStoredSize } from './measured/formulas';
 import type { Subject } from './subject';
 
 const amounts: Readonly<Record<SizeKind, Template>> = {

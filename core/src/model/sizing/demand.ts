@@ -19,7 +19,7 @@ import { carriesLoad } from './companions';
 import type { Growth } from './growing';
 import { type GrowthFactors, growthFactorsOf } from './growing';
 import { lazyInterval } from './intervals';
-import { copiesInStoredSize } from './measured-formulas';
+import { copiesInStoredSize } from './measured/formulas';
 import { memoryLoadsByComponent } from './memory/loads';
 import { type FilledSheet, fillSheet } from './sheet';
 import { storageInputs } from './storage-inputs';

@@ -4,7 +4,7 @@ import type { DimensionName } from '../../base/units/dimension';
 import { exactly, type Interval, type Quantity } from '../../base/units/quantity';
 import type { Plan, Planned } from '../../input/formats/plan/plan';
 import { times } from './intervals';
-import type { Measured, Measurement } from './measured';
+import type { Measured, Measurement } from './measured/measured';
 import { type Subject, withWorkload } from './subject';
 
 /** Returns the subject with `bytes` of data, counted as one copy before compression. */

@@ -18,7 +18,7 @@ import { keepsBackups } from './backups/inputs';
 import { changefeedOverrides } from './companions';
 import { planOverrides } from './given';
 import { inputsOf, statedBy } from './inputs';
-import { measuredCores, measuredFormulas } from './measured-formulas';
+import { measuredCores, measuredFormulas } from './measured/formulas';
 import { hotReadOverrides } from './memory/hot-reads';
 import type { Subject } from './subject';
 import { analyticOverrides } from './tiflash/queries';

@@ -11,8 +11,8 @@ import { regionSplitBytes, statedSplitBytes } from '../../input/config/region-si
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Domains, domainsOf, type WantedDomains, wantedDomains } from './domains';
 import { type StatedShape, statedShapes } from './hardware';
-import { type Measured, measuredOf, measuredTiflash } from './measured';
-import type { MeasuredOn } from './measured-on';
+import { type Measured, measuredOf, measuredTiflash } from './measured/measured';
+import type { MeasuredOn } from './measured/measured-on';
 import { idleNeeds } from './memory/process-needs';
 import { typicalStoreSettings } from './typical-settings';
 import { type RegionSizes, type WorkloadInputs, workloadInputs } from './workload';

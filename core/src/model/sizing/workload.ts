@@ -14,7 +14,7 @@ import type { Plan, Planned } from '../../input/formats/plan/plan';
 import { assumptionTexts, sources } from './assumptions';
 import { growthRate } from './growing';
 import { atEachEnd, sumIntervals, times } from './intervals';
-import type { Measured, Measurement } from './measured';
+import type { Measured, Measurement } from './measured/measured';
 import { indexOverheadBytes, tableBytes } from './tables/bytes';
 import { tableInputs } from './tables/inputs';
 import { type RegionLimits, type SizedTable, sizedTables } from './tables/regions';

@@ -11,7 +11,7 @@ import {
   type ChangeStep,
   type DiffLine,
   interrupts,
-} from '../../model/results/change-result';
+} from '../../model/results/proposal/change-result';
 import type { Summary, Value } from '../summary';
 import { leftColumn, markedValue, rightColumn } from './parts';
 

@@ -5,7 +5,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { otherSizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan, Table } from '../../input/formats/plan/plan';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
-import { totalDiskBytes } from '../../model/sizing/measured';
+import { totalDiskBytes } from '../../model/sizing/measured/measured';
 import { isClustered } from '../../model/sizing/tables/bytes';
 import { type IdleKey, reasons } from './idle-reasons';
 

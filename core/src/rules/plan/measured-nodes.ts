@@ -5,7 +5,7 @@ import { tr } from '../../base/messages/message';
 import { find } from '../../base/text/tree/walk';
 import { measuredRoles, measuresRole } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
-import { countedRoles } from '../../model/sizing/measured-on';
+import { countedRoles } from '../../model/sizing/measured/measured-on';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
 

@@ -74,7 +74,9 @@ export function withTodaysState(written: Cluster, todays: PlannedCluster): Clust
     const { diskBytes } =
       (diskBytesOf(store) === undefined || !isResized(store) ? diskModel : store)?.resources ?? {};
     const keepsLabels = old !== undefined && store.host !== undefined && !outdated.relabelled.has(store.id);
-    const resources = diskBytes === undefined ? store.resources : { ...store.resources, diskBytes };
+    // An equal size keeps its place in the proposal's plan, which tells which processes share the disk.
+    const keepsSize = diskBytes === undefined || diskBytes.value === diskBytesOf(store);
+    const resources = keepsSize ? store.resources : { ...store.resources, diskBytes };
     return { ...store, resources, labels: keepsLabels ? old.labels : store.labels };
   };
   // If copies move, the dump of the stores is outdated and will be dropped. Its disk sizes and labels are still valid,

@@ -90,6 +90,13 @@ table('a change of hardware', [
     ['tiup stop -N 10.0.1.1:2379,10.0.1.1:4000,10.0.1.1:20160'],
   ],
   [
+    'a disk that PD, TiDB and TiKV share grows once',
+    beside({ 'topology.plan.yaml': 'hardware: { default: { disk: 1 TB } }' }, shared),
+    beside({ 'topology.plan.yaml': 'hardware: { default: { disk: 2 TB } }' }, shared),
+    ['Once step 1 has ended'],
+    ['step 2'],
+  ],
+  [
     'a machine with two copies of a Region cannot stop',
     planned('', unlabelled),
     planned('cpu: 32', unlabelled),

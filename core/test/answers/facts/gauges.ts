@@ -70,8 +70,8 @@ const gauges = {
   'simulate.hottest': ({ writes }) => writes().series?.at(-1)?.hottest ?? 0,
   /** A refused change has no time, which must not pass for a longer one. */
   'change.time': ({ change }) => change().minutes?.mid ?? NaN,
-  /** The risks of changing only the plan. `change` reports what gets worse, and not what was short before. */
-  'change.risks': ({ edit }) => edit().risks.length,
+  /** The risks and refusals of changing only the plan. `change` reports what gets worse, and not what was short before. */
+  'change.risks': ({ edit }) => edit().risks.length + edit().refused.length,
   'change.trouble': ({ change }) => troubleOf(change()) + change().risks.length,
   'design.cost': ({ design }) => design().designs[0]?.costPerMonth ?? Infinity,
   'design.trouble': ({ design }) => troubleOf(design()),

@@ -9,6 +9,8 @@ import { describedIn, whatIfOn } from '../what-if/tried';
 const parts = {
   storesPerZone: fc.integer({ min: 1, max: 3 }),
   tidb: fc.integer({ min: 2, max: 3 }),
+  /** PD and TiDB may run on the machines of TiKV, and then use their disks too. */
+  sharesMachines: fc.constantFrom(false, false, true),
   isolation: fc.constantFrom('', 'zone', 'host'),
   survive: fc.constantFrom('zone', 'host'),
   /** The plan states its workload, or a mean of each node. It may say over how many nodes. */
@@ -45,13 +47,14 @@ export interface Way {
 
 const zones = ['z1', 'z2', 'z3'];
 
-function machinesOf({ storesPerZone, tidb }: Shape): Machines {
+function machinesOf({ storesPerZone, tidb, sharesMachines }: Shape): Machines {
   const inZones = (count: number, first: number) =>
     Array.from({ length: count }, (_, index) => {
       const [zone, number] = [(index % 3) + 1, first + Math.floor(index / 3)];
       return { host: `10.0.${zone}.${number}`, labels: { zone: `z${zone}`, host: `h${zone}-${number}` } };
     });
-  return { pd: inZones(3, 1), tidb: inZones(tidb, 11), tikv: inZones(3 * storesPerZone, 21) };
+  const [firstPd, firstTidb] = sharesMachines ? [21, 21] : [1, 11];
+  return { pd: inZones(3, firstPd), tidb: inZones(tidb, firstTidb), tikv: inZones(3 * storesPerZone, 21) };
 }
 
 function sectionsOf(machines: Machines): string {
@@ -72,8 +75,9 @@ function topologyOf({ isolation }: Shape, machines: Machines): string {
 ${sectionsOf(machines)}`;
 }
 
-function hostsOf({ pd, tidb }: Machines): string {
-  const lines = [...pd, ...tidb].map(({ host, labels }) => `  ${host}: ${JSON.stringify({ labels })}\n`);
+function hostsOf({ pd, tidb, tikv }: Machines): string {
+  const unlabelled = [...pd, ...tidb].filter(({ host }) => tikv.every((store) => store.host !== host));
+  const lines = unlabelled.map(({ host, labels }) => `  ${host}: ${JSON.stringify({ labels })}\n`);
   return lines.length === 0 ? '' : `hosts:\n${lines.join('')}`;
 }
 
@@ -88,9 +92,7 @@ observed: { storeUsed: ${diskUse * 5} GiB, tidbCpu: ${cpuUse} %${nodes} }`;
   return `version: v8.5.0
 objectives: { survive: ${shape.survive} }
 hardware:
-  tikv: { cpu: 16, memory: 64 GiB, disk: 500 GiB }
-  tidb: { cpu: 16, memory: 32 GiB }
-  pd: { cpu: 8, memory: 16 GiB, disk: 200 GiB }
+  default: { cpu: 16, memory: 64 GiB, disk: 500 GiB }
 ${measured}
 ${hostsOf(machines)}`;
 }

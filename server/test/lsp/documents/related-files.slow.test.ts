@@ -59,7 +59,10 @@ describe('language server: files beside a document', () => {
     const bad = client.openAt('file:///c/bad.yaml', scaleOut.replace('topology', '//host/topology'));
     await client.diagnostics(scaled);
     await client.diagnostics(bad);
-    assert.deepEqual([...client.asked].sort(), [
+    // The dumps lie beside the base.
+    const isDump = (uri: string) => /^file:\/\/\/c\/state\/[a-z-]+\.json$/.test(uri);
+    assert.ok([...client.asked].some(isDump));
+    assert.deepEqual([...client.asked].filter((uri) => !isDump(uri)).sort(), [
       'file:///c/.regionwise.yaml',
       'file:///c/.regionwise.yml',
       'file:///c/bad.plan.yaml',

@@ -102,17 +102,19 @@ describe('language server: What if', () => {
     assert.deepEqual(await apply(uri, { tikv: 9 }), { message: 'The files have these values already.' });
   });
 
-  const notes: readonly [wanted: WantedValues, note: RegExp][] = [
-    [{ qps: 9000, growth: 0.1 }, /Only the workload .* nothing to roll out/],
-    [{ disk: 2e12 }, /The machines must get the new hardware/],
-  ];
-  for (const [wanted, note] of notes) {
-    it(`has no change plan for ${Object.keys(wanted)}`, async () => {
-      const answer = await apply(open().uri, wanted);
-      assert.ok('edit' in answer && answer.rollout === undefined, JSON.stringify(answer));
-      assert.match(answer.words.note ?? '', note);
-    });
-  }
+  it('has no change plan for another workload', async () => {
+    const answer = await apply(open().uri, { qps: 9000, growth: 0.1 });
+    assert.ok('edit' in answer && answer.rollout === undefined, JSON.stringify(answer));
+    assert.match(answer.words.note ?? '', /Only the workload .* nothing to roll out/);
+  });
+
+  it('plans the change to larger disks, although only the plan is edited', async () => {
+    const { uri } = open();
+    const answer = await apply(uri, { disk: 2e12 });
+    assert.ok('edit' in answer, JSON.stringify(answer));
+    const change = await client.request<ChangeAnswer>('regionwise/change', { uri, rollout: answer.rollout });
+    assert.match('html' in change ? textOf(change.html) : change.problem, /1\. Grow the \d+ disks of TiKV/);
+  });
 
   it('plans the change of a TidbCluster whose plan is created by the same edit', async () => {
     const text = readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8');

@@ -6,7 +6,7 @@ import type { Json } from '../../../base/text/json/value';
 import type { Instance } from '../../../input/cluster/cluster';
 import type { Difference } from '../../../model/difference/difference';
 import { printAmount } from '../../../model/difference/hardware';
-import type { DiffLine } from '../../../model/results/change-result';
+import type { DiffLine } from '../../../model/results/proposal/change-result';
 import { ruleKey } from '../../actions/pd-rules';
 import { storedTopologyOf } from '../../actions/stored-topology';
 

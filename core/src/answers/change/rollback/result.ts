@@ -3,7 +3,7 @@
 import { message, tr, verbatim, withoutRepeats } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
-import type { ChangeResult, ChangeStep } from '../../../model/results/change-result';
+import type { ChangeResult, ChangeStep } from '../../../model/results/proposal/change-result';
 import { abbreviatedList } from '../../conditions/name-lists';
 import type { Runbook, StepRollback } from '../runbook';
 import { printedCommands } from '../step-result';

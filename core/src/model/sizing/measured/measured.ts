@@ -1,14 +1,14 @@
 /** Collects the measurements of the data. Figures from a dump of PD take priority over the plan's `observed` section. */
 
-import { remembered } from '../../base/collections/remembered';
-import { sum } from '../../base/collections/sum';
-import { exactly, type Interval } from '../../base/units/quantity';
-import type { Cluster } from '../../input/cluster/cluster';
-import { peerRoles, type RunningRegions, type RunningStore } from '../../input/cluster/running';
-import type { Plan } from '../../input/formats/plan/plan';
-import { componentOf } from './components';
-import { diskBytesReader } from './disk-parts';
-import { scaled } from './intervals';
+import { remembered } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
+import { exactly, type Interval } from '../../../base/units/quantity';
+import type { Cluster } from '../../../input/cluster/cluster';
+import { peerRoles, type RunningRegions, type RunningStore } from '../../../input/cluster/running';
+import type { Plan } from '../../../input/formats/plan/plan';
+import { componentOf } from '../components';
+import { diskBytesReader } from '../disk-parts';
+import { scaled } from '../intervals';
 import type { MeasuredOn } from './measured-on';
 
 export interface Measurement {

@@ -3,16 +3,16 @@
  * nodes, so it gives a total only together with those nodes. Nodes that were added later share that total.
  */
 
-import { sum } from '../../base/collections/sum';
-import { roleName } from '../../base/facts/roles';
-import type { Message } from '../../base/messages/message';
-import { listOf } from '../../base/messages/punctuation';
-import type { Cluster, Instance } from '../../input/cluster/cluster';
-import type { MeasuredRole, Plan } from '../../input/formats/plan/plan';
-import { instancesOf } from './components';
-import { coresOf } from './core-pools';
-import { diskBytesReader } from './disk-parts';
-import { median } from './hardware';
+import { sum } from '../../../base/collections/sum';
+import { roleName } from '../../../base/facts/roles';
+import type { Message } from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
+import type { Cluster, Instance } from '../../../input/cluster/cluster';
+import type { MeasuredRole, Plan } from '../../../input/formats/plan/plan';
+import { instancesOf } from '../components';
+import { coresOf } from '../core-pools';
+import { diskBytesReader } from '../disk-parts';
+import { median } from '../hardware';
 
 export interface MeasuredNodes {
   readonly count: number;

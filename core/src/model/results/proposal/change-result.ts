@@ -3,9 +3,9 @@
  * version, keys may be added but never renamed. `Words` is text in the user's language, and `Warned` has the fields
  * that all answers share.
  */
-import type { Unrendered, Words } from '../../base/messages/rendered';
-import type { Interval } from '../../base/units/quantity';
-import type { Warned } from './results';
+import type { Unrendered, Words } from '../../../base/messages/rendered';
+import type { Interval } from '../../../base/units/quantity';
+import type { Warned } from '../results';
 
 export interface ChangeResult extends Warned {
   readonly schema: 'regionwise/change/1';

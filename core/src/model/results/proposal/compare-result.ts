@@ -1,8 +1,8 @@
 /** Defines the JSON of the `compare` command. Each figure equals that of another command for the same files. */
 
-import type { Interval } from '../../base/units/quantity';
-import type { Headline, OutcomeStatus } from './outcome';
-import type { Component } from './resource';
+import type { Interval } from '../../../base/units/quantity';
+import type { Headline, OutcomeStatus } from '../outcome';
+import type { Component } from '../resource';
 
 export interface CompareResult {
   readonly schema: 'regionwise/compare/1';

@@ -3,14 +3,14 @@
  * that formula as text.
  */
 
-import type { Interval } from '../../base/units/quantity';
-import type { Profile } from '../../engines/formula/catalogue';
-import { constantExpression } from '../../engines/formula/formula';
-import type { Override } from '../../engines/formula/sheet';
-import { replicaOnDisk } from '../../input/formats/plan/other-sizes';
-import { sources } from './assumptions';
-import type { Subject } from './subject';
-import { sourceOf } from './workload';
+import type { Interval } from '../../../base/units/quantity';
+import type { Profile } from '../../../engines/formula/catalogue';
+import { constantExpression } from '../../../engines/formula/formula';
+import type { Override } from '../../../engines/formula/sheet';
+import { replicaOnDisk } from '../../../input/formats/plan/other-sizes';
+import { sources } from '../assumptions';
+import type { Subject } from '../subject';
+import { sourceOf } from '../workload';
 
 /**
  * Returns overrides for the cores that the queries need. They are based on the measured CPU use, and on the QPS during
