@@ -13,7 +13,7 @@ const messages = {
   unstated: tr(
     'These measurements count as those of the {nodes} in the topology, so each added node would seem to bring its own load. Record the number in observed.nodes.',
   ),
-  fix: tr('Record that {nodes} were measured'),
+  fix: tr('Record the measured nodes: {nodes}'),
 };
 
 export const measuredNodes: Rule = {

@@ -84,6 +84,12 @@ table('a change of hardware', [
     ['tiup stop'],
   ],
   [
+    'new nodes join before those of their role stop for more cores',
+    planned(''),
+    planned('', adding('tidb_servers', 'host: 10.0.9.9', own), '  tidb: { cpu: 32 }\n'),
+    ['tiup scale-out', 'tiup stop'],
+  ],
+  [
     'all nodes of a machine stop together',
     planned('', shared),
     planned('', shared, 'hosts: { 10.0.1.1: { cpu: 32 } }\n'),

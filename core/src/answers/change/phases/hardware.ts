@@ -29,12 +29,17 @@ const keepsOldHardware = tr(
   'The machines keep their hardware, and the plan describes a cluster that does not exist.',
 );
 
+const byHand = tr(
+  'Change the disks at your storage provider. The command only shows the state of the nodes.',
+);
+
 const growDisksStep: StepKind = {
   title: tr('Grow the {count} disks of {role} from {from} to {to}'),
   before: [
     tr(
       'These disks and their file systems can grow while they are in use, as cloud volumes can. Otherwise replace the nodes by new ones, as a change of its own.',
     ),
+    byHand,
   ],
   waitFor: tr('Each file system has the new size. A store reports it to PD without a restart.'),
   ifSkipped: tr('The disks stay small, and later steps may run out of space.'),
@@ -46,7 +51,10 @@ const growDisksStep: StepKind = {
 
 const diskSpeedStep: StepKind = {
   title: tr('Give the disks of {role} {hardware}'),
-  before: [tr('The speed of these disks can change while they are in use, as that of cloud volumes can.')],
+  before: [
+    tr('The speed of these disks can change while they are in use, as that of cloud volumes can.'),
+    byHand,
+  ],
   waitFor: tr('The storage provider shows the new speed for each disk.'),
   ifSkipped: keepsOldHardware,
   undo: tr('Do the same with the old values.'),
@@ -114,9 +122,18 @@ function addSteps(runbook: Runbook, isSmaller: boolean): void {
   );
   for (const ofGroup of groups.values()) {
     // A machine stops only once. If it gains memory and loses cores, the memory decides.
-    const comesLast = ofGroup.every(shrinks) || ofGroup.some((one) => one.resource !== 'cpu' && shrinks(one));
+    const comesLast =
+      ofGroup.every(shrinks) ||
+      ofGroup.some((one) => one.resource !== 'cpu' && shrinks(one)) ||
+      ofGroup.every((one) => waitsForNewNodes(runbook, one));
     if (comesLast === isSmaller) addRestartStep(runbook, ofGroup);
   }
+}
+
+/** Returns true if a node can get its cores after the new nodes of its role have joined. They carry its load meanwhile. */
+function waitsForNewNodes({ difference }: Runbook, { resource, instance }: HardwareChange): boolean {
+  const hasRole = ({ role }: Instance) => role === instance.role;
+  return resource === 'cpu' && difference.added.some(hasRole) && !difference.removed.some(hasRole);
 }
 
 function addOnlineStep(runbook: Runbook, changes: readonly [HardwareChange, ...HardwareChange[]]): void {

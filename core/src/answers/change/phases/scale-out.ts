@@ -63,9 +63,12 @@ export function addScaleOutSteps(
   const [first] = instances;
   if (first === undefined) return;
   const { deployer, difference, steps, cluster } = runbook;
-  // Look up the joining nodes by address, for the simulation. Skip Compute Nodes: if one reuses the address of an old
-  // store, the lookup would find that store and make it rejoin.
-  const joins = runbook.nodesOf(instances.filter(({ tiflashMode }) => tiflashMode !== 'compute'));
+  const oldIds = new Set(difference.before.instances.map(({ id }) => id));
+  // Look up the joining nodes by address, for the simulation. Skip a Compute Node that reuses the address of an old
+  // store, because the lookup would find that store and make it rejoin.
+  const joins = runbook.nodesOf(
+    instances.filter(({ tiflashMode, id }) => tiflashMode !== 'compute' || !oldIds.has(id)),
+  );
   const { topology } = runbook.state;
   const deadServers = [...topology.servers.values()].filter(({ id }) => runbook.state.dead.has(id));
   const isRoleDeployed = [...topology.servers.values()].some(({ role }) => role === first.role);
