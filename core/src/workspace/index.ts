@@ -5,6 +5,7 @@ export { filesAbout } from './files-about';
 export { withScenarioInstances } from './joining';
 export { isValidNameFor, type NameUse, namesAround, nameWithin, renamedText, sameName } from './names';
 export {
+  baseInOtherFolder,
   isDumpName,
   isLocalYaml,
   isPlanName,

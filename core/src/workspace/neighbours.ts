@@ -97,6 +97,13 @@ export function topologiesOf({ topology, events }: Scenario): readonly string[] 
   return [...new Set(named.flatMap((name) => name?.value ?? []).map(withSlashes))].filter(isLocalYaml);
 }
 
+/** Returns the base of a topology if it is in another folder. The rules and policies of that folder are then needed too. */
+export function baseInOtherFolder(path: string, directives: readonly Directive[]): readonly string[] {
+  return isPlacementName(path)
+    ? []
+    : basesOf(directives).filter((name) => !sameFolder(resolvePath(path, name), path));
+}
+
 function basesOf(directives: readonly Directive[]): string[] {
   return directives
     .flatMap(({ name, value }) => (name === 'base' ? [withSlashes(value)] : []))

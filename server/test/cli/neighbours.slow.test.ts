@@ -55,6 +55,19 @@ describe('a path beside a topology that is not a regular file', () => {
   }
 });
 
+describe('a scale-out file in another folder than its base', () => {
+  it('has the policies of the base', () => {
+    const desk = new Desk().write({
+      'topology.yaml': topologyText(3, 2),
+      'policies.sql': 'CREATE PLACEMENT POLICY five FOLLOWERS=4;\nALTER TABLE d.t PLACEMENT POLICY = five;\n',
+      'new/more.yaml': '# regionwise: base=../topology.yaml\ntidb_servers: [{ host: 10.0.9.1 }]\n',
+    });
+    const { out } = desk.run(['survive', 'new/more.yaml', '--format', 'json']);
+    desk.clear();
+    assert.match(JSON.stringify(JSON.parse(out).classes), /five/);
+  });
+});
+
 describe('what must not be read beside a topology', () => {
   const desk = new Desk();
   before(() => {

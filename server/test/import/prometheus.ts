@@ -90,6 +90,8 @@ describe('import --prometheus', () => {
       'workload.connections': '900',
       'observed.regions': '21000',
       'observed.storeUsed': '500 GB',
+      'observed.nodes.tidb': '2',
+      'observed.nodes.tikv': '3',
       'observed.qps': '12000',
       'observed.tidbCpu': '50 %',
       'observed.tikvCpu': '25 %',

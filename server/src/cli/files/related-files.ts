@@ -7,6 +7,7 @@ import { scenarioIn } from '#core/check';
 import { mayBeOurs } from '#core/input';
 import {
   analyseFile,
+  baseInOtherFolder,
   type InputFile,
   isDumpName,
   isPlanName,
@@ -52,6 +53,12 @@ export class RelatedFileFinder {
   async findFor(source: LocatedFile): Promise<LocatedFile[]> {
     if (!mayBeOurs(source.file.path, source.file.text)) return [];
     const related = [...(await this.findByName(source)), ...(await this.findByContent(source))];
+    const { path, text } = source.file;
+    for (const name of baseInOtherFolder(path, findDirectives({ path, text, start: 0 }, []))) {
+      const absolute = resolve(dirname(source.absolute), name);
+      const file = this.knownFiles.get(absolute);
+      if (file !== undefined) related.push(...(await this.findByContent({ file, absolute })));
+    }
     for (const file of [source, ...related]) related.push(...(await this.findForScenario(file)));
     return related;
   }

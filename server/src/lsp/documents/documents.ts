@@ -204,11 +204,11 @@ export class Documents {
   }
 
   /**
-   * Returns the topologies that a scenario names. The related files of these topologies also belong to the scenario.
+   * Returns the topologies that a scenario names, or a base in another folder. Their related files also belong to the
+   * document.
    */
   private topologies({ uri, file }: OpenDocument): Neighbour[] {
-    const scenario = file?.read.scenario;
-    return scenario === undefined ? [] : namedTopologies(uri, scenario);
+    return file === undefined ? [] : namedTopologies(uri, file);
   }
 
   private analysed({ uri, path }: Neighbour): AnalysedFile | undefined {

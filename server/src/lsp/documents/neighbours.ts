@@ -1,8 +1,13 @@
 /** Finds the URIs of the files that belong to a document. */
 
 import { cached, type Directive } from '#core/base';
-import type { Scenario } from '#core/input';
-import { neighboursOf as neighbourNamesOf, resolvePath, topologiesOf } from '#core/workspace';
+import {
+  type AnalysedFile,
+  baseInOtherFolder,
+  neighboursOf as neighbourNamesOf,
+  resolvePath,
+  topologiesOf,
+} from '#core/workspace';
 
 /**
  * A file that may belong to a document, such as its plan, a dump, or the topology that a scale-out file extends. The
@@ -29,12 +34,16 @@ export function neighboursOf(uri: string, path: string, directives: readonly Dir
   return resolveNeighbours(uri, path, neighbourNamesOf(path, directives));
 }
 
-/** Returns the topologies that a scenario names, with their URIs. */
-export function namedTopologies(uri: string, scenario: Scenario): Neighbour[] {
+/** Returns the topologies that a scenario names, or the base that a topology has in another folder, with their URIs. */
+export function namedTopologies(
+  uri: string,
+  { path, parsed, read: { scenario } }: AnalysedFile,
+): Neighbour[] {
+  const names = scenario === undefined ? baseInOtherFolder(path, parsed.directives) : topologiesOf(scenario);
   return resolveNeighbours(
     uri,
-    scenario.path,
-    topologiesOf(scenario).map((name) => ({ name, named: true })),
+    path,
+    names.map((name) => ({ name, named: true })),
   );
 }
 

@@ -11,8 +11,9 @@ export function findTopology({ documents }: Session, { uri }: TopologyParams): T
   if (clusters.length > 0) return { uri };
   // The document describes no cluster itself. For a scenario, use the first topology that it names. For any other
   // file, such as a plan, use the file of the cluster that it belongs to.
-  const scenario = document.file?.read.scenario;
-  const path = (scenario && namedTopologies(uri, scenario)[0]?.path) ?? document.path;
+  const { file } = document;
+  const scenario = file?.read.scenario;
+  const path = (file && scenario && namedTopologies(uri, file)[0]?.path) ?? document.path;
   const [cluster] = clustersOfDocument(analysis, path);
   const topologyUri = cluster && documents.uriAt(scenario === undefined ? cluster.path : path);
   return topologyUri === undefined ? null : { uri: topologyUri };

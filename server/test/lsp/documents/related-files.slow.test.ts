@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { CodeLens } from 'vscode-languageserver';
+import type { CodeLens, Location } from 'vscode-languageserver';
 import { LanguageClient, line } from '../language-client';
 import { foreign, healthy, scaleOut } from '../topologies';
 
@@ -68,6 +68,7 @@ describe('language server: files beside a document', () => {
       'file:///c/bad.plan.yaml',
       'file:///c/bad.scenario.yaml',
       'file:///c/base%2520of.plan.yaml',
+      'file:///c/base%2520of.scenario.yaml',
       'file:///c/base%2520of.yaml',
       'file:///c/new/.regionwise.yaml',
       'file:///c/new/.regionwise.yml',
@@ -168,6 +169,17 @@ describe('language server: files beside a document', () => {
     await told(uri, '4:39-41 warning labels/host-reused');
     write('file:///c/topology.yaml', undefined);
     await told(uri, '0:14-32 warning regionwise/base-not-found');
+  });
+
+  it('include the policies beside a base in another folder', async () => {
+    files.set('file:///c/topology.yaml', healthy);
+    files.set('file:///c/policies.sql', policy.replace('Z1', 'z1'));
+    const uri = client.openAt('file:///c/new/more.yaml', scaleOut.replace('topology', '../topology'));
+    const uses = await client.ask<Location[]>('textDocument/references', uri, {
+      position: client.position(uri, 'z1'),
+      context: { includeDeclaration: true },
+    });
+    assert.ok(uses.some((use) => use.uri === 'file:///c/policies.sql'));
   });
 });
 
