@@ -5,6 +5,7 @@ import { type Language, message, render, tr } from '../base/messages/message';
 import type { Result } from '../base/result';
 import type { OnStep } from '../base/steps';
 import { withErrors } from '../check/errors-first';
+import { undeployedStores } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
 import type { Plan } from '../input/formats/plan/plan';
@@ -23,6 +24,9 @@ import {
 const messages = {
   scaledOut: tr(
     'This answer is for the cluster after the scale-out in {path}. For today’s cluster, give only {base}.',
+  ),
+  undeployed: tr(
+    'This answer counts {count} stores that do not run yet, because observed.nodes says that they were added later.',
   ),
   changed: tr(
     'This answer is for the cluster after the change to {path}. For today’s cluster, give only {base}.',
@@ -84,11 +88,14 @@ export function answerOn<T extends Warned>(
     // If a file has a syntax error, report that error instead, because it is the likely cause of the problem.
     return { ok: false, problem: syntaxRefusal(clusterFiles) ?? answer.problem };
   }
-  const { path, base } = cluster;
+  const { path, base, proposed } = cluster;
   const remarks = [
     ...(base === undefined
       ? []
       : [message(cluster.kind === 'tiup-scale-out' ? messages.scaledOut : messages.changed, { path, base })]),
+    ...(proposed?.deployed
+      ? [message(messages.undeployed, { count: undeployedStores(proposed.deployed).length })]
+      : []),
     ...unreadParts(cluster, workspace),
   ];
   const warnings = remarks.map((remark) => render(remark, language));

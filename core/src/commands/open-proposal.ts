@@ -7,6 +7,7 @@ import { tr } from '../base/messages/message';
 import { type Result, refused } from '../base/result';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesWithNodesOf } from '../input/cluster/described-in';
+import { tooManyNodes } from '../input/formats/count-limits';
 import type { InputFile } from '../workspace/files';
 import { isSameObject } from '../workspace/overlays';
 import { type OpenedCluster, type Proposal, proposalBetween } from '../workspace/proposal/proposal';
@@ -71,7 +72,8 @@ function openWanted(
       : [],
   );
   const joined = openCluster([...own, ...baseFiles], { ...wantedOptions, defaultBase });
-  return joined.ok && joined.result.cluster.base === defaultBase ? withoutSyntaxErrors(joined) : alone;
+  if (joined.ok) return joined.result.cluster.base === defaultBase ? withoutSyntaxErrors(joined) : alone;
+  return joined.problem.template === tooManyNodes ? joined : alone;
 }
 
 /** Fails if a file of the cluster or a dump has a syntax error. */

@@ -4,6 +4,7 @@ import { remembered } from '../base/collections/remembered';
 import type { Finding } from '../base/findings/finding';
 import { message, tr } from '../base/messages/message';
 import type { Place } from '../base/text/tree/node';
+import { asDeployed } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import { exceededLimits } from '../input/formats/count-limits';
 import type { Plan } from '../input/formats/plan/plan';
@@ -43,8 +44,9 @@ export function runRulesOn(
     try {
       // If the cluster's version is uncertain, the rule also runs on a variant of the cluster with the oldest known
       // version. That shows whether a fix is safe in that version too.
+      const judged = rule.code.startsWith('state/') ? asDeployed(cluster) : cluster;
       findings.push(
-        ...withVersionCheckedFixes(cluster, (variant) => runRule(rule, variant, contextOf(variant))),
+        ...withVersionCheckedFixes(judged, (variant) => runRule(rule, variant, contextOf(variant))),
       );
     } catch (thrown) {
       findings.push(ruleFailed(rule.code, thrown, cluster.place));

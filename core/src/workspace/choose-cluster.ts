@@ -4,6 +4,7 @@ import { emptyRefusal, syntaxRefusal } from '../base/findings/broken-text';
 import { tr } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { refused } from '../base/result';
+import { asDeployed } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import { baseOf } from '../input/cluster/described-in';
 import { adviceForUnreadableFile } from '../input/import/instead';
@@ -84,7 +85,8 @@ export function chooseCluster(
   if (first === undefined) return refused(messages.unknown, { name: name ?? '', names: nameList(clusters) });
   if (second !== undefined) return refused(messages.several, { names: nameList(matching) });
   const problem = unanswerable(first, workspace);
-  return problem === undefined ? { ok: true, result: first } : { ok: false, problem };
+  if (problem !== undefined) return { ok: false, problem };
+  return { ok: true, result: state === 'today' ? asDeployed(first) : first };
 }
 
 /**
@@ -98,7 +100,7 @@ function oneStateOfEach(clusters: readonly Cluster[], state: 'today' | 'proposed
     const isCarriedOut =
       cluster.kind === 'tiup-scale-out' &&
       (cluster.proposed?.written ?? cluster).instances.every((node) =>
-        hasNode(base.running?.written ?? base, node),
+        hasNode(asDeployed(base).running?.written ?? base, node),
       );
     return state === 'today' || isCarriedOut ? cluster : base;
   });

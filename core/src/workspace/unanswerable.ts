@@ -1,6 +1,6 @@
 import { type Message, message, tr } from '../base/messages/message';
 import { type Cluster, isTiKV } from '../input/cluster/cluster';
-import { exceededLimits } from '../input/formats/count-limits';
+import { whyTooLarge } from '../input/formats/count-limits';
 import { templateRefusal } from './unfilled';
 import { blockingUnreadFile } from './unread-files';
 import type { Workspace } from './workspace';
@@ -19,5 +19,5 @@ export function unanswerable(cluster: Cluster, workspace: Workspace): Message | 
   // The cluster was imported from output that showed neither the stores' labels nor any TiKV.
   if (cluster.shown?.unseen.has('store-labels') && !cluster.instances.some(isTiKV))
     return message(noStores, { path: cluster.path });
-  return templateRefusal(cluster, workspace) ?? exceededLimits(cluster)[0]?.message;
+  return templateRefusal(cluster, workspace) ?? whyTooLarge(cluster);
 }

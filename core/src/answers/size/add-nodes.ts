@@ -9,7 +9,7 @@ import { appendYaml, setPath } from '../../base/text/edit/edit';
 import { flowText, stringText } from '../../base/text/edit/render';
 import type { Edit, MapNode } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
-import { isTombstone } from '../../input/cluster/as-running';
+import { undeployedStores } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import type { Description } from '../../model/description/describe';
@@ -32,10 +32,9 @@ export function addNodes(
   if (cluster.kind !== 'tiup' && (cluster.scaleOutRoot ?? cluster.kubernetes) === undefined) return undefined;
   // Add nothing if the file already has undeployed stores of a role that is being ordered. The order was computed for
   // the running cluster, so these stores may already fulfil it.
-  const undeployedStores = [...(cluster.running?.absent ?? [])].filter(
-    (store) => !isTombstone(cluster, store),
-  );
-  if (undeployedStores.some(({ role }) => orders.some(({ component }) => roleOf(component) === role)))
+  if (
+    undeployedStores(cluster).some(({ role }) => orders.some(({ component }) => roleOf(component) === role))
+  )
     return undefined;
   const machines = newMachinesOf(description, orders, usedAddresses);
   const editLists =

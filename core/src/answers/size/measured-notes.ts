@@ -1,7 +1,7 @@
 /** Says on which nodes the plan's measurements are taken to have been made, where that decides an answer of `size`. */
 
 import { type Message, message, tr } from '../../base/messages/message';
-import { isTombstone } from '../../input/cluster/as-running';
+import { undeployedStores } from '../../input/cluster/as-running';
 import { type MeasuredRole, measuredRoles, measuresRole } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
 import { roleOf } from '../../model/sizing/components';
@@ -18,7 +18,7 @@ const messages = {
     'The nodes differ in cores, and the first {nodes} in the files count as the measured ones. Otherwise give observed.cores.',
   ),
   undeployed: tr(
-    'The files have {count} stores that the dumps lack, and they are not counted. Take new dumps once they run, or try them with `regionwise compare`.',
+    'The files have {count} stores that the dumps lack, and they are not counted. If they are still to be deployed, write the number that runs in observed.nodes.',
   ),
 };
 
@@ -41,9 +41,7 @@ export function measuredNodesNotes({ demand }: Description, orders: readonly Ord
     plan?.observed[`${role}Cpu`] !== undefined &&
     plan.observed.cores?.[role] === undefined &&
     new Set(coresOf(measurableNodes(cluster.proposed?.today ?? cluster, role))).size > 1;
-  const undeployed = [...(cluster.running?.absent ?? [])].filter(
-    (store) => !isTombstone(cluster, store) && isOrdered(store.role),
-  );
+  const undeployed = undeployedStores(cluster).filter(({ role }) => isOrdered(role));
   return [
     ...note(
       messages.unstated,

@@ -6,6 +6,7 @@ import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import type { Region } from '../../engines/placement/model/region';
 import { RegionIndex } from '../../engines/placement/schedulers/region-index';
+import { asDeployed } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
@@ -57,7 +58,7 @@ const messages = {
 const maxIndexedRegions = 100_000;
 
 export function whyCluster(cluster: Cluster, plan: Plan | undefined, request: WhyRequest): Result<WhyResult> {
-  const described = describeCluster(cluster, plan);
+  const described = describeCluster(asDeployed(cluster), plan);
   if (described.stores.length === 0) return { ok: false, problem: message(messages.noStores) };
   const failure = request.fail === undefined ? undefined : resolveFailure(described, request.fail);
   if (failure !== undefined && !failure.ok) return failure;

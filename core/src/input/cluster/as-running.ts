@@ -9,6 +9,16 @@ export function asRunning(cluster: Cluster): Cluster {
   return { ...cluster, instances: cluster.instances.filter((instance) => !absent.has(instance)) };
 }
 
+/** Returns the cluster with its dumps, even if its file has stores that do not run yet and so is a proposal. */
+export function asDeployed(cluster: Cluster): Cluster {
+  return cluster.proposed?.deployed ?? cluster;
+}
+
+/** Returns the stores of the file that a dump of the stores does not list at all. */
+export function undeployedStores(cluster: Cluster): Instance[] {
+  return [...(cluster.running?.absent ?? [])].filter((store) => !isTombstone(cluster, store));
+}
+
 /** Returns the names of the pd-ctl commands whose dumps are present. */
 export function dumpedCommandsOf({ stores, config, members, regions }: RunningState): string[] {
   const outputByCommand = {

@@ -242,6 +242,8 @@ export interface Proposed {
   readonly tiflashCopies: number;
   /** By store id, the bytes that anything but the store uses on its disk, according to a dump. */
   readonly otherBytes: ReadonlyMap<string, number>;
+  /** The same file with its dumps, if the proposal consists of that file's stores that do not run yet. */
+  readonly deployed?: Cluster;
 }
 
 /** The running state of a cluster, matched with the instances of its file. */

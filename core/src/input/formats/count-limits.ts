@@ -1,4 +1,7 @@
 /** Finds counts that are too large to model. `docs/reference/limits.md` lists the limits. */
+
+import { groupBy } from '../../base/collections/maps';
+import { roleName } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
 import { limits } from '../../base/text/tree/limits';
 import type { Place } from '../../base/text/tree/node';
@@ -16,10 +19,24 @@ const messages = {
   ),
 };
 
+export const tooManyNodes = tr(
+  '{path} has {count} nodes of {role}. Regionwise answers for at most {limit} of a component, but `check` reads the file.',
+);
+
 /** A count that is too large: its place in a file, and the error message. */
 export interface ExceededLimit {
   readonly at: Place;
   readonly message: Message;
+}
+
+/** Returns why a cluster is too large to place its Regions, or undefined if it is not. */
+export function whyTooLarge(cluster: Cluster): Message | undefined {
+  const [exceeded] = exceededLimits(cluster);
+  if (exceeded !== undefined || cluster.instances.length <= limits.pods) return exceeded?.message;
+  for (const [role, { length: count }] of groupBy(cluster.instances, ({ role }) => role))
+    if (count > limits.pods)
+      return message(tooManyNodes, { path: cluster.path, count, role: roleName(role), limit: limits.pods });
+  return undefined;
 }
 
 /** Returns every count of Pods or replicas that exceeds its limit, in a cluster and in its placement rules and policies. */

@@ -8,9 +8,10 @@ import type { Instance, Resources } from '../../input/cluster/cluster';
 import type { Sourced } from '../../input/cluster/source';
 import { sharesPlannedDisk } from '../description/disks';
 import { holdsRegions } from '../description/stores';
+import { machineOf } from '../sizing/components';
 import type { InstancePair } from './settings';
 
-export const hardwareResources = ['cpu', 'memory', 'disk', 'iops', 'bandwidth'] as const;
+const hardwareResources = ['cpu', 'memory', 'disk', 'iops', 'bandwidth'] as const;
 export type HardwareResource = (typeof hardwareResources)[number];
 
 export interface HardwareChange {
@@ -60,13 +61,11 @@ export function hardwareChanges(
 ): HardwareChange[] {
   const machines = groupBy(
     kept.map(([, instance]) => instance),
-    ({ host, id }) => host?.value ?? id,
+    machineOf,
   );
   // A disk that several processes share changes once: for its stores, or else for the first of those processes.
   const standsForDisk = (instance: Instance) => {
-    const onDisk = machines
-      .get(instance.host?.value ?? instance.id)
-      ?.filter((other) => sharesPlannedDisk(instance, other));
+    const onDisk = machines.get(machineOf(instance))?.filter((other) => sharesPlannedDisk(instance, other));
     return holdsRegions(instance) || (onDisk?.find(holdsRegions) ?? onDisk?.[0] ?? instance) === instance;
   };
   return kept.flatMap(([was, instance]) =>

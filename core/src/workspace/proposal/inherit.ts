@@ -1,31 +1,52 @@
 /** Gives a proposed cluster all that it does not state itself: today's rules, policies, version and running state. */
 
-import type { Cluster } from '../../input/cluster/cluster';
+import { asRunning, undeployedStores } from '../../input/cluster/as-running';
+import type { Cluster, Role } from '../../input/cluster/cluster';
 import { baseOf } from '../../input/cluster/described-in';
 import type { Placement } from '../../input/cluster/placement';
-import { exceededLimits } from '../../input/formats/count-limits';
+import { whyTooLarge } from '../../input/formats/count-limits';
 import { withTodaysPodLocations } from '../../input/formats/operator/domains';
 import type { Plan } from '../../input/formats/plan/plan';
+import { measurableNodes } from '../../model/sizing/measured/measured-on';
 import { withSlashes } from '../paths';
 import { type PlannedCluster, type PlannedClusters, withPlanApplied } from '../plans';
 import { underProposedLoad } from './proposed-plan';
 import { withTodaysState } from './todays-state';
 
-/** Turns each cluster that has a base into a proposal for that base. */
+/** Turns each cluster that has a base, or stores that are still to be deployed, into a proposal. */
 export function withProposals(planned: PlannedClusters): PlannedClusters {
-  if (planned.clusters.every(({ base }) => base === undefined)) return planned;
   const plans = new Map(planned.plans);
   // A base may itself have a base. `seen` ends a circle of them.
   const proposedOf = (cluster: Cluster, seen: readonly Cluster[]): Cluster => {
     const base = seen.includes(cluster) ? undefined : baseOf(cluster, planned.clusters);
-    if (base === undefined || cluster.fragment) return cluster;
-    const today = { cluster: proposedOf(base, [...seen, cluster]), plan: plans.get(base) };
+    if (cluster.fragment) return cluster;
     const plan = plans.get(cluster);
-    const proposed = asProposed(today, { cluster, plan });
+    const proposed =
+      base === undefined
+        ? withAddedStores({ cluster, plan })
+        : asProposed(
+            { cluster: proposedOf(base, [...seen, cluster]), plan: plans.get(base) },
+            { cluster, plan },
+          );
     if (plan !== undefined) plans.set(proposed, plan);
     return proposed;
   };
   return { ...planned, clusters: planned.clusters.map((cluster) => proposedOf(cluster, [])), plans };
+}
+
+/**
+ * Returns the cluster with the stores of its file that the dumps lack, if those were added later. A missing store may
+ * also have been scaled in. So it only counts if `observed.nodes` gives exactly the number of stores that run.
+ */
+function withAddedStores(today: PlannedCluster): Cluster {
+  const { cluster, plan } = today;
+  const roles = new Set(undeployedStores(cluster).map(({ role }) => role));
+  const wasAdded = (role: Role) =>
+    (role === 'tikv' || role === 'tiflash') &&
+    plan?.observed.nodes?.[role]?.value === measurableNodes(asRunning(cluster), role).length;
+  if (cluster.running === undefined || roles.size === 0 || ![...roles].every(wasAdded)) return cluster;
+  const { proposed, ...after } = asProposed(today, { cluster: cluster.running.written, plan });
+  return proposed === undefined ? cluster : { ...after, proposed: { ...proposed, deployed: cluster } };
 }
 
 /** Returns the `stated` cluster as it would run in the place of today's. Its plan must come from `proposedPlan`. */
@@ -45,7 +66,7 @@ export function asProposed(today: PlannedCluster, stated: PlannedCluster): Clust
     ...(own.version.origin === 'default' && { version }),
   };
   // A cluster above the limits is never described.
-  const isTooLarge = [running.cluster, own].some((cluster) => exceededLimits(cluster).length > 0);
+  const isTooLarge = [running.cluster, own].some((cluster) => whyTooLarge(cluster) !== undefined);
   return isTooLarge ? written : withTodaysState(written, running);
 }
 

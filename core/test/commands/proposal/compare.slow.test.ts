@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { change, check, compare, size } from '#core/index';
-import { inputFiles } from '../../answers/change/written';
+import { inputFiles, storeDump } from '../../answers/change/written';
 import { zoned } from '../../cluster-of';
+import { describedIn } from '../what-if/tried';
 
 const plan = `objectives: { survive: zone }
 workload: { data: 1 TB, qps: 2000, growth: 50 %/year }
@@ -68,4 +69,46 @@ describe('compare', () => {
     );
     assert.match(options[1]?.problem ?? '', /broken\/topology\.yaml, line \d+/);
   });
+});
+
+describe('a scale-out file of more nodes than the limit', () => {
+  const hosts = Array.from({ length: 10_001 }, (_, index) => `  - host: 10.9.${index >> 8}.${index & 255}\n`);
+  const scaleOutIn = (name: string) =>
+    inputFiles({ [`${name}/more.yaml`]: `tikv_servers:\n${hosts.join('')}` });
+  const answers = {
+    'change, from another folder': () => change(today, scaleOutIn('other')),
+    'size, beside its topology': () => size([...today, ...scaleOutIn('today')]),
+  };
+  for (const [name, answer] of Object.entries(answers))
+    it(`is refused by ${name}`, () => {
+      const outcome = answer();
+      assert.match(outcome.ok ? '' : outcome.problem, /10007 nodes of TiKV/);
+    });
+});
+
+describe('stores of the file that the dump lacks', () => {
+  const stores = (perZone: number) =>
+    describedIn(folder('x', zoned(3, perZone))).stores.map(({ node }) => ({
+      host: node.machineName,
+      labels: Object.fromEntries(node.domains),
+    }));
+  // Six of the nine stores run. With nine measured nodes, three have been scaled in since.
+  const rows = [
+    ['', 6],
+    ['observed: { nodes: { tikv: 9 } }', 6],
+    ['observed: { nodes: { tikv: 6 } }', 9],
+  ] as const;
+  for (const [observed, counted] of rows)
+    it(`give ${counted} stores with “${observed}”, and a warning of check`, () => {
+      const files = inputFiles({
+        'topology.yaml': zoned(3, 3),
+        'topology.plan.yaml': plan + observed,
+        'state/store.json': storeDump(stores(3).filter((_, index) => index % 3 < 2)),
+      });
+      const [sized, checked] = [size(files), check(files)];
+      assert.ok(sized.ok && checked.ok);
+      assert.equal(sized.result.needs.find(({ component }) => component === 'tikv')?.present, counted);
+      const codes = checked.result.files.flatMap(({ findings }) => findings.map(({ code }) => code));
+      assert.ok(codes.includes('state/drift-store-missing'));
+    });
 });

@@ -152,7 +152,11 @@ export function waysOf(shape: Shape) {
   const byHand = inputFiles({
     ...todays,
     'topology.yaml': topologyOf(shape, all),
-    'topology.plan.yaml': planOf({ ...shape, load: shape.load === 'workload' ? 'workload' : 'counted' }, all),
+    'topology.plan.yaml':
+      shape.load === 'workload'
+        ? planOf(shape, all) +
+          (shape.hasDumps ? `observed: { nodes: { tikv: ${present.tikv.length} } }\n` : '')
+        : planOf({ ...shape, load: 'counted' }, all),
   });
   const ways = {
     scaleOut: { files: [...today, ...scaleOut], wanted: scaleOut },

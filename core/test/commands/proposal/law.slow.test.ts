@@ -64,9 +64,7 @@ function assertLaw(shape: Shape): void {
     assert.doesNotMatch(commands.join('\n'), /scale-in|PLACEMENT POLICY|placement-rules/);
   for (const [name, way] of Object.entries(others)) {
     assert.deepEqual({ [name]: comparable(changeOf(today, way)) }, { [name]: comparable(planned) });
-    // Without a second file, a dump says which stores run. The answers are then about those, and not about a proposal.
-    if (!shape.hasDumps || name === 'second')
-      assert.deepEqual({ [name]: comparable(answersOf(way)) }, { [name]: comparable(answers) });
+    assert.deepEqual({ [name]: comparable(answersOf(way)) }, { [name]: comparable(answers) });
   }
 }
 

@@ -36,7 +36,7 @@ export const limits = {
   fileProblems: 1000,
   /** The most replicas of one Region. The `survive` command keeps one bit for each in a 32-bit integer. */
   copies: 31,
-  /** The most Pods of one component or group. */
+  /** The most Pods of one component or group. No command but `check` answers for more nodes of a component. */
   pods: 10_000,
   /** The most events in one scenario. The limit is low because each failure is simulated in full. */
   events: 200,
