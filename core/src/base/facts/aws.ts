@@ -34,21 +34,43 @@ export const awsOrigins = {
   traffic: { source: 'Netflix-Skunkworks/service-capacity-modeling', date: '2025-01-30' },
 } satisfies Record<string, PriceOrigin>;
 
+/** The cores of each size of an instance type. */
+const coresBySize = {
+  large: 2,
+  xlarge: 4,
+  '2xlarge': 8,
+  '4xlarge': 16,
+  '8xlarge': 32,
+  '12xlarge': 48,
+  '16xlarge': 64,
+  '24xlarge': 96,
+  '32xlarge': 128,
+} as const;
+
+interface InstanceType {
+  readonly cores: number;
+  readonly memoryGib: number;
+  readonly localGib: number;
+  readonly hourly: number;
+}
+
+/** Returns every size of a family without local disks. Within a family, memory and price are proportional to the cores. */
+function sizesOf<Family extends string>(family: Family, gibPerCore: number, hourlyPerCore: number) {
+  const types = Object.entries(coresBySize).map(([size, cores]) => [
+    `${family}.${size}`,
+    { cores, memoryGib: cores * gibPerCore, localGib: 0, hourly: Number((cores * hourlyPerCore).toFixed(4)) },
+  ]);
+  return Object.fromEntries(types) as Record<`${Family}.${keyof typeof coresBySize}`, InstanceType>;
+}
+
 /**
  * Instance types with their hourly prices. All are Intel, because sizing counts cores and does not distinguish
  * processors. `localGib` is the size of the local disks, from the hardware profiles in Netflix's repository above.
  */
 export const awsInstances = {
-  'c6i.xlarge': { cores: 4, memoryGib: 8, localGib: 0, hourly: 0.17 },
-  'c6i.2xlarge': { cores: 8, memoryGib: 16, localGib: 0, hourly: 0.34 },
-  'c6i.4xlarge': { cores: 16, memoryGib: 32, localGib: 0, hourly: 0.68 },
-  'c6i.8xlarge': { cores: 32, memoryGib: 64, localGib: 0, hourly: 1.36 },
-  'c6i.16xlarge': { cores: 64, memoryGib: 128, localGib: 0, hourly: 2.72 },
-  'm6i.2xlarge': { cores: 8, memoryGib: 32, localGib: 0, hourly: 0.384 },
-  'm6i.4xlarge': { cores: 16, memoryGib: 64, localGib: 0, hourly: 0.768 },
-  'm6i.8xlarge': { cores: 32, memoryGib: 128, localGib: 0, hourly: 1.536 },
-  'm6i.12xlarge': { cores: 48, memoryGib: 192, localGib: 0, hourly: 2.304 },
-  'r6i.4xlarge': { cores: 16, memoryGib: 128, localGib: 0, hourly: 1.008 },
+  ...sizesOf('c6i', 2, 0.0425),
+  ...sizesOf('m6i', 4, 0.048),
+  ...sizesOf('r6i', 8, 0.063),
   'm6id.4xlarge': { cores: 16, memoryGib: 64, localGib: 885, hourly: 0.9492 },
   'm6id.8xlarge': { cores: 32, memoryGib: 128, localGib: 1770, hourly: 1.8984 },
   'i4i.4xlarge': { cores: 16, memoryGib: 128, localGib: 3492, hourly: 1.373 },

@@ -57,7 +57,7 @@ interface Disk {
 const typesWithoutDisks = Object.entries(awsInstances).filter(([, { localGib }]) => localGib === 0);
 
 /** The largest listed type of each family. A still larger machine is priced as a multiple of one of them. */
-const largestTypes = ['c6i.16xlarge', 'm6i.12xlarge', 'r6i.4xlarge'];
+const largestTypes = ['c6i.32xlarge', 'm6i.32xlarge', 'r6i.32xlarge'];
 
 /**
  * Returns the cheapest instance type with at least these cores and this memory, with one volume for each disk. A disk
