@@ -69,13 +69,15 @@ export function parseQuantity<D extends DimensionName>(
   return { ok: true, value, spelling, ...(readings && { readings }) };
 }
 
-/** Returns both meanings of a price in ¥, and of a count or a large price whose point may separate thousands. */
+/** Returns both meanings of a price in ¥, and of a count, a size or a large price whose point may separate thousands. */
 function readingsOf(text: string, spelling: string, dimension: DimensionName): Figure['readings'] {
   if (/[¥￥]/.test(text)) return [spelling, spelling.replace('CNY', 'JPY')];
   const { allowsMultiplier }: Dimension = dimensions[dimension];
-  const match =
-    allowsMultiplier && /^([1-9]\d{0,2}\.\d{3})(|\/\w+| [A-Z]{3}(?:\/month|\/year)?)$/.exec(spelling);
-  const [, number, unit] = match || [];
+  // A measured size often has three decimals, as in `1.234 GB`. But nobody ends decimals with a zero, as in `8.000 GB`.
+  const match = allowsMultiplier
+    ? /^([1-9]\d{0,2}\.\d{3})(|\/\w+| [A-Z]{3}(?:\/month|\/year)?)$/.exec(spelling)
+    : /^([1-9]\d{0,2}\.\d\d0)( [MG]i?B(?:\/\w+)?)$/.exec(spelling);
+  const [, number, unit] = match ?? [];
   if (number === undefined) return undefined;
   // A decimal is unambiguous with fewer or more than three digits after its point.
   const decimal = number.endsWith('0') ? `${Number(number)}` : `${number}0`;
