@@ -12,7 +12,7 @@ export { lossOutcome } from './simulate/outcome';
 export { simulatingScript } from './simulate/simulate';
 export { dateAfter, monthName } from './size/dates';
 export { isEnough, orderReasons } from './size/order';
-export { hasAdviceToTry, lacksCapacity } from './size/outcome';
+export { lacksCapacity } from './size/outcome';
 export { priceAfterOrder } from './size/prices/bill';
 export { sizeFigures } from './size/size';
 export { survivalOutcome, surviving } from './survive/survive';

@@ -6,13 +6,12 @@ export { importWarnings, pastedIn, wholeFiles, withPasted } from './library/past
 export { maxHorizonMonths } from './library/validate';
 export { type ChangeFiles, openProposal, openToday } from './open-proposal';
 export { orderFix } from './order-fix';
-export { judgingParts, objectiveVerdict, overallVerdict, sizeVerdict, type VerdictParts } from './overall';
+export { judgingParts, objectiveVerdict, overallVerdict, type VerdictParts } from './overall';
 export { type DeployedVersion, type PendingOrder, pendingOrder, pendingProposal } from './pending-order';
 export { report, reporting } from './report';
 export { simulatingOn } from './simulate';
-export { openWithFlags, sizeDescribed } from './size';
+export { openWithFlags, sizeDescribed, withTriedRemedies } from './size';
 export { type CapacityHeadline, filesHeadline } from './what-if/headline';
 export { priceTag } from './what-if/price-tag';
 export type { Prospects } from './what-if/prospects';
-export { remedyFields } from './what-if/remedies';
 export { WhatIf, type WhatIfResult } from './what-if/what-if';

@@ -1,4 +1,4 @@
-import { lastingOrdersOf } from '../answers/size/lasting';
+import { ordersOf } from '../answers/size/accepted-orders';
 import { checkEdits, type FileChange } from '../base/text/edit/checked-edits';
 import type { Analysis } from '../check/analyse';
 import { toFixResult } from '../check/check';
@@ -24,7 +24,7 @@ export function orderFix(
   needs?: readonly Need[],
 ): OrderFix | undefined {
   const described = describeCluster(cluster, analysis.plans.get(cluster));
-  const fix = moreNodesFix(described, needs ?? lastingOrdersOf(described), analysis.clusters);
+  const fix = moreNodesFix(described, needs ?? ordersOf(described), analysis.clusters);
   const checkedChanges =
     fix &&
     checkEdits(

@@ -10,7 +10,6 @@ import { quickSize } from '../answers/size/quick-size';
 import { survivalOutcome } from '../answers/survive/survive';
 import { type Language, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
-import type { Result } from '../base/result';
 import { printDuration } from '../base/units/print';
 import { clusterErrors } from '../check/analyse';
 import { errorsFirst } from '../check/errors-first';
@@ -81,11 +80,11 @@ export function* judgingParts(
   cluster: Description,
   depth: 'sample' | 'simulation',
   options: { readonly language: Language; readonly today?: string | undefined },
-  size?: Result<{ outcome: AnswerOutcome }>,
+  size?: { readonly outcome: AnswerOutcome },
 ): Generator<unknown, VerdictParts> {
   const { language } = options;
   const survival = yield* survivalOutcome(cluster, language);
-  const capacity = capacityVerdict(cluster, size ?? quickSize(cluster, options), language);
+  const capacity = capacityVerdict(cluster, (size ?? quickSize(cluster, options)).outcome);
   const currentMonth = 0;
   const judgements = yield* judgingObjectives(cluster, currentMonth, { depth });
   return {
@@ -95,23 +94,11 @@ export function* judgingParts(
   };
 }
 
-/** Returns the verdict of the `size` command. It is a failure if the command found no sufficient number of nodes. */
-export function sizeVerdict(size: Result<{ outcome: AnswerOutcome }>, language: Language): AnswerOutcome {
-  if (size.ok) return size.result.outcome;
-  const outcome = verdictOf([{ what: 'nodes', trouble: trouble('failed', size.problem) }], []);
-  return rendered<AnswerOutcome>(outcome, language);
-}
-
 /**
  * Returns the capacity part of the overall verdict. Without a workload, an unknown capacity is normal and is left out,
  * unless one of its conditions has a warning.
  */
-function capacityVerdict(
-  { demand }: Description,
-  size: Result<{ outcome: AnswerOutcome }>,
-  language: Language,
-): Headline | undefined {
-  const outcome = sizeVerdict(size, language);
+function capacityVerdict({ demand }: Description, outcome: AnswerOutcome): Headline | undefined {
   const { knowsData, knowsQueries } = demand.subject.workload;
   if (knowsData || knowsQueries || unreadForCounts(demand.subject.plan) || outcome.status !== 'unknown')
     return outcome;

@@ -23,7 +23,7 @@ import { measuredRoles, measuresRole } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
 import { chosenRemedy, type Remedy, type RemedyKind } from '../model/results/remedy';
 import type { SizeResult } from '../model/results/size-result';
-import { componentNames, componentOf, machineOf } from '../model/sizing/components';
+import { componentOf, countedName, machineOf } from '../model/sizing/components';
 import type { InputFile } from '../workspace/files';
 import {
   differenceIn,
@@ -96,13 +96,13 @@ export function* pendingOrder(
   yield;
   const whole = yield* withRemedy(pending, files, kind, options);
   const after = quickSize(describeCluster(whole.cluster, whole.plan), options);
-  if (!before.ok || !after.ok) return undefined;
-  const { outcome } = after.result;
+  if (!before.ok) return undefined;
+  const { outcome } = after;
   const isShort = lacksCapacity(outcome);
   const effect = effectOf(
     { ...whole, today: deployed?.isFromDumps ? whole.today : today },
     before.result,
-    after.result,
+    after,
     options,
   );
   const order = rendered<Remedy>(
@@ -110,6 +110,7 @@ export function* pendingOrder(
       kind: boughtIn(whole).upgrades.length > 0 ? 'machines' : 'nodes',
       title: titleOf(clausesOf(whole)),
       changes: [],
+      remains: [],
       drawback: isShort ? message(messages.staysShort, { reason: outcome.headline }) : '',
       ...effect,
       ...(isShort && { until: '' }),
@@ -132,7 +133,7 @@ function clausesOf(proposal: Proposal): Message[] {
     componentOf,
   );
   const nodes = [...added].flatMap(([component, { length }]) =>
-    component ? message(messages.some, { more: length, name: componentNames[component] }) : [],
+    component ? message(messages.some, { more: length, name: countedName(component, length) }) : [],
   );
   return [
     ...(names.length > 0 ? [message(messages.upgrade, { names: listOf(names) })] : []),
@@ -149,7 +150,7 @@ function* withRemedy(
 ): Steps<Proposal> {
   const { subject } = describeCluster(pending.cluster, pending.plan).demand;
   const size = quickSize(describeCluster(pending.cluster, pending.plan), options);
-  if (!size.ok || !lacksCapacity(size.result.outcome)) return pending;
+  if (!lacksCapacity(size.outcome)) return pending;
   // The remedies are tried on the files alone, which must therefore say on which nodes the measurements were made.
   const entries = measuredRoles.flatMap((role) =>
     measuresRole(files.plan, role) && subject.measuredOn[role].count > 0

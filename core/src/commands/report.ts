@@ -139,7 +139,7 @@ function* clusterReport(
   // The objectives are not shown for faulty files, so they need no simulation then.
   const verdictParts =
     described && (yield* judgingParts(described, hasValidFiles ? 'simulation' : 'sample', analysis, size));
-  const sized = size?.ok ? withFileErrors(size.result) : undefined;
+  const sized = size && withFileErrors(size);
   // Do not offer to add nodes while an error stops the deployment, or while something cannot be read.
   const isBlocked =
     sized?.unread || (sized?.outcome.decidedBy === 'files' && sized.outcome.status !== 'warning');

@@ -1,6 +1,6 @@
 /** Implements the `size` command: what a cluster holds, and how many nodes it needs. */
 
-import { hasAdviceToTry } from '../answers/size/outcome';
+import { lacksCapacity } from '../answers/size/outcome';
 import { type SizeOptions, sizeCluster } from '../answers/size/size';
 import { type Language, render } from '../base/messages/message';
 import type { Result } from '../base/result';
@@ -16,9 +16,10 @@ import type { InputFile } from '../workspace/files';
 import { type Proposal, proposalOf } from '../workspace/proposal/proposal';
 import { type AnswerOptions, answerOn, openCluster } from './answer';
 import type { RemedyOptions } from './what-if/effect';
-import { remediesOf, remedyFields } from './what-if/remedies';
+import { withFirstRemedyInHeadline } from './what-if/first-remedy';
+import { type Remedies, remediesOf } from './what-if/remedies';
 
-type TimeOptions = Pick<SizeOptions, 'horizon' | 'today'>;
+type TimeOptions = Pick<SizeOptions, 'horizon' | 'today' | 'skipsFutures'>;
 
 export interface SizeCommandOptions extends AnswerOptions, TimeOptions {
   /** Values that outrank those of the plan. */
@@ -51,12 +52,13 @@ export function openWithFlags(
 }
 
 /** Returns the whole answer of `size` for the proposed cluster, with its remedies. */
-export function sizeProposal(proposal: Proposal, options: RemedyOptions): Result<SizeResult> {
+export function sizeProposal(proposal: Proposal, options: RemedyOptions & TimeOptions): Result<SizeResult> {
   const { workspace, cluster, plan, notes } = proposal;
   const { language } = options;
-  const answer = answerOn(workspace, cluster, language, () =>
-    sizeDescribed(cluster, plan, language, options),
-  );
+  const answer = answerOn(workspace, cluster, language, () => ({
+    ok: true,
+    result: sizeDescribed(cluster, plan, language, options),
+  }));
   if (!answer.ok) return answer;
   const warnings = [...(answer.result.warnings ?? []), ...notes.map((note) => render(note, language))];
   return {
@@ -70,11 +72,22 @@ export function sizeProposal(proposal: Proposal, options: RemedyOptions): Result
 
 /** Adds the remedies to the result of `size` for the files of a proposal. */
 export function withRemedies(result: SizeResult, proposal: Proposal, options: RemedyOptions): SizeResult {
-  if (!hasAdviceToTry(result, proposal.cluster)) return result;
-  return {
-    ...result,
-    ...remedyFields(toEnd(remediesOf(withoutDumps(proposal) ?? proposal, options))),
-  };
+  if (!lacksCapacity(result.outcome)) return result;
+  return withTriedRemedies(
+    result,
+    toEnd(remediesOf(withoutDumps(proposal) ?? proposal, options)),
+    options.language,
+  );
+}
+
+/** Adds remedies that were tried already. The result's own reason why nothing helps is kept, because it is more exact. */
+export function withTriedRemedies(
+  result: SizeResult,
+  { tried, ...rest }: Remedies,
+  language: Language,
+): SizeResult {
+  const remedies = tried.map(({ remedy }) => remedy);
+  return withFirstRemedyInHeadline({ ...rest, ...result, remedies }, language);
 }
 
 /** Sizes a cluster that was read already. */
@@ -83,6 +96,6 @@ export function sizeDescribed(
   plan: Plan | undefined,
   language: Language,
   timeOptions: TimeOptions = {},
-): Result<SizeResult> {
+): SizeResult {
   return sizeCluster(describeCluster(cluster, plan), { ...timeOptions, language });
 }

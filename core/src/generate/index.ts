@@ -31,6 +31,7 @@ export { type AskOptions, askPlan, missingSizingKeys, type SizingKey } from './p
 export { confirmedZones, type RankedChips, rankChips } from './plan/chips';
 export { planDraft } from './plan/draft';
 export type { AnswerField } from './plan/field';
+export type { PlanFlags } from './plan/flags';
 export { answerForm } from './plan/form';
 export {
   nodeKeys,

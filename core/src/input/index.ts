@@ -10,6 +10,7 @@ export { isMachineLevel } from './cluster/level-names';
 export type { Origin, Sourced } from './cluster/source';
 export { configHelp } from './config/help';
 export { findPath } from './formats/keys';
+export { withUnnamedZones } from './formats/operator/domains';
 export { type DumpKind, dumpKindByContent, jsonStart } from './formats/pd/kind';
 export { isBrokenPlan, withPlanKey } from './formats/plan/edit';
 export { builtInCatalogues, environments } from './formats/plan/keys/catalogue';

@@ -17,11 +17,12 @@ export {
   rightColumn,
   type SummaryOptions,
 } from './summaries/parts';
-export { arePriced, remedyCost } from './summaries/remedies';
+export { arePriced, remedyCost, remedyNote } from './summaries/remedies';
 export { simulateSummary } from './summaries/simulate';
 export { repairBlock } from './summaries/simulate/block-reason';
 export { eventSentence } from './summaries/simulate-sections';
-export { isHeadlineAboutNodeCount, printNodeHardware, sizeSummary } from './summaries/size';
+export { doubtsOf, isHeadlineAboutNodeCount, printNodeHardware, sizeSummary } from './summaries/size';
+export { shortageSections } from './summaries/size-basis';
 export {
   budgetScope,
   budgetTitle,
@@ -48,4 +49,4 @@ export {
   type Table,
   toValue,
 } from './summary';
-export { inlineMarkdown, summaryMarkdown, tableMarkdown } from './summary-markdown';
+export { inlineMarkdown, reasonMarkdown, summaryMarkdown, tableMarkdown } from './summary-markdown';

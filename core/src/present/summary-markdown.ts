@@ -35,6 +35,7 @@ export function summaryMarkdown(
     figures
       .map((figure) => `- ${inlineMarkdown(figure.label)}${colon}${cellMarkdown(figure, language)}`)
       .join('\n'),
+    ...(summary.reasons ?? []).map((reason) => reasonMarkdown(reason, language, showsAll ? '' : '&emsp;')),
     ...notes.map((note) => cellMarkdown(note, language)),
     ...next.map((step, index) => stepMarkdown(step, index === 0 ? messages.next : messages.later, language)),
     ...(showsAll ? sections.map((section) => sectionMarkdown(section, language)) : []),
@@ -76,6 +77,20 @@ export function tableMarkdown({ columns, rows }: Table, language: Language, gap 
     `| ${columns.map(({ align }) => (align === 'right' ? '--:' : ':--')).join(' | ')} |`,
     ...rows.map(rowMarkdown),
   ].join('\n');
+}
+
+/** Renders a section that is not folded. `gap` is as for `tableMarkdown`. */
+export function reasonMarkdown(
+  { title, text = '', items = [], table }: Section,
+  language: Language,
+  gap = '',
+): string {
+  return joinParagraphs([
+    `**${inlineMarkdown(title)}**`,
+    inlineMarkdown(text),
+    table === undefined ? '' : tableMarkdown(table, language, gap),
+    ...items.map((item) => cellMarkdown(item, language)),
+  ]);
 }
 
 function stepMarkdown(

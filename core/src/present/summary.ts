@@ -31,6 +31,8 @@ export interface Summary {
   readonly table?: Table;
   /** A table that compares the answer with its alternatives. */
   readonly comparison?: Table;
+  /** The arithmetic behind the headline. Unlike `sections`, it is not folded away. */
+  readonly reasons?: readonly Section[];
   /** Sentences that are always shown because they explain the headline or could reverse it, the most important first. */
   readonly notes: readonly Value[];
   readonly next: readonly NextStep[];

@@ -5,6 +5,7 @@ import { message } from '#core/base';
 import { intendedWord } from '#core/input';
 import { type Flag, type FlagValues, type Refusal, refuse } from './command';
 import { cliMessages } from './messages';
+import { settingAdvice } from './workload-flags';
 
 export interface Arguments {
   /** The arguments that are neither flags nor their values, such as paths. */
@@ -46,6 +47,8 @@ function tokenize(flags: readonly Flag[], argv: readonly string[]) {
 }
 
 function refuseUnknownFlag(command: string, flag: string, flags: readonly Flag[]): Refusal {
+  const setting = flags.some(({ name }) => name === 'set') ? settingAdvice(command, flag) : undefined;
+  if (setting !== undefined) return refuse(setting);
   const visibleNames = flags.filter(({ hidden }) => hidden !== true).map(({ name }) => name);
   const similarName = intendedWord(flag.replace(/^-+/, ''), visibleNames);
   if (similarName === undefined) return refuse(message(cliMessages.unknownFlag, { flag, command }));

@@ -108,7 +108,7 @@ export const jobTexts = {
   change: tr('the change plan'),
   design: tr('the search for designs'),
   costs: tr('the costs of the objectives'),
-  raisedOrders: tr('the counts of nodes that are likely to last'),
+  acceptedOrders: tr('the number of TiKV that is needed'),
   difference: tr('the comparison with the deployed version'),
 };
 

@@ -4,7 +4,7 @@ import { type Language, type Template, tr, translate } from '#core/base';
 import type { ClusterReport, Headline, TopologyNode } from '#core/model';
 import { type ReportTab, reportTabs } from '../protocol/requests';
 import { capacityView } from './acts/views';
-import { capacitySection, unsizedSection } from './capacity/section';
+import { capacitySection } from './capacity/section';
 import { drawCluster } from './drawing';
 import { failuresSection } from './failures';
 import { findingList, findingsOutcome } from './findings';
@@ -78,9 +78,7 @@ export function clusterSection(
     capacity:
       size !== undefined
         ? capacitySection(size, cluster, capacityView(cluster, viewOf('capacity')))
-        : cluster.survive === undefined
-          ? verdictHeading(outcomes.capacity)
-          : unsizedSection(outcomes.capacity, viewOf('capacity')),
+        : verdictHeading(outcomes.capacity),
     findings: html`${verdictHeading(outcomes.findings)}${findingList(files, view)}${instancesSection(cluster, view)}`,
   };
   const { length: findingCount } = files.flatMap(({ findings }) => findings);

@@ -9,6 +9,7 @@ import {
   joinList,
   type Language,
   printNumber,
+  printShare,
   punctuation,
   render,
   type Template,
@@ -21,16 +22,21 @@ import {
   type Purchase,
   type Remedy,
   type RemedyKind,
+  resourceNames,
   type SizeResult,
 } from '#core/model';
 import {
   arePriced,
   componentName,
+  doubtsOf,
   inlineMarkdown,
   leftColumn,
   printNodeHardware,
+  reasonMarkdown,
   remedyCost,
+  remedyNote,
   rightColumn,
+  shortageSections,
   tableMarkdown,
 } from '#core/present';
 import { sentencesOf } from './sentences';
@@ -42,6 +48,11 @@ const messages = {
   newCluster: tr('Buy a new cluster of {nodes}'),
   dueNow: tr('{title} now'),
   dueLater: tr('{title} by {when}'),
+  startingNow: tr('{title}, starting now'),
+  startingLater: tr('{title}, starting by {when}'),
+  where: tr('Where'),
+  disk: tr('The fullest {name} disk is {use} full today.'),
+  use: tr('The busiest {name} uses {use} of its {resource} today.'),
   priced: tr('{order}: {reason}'),
   item: trAs('line of a bill', 'Item'),
   count: trAs('of items', 'Count'),
@@ -88,13 +99,13 @@ export function purchaseRequest(size: SizeResult, language: Language, chosen?: R
     .map((other) => {
       const facts = [...(arePriced(remedies) ? [remedyCost(other, currency, language)] : []), other.until];
       const args = { title: other.title, facts: facts.filter(Boolean).join(punctuation(language).comma) };
-      return `- ${prose(format(messages.alternative, args), other.drawback)}`;
+      return `- ${prose(format(messages.alternative, args), remedyNote(other, language))}`;
     });
   const reasons = remedy
     ? [
         ...shortageSentences(size, language),
         remedy.until && format(messages.lasts, { until: remedy.until }),
-        remedy.drawback,
+        remedyNote(remedy, language),
       ]
     : [
         size.isNew ? outcome.headline + punctuation(language).stop : undefined,
@@ -104,9 +115,12 @@ export function purchaseRequest(size: SizeResult, language: Language, chosen?: R
         size.noRemedy ?? (size.additions.length > 0 ? format(messages.untried) : undefined),
       ];
   // The first sentence of a note states a fact. The others advise the DBA, and are of no use to a buyer.
-  const doubts = [...size.measureNext.slice(0, 1).map(({ sentence }) => sentence), ...(size.notes ?? [])].map(
-    (text) => (sentencesOf(text)[0] ?? text).trimEnd(),
-  );
+  const doubts = [
+    ...doubtsOf(size)
+      .slice(0, 1)
+      .map(({ sentence }) => sentence),
+    ...(size.notes ?? []),
+  ].map((text) => (sentencesOf(text)[0] ?? text).trimEnd());
   const unknown = remedy && outcome.conditions.find(({ status }) => status === 'unknown');
   const unknownText = unknown?.rests.some((key) => /^(hosts|sites)/.test(key))
     ? format(messages.locations)
@@ -114,7 +128,11 @@ export function purchaseRequest(size: SizeResult, language: Language, chosen?: R
   const paragraphs = [
     ...head,
     purchaseTable([...newNodes, ...(remedy?.purchases ?? orderedNodes(size, language))], currency, language),
-    ...section(messages.why, prose(size.workload, ...reasons)),
+    ...section(
+      messages.why,
+      prose(size.workload, ...reasons),
+      ...shortageSections(size.needs, language).map((reason) => reasonMarkdown(reason, language)),
+    ),
     ...section(messages.alternatives, alternatives.join('\n')),
     ...(remedy || size.isNew || lacksCapacity(outcome) || size.additions.length > 0
       ? []
@@ -133,9 +151,16 @@ function leadOf(
 ): string {
   const format = formatIn(language);
   const { title } = remedy;
-  const order = first?.month
-    ? format(messages.dueLater, { title, when: monthName(first) })
-    : format(messages.dueNow, { title });
+  const { purchases } = remedy;
+  const isAtOnce = purchases.every(({ month }) => month === purchases[0]?.month);
+  const [now, later] = isAtOnce
+    ? [messages.dueNow, messages.dueLater]
+    : [messages.startingNow, messages.startingLater];
+  // A decision about the objectives has no date.
+  const isDecision = remedy.kind === 'objective' && purchases.length === 0;
+  const order = isDecision
+    ? title
+    : format(first?.month ? later : now, { title, when: first ? monthName(first) : '' });
   return arePriced([remedy])
     ? format(messages.priced, { order, reason: remedyCost(remedy, currency, language) })
     : order;
@@ -150,13 +175,28 @@ function newClusterLead({ needs }: SizeResult, language: Language): string {
 }
 
 /** Says what runs short and from when, if nothing is done. */
-function shortageSentences({ needs, additions: [first], outcome }: SizeResult, language: Language): string[] {
+function shortageSentences(
+  { needs, additions: [first], outcome, uses }: SizeResult,
+  language: Language,
+): string[] {
   if (first === undefined)
     return lacksCapacity(outcome) ? [outcome.headline + punctuation(language).stop] : [];
   const today = dateAfter(first.date ?? undefined, -first.month) ?? undefined;
-  return needs.flatMap((need) =>
-    need.short ? orderReasons(need, today).map((reason) => render(reason, language)) : [],
-  );
+  const format = formatIn(language);
+  return needs.flatMap((need) => {
+    if (need.short === null) return [];
+    const deciding = uses.find(
+      ({ component, resource }) => component === need.component && resource === need.because,
+    );
+    const figure =
+      deciding &&
+      format(deciding.resource === 'disk-space' ? messages.disk : messages.use, {
+        name: componentName(need.component, language),
+        use: printShare(deciding.use),
+        resource: format(resourceNames[deciding.resource]),
+      });
+    return [figure ?? [], orderReasons(need, today).map((reason) => render(reason, language))].flat();
+  });
 }
 
 function priceSentence(size: SizeResult, remedy: Remedy | undefined, language: Language): string | undefined {
@@ -204,9 +244,10 @@ function presentNodes({ needs, bill }: SizeResult, language: Language): Line[] {
 /** Returns the table of the lines, or an empty text without any. A column that no line fills is left out. */
 function purchaseTable(lines: readonly Line[], currency: string, language: Language): string {
   const format = formatIn(language);
-  const rows = lines.map(({ item, count, month, date = null, costPerMonth }) => [
+  const rows = lines.map(({ item, count, places = '', month, date = null, costPerMonth }) => [
     item,
     printNumber(count),
+    places,
     month === undefined
       ? ''
       : month === 0
@@ -217,6 +258,7 @@ function purchaseTable(lines: readonly Line[], currency: string, language: Langu
   const columns = [
     leftColumn(format(messages.item)),
     rightColumn(format(messages.count)),
+    leftColumn(format(messages.where)),
     leftColumn(format(messages.when)),
     rightColumn(format(messages.cost, { currency })),
   ];

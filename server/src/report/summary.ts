@@ -53,6 +53,14 @@ export function collapsedSections(sections: readonly Section[], view: View): Mar
   });
 }
 
+/** Returns the sections that explain a headline. They are not collapsed. */
+export function reasonBlocks(reasons: readonly Section[], view: View): Markup[] {
+  return reasons.map(
+    ({ title, text = '', items = [], table }) =>
+      html`<div class="reason"><p><b>${title}</b><br>${text}</p>${table && tableBlock(table, view)}${items.map((item) => html`<p>${valueMarkup(item, view)}</p>`)}</div>`,
+  );
+}
+
 /** Returns the first line of an answer, as an HTML heading of the given level. */
 export function verdictHeading({ status, headline }: Headline, level = 3): Markup {
   return html`<h${level} class="verdict">${statusSign(status)} <span>${prose(headline)}</span></h${level}>`;

@@ -77,7 +77,7 @@ describe('every command', () => {
       assert.equal(read('typo.yaml'), misspelt.replace('prot', 'port'));
     },
     size() {
-      assert.match(output('size shop'), /^✓ The nodes are enough for today’s workload .* TiKV 6 3 /);
+      assert.match(output('size shop'), /^✓ The nodes are enough for today’s workload .* TiKV 6 6 /);
     },
     survive() {
       desk.write({ 'six.yaml': readFileSync('samples/six-stores/topology.yaml') });

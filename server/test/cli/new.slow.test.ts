@@ -47,7 +47,7 @@ describe('regionwise new', () => {
       assert.equal(text.match(/server\.labels/g)?.length, stores);
       assert.equal([...new Set(text.match(/(?<=zone: )\w+/g))].join(' '), zones);
       // The counts are those of the middle figures, which need not hold in half of the futures.
-      assert.match(desk.run(['size', folder]).out, /are enough|likely to last/);
+      assert.match(desk.run(['size', folder]).out, /are (probably )?enough/);
     });
 
   const refused: readonly (readonly [readonly string[], RegExp])[] = [

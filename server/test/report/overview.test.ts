@@ -40,7 +40,7 @@ describe('the overview', () => {
     const text = textOf(overview(planOf(growing, `${prices}objectives: { rto: 1 min }`)));
     assert.match(
       text,
-      /^Add to topology ▲ Add 3 TiKV by month \d+ From month \d+, a lost \w+ could not be repaired/,
+      /^Add to topology ▲ Add 3 TiKV by month \d+ From month \d+, the other disks have no room to rebuild/,
     );
     assert.match(
       text,
@@ -90,7 +90,7 @@ describe('the purchase request', () => {
     [
       'an order',
       planOf(growing, prices),
-      /\| TiKV node with 32 cores, 256 GiB and 2 TB \| 3 \| month \d+ \| 3,000 \|.*## Why.*7 TB.*## Alternatives.*from 16,000 to 19,000 USD/s,
+      /\| TiKV node with 32 cores, 256 GiB and 2 TB \| 3 \| 1 in z1, 1 in z2 and 1 in z3 \| month \d+ \| 3,000 \|.*## Why.*7 TB.*## Alternatives.*from 16,000 to 19,000 USD/s,
     ],
     ['no price', planOf(growing), /\| month \d+ \|\n.*The cost is unknown/s],
     ['a disk speed', planOf('data: 7 TB, qps: 60k, growth: 0'), /Each TiKV disk needs [^`\n]* IOPS\./],
@@ -117,7 +117,7 @@ describe('the purchase request', () => {
   it('names the price that the files have after the order, and the later date below the headline', () => {
     const plan = planOf('data: 9.5 TB, qps: 5k, growth: 50 %/year', prices);
     const before = sized(plan);
-    assert.match(before.outcome.headline, /^Add 9 TiKV \(18 in all\), the first now/);
+    assert.match(before.outcome.headline, /^Add 9 TiKV \(18 in all\), starting now/);
     assert.match(
       sizeSummary(before, { language: 'en' }).explanation ?? '',
       /^Start with \d TiKV\. More are needed from month \d+/,

@@ -30,7 +30,7 @@ type Names = readonly ConditionName[];
 /** These conditions also cover quorums. If they fail together with a quorum, they fail whatever the figures are. */
 const combined: Names = ['require', 'expect', 'objectives.survive'];
 const service: Names = ['quorums', 'pd', 'tidb', 'tiproxy', 'tiflash'];
-const counts: Names = ['nodes', 'machines', 'lasts', 'states', 'memory', 'least-machines'];
+const counts: Names = ['nodes', 'machines', 'states', 'memory', 'least-machines'];
 const limits: Names = ['hot-region', 'disk-speed', 'tidb-cpu', 'network', 'pd-load', 'objectives.p99'];
 const load: Names = [...counts, ...limits, ...combined, 'load', 'writes', 'room'];
 const capacity: Names = [

@@ -8,9 +8,6 @@ import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { toEnd } from '../../base/steps';
 import { isMachineLevel, rankOf } from '../../input/cluster/level-names';
 import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
-import { placedFleetOf } from '../../model/capacity/assumed-domains';
-import { repairFillsDisk } from '../../model/capacity/judge';
-import { imbalance } from '../../model/capacity/room-after';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import {
@@ -227,16 +224,3 @@ export function wantedLosses(cluster: Description, depth: Depth): LossLevel[] {
   const models = wanted.unit === 'nothing' ? undefined : modelsToJudge(cluster, depth);
   return models === undefined ? [] : toEnd(judgingLevels(models, levelsFrom(models[0].levels, wanted)));
 }
-
-/**
- * Returns the fraction of a disk that node counts must keep free below the limit. It is 0, unless PD's checkers find no
- * room for a repair today although balanced stores would have room.
- */
-export const repairMarginOf = remembered((cluster: Description): number => {
-  const lacksRoom = wantedLosses(cluster, 'formulas').some(({ losses }) =>
-    losses.some(({ after: { repair } }) => repair?.cause === 'no-room' && repair.component === 'tikv'),
-  );
-  return lacksRoom && !repairFillsDisk(placedFleetOf(cluster), cluster.demand, { month: 0, end: 'mid' }, 0)
-    ? imbalance
-    : 0;
-});

@@ -3,10 +3,14 @@
 import { fewest } from '../../base/collections/fewest';
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
+import type { Description } from '../../model/description/describe';
 import type { Addition, Need } from '../../model/results/size-result';
-import { componentNames } from '../../model/sizing/components';
+import { countedName } from '../../model/sizing/components';
 import type { Subject } from '../../model/sizing/subject';
+import { ordersOf } from './accepted-orders';
+import { countersOf } from './count-nodes';
 import { dateAfter, dateRemark } from './dates';
+import { needOf } from './needs';
 import type { Order } from './order';
 import { cents } from './prices/bill';
 import { newNodePrice } from './prices/machines';
@@ -22,7 +26,7 @@ const minMonthsApart = 3;
 
 /** Returns the additions, the earliest first. */
 export function additionsOf(
-  needs: readonly Unrendered<Need>[],
+  needs: readonly (Order & Pick<Need, 'byMonth'>)[],
   subject: Subject,
   today?: string,
 ): Unrendered<Addition>[] {
@@ -36,7 +40,7 @@ export function additionsOf(
       const count = Math.max(...byMonth.slice(month, month + minMonthsApart).map((point) => point.count));
       const more = count - countSoFar;
       const date = dateAfter(today, month);
-      const args = { month, date: dateRemark(date), more, count, component: componentNames[component] };
+      const args = { month, date: dateRemark(date), more, count, component: countedName(component, more) };
       const sentence = message(month === 0 ? messages.now : messages.later, args);
       const costPerMonth = price === undefined ? null : cents(more * price);
       additions.push({ component, month, date, more, count, costPerMonth, sentence });
@@ -44,6 +48,16 @@ export function additionsOf(
     }
   }
   return additions.sort((a, b) => a.month - b.month);
+}
+
+/** Returns the additions that a cluster needs, without dates. */
+export function scheduleOf(cluster: Description, horizon: number): Unrendered<Addition>[] {
+  const { demand } = cluster;
+  const orders = ordersOf(cluster, horizon).filter(({ short }) => short !== null);
+  return additionsOf(
+    orders.map((order) => needOf(order, countersOf(cluster, demand), horizon)),
+    demand.subject,
+  );
 }
 
 /**

@@ -81,10 +81,11 @@ export function countedInputs(
       ),
     });
   const [forDisk, forLoad] = [countersLimitedBy(true), countersLimitedBy(false)];
-  return counters.flatMap(({ component, range }, index) => {
+  return counters.flatMap(({ component, range, smallest }, index) => {
     const raisedOrder = orders.find(
       (order) => order.component === component && order.raisedFrom !== undefined,
     );
+    if (!smallest({ month: horizon, end: 'mid' }).isAccepted) return [];
     const needed = raisedOrder?.count ?? range(horizon);
     const input = (name: string, value: Interval, ...sourceFormulas: string[]): [string, GivenValue] => [
       name,

@@ -39,7 +39,7 @@ export const headroomOf = remembered((cluster: Description): Headroom => {
   const canScaleQps = plan !== undefined && knowsCpu('tikv') && (subject.isTikvAlone || knowsCpu('tidb'));
   return {
     data: canScaleData
-      ? limitOf(cluster, sheet.value('data')?.mid, startDataBytes, (bytes) => withData(subject, bytes))
+      ? limitOf(cluster, sheet.value('data')?.mid, startDataBytes, (bytes) => withData(cluster.demand, bytes))
       : null,
     // Writes leave old versions on the disks, but a disk that is past its headroom still serves queries.
     qps: canScaleQps

@@ -18,10 +18,10 @@ import type { Description } from '../../model/description/describe';
 import type { LimitCurve } from '../../model/results/size-result';
 import type { Outlook } from '../../model/sizing/work';
 import { unknownIfGuessed } from '../objectives/capacity';
+import { orderedCountsOf } from './accepted-orders';
 import type { Counter } from './count-nodes';
 import { dateAfter, monthName } from './dates';
-import { orderedCountsOf } from './lasting';
-import { ordersOf } from './needs';
+import { proposedOrdersOf } from './needs';
 import type { Order } from './order';
 
 export interface CurveOptions {
@@ -50,11 +50,17 @@ export function limitCurve(
   const { demand } = cluster;
   const orderOf = ({ component }: Counter) => orders.find((order) => order.component === component);
   // Skip the components whose load is unknown. Their orders give no reason for the count, so `because` is null.
-  const searchedCounters = counters.filter((counter) => orderOf(counter)?.because !== null);
+  // It is also null if no count is enough, but such a component does reach a limit.
+  const searchedCounters = counters.filter(
+    (counter) =>
+      orderOf(counter)?.because !== null || !counter.smallest({ month: horizon, end: 'mid' }).isAccepted,
+  );
   // If some components have too few nodes by the middle estimates, consider only those. The others may look overloaded
   // merely because they share machines with them.
   const shortCounters = searchedCounters.filter((counter) =>
-    ordersOf(cluster, horizon).some(({ component, short }) => component === counter.component && short),
+    proposedOrdersOf(cluster, horizon).some(
+      ({ component, short }) => component === counter.component && short,
+    ),
   );
   if (shortCounters.length === 0 && hasUnknownDisks(demand)) return null;
   const candidates = shortCounters.length > 0 ? shortCounters : searchedCounters;

@@ -7,12 +7,12 @@ import type { Description } from '../../model/description/describe';
 import { hasWorkload } from '../../model/sizing/subject';
 import { needsSampleOf } from '../judge/losses';
 import { countersOf, defaultHorizon } from './count-nodes';
-import { ordersOf } from './needs';
+import { proposedOrdersOf } from './needs';
 import { outOfReach } from './out-of-reach';
 import { guessesOf } from './outcome';
 
 /**
- * Returns the orders and the utilisation of each resource (`uses`). `guesses` has the utilisations that rest on an
+ * Returns the proposed orders and the utilisation of each resource (`uses`). `guesses` has the utilisations that rest on an
  * assumption. If no number of nodes is enough, `problem` says why. Without a workload, all lists are empty.
  */
 export const sizingForLenses = remembered((described: Description) => {
@@ -22,7 +22,7 @@ export const sizingForLenses = remembered((described: Description) => {
   const problem = outOfReach(counters, demand, { month: defaultHorizon, end: 'mid' });
   return {
     problem,
-    orders: problem === undefined ? ordersOf(described) : [],
+    orders: problem === undefined ? proposedOrdersOf(described) : [],
     guesses: guessesOf(described),
     uses: usesOf(described, defaultHorizon, needsSampleOf(described)),
   };

@@ -37,10 +37,10 @@ const countFormula = /^(?:tidb|tikv|tiflash)_count$|^tikv_stores_for_/;
 const orderCache = remembered((_: readonly Counter[]) => new Map<number, readonly Order[]>());
 
 /**
- * Returns what the cluster needs within `horizon` months by the middle estimates. Each count comes from a search,
- * unless the plan sets it by a formula. `lastingOrdersOf` raises these counts to those that `size` gives.
+ * Proposes what the cluster needs within `horizon` months by the middle estimates. Each count comes from a search,
+ * unless the plan sets it by a formula. Only `ordersOf` gives the orders that the verdict accepts.
  */
-export function ordersOf(
+export function proposedOrdersOf(
   cluster: Description,
   horizon = defaultHorizon,
   demand = cluster.demand,
@@ -62,7 +62,9 @@ function newOrders(
   const orders = counters.map((counter) => {
     const order = orderOf(cluster, demand, counter, horizon);
     const formulaCount = sheet?.value(`${counter.component}_count`);
-    return formulaCount === undefined || Math.round(formulaCount.mid) === order.count.mid
+    return formulaCount === undefined ||
+      !counter.smallest({ month: horizon, end: 'mid' }).isAccepted ||
+      Math.round(formulaCount.mid) === order.count.mid
       ? order
       : fixedOrder(cluster, demand, counter.component, formulaCount);
   });
@@ -87,7 +89,9 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
   const { component, search } = counter;
   const present = instancesOf(demand.subject.cluster, component).length;
   const count = counter.range(horizon);
-  const { counts } = counter.smallest({ month: horizon, end: 'mid' });
+  const { counts, isAccepted } = counter.smallest({ month: horizon, end: 'mid' });
+  // If no count is enough, nothing is ordered. The verdict names the cause.
+  if (!isAccepted) return fixedOrder(cluster, demand, component, exactly(present));
   const lacksIn = (siteCounts: Counts, month: number) =>
     search.lacks(siteCounts, demand, { month, end: 'mid' }).filter((lack) => lack.component === component);
   const isShort = count.mid > present;
@@ -128,11 +132,26 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
             ...(lostLevel && { lost: lostLevel }),
           },
     larger: null,
+    ...(!isMeasured(demand, component, because) && { isEstimated: true }),
   };
 }
 
+/** Returns true if the load that decides a count was measured. If redundancy decides, the stores' disks or the CPU count. */
+function isMeasured({ subject }: Demand, component: Component, because: Order['because']): boolean {
+  const { plan, measured } = subject;
+  const role = roleOf(component);
+  if (because === 'cpu' || (because === 'failures' && role === 'tidb'))
+    return (
+      (role === 'tidb' || role === 'tikv' || role === 'tiflash') && plan?.observed[`${role}Cpu`] !== undefined
+    );
+  if (because !== 'disk-space' && because !== 'failures') return false;
+  return role === 'tikv'
+    ? measured.usedBytes !== undefined || plan?.workload.dataFrom === 'sizeOnDisk'
+    : role === 'tiflash' && measured.tiflashBytes !== undefined;
+}
+
 /** Returns the level of a failure, such as `zone` or `machine`. Undefined if only one store fails. */
-function lostLevelOf(cluster: Description, component: Component, failure: string): string | undefined {
+export function lostLevelOf(cluster: Description, component: Component, failure: string): string | undefined {
   // `tolerance` says what the cluster must survive. `unit` is `machine` if a machine or a whole domain may fail, and
   // `keys` are the labels that identify such a domain, from coarse to fine.
   const { unit, keys } = placedFleetOf(cluster).tolerance;
@@ -205,7 +224,7 @@ function fixedOrder(
 function pdOrder(cluster: Description, demand: Demand, horizon: number): Order[] {
   const { sheet, subject, works } = demand;
   const count = sheet.value('pd_count');
-  if (count === undefined) return [];
+  if (count === undefined || cluster.standings.members === 'unknown') return [];
   const order: Order = { ...fixedOrder(cluster, demand, 'pd', count), because: 'failures' };
   const cpu = works.find(({ component, resource }) => component === 'pd' && resource === 'cpu');
   const cores =
@@ -262,7 +281,7 @@ export function needOf(
   counters: readonly Counter[],
   horizon: number,
   today?: string,
-): Omit<Unrendered<Need>, 'costPerMonth' | 'safeCount'> {
+): Omit<Unrendered<Need>, 'costPerMonth' | 'safeCount' | 'basis'> {
   const countIn = monthlyCount(order, counters, horizon);
   // The load only grows, so if two months have equal counts, all months between them have that count too.
   const countsBetween = (from: number, to: number): number[] => {

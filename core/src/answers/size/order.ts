@@ -10,7 +10,7 @@ import { pathOf } from '../../model/capacity/fleet';
 import { levelWord, partName } from '../../model/results/names';
 import { resourceNames } from '../../model/results/resource';
 import type { Need, NodeMachine, Use } from '../../model/results/size-result';
-import { componentNames, scopeName } from '../../model/sizing/components';
+import { componentNames, countedName, scopeName } from '../../model/sizing/components';
 import type { Families } from '../../model/sizing/families';
 import { dateAfter, monthName } from './dates';
 import { dueReplacement } from './verdict/out-of-service';
@@ -24,7 +24,7 @@ import { dueReplacement } from './verdict/out-of-service';
  * - `each`: the hardware of one node.
  * - `add`: the missing nodes by location.
  */
-export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth' | 'safeCount'>;
+export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth' | 'safeCount' | 'basis'>;
 
 const messages = {
   more: tr('Order {more} more {name} with {machine} each, for a total of {total}.'),
@@ -49,11 +49,8 @@ const messages = {
   later: tr('{name} is limited by {resource} from {when}.'),
   failedNow: tr('After a failure, {name} would already be limited by {resource}.'),
   failedLater: tr('After a failure, {name} would be limited by {resource} from {when}.'),
-  repairNow: tr('A lost {lost} could not be repaired within the usable disk space.'),
-  repairLater: tr('From {when}, a lost {lost} could not be repaired within the usable disk space.'),
-  unlikely: tr(
-    '{name} is so close to the limit of its {resource} that the cluster will more likely than not run short.',
-  ),
+  repairNow: tr('If a {lost} fails, the other disks have no room to rebuild its data.'),
+  repairLater: tr('From {when}, the other disks have no room to rebuild the data of a failed {lost}.'),
   faster: tr('Faster disks would also help.'),
   failures: tr('Fewer would not survive a failure.'),
   fromFormula: tr('The count comes from a formula in the plan.'),
@@ -66,9 +63,18 @@ export function isEnough(needs: readonly Order[]): boolean | undefined {
   return withKnownLoad(needs).length > 0 ? true : undefined;
 }
 
+/** Returns the count for screens. Nobody should remove nodes because of an estimate, so only a measured load shows fewer. */
+export function shownCount({
+  count: { mid },
+  present,
+  isEstimated,
+}: Pick<Order, 'present' | 'isEstimated'> & { readonly count: { readonly mid: number } }): number {
+  return isEstimated ? Math.max(mid, present) : mid;
+}
+
 /** Returns true if the data fits with all nodes up, but the copies to rebuild after a failure do not. */
 export function lacksRepairRoom({ because, short }: Pick<Order, 'component' | 'because' | 'short'>): boolean {
-  return because === 'disk-space' && short?.allUp === false && short.only !== 'lasts';
+  return because === 'disk-space' && short?.allUp === false;
 }
 
 /** Returns what is lost in the failure that decides the order: `store`, `machine`, or a level such as `zone`. */
@@ -124,7 +130,10 @@ export function orderSentence(needs: readonly Unrendered<Need>[], context: Order
   }
   // Name the present nodes. Fewer may do by the middle estimates, but the others are the margin for uncertain growth.
   const nodes = loadedNeeds.map(({ component, present, outOfService }) =>
-    message(messages.count, { name: componentNames[component], mid: present - (outOfService?.count ?? 0) }),
+    message(messages.count, {
+      name: countedName(component, present),
+      mid: present - (outOfService?.count ?? 0),
+    }),
   );
   return message(months === undefined ? messages.nothingToday : messages.nothing, {
     months: months ?? 0,
@@ -135,11 +144,11 @@ export function orderSentence(needs: readonly Unrendered<Need>[], context: Order
 function orderMessages(need: Unrendered<Need>, { families, today }: OrderContext): Message[] {
   const { component, present, count, short, larger, each } = need;
   const upgrade = larger === null ? [] : [message(messages.larger, { cores: larger.cores, own: each.cores })];
-  if (short === null) return upgrade;
+  if (short === null || need.costsQuorum) return [...(short ? orderReasons(need, today) : []), ...upgrade];
   const locations = newLocationsText(need);
   return [
     message(present === 0 ? messages.first : messages.more, {
-      name: componentNames[component],
+      name: countedName(component, count.mid - present),
       more: count.mid - present,
       total: totalText(need),
       machine: machineText(each, families),
@@ -158,16 +167,18 @@ export function needSentence(need: Order, today?: string): Message {
 }
 
 /** Names the needed nodes, such as `3 TiKV`, or `3 of 5 TiKV` if some are spare. */
-function neededNodesText({ component, present, count: { mid } }: Order): Message {
+function neededNodesText(order: Order): Message {
+  const { component, present } = order;
+  const mid = shownCount(order);
   return message(mid < present ? messages.countOfPresent : messages.count, {
-    name: componentNames[component],
+    name: countedName(component, Math.max(mid, present)),
     mid,
     present,
   });
 }
 
 function totalText({ component, count: { mid } }: Order): Message {
-  return message(messages.count, { name: componentNames[component], mid });
+  return message(messages.count, { name: countedName(component, mid), mid });
 }
 
 /** Returns sentences on why and from when the nodes are too few. */
@@ -181,7 +192,6 @@ export function orderReasons(
   const { month, allUp } = short;
   const when = monthName({ month, date: dateAfter(today, month) });
   const args = { name: componentNames[component], resource: message(resourceNames[because]), when };
-  if (short.only === 'lasts') return [message(messages.unlikely, args)];
   if (lacksRepairRoom(order))
     return [
       message(month === 0 ? messages.repairNow : messages.repairLater, { when, lost: decidingLossOf(order) }),

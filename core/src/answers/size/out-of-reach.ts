@@ -2,8 +2,9 @@
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { printNumber, printShare } from '../../base/units/print';
+import { isBeyond } from '../../model/capacity/usage';
 import { resourceNames } from '../../model/results/resource';
-import { componentNames } from '../../model/sizing/components';
+import { componentNames, roleOf, scopeName } from '../../model/sizing/components';
 import type { Demand } from '../../model/sizing/demand';
 import type { Outlook } from '../../model/sizing/work';
 import type { Counter } from './count-nodes';
@@ -12,6 +13,9 @@ import { maxMachines } from './search';
 const messages = {
   resource: tr(
     'No number of such {component} nodes is enough: with {most} machines, the limit of Regionwise, {resource} is still {use} used. Check the hardware and the workload in the plan.',
+  ),
+  stuck: tr(
+    'No number of such {component} nodes is enough: the {resource} of {scope} stays {use} used, because new nodes take none of its work. Check its labels and the placement rules.',
   ),
   deadline: tr(
     'No number of {component} nodes finishes the queries of `workload.analytics` in time. Even with {most} machines, the limit of Regionwise, `within` must be {factor} times as long.',
@@ -41,8 +45,10 @@ export function outOfReach(
   if (outlook.end === 'high') return message(messages.highEstimate, args);
   if (!('resource' in shortage)) return message(messages.replicas, args);
   if (shortage.isDeadline) return message(messages.deadline, { ...args, factor: printNumber(shortage.use) });
-  return message(messages.resource, {
+  const isOneNode = shortage.scope !== roleOf(shortage.component) && !isBeyond(shortage.mean, shortage.limit);
+  return message(isOneNode ? messages.stuck : messages.resource, {
     ...args,
+    scope: scopeName(shortage.scope),
     resource: message(resourceNames[shortage.resource]),
     use: printShare(shortage.use),
   });

@@ -5,7 +5,6 @@
 
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
-import type { Cluster } from '../../input/cluster/cluster';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { usagesAllUp } from '../../model/capacity/judge';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
@@ -20,9 +19,9 @@ import {
   shortageMark,
 } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
-import type { QuickSizeResult, SizeResult } from '../../model/results/size-result';
+import type { SizeResult } from '../../model/results/size-result';
 import { type Assumption, type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
-import { roleOf, scopeName } from '../../model/sizing/components';
+import { componentNames, roleOf, scopeName } from '../../model/sizing/components';
 import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditions/assumptions';
 import { ifBySubnet } from '../conditions/likely';
 import { limitChecks } from '../conditions/limits';
@@ -30,11 +29,13 @@ import { withUnknownLoad } from '../conditions/unknown-load';
 import { unknownIfGuessed } from '../objectives/capacity';
 import type { Judgement } from '../objectives/judgement';
 import { goalNames, type NamedObjectiveJudgement } from '../objectives/objectives';
+import { countersOf } from './count-nodes';
 import { memoryCheck } from './memory-check';
 import { isEnough, type Order } from './order';
 import { diskCheck } from './verdict/disks';
 import { orderHeadlines, type Step, wholeSteps } from './verdict/order-headline';
 import { stateChecks } from './verdict/out-of-service';
+import { ownDisksQuestion } from './verdict/own-disks';
 
 const messages = {
   guessed: { ...tr('{headline} (assumed)'), short: tr('{headline} (assumed)') },
@@ -47,6 +48,8 @@ const messages = {
     ...tr('The cluster misses {goal}, whatever its capacity'),
     short: tr('Misses {goal}'),
   },
+  noCount: tr('No number of {name} is enough'),
+  noServers: tr('Cannot tell whether it is enough: the files list no TiDB'),
   noLoad: tr('Cannot tell what it needs: the workload is unknown'),
   hardware: {
     ...tr('Cannot tell whether it is enough: disks or cores are unknown'),
@@ -63,17 +66,23 @@ const messages = {
   measurement: tr('Cannot tell whether it is fast enough: measure the latency'),
   enough: tr('The nodes are enough for {months} months'),
   enoughToday: tr('The nodes are enough for today’s workload'),
+  probably: tr('The nodes are probably enough for {months} months'),
+  probablyToday: tr('The nodes are probably enough for today’s workload'),
 };
 
 /** Returns the verdict from the conditions of `sizeChecks`. */
 export function sizeOutcome(
   cluster: Description,
   checks: readonly Check[],
+  needs: readonly Order[],
   horizon: number,
 ): Unrendered<AnswerOutcome> {
   const months = monthsAhead(cluster, horizon);
-  const enoughHeadline =
-    months === undefined ? message(messages.enoughToday) : message(messages.enough, { months });
+  const [enough, enoughToday] =
+    checks.every(({ trouble }) => trouble === undefined) && mayNeedMore(cluster, needs, horizon)
+      ? [messages.probably, messages.probablyToday]
+      : [messages.enough, messages.enoughToday];
+  const enoughHeadline = months === undefined ? message(enoughToday) : message(enough, { months });
   const holdsByGuessedZones = (check: Check) => check.trouble?.likelyHolds === true;
   const outcome = withUnknownLoad(verdictOf(checks, [enoughHeadline]), cluster);
   if (outcome.status !== 'unknown' || !checks.some(holdsByGuessedZones)) return outcome;
@@ -89,6 +98,15 @@ export function sizeOutcome(
   );
   if (status === 'unknown') return { ...outcome, headline, short };
   return { ...outcome, ...headlineOf('unknown', ...[headline, short].map(ifBySubnet)) };
+}
+
+/** Returns true if the high end of an estimate needs more nodes than there are. */
+function mayNeedMore(cluster: Description, needs: readonly Order[], month: number): boolean {
+  return countersOf(cluster, cluster.demand).some(
+    ({ component, search }) =>
+      needs.some((need) => need.component === component && need.because !== null) &&
+      !search.acceptsIn(cluster.demand, { month, end: 'high' })(search.today),
+  );
 }
 
 /**
@@ -113,7 +131,9 @@ export function sizeChecks(
   // A guess is a resource usage that rests on an assumption. Its field `missing` names the kind of information that is
   // lacking.
   const guesses = guessesOf(cluster);
-  const missingNodes = orderTrouble(needs, steps, guesses);
+  const order = orderTrouble(needs, steps, guesses);
+  const question = order && ownDisksQuestion(cluster, needs, horizon);
+  const missingNodes = question ? { ...order, headlines: [question] } : order;
   // An unknown disk is reported by the condition `disks` instead.
   const guess = guesses.find(({ resource, missing }) => resource !== 'disk-space' || missing !== 'hardware');
   const { knowsData, knowsQueries } = cluster.demand.subject.workload;
@@ -121,8 +141,12 @@ export function sizeChecks(
     {
       what: 'nodes',
       trouble:
+        noCountTrouble(cluster, horizon) ??
         missingNodes ??
-        (isEnough(needs) === undefined ? trouble('unknown', message(messages.noLoad)) : undefined),
+        (isEnough(needs) === undefined ? trouble('unknown', message(messages.noLoad)) : undefined) ??
+        (cluster.standings.servers === 'unknown'
+          ? trouble('unknown', message(messages.noServers))
+          : undefined),
       rests: [
         { sources: [...(knowsData ? [] : ['workload.data']), ...(knowsQueries ? [] : ['workload.qps'])] },
         { sources: needs.some(isUnsizedChangefeed) ? ['workload.cdc'] : [] },
@@ -150,6 +174,13 @@ export function sizeChecks(
     ...objectives.map((objective) => objectiveCheck(cluster, objective)),
     ...limitChecks(cluster, horizon, diskSpeedMonths(needs, horizon)),
   ];
+}
+
+function noCountTrouble(cluster: Description, month: number): Trouble | undefined {
+  const counter = countersOf(cluster, cluster.demand).find(
+    ({ smallest }) => !smallest({ month, end: 'mid' }).isAccepted,
+  );
+  return counter && trouble('failed', message(messages.noCount, { name: componentNames[counter.component] }));
 }
 
 function largerPdTrouble(needs: readonly Order[]): Trouble | undefined {
@@ -256,7 +287,6 @@ export const capacityConditions: readonly ConditionName[] = [
   'machines',
   'memory',
   'disks',
-  'lasts',
   'load',
   'repair',
   'disk-speed',
@@ -274,17 +304,6 @@ export function isShortage(status: OutcomeStatus): boolean {
 /** Returns true if a condition of capacity fails or warns. */
 export function lacksCapacity({ conditions }: AnswerOutcome): boolean {
   return conditions.some(isLackOfCapacity);
-}
-
-/**
- * Returns true if the advice of `size` must be tried on the files. Under placement rules, that includes an order that
- * rests on an assumption, because new stores can cost a quorum.
- */
-export function hasAdviceToTry(
-  { outcome, needs }: Pick<QuickSizeResult, 'outcome' | 'needs'>,
-  { placement }: Cluster,
-): boolean {
-  return lacksCapacity(outcome) || (placement !== undefined && needs.some(({ short }) => short !== null));
 }
 
 export function isLackOfCapacity({ what, status }: Condition): boolean {

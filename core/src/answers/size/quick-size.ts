@@ -5,7 +5,6 @@
 
 import type { Language } from '../../base/messages/message';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
-import type { Result } from '../../base/result';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { hotDataInputs } from '../../model/capacity/hot-data';
 import type { Description } from '../../model/description/describe';
@@ -13,15 +12,14 @@ import type { QuickSizeResult } from '../../model/results/size-result';
 import { dataUnitOf } from '../../model/sizing/data-unit';
 import { unreadForCounts, withUnread } from '../conditions/unread';
 import { withOutageFirst } from '../judge/outage-first';
+import { ordersOf } from './accepted-orders';
 import { firstAdditions } from './additions';
 import { countersOf, defaultHorizon } from './count-nodes';
 import { figureContextOf } from './figures/figure';
 import { figureOf, figureRows } from './figures/rows';
-import { storageFigures } from './figures/storage';
-import { lastingOrdersOf, withLasting } from './lasting';
+import { storageFigures, storageGrowthOf } from './figures/storage';
 import { type CurveOptions, limitCurve } from './limit-curve';
 import { monthlyCount } from './needs';
-import { outOfReach } from './out-of-reach';
 import { judgeOrders } from './size';
 
 /** Matches the figures on caches that are shown below the bars. None of them depends on a node count. */
@@ -37,13 +35,11 @@ export function quickSize(
     readonly language: Language;
     readonly horizon?: number | undefined;
   },
-): Result<QuickSizeResult> {
+): QuickSizeResult {
   const { language, today, horizon = defaultHorizon } = options;
   const { demand } = described;
   const counters = countersOf(described, demand);
-  const problem = outOfReach(counters, demand, { month: horizon, end: 'mid' });
-  if (problem !== undefined) return { ok: false, problem };
-  const orders = lastingOrdersOf(described, horizon);
+  const orders = ordersOf(described, horizon);
   const additions = orders
     .flatMap((order) => firstAdditions(order, monthlyCount(order, counters, horizon), horizon, today))
     .sort((a, b) => a.month - b.month);
@@ -54,22 +50,37 @@ export function quickSize(
   const context = figureContextOf(described, language);
   const mainSheet = demand.sheet.with(hotDataInputs(described)).withoutRanges();
   const result: Unrendered<QuickSizeResult> = {
-    outcome: withUnread(withLasting(outcome, described, orders, horizon), plan),
+    outcome: withUnread(outcome, plan),
     ...(unread && { unread }),
     dataUnit: dataUnitOf(demand.subject),
     dataGrowth: demand.growing.data(horizon, 'mid'),
+    storageGrowth: storageGrowthOf(demand, horizon),
     profile,
     uses,
-    needs: orders.map(({ component, each, present, because, short, outOfService, count: { mid } }) => ({
-      component,
-      each,
-      present,
-      because,
-      short,
-      ...(outOfService && { outOfService }),
-      count: { mid },
-      byMonth: [{ month: horizon, count: mid }],
-    })),
+    needs: orders.map(
+      ({
+        component,
+        each,
+        present,
+        because,
+        short,
+        outOfService,
+        costsQuorum,
+        isEstimated,
+        count: { mid },
+      }) => ({
+        component,
+        each,
+        present,
+        because,
+        short,
+        ...(outOfService && { outOfService }),
+        ...(costsQuorum && { costsQuorum }),
+        ...(isEstimated && { isEstimated }),
+        count: { mid },
+        byMonth: [{ month: horizon, count: mid }],
+      }),
+    ),
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
     figures: [
@@ -80,5 +91,5 @@ export function quickSize(
     ],
     curve: unread ? null : limitCurve(described, counters, orders, { ...options, horizon }),
   };
-  return { ok: true, result: rendered(withOutageFirst(result, described), language) };
+  return rendered(withOutageFirst(result, described), language);
 }

@@ -28,6 +28,9 @@ import { type Counts, resized, type Site, sitesOf } from './sites';
 /** The maximum number of machines of one component. No published cluster comes near it. */
 export const maxMachines = 10_000;
 
+/** A step of `grown` adds this fraction to the smallest sites. What turns out to be too much is removed afterwards. */
+const growthStep = 0.15;
+
 /** The result of a search. */
 export interface SmallestFleet {
   readonly counts: Counts;
@@ -159,8 +162,35 @@ export class Search {
     return lacksNodesForLoad(this.fleetWith(counts), this.ownPartOf(demand), outlook, components);
   }
 
+  /** Returns the counts with more machines at the smallest sites of each tier of a component. */
+  grown(start: Counts, component: Component): Counts {
+    const counts = new Map(start);
+    const ownSites = [...counts].filter(([site]) => site.component === component);
+    for (const tier of groupBy(ownSites, ([site]) => site.tier).values()) {
+      const perSite = Math.floor(Math.min(...tier.map(([, count]) => count)) * (1 + growthStep)) + 1;
+      for (const [site, count] of tier) counts.set(site, Math.max(count, Math.min(perSite, maxMachines)));
+    }
+    return counts;
+  }
+
+  /**
+   * Returns the next smaller counts of a component that the layout allows, or undefined if it has no machine. New
+   * machines go first. Zones that must stay equal each lose a machine.
+   */
+  fewer(counts: Counts, component: Component): Counts | undefined {
+    const sites = [...counts].filter(([site, count]) => site.component === component && count > 0);
+    const grownSites = sites.filter(([site, count]) => count > site.present);
+    const candidates = (grownSites.length > 0 ? grownSites : sites).sort((a, b) => b[1] - a[1]);
+    const [largest] = candidates;
+    if (largest === undefined) return undefined;
+    const reduced = this.keepsZonesEqual(largest[0])
+      ? candidates.filter(([site, count]) => site.tier === largest[0].tier && count === largest[1])
+      : [largest];
+    return new Map([...counts, ...reduced.map(([site, count]) => [site, count - 1] as const)]);
+  }
+
   /** Returns the counts with as few machines of one component as `accepts` allows, but no fewer than in `least`. */
-  lowered(start: Counts, component: Component, least: Counts, accepts: Accepts, guess: number): Counts {
+  lowered(start: Counts, component: Component, least: Counts, accepts: Accepts, guess = maxMachines): Counts {
     const componentSites = this.sites.filter((site) => site.component === component);
     let counts = start;
     for (const sites of groupBy(componentSites, hardwareKey).values())

@@ -241,3 +241,8 @@ export function resized(fleet: Fleet, counts: Counts): Fleet {
   const added = [...counts].flatMap(([site, count]) => site.added(Math.max(0, count - site.present)));
   return { rules: fleet.rules, tolerance: fleet.tolerance, groups: [...kept, ...added] };
 }
+
+/** Returns the counts with at least today's machines at each site. */
+export function withPresentMachines(counts: Counts): Counts {
+  return new Map([...counts].map(([site, count]) => [site, Math.max(site.present, count)]));
+}

@@ -6,7 +6,6 @@
 
 import { type Language, localized, type Message, withoutRepeats } from '../../base/messages/message';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
-import type { Result } from '../../base/result';
 import { toEnd } from '../../base/steps';
 import { otherProfile } from '../../engines/formula/catalogue';
 import type { GivenValue } from '../../engines/formula/sheet';
@@ -32,6 +31,7 @@ import { withOutageFirst } from '../judge/outage-first';
 import { judgedOutcome } from '../objectives/judgement';
 import { judgeLatency } from '../objectives/latency';
 import { judgingObjectives } from '../objectives/objectives';
+import { lostQuorumOf, ordersOf } from './accepted-orders';
 import { additionsOf } from './additions';
 import { assumptionsOf } from './assumption-list';
 import { bottleneckOf } from './bottleneck';
@@ -41,14 +41,15 @@ import { figureContextOf } from './figures/figure';
 import { cacheFigures, memoryFigures } from './figures/memory';
 import { figuresOf } from './figures/rows';
 import { spaceFigures } from './figures/space';
+import { storageGrowthOf } from './figures/storage';
 import { tableFigures } from './figures/tables';
 import { forecastOf, growthOf } from './growth';
 import { headroomOf } from './headroom';
-import { lastingOrdersOf, lastingShareOf, safeCountsOf, withLasting } from './lasting';
+import { lastingShareOf, safeCountsOf } from './lasting';
 import { limitCurve } from './limit-curve';
 import { measureNext } from './measure-next';
 import { measuredNodesNotes } from './measured-notes';
-import { needOf, ordersOf } from './needs';
+import { needOf, proposedOrdersOf } from './needs';
 import type { Order } from './order';
 import { isEnough, orderSentence } from './order';
 import { outOfReach } from './out-of-reach';
@@ -56,6 +57,7 @@ import { diskSpeedMonths, monthsAhead, sizeChecks, sizeOutcome } from './outcome
 import { billOf, priceFacts, totalOf } from './prices/bill';
 import { costOf, machineInputs, machineTypeOf } from './prices/machines';
 import { isNewCluster } from './prices/purchases';
+import { basisOf } from './verdict/basis';
 import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
 import { sizeLossChecks } from './verdict/losses';
 import type { Step } from './verdict/order-headline';
@@ -68,9 +70,11 @@ export interface SizeOptions {
   readonly horizon?: number | undefined;
   /** Today's date, such as `2027-06-30`. Without it, the answer has no dates. */
   readonly today?: string | undefined;
+  /** True if the caller reads neither `lasts` nor `safeCount`. Their futures are slow to judge, and are then not drawn. */
+  readonly skipsFutures?: boolean | undefined;
 }
 
-/** Computes the figures with their assumptions. Returns a problem if no number of nodes is enough. */
+/** Computes the figures with their assumptions. */
 function computeFigures(described: Description, options: SizeOptions) {
   const { language, horizon = defaultHorizon } = options;
   const { demand } = described;
@@ -79,10 +83,9 @@ function computeFigures(described: Description, options: SizeOptions) {
   // Each of the `counters` searches for the number of nodes that one component needs.
   const { counters, orders, sheet } = countedSheet(described, demand, horizon);
   const problem = outOfReach(counters, demand, { month: horizon, end: 'mid' });
-  if (problem !== undefined) return { ok: false, problem } as const;
   // If only the high estimates are too much for any number of nodes, that is no error. It is noted among the
   // assumptions.
-  const highEndProblem = outOfReach(counters, demand, { month: horizon, end: 'high' });
+  const highEndProblem = problem ? undefined : outOfReach(counters, demand, { month: horizon, end: 'high' });
   const compared = countedSheet(described, demandOf(subject, comparedProfile), horizon);
   const context = figureContextOf(described, language);
 
@@ -101,7 +104,7 @@ function computeFigures(described: Description, options: SizeOptions) {
     ...(highEndProblem === undefined ? [] : [highEndProblem]),
   ];
   const growth = growthOf(described, options.today);
-  return { ok: true, counters, orders, sheet, context, figures, assumptions, growth } as const;
+  return { problem, counters, orders, sheet, context, figures, assumptions, growth };
 }
 
 export type SizeFigures = Pick<SizeResult, 'figures' | 'growth' | 'assumptions'>;
@@ -109,32 +112,27 @@ export type SizeFigures = Pick<SizeResult, 'figures' | 'growth' | 'assumptions'>
 /**
  * Returns only the figures, growth and assumptions, for a hover. Unlike `sizeCluster`, it does not judge failures.
  */
-export function sizeFigures(described: Description, options: SizeOptions): Result<SizeFigures> {
+export function sizeFigures(described: Description, options: SizeOptions): SizeFigures {
   const computed = computeFigures(described, options);
-  if (!computed.ok) return computed;
-
   const texts = { growth: computed.growth, assumptions: withoutRepeats(computed.assumptions) };
-  return {
-    ok: true,
-    result: { figures: computed.figures, ...rendered<Omit<SizeFigures, 'figures'>>(texts, options.language) },
-  };
+  return { figures: computed.figures, ...rendered<Omit<SizeFigures, 'figures'>>(texts, options.language) };
 }
 
 /**
- * Sizes one cluster, or returns a problem if no number of nodes is enough. Without a plan it reports only capacities
+ * Sizes one cluster. Without a plan it reports only capacities
  * and counts.
  */
-export function sizeCluster(described: Description, options: SizeOptions): Result<SizeResult> {
+export function sizeCluster(described: Description, options: SizeOptions): SizeResult {
   const computed = computeFigures(described, options);
-  if (!computed.ok) return computed;
-  const { counters, orders, sheet, context, figures, assumptions, growth } = computed;
+  const { problem, counters, orders, sheet, context, figures, assumptions, growth } = computed;
   const { language, today, horizon = defaultHorizon } = options;
   const { subject } = described.demand;
   const { cluster, profile } = subject;
   // An order's safe count is the number of nodes that is enough in 80 % of the futures.
-  const safeCounts = safeCountsOf(described, orders, horizon);
+  const safeCounts = options.skipsFutures ? [] : safeCountsOf(described, orders, horizon);
   const needs = orders.map((order, index) => ({
     ...needOf(order, counters, horizon, today),
+    basis: basisOf(described, order, horizon, today),
     safeCount: safeCounts[index] ?? order.count.mid,
     costPerMonth: costOf(order.component, subject, orders),
     ...machineTypeOf(order, subject),
@@ -151,32 +149,34 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     ...speedNotes(described, diskSpeedMonths(needs, horizon)),
   ];
   const measuredNotes = measuredNodesNotes(described, needs);
+  const lostQuorum = lostQuorumOf(described, horizon);
   const bill = billOf(described, horizon);
   const unread = unreadForCounts(subject.plan);
   const ifFaster = unread ? undefined : fasterGrowthText(described, additions[0]?.month ?? 0, today);
   const result: Unrendered<SizeResult> = {
     schema: 'regionwise/size/1',
-    outcome: withUnread(withLasting(outcome, described, orders, horizon), subject.plan),
+    outcome: withUnread(outcome, subject.plan),
     cluster: cluster.name,
     path: cluster.path,
     profile,
-    answer: missed
-      ? missed.message
-      : orderSentence(needs, {
-          uses,
-          disks: diskOrderMessages(described, horizon),
-          months: monthsAhead(described, horizon),
-          families: context.families,
-          today,
-        }),
+    answer:
+      problem ??
+      missed?.message ??
+      orderSentence(needs, {
+        uses,
+        disks: diskOrderMessages(described, horizon),
+        months: monthsAhead(described, horizon),
+        families: context.families,
+        today,
+      }),
     needs,
-    lasts: lastingShareOf(described, orders, horizon),
+    lasts: options.skipsFutures ? null : lastingShareOf(described, orders, horizon),
     bill,
     ...(currencyOf(subject.plan) !== 'USD' && { currency: currencyOf(subject.plan) }),
     costPerMonth: bill.length === 0 ? null : totalOf(bill),
     ...priceFacts(described),
     additions,
-    measureNext: measureNext(described, needs, horizon),
+    measureNext: problem ? [] : measureNext(described, needs, horizon),
     bottleneck: bottleneckOf(uses, needs, today),
     uses,
     latency:
@@ -193,7 +193,10 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     ...(ifFaster && { ifFaster }),
     // A remedy is tried on the files, so the command adds the remedies.
     remedies: [],
+    ...(problem && { noRemedy: problem }),
+    ...(lostQuorum && { noRemedy: lostQuorum, costsQuorum: true }),
     dataGrowth: described.demand.growing.data(horizon, 'mid'),
+    storageGrowth: storageGrowthOf(described.demand, horizon),
     headroom: headroomOf(described),
     durations: durationsOf(described, horizon),
     figures: [],
@@ -215,10 +218,7 @@ export function sizeCluster(described: Description, options: SizeOptions): Resul
     }),
   };
   // The figures are already in `language`, and rendering all their derivations again would be slow.
-  return {
-    ok: true,
-    result: { ...rendered<SizeResult>(withOutageFirst(result, described), language), figures },
-  };
+  return { ...rendered<SizeResult>(withOutageFirst(result, described), language), figures };
 }
 
 /** Returns the assumptions behind the figures of `size`. */
@@ -256,7 +256,7 @@ export function judgeOrders(
   ).filter(({ objective, cause }) => !(objective === 'restore' && addsStores && cause === 'capacity'));
   const losses = sizeLossChecks(described, horizon);
   const checks = sizeChecks(described, { needs, uses, horizon, steps }, objectives, losses);
-  return { outcome: sizeOutcome(described, checks, horizon), uses, objectives };
+  return { outcome: sizeOutcome(described, checks, needs, horizon), uses, objectives };
 }
 
 /**
@@ -266,11 +266,10 @@ export function judgeOrders(
 function countedSheet(described: Description, demand: Demand, horizon: number) {
   const { subject, sheet } = demand;
   const counters = countersOf(described, demand);
-  const isChosenProfile =
-    demand === described.demand && outOfReach(counters, demand, { month: horizon, end: 'mid' }) === undefined;
-  const orders = isChosenProfile
-    ? lastingOrdersOf(described, horizon)
-    : ordersOf(described, horizon, demand, counters);
+  const orders =
+    demand === described.demand
+      ? ordersOf(described, horizon)
+      : proposedOrdersOf(described, horizon, demand, counters);
   const inputs: [string, GivenValue][] = [
     ...countedInputs(described, demand, counters, horizon, orders),
     ...machineInputs(subject, orders),

@@ -6,7 +6,7 @@ import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { diskPoolOf } from '../../model/capacity/fleet';
 import { situationAllUp } from '../../model/capacity/judge';
 import type { Description } from '../../model/description/describe';
-import type { End } from '../../model/sizing/growing';
+import { type End, partlyScaled } from '../../model/sizing/growing';
 
 /**
  * Returns the most logical data (one copy, before compression) that fills no store beyond the fraction `maxFill` of
@@ -41,5 +41,12 @@ function usableAt(cluster: Description, sheet: Sheet, maxFill: number, end: End)
   if (stores.length === 0) return undefined;
   const raftLogBytes = sheet.value('raft_log')?.[end] ?? 0;
   const maxBytesPerCopy = Math.min(...stores.map(({ free, room }) => (free - raftLogBytes) / room));
-  return Math.max(0, maxBytesPerCopy / diskPerByte - (sheet.value('mvcc_garbage')?.[end] ?? 0));
+  // Of a measured size, only the share `growing` is data. The rest, such as TiKV's reserved file, stays as it is.
+  const { measured, replicas } = cluster.demand.subject;
+  const growing = measured.usedBytes === undefined ? 1 : partlyScaled(sheet, 'stored', 2) - 1;
+  const fixedBytes = ((1 - growing) * (sheet.value('stored_copies')?.mid ?? 0)) / replicas;
+  return Math.max(
+    0,
+    (maxBytesPerCopy - fixedBytes) / (diskPerByte * growing) - (sheet.value('mvcc_garbage')?.[end] ?? 0),
+  );
 }

@@ -1,6 +1,7 @@
 /** Describes the workload of a plan in sentences, for a purchase request. */
 
 import { fewest } from '../../base/collections/fewest';
+import { sum } from '../../base/collections/sum';
 import { type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import { printNumber, printShare } from '../../base/units/print';
@@ -17,11 +18,12 @@ import type { Subject } from '../../model/sizing/subject';
 import { dateAfter, monthName } from './dates';
 
 const messages = {
-  data: tr('The database has {data}.'),
+  data: tr('The database has {data}, and is taken not to grow.'),
   dataByShare: tr('The database has {data} and grows by {share} a year.'),
   dataByAmount: tr('The database has {data} and grows by {bytes} a day.'),
   queries: tr('It serves up to {qps} queries per second.'),
   queriesByShare: tr('It serves up to {qps} queries per second, and {share} more each year.'),
+  analytics: tr('It also runs {count} analytic queries an hour.'),
   fasterByShare: tr('With {share} growth a year, the shortage begins by {when}.'),
   fasterByAmount: tr('With {bytes} of growth a day, the shortage begins by {when}.'),
   survives: tr('It must keep serving if any one {level} fails.'),
@@ -35,6 +37,9 @@ export function workloadText(subject: Subject): Message {
   const unit = dataUnitOf(subject);
   const [dataRate = 0, qpsRate = 0] = [growth?.value.mid, qpsGrowth?.value.mid];
   const growing = growth?.value.dimension === 'byteRate' ? messages.dataByAmount : messages.dataByShare;
+  const analyticsPerHour = sum(
+    (subject.plan?.workload.analytics ?? []).map(({ perHour }) => perHour?.value.mid ?? 0),
+  );
   const sentences = [
     data &&
       message(dataRate > 0 ? growing : messages.data, {
@@ -47,6 +52,7 @@ export function workloadText(subject: Subject): Message {
         qps: printNumber(qps),
         share: printShare(qpsRate),
       }),
+    analyticsPerHour > 0 && message(messages.analytics, { count: printNumber(analyticsPerHour) }),
     survive && survive.unit !== 'nothing' && message(messages.survives, { level: levelWord(survive.value) }),
   ];
   return paragraph(sentences.flatMap((sentence) => sentence || []));

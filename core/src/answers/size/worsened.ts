@@ -15,8 +15,8 @@ import { type AfterLoss, breachesOf } from '../conditions/breaches';
 import { afterLoss } from '../judge/after-loss';
 import { judgingLosses, levelIndex, levelsFrom, modelsToJudge, needsSampleOf } from '../judge/losses';
 import { judgingObjectives } from '../objectives/objectives';
+import { ordersOf } from './accepted-orders';
 import { memoryTroubles } from './memory-check';
-import { ordersOf } from './needs';
 import { needSentence } from './order';
 import { guessesOf, orderTrouble, sizeChecks } from './outcome';
 

@@ -109,13 +109,17 @@ export function render(wording: Wording, language: Language): string {
   if (typeof wording === 'string') return sanitizeLine(coverAddresses(wording));
   const { template, args } = wording;
   const text = translate(template, language);
-  const filledText = text.replace(holePattern, (hole, name: string) => {
+  const filledText = text.replace(holePattern, (hole, name: string, at: number) => {
     // A composed text may contain a user's name that looks like a hole, such as `{constructor}`. That name must not
     // match an inherited property of `args`.
     const value = Object.hasOwn(args, name) ? args[name] : undefined;
     if (value === undefined) return hole;
     const valueText = typeof value === 'number' ? String(value) : render(value, language);
-    return hole.endsWith(termHoleEnding) ? withTerms(valueText, language) : valueText;
+    if (hole.endsWith(termHoleEnding)) return withTerms(valueText, language);
+    // An `s` after a hole makes an English plural, as in `two {level}s`. So `city` must become `citie`.
+    return text[at + hole.length] === 's' && language === 'en'
+      ? valueText.replace(/(?<=[^aeiou])y$/, 'ie')
+      : valueText;
   });
   return text.includes(termHoleEnding) ? filledText.replace(spaceInChinese, '') : filledText;
 }

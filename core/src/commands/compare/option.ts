@@ -40,14 +40,12 @@ export function* figuresOf(
   const { language, today } = options;
   const described = describeCluster(cluster, plan);
   const survival = yield* surviving(described, { language });
-  const sized = sizeCluster(described, options);
+  const sized = sizeCluster(described, { ...options, skipsFutures: true });
   const parts = yield* judgingParts(described, 'simulation', options, sized);
   const { topic: _, ...outcome } = overallVerdict(parts, cluster, workspace, language);
   // `size` withdraws its figures if one that it needs cannot be read.
-  const size = sized.ok && sized.result.unread === undefined ? sized.result : undefined;
-  const { month, when } = size
-    ? lastingOf({ size }, language)
-    : { month: sized.ok ? undefined : 0, when: '' };
+  const size = sized.unread === undefined ? sized : undefined;
+  const { month, when } = size ? lastingOf({ size }, language) : { month: undefined, when: '' };
   const write = size?.figures.find(({ name }) => name === 'latency.writeP99');
   const wanted = survivalWanted(described);
   const plannedLevels = wanted.unit === 'machine' ? ['machine', 'Pod'] : [levelName(wanted.value)];
@@ -65,7 +63,7 @@ export function* figuresOf(
     writeMs: write ? { low: write.low, mid: write.value, high: write.high } : null,
     untilMonth: month !== undefined && Number.isFinite(month) ? month : null,
     until: when,
-    costPerMonth: sized.ok ? sized.result.costPerMonth : null,
+    costPerMonth: sized.costPerMonth,
     currency: currencyOf(plan),
     errors: allErrorsOf(cluster, workspace, today).length,
   };

@@ -89,7 +89,9 @@ export interface GrowthOptions extends PlayOptions {
 export type SimulateOptions = FailureOptions | ScenarioOptions | GrowthOptions;
 
 export interface SizeOptions extends ClusterOptions {
-  /** The workload flags of the command, such as `{ data: '2 TB', growth: '30 %' }`. They override the plan. */
+  /** True to save the time of the sampled futures. `lasts` is then null, and `safeCount` is `count.mid`. */
+  readonly skipsFutures?: boolean | undefined;
+  /** The workload flags of the command, such as `{ data: '2 TB', set: ['workload.reads=90%'] }`. They override the plan. */
   readonly flags?: Omit<PlanFlags, 'catalogue' | 'environment'> | undefined;
   /** Whole months to look ahead, at most 240. Default: 12. */
   readonly horizon?: number | undefined;

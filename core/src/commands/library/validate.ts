@@ -69,8 +69,8 @@ const workloadFlags = optionType(
   (value) =>
     typeof value === 'object' &&
     value !== null &&
-    Object.entries(value).every(
-      ([name, typed]) => workloadFlagNames.includes(name) && (typed === undefined || isText(typed)),
+    Object.entries(value).every(([name, typed]) =>
+      name === 'set' ? texts.accepts(typed ?? []) : workloadFlagNames.includes(name) && isText(typed ?? ''),
     ),
 );
 
@@ -97,7 +97,7 @@ const optionsByCall = {
   },
   failure: { ...simulationOptions, fail: text, how: oneOf(failureWords), healsMs: milliseconds },
   scenario: { ...simulationOptions, scenario: text },
-  size: { ...clusterOptions, horizon, today, flags: workloadFlags },
+  size: { ...clusterOptions, horizon, today, flags: workloadFlags, skipsFutures: oneOf([true, false]) },
   why: { ...clusterOptions, store: text, region: text, fail: text },
   design: {
     language: commonOptions.language,

@@ -1,8 +1,11 @@
 /** Works out the effect of a proposal for a buyer: what it buys, what it adds to the bill, and how long it lasts. */
 
+import { scheduleOf } from '../../answers/size/additions';
+import { defaultHorizon } from '../../answers/size/count-nodes';
 import { capacityConditions } from '../../answers/size/outcome';
 import { cents, followsHardware, monthlyPrice, oneTimePrice } from '../../answers/size/prices/bill';
 import { boughtIn, purchasesOf } from '../../answers/size/prices/purchases';
+import { once } from '../../base/collections/remembered';
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
@@ -30,7 +33,7 @@ export function effectOf(
   before: Pick<QuickSizeResult, 'needs'>,
   after: QuickSizeResult,
   { language, horizon, today }: RemedyOptions,
-): Unrendered<Omit<Remedy, 'kind' | 'title' | 'changes' | 'drawback'>> {
+): Unrendered<Omit<Remedy, 'kind' | 'title' | 'changes' | 'drawback' | 'remains'>> {
   const from = describeCluster(proposal.today.cluster, proposal.today.plan);
   const to = describeCluster(proposal.cluster, proposal.plan);
   // A price that the plan states for a role says nothing about other hardware.
@@ -54,6 +57,11 @@ export function effectOf(
         ? message(messages.until, { when })
         : when,
     status: isUnknown ? 'unknown' : 'ok',
-    purchases: purchasesOf(proposal, { today: before.needs, proposed: after.needs }, today),
+    purchases: purchasesOf(
+      proposal,
+      { today: before.needs, proposed: after.needs },
+      once(() => scheduleOf(from, horizon ?? defaultHorizon)),
+      today,
+    ),
   };
 }

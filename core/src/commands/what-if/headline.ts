@@ -40,10 +40,10 @@ export interface CapacityHeadline extends Headline {
  * how long the nodes last, if that is known.
  */
 export function filesHeadline(
-  prospects: Pick<Prospects, 'size' | 'sizeProblem' | 'noSpare'>,
+  prospects: Pick<Prospects, 'size' | 'noSpare'>,
   language: Language,
 ): CapacityHeadline {
-  const { status, headline } = sizeHeadline(prospects);
+  const { status, headline } = prospects.size.outcome;
   const lasting = lastingOf(prospects, language);
   const datedText = status === 'ok' ? datedHeadline(lasting, false, language) : undefined;
   return {
@@ -55,9 +55,9 @@ export function filesHeadline(
 
 /** Says why the nodes that are due first are needed. */
 function firstShortage(size: Prospects['size'], language: Language): string | undefined {
-  const shortNeeds = size?.unread ? [] : (size?.needs.filter(({ short }) => short !== null) ?? []);
+  const shortNeeds = size.unread ? [] : size.needs.filter(({ short }) => short !== null);
   const [first] = shortNeeds.sort((a, b) => (a.short?.month ?? 0) - (b.short?.month ?? 0));
-  const [reason] = first ? orderReasons(first, size?.curve?.points[0]?.date ?? undefined) : [];
+  const [reason] = first ? orderReasons(first, size.curve?.points[0]?.date ?? undefined) : [];
   return reason && render(reason, language);
 }
 
@@ -73,7 +73,7 @@ export function triedHeadline(
 ): CapacityHeadline {
   const format = formatIn(language);
   const [lastingBefore, lastingAfter] = [lastingOf(before, language), lastingOf(after, language)];
-  const sizeVerdict = sizeHeadline(after);
+  const sizeVerdict = after.size.outcome;
   // The headline that says how long the nodes would last. A new capacity problem takes its place.
   const datedText = hasNewSizeProblem(before, after)
     ? undefined
@@ -125,7 +125,7 @@ function problemsOutsideSize(before: Prospects, after: Prospects, hasNewError: b
   const { overall, noSpare } = after;
   const urgent: Headline[] = [];
   const known: Headline[] = [];
-  if (overall.status !== 'ok' && !hasSameCause(overall, sizeHeadline(after))) {
+  if (overall.status !== 'ok' && !hasSameCause(overall, after.size.outcome)) {
     if (overall.status !== 'failed' && hasSameCause(overall, before.overall)) known.push(overall);
     // Skip a verdict on the findings if there is a new error, because `messages.error` below says the same.
     else if (!hasNewError || overall.topic !== 'findings') urgent.push(overall);
@@ -141,22 +141,14 @@ function worstOf(headlines: readonly Headline[]): Headline {
   return headlines.reduce((worst, next) => (isWorse(next.status, worst.status) ? next : worst));
 }
 
-/** Returns the verdict of the `size` command. `size` is null if no number of nodes is enough. */
-function sizeHeadline({ size, sizeProblem = '' }: Pick<Prospects, 'size' | 'sizeProblem'>): Headline {
-  return size?.outcome ?? { status: 'failed', headline: sizeProblem, decidedBy: 'nodes' };
-}
-
 /** Returns true if the `size` command fails, asks for more nodes, or finds a problem that the unchanged files lack. */
 function hasNewSizeProblem(before: Prospects, { size }: Prospects): boolean {
-  const oldConditions = before.size?.outcome.conditions ?? [];
+  const oldConditions = before.size.outcome.conditions;
   const countsAsNew = ({ what, status }: Condition) =>
     status === 'failed' ||
     what === 'nodes' ||
     !oldConditions.some((condition) => condition.what === what && condition.status === status);
-  return (
-    size === null ||
-    size.outcome.conditions.some((condition) => condition.status !== 'ok' && countsAsNew(condition))
-  );
+  return size.outcome.conditions.some((condition) => condition.status !== 'ok' && countsAsNew(condition));
 }
 
 /**

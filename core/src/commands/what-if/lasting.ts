@@ -31,7 +31,6 @@ export interface Lasting {
 /** Returns how long the cluster lasts. A failed or unknown capacity condition takes priority over the curve. */
 export function lastingOf({ size }: Pick<Capacity, 'size'>, language: Language): Lasting {
   const shortToday = { month: 0, when: '' };
-  if (size === null) return shortToday;
   const { curve, outcome, uses, needs } = size;
   // `curve.month` is the first month that needs more nodes.
   if (curve?.month === 0) return { ...shortToday, lacksNodes: true };

@@ -25,10 +25,8 @@ export interface Prospects extends Capacity {
 }
 
 export interface Capacity {
-  /** The result of the `size` command, without its slow parts. Null if no number of nodes is enough. */
-  readonly size: QuickSizeResult | null;
-  /** The reason why the field `size` is null. */
-  readonly sizeProblem?: string;
+  /** The result of the `size` command, without its slow parts. */
+  readonly size: QuickSizeResult;
   /** The monthly cost of the cluster, in `currency`. Null if a machine has no price. */
   readonly cost: number | null;
   readonly currency: string;
@@ -53,7 +51,7 @@ export function* prospectsOf(
   yield;
   const size = quickSize(described, options);
   const verdictParts = yield* judgingParts(described, 'simulation', options, size);
-  const capacity = capacityWith(described, size, language);
+  const capacity = capacityWith(described, size);
   const noSpareWarning = noSpareStore(described);
   return {
     ...capacity,
@@ -61,7 +59,7 @@ export function* prospectsOf(
     ...(noSpareWarning && { noSpare: render(noSpareWarning, language) }),
     // Errors in the files qualify both answers.
     survival: errorsFirst(verdictParts.survival, cluster, workspace, language),
-    size: capacity.size && withErrors(capacity.size, cluster, workspace, language),
+    size: withErrors(size, cluster, workspace, language),
   };
 }
 
@@ -70,17 +68,12 @@ export function* capacityOf(described: Description, options: ProspectOptions): S
   yield;
   const size = quickSize(described, options);
   yield;
-  return capacityWith(described, size, options.language);
+  return capacityWith(described, size);
 }
 
-function capacityWith(
-  described: Description,
-  size: ReturnType<typeof quickSize>,
-  language: Language,
-): Capacity {
+function capacityWith(described: Description, size: QuickSizeResult): Capacity {
   return {
-    size: size.ok ? size.result : null,
-    ...(!size.ok && { sizeProblem: render(size.problem, language) }),
+    size,
     cost: monthlyPrice(described) ?? null,
     currency: currencyOf(described.demand.subject.plan),
   };

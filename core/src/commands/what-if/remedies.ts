@@ -1,14 +1,12 @@
 /**
  * Finds the remedies for a shortage of capacity. Each is tried on a proposal, an edited copy of the cluster's files, and is
- * offered only if `size` then finds no shortage. So the price and the date are those that the edited files give.
+ * offered only if `size` then finds no shortage that another remedy would end. So the price and the date are those that the edited files give.
  */
 
-import { hasLearnersAmongVoters } from '../../answers/judge/losses';
+import { maxTriedNodes, ordersOf } from '../../answers/size/accepted-orders';
 import { defaultHorizon } from '../../answers/size/count-nodes';
-import { lastingOrdersOf } from '../../answers/size/lasting';
-import { ordersOf } from '../../answers/size/needs';
 import type { Order } from '../../answers/size/order';
-import { hasAdviceToTry, isLackOfCapacity, isShortage, lacksCapacity } from '../../answers/size/outcome';
+import { isLackOfCapacity, isShortage, lacksCapacity } from '../../answers/size/outcome';
 import { quickSize } from '../../answers/size/quick-size';
 import { relievesDisk } from '../../answers/size/verdict/disks';
 import { groupBy } from '../../base/collections/maps';
@@ -23,6 +21,7 @@ import {
   cacheStep,
   isolationStep,
   orderStep,
+  preferencesStep,
   type RemedyStep,
   replaceStep,
   type Upgrade,
@@ -43,12 +42,6 @@ import { effectOf, type RemedyOptions } from './effect';
 const messages = {
   remains: tr('More or larger nodes were not found to end the shortage. This remains: {reason}.'),
   missed: tr('The plan’s objective is missed even with the new nodes: {reason}.'),
-  costsQuorum: tr(
-    'Change the placement rules first: for example, keep followers out of the leader’s zone. With new nodes alone: {reason}.',
-  ),
-  costsQuorumWithLearners: tr(
-    'Change the placement rules first: for example, replace the voters’ rule with one for each zone. With new nodes alone: {reason}.',
-  ),
   timestamps: tr(
     'No purchase ends the shortage, because one PD hands out all timestamps. Split the workload over several clusters.',
   ),
@@ -60,25 +53,14 @@ const messages = {
   ),
 };
 
-/** A remedy that adds more nodes than this is a new design, and is not tried. */
-const maxAddedNodes = 500;
-
 /** A remedy with the edited files that it leads to. */
 export interface TriedRemedy {
   readonly remedy: Remedy;
   readonly proposal: Proposal;
 }
 
-export interface Remedies extends Pick<SizeResult, 'noRemedy' | 'costsQuorum'> {
+export interface Remedies extends Pick<SizeResult, 'noRemedy'> {
   readonly tried: readonly TriedRemedy[];
-}
-
-/** Returns the fields that the remedies add to the result of `size`. */
-export function remedyFields({
-  tried,
-  ...rest
-}: Remedies): Pick<SizeResult, 'remedies' | 'noRemedy' | 'costsQuorum'> {
-  return { remedies: tried.map(({ remedy }) => remedy), ...rest };
 }
 
 /** A proposal with the steps that led to it. `addsNodes` marks the step of an order. */
@@ -88,6 +70,7 @@ interface Attempt {
 }
 
 const described = ({ cluster, plan }: Proposal) => describeCluster(cluster, plan);
+const holdsData = (component: Component) => component === 'tikv' || roleOf(component) === 'tiflash';
 const addedNodes = (orders: readonly Order[]) => sum(orders.map(({ count, present }) => count.mid - present));
 
 /**
@@ -97,29 +80,24 @@ const addedNodes = (orders: readonly Order[]) => sum(orders.map(({ count, presen
 export function* remediesOf(proposal: Proposal, options: RemedyOptions): Steps<Remedies> {
   const start = asToday(proposal);
   const before = quickSize(described(start), options);
-  if (!before.ok || !hasAdviceToTry(before.result, start.cluster)) return { tried: [] };
+  if (!lacksCapacity(before.outcome)) return { tried: [] };
   const none = (why: Message) => ({ tried: [], noRemedy: render(why, options.language) });
-  if (markOf(before.result, 'hot-region') === 'failed') return none(message(messages.hotRegion));
-  if (before.result.uses.some(({ resource, month }) => resource === 'timestamps' && month !== null))
-    return none(message(messages.timestamps));
-  const search = new RemedySearch(start, before.result, options);
-  const byNodes = search.judged('nodes', search.unchanged);
-  const found = byNodes ? [byNodes] : [];
-  // The order is shown beside any other remedy, so the answer always says if it would cost a quorum.
-  const warning = search.obstacle.costsQuorum
-    ? { ...none(search.obstacle.why), costsQuorum: true }
-    : undefined;
-  // An order that rests on an assumption gets only that warning, and no remedies.
-  if (!lacksCapacity(before.result.outcome)) return warning ?? { tried: [] };
-  for (const kind of ['setting', 'machines', 'objective'] as const) {
+  const search = new RemedySearch(start, before, options);
+  const judged: TriedRemedy[] = [];
+  for (const kind of ['nodes', 'setting', 'machines', 'objective'] as const) {
+    const tried = search.tried(kind);
+    if (tried !== undefined) judged.push(tried);
     yield;
-    const attempt = search[kind]();
-    const tried = attempt.steps.length > 0 ? search.judged(kind, attempt) : undefined;
-    const [cost, costOfNodes] = [tried?.remedy.costPerMonth, byNodes?.remedy.costPerMonth];
-    if (tried !== undefined && !(cost && costOfNodes && cost >= costOfNodes)) found.push(tried);
   }
-  const isHot = (markOf(before.result, 'hot-region') ?? 'ok') !== 'ok' && search.obstacle.what === 'machines';
-  if (found.length === 0) return warning ?? none(isHot ? message(messages.hotRegion) : search.obstacle.why);
+  const fewestRemains = Math.min(...judged.map(({ remedy }) => remedy.remains.length));
+  const complete = judged.filter(({ remedy }) => remedy.remains.length === fewestRemains);
+  const costOfNodes = complete.find(({ remedy }) => remedy.kind === 'nodes')?.remedy.costPerMonth;
+  const found = complete.filter(
+    ({ remedy: { kind, costPerMonth: cost } }) =>
+      kind === 'nodes' || !(cost && costOfNodes && cost >= costOfNodes),
+  );
+  const beyondPurchase = whyNoPurchaseHelps(before, search.obstacle);
+  if (found.length === 0) return none(beyondPurchase ?? search.obstacle.why);
   const priceOf = ({ costPerMonth, costOnce }: Remedy) => costOnce ?? costPerMonth ?? Number.MAX_VALUE;
   found.sort(
     ({ remedy: a }, { remedy: b }) =>
@@ -127,7 +105,22 @@ export function* remediesOf(proposal: Proposal, options: RemedyOptions): Steps<R
       priceOf(a) - priceOf(b) ||
       remedyKinds.indexOf(a.kind) - remedyKinds.indexOf(b.kind),
   );
-  return { ...warning, tried: found };
+  return { ...(beyondPurchase && fewestRemains > 0 && none(beyondPurchase)), tried: found };
+}
+
+/** Why an attempt is no remedy. `what` is the condition that it leaves. */
+interface Obstacle {
+  readonly what?: string;
+  readonly why: Message;
+}
+
+/** Returns what to do about a limit that one node sets, or undefined if no such limit is reached. */
+function whyNoPurchaseHelps(before: QuickSizeResult, { what }: Obstacle): Message | undefined {
+  const hotMark = markOf(before, 'hot-region');
+  if (hotMark === 'failed') return message(messages.hotRegion);
+  if (before.uses.some(({ resource, month }) => resource === 'timestamps' && month !== null))
+    return message(messages.timestamps);
+  return hotMark !== undefined && what === 'machines' ? message(messages.hotRegion) : undefined;
 }
 
 /** Joins clauses that start in lower case into a title. */
@@ -138,11 +131,9 @@ export function titleOf(clauses: readonly Message[]): Message {
 }
 
 class RemedySearch {
-  readonly unchanged: Attempt;
   /** Why the last attempt that was judged is no remedy. */
-  obstacle: { readonly what?: string; readonly why: Message; readonly costsQuorum?: boolean } = {
-    why: message(messages.untried),
-  };
+  obstacle: Obstacle = { why: message(messages.untried) };
+  private readonly unchanged: Attempt;
   private readonly horizon: number;
 
   constructor(
@@ -150,21 +141,38 @@ class RemedySearch {
     private readonly before: QuickSizeResult,
     private readonly options: RemedyOptions,
   ) {
-    this.unchanged = { proposal: start, steps: [] };
     this.horizon = options.horizon ?? defaultHorizon;
+    this.unchanged = { proposal: start, steps: [] };
   }
 
-  setting(): Attempt {
-    const caches = markOf(this.before, 'memory') === undefined ? undefined : cacheStep(this.start);
-    const attempt = withStep(this.unchanged, caches) ?? this.unchanged;
+  /** Returns the remedy of a kind. If it leaves a shortage of memory, it also lowers the caches. */
+  tried(kind: RemedyKind): TriedRemedy | undefined {
+    if (kind === 'nodes') return this.judged(kind, this.unchanged);
+    const attempt = this[kind]();
+    if (attempt.steps.length === 0) return undefined;
+    const first = this.judged(kind, attempt);
+    const isComplete = first?.remedy.remains.length === 0;
+    const withCaches = isComplete || kind === 'setting' ? attempt : this.withCaches(attempt);
+    return (withCaches === attempt ? undefined : this.judged(kind, withCaches)) ?? first;
+  }
+
+  private withCaches(attempt: Attempt): Attempt {
+    const step = markOf(this.before, 'memory') === undefined ? undefined : cacheStep(attempt.proposal);
+    return withStep(attempt, step) ?? attempt;
+  }
+
+  private setting(): Attempt {
+    const withCaches = this.withCaches(this.unchanged);
+    const costsQuorum = this.before.needs.some((need) => need.costsQuorum);
+    const attempt = (costsQuorum && withStep(withCaches, preferencesStep(withCaches.proposal))) || withCaches;
     return this.lacksDisks() ? this.best(attempt, [() => isolationStep(attempt.proposal)]) : attempt;
   }
 
-  objective(): Attempt {
+  private objective(): Attempt {
     return this.lacksDisks() ? this.best(this.unchanged, [() => replaceStep]) : this.unchanged;
   }
 
-  machines(): Attempt {
+  private machines(): Attempt {
     const { needs, budgets } = this.before;
     const scarce = [
       ...needs.flatMap(({ component, because, short }): [Component, Upgrade][] => {
@@ -174,33 +182,53 @@ class RemedySearch {
           : [];
       }),
       ...budgets.flatMap(({ status, resource, components }): [Component, Upgrade][] =>
-        isShortage(status) && resource !== 's3' ? components.map((component) => [component, resource]) : [],
+        isShortage(status) &&
+        resource !== 's3' &&
+        (resource !== 'disk' || components.some(holdsData) || needs.every(({ short }) => !short))
+          ? components.map((component) => [component, resource])
+          : [],
       ),
       ...ordersOf(described(this.start), this.horizon).flatMap(
         ({ component, larger }): [Component, Upgrade][] => (larger ? [[component, 'cpu']] : []),
       ),
     ];
+    return this.upgraded(this.unchanged, scarce);
+  }
+
+  /** Grows the disks that no new store relieves. This comes last, because Prometheus needs more room for more stores. */
+  private withOtherDisks(attempt: Attempt): Attempt {
+    const scarce = budgetsOf(described(attempt.proposal), this.horizon).flatMap(
+      ({ status, resource, components }): [Component, Upgrade][] =>
+        resource === 'disk' && isShortage(status) && !components.some(holdsData)
+          ? components.map((component) => [component, resource])
+          : [],
+    );
+    return this.upgraded(attempt, scarce);
+  }
+
+  /** Returns the attempt with the smallest useful upgrade of each scarce resource. */
+  private upgraded(start: Attempt, scarce: readonly [Component, Upgrade][]): Attempt {
     return [
       ...groupBy(scarce, ([component, resource]) => `${roleOf(component)} ${resource}`).values(),
     ].reduce(
       (attempt, [[component, resource]]) =>
         this.best(attempt, upgradeSteps(attempt.proposal, roleOf(component), resource)),
-      this.unchanged,
+      start,
     );
   }
 
   /** Adds the nodes that an attempt still needs. Returns its remedy, or undefined if the result is not good enough. */
-  judged(kind: RemedyKind, withoutNodes: Attempt): TriedRemedy | undefined {
+  private judged(kind: RemedyKind, withoutNodes: Attempt): TriedRemedy | undefined {
     const orders = this.shortOrders(withoutNodes.proposal);
-    if (addedNodes(orders) > maxAddedNodes) return undefined;
-    const attempt =
+    if (addedNodes(orders) > maxTriedNodes || orders.some(({ costsQuorum }) => costsQuorum)) return undefined;
+    const withNodes =
       orders.length === 0
         ? withoutNodes
         : withStep(withoutNodes, orderStep(withoutNodes.proposal, orders), true);
-    if (attempt === undefined) return undefined;
+    if (withNodes === undefined || withNodes.steps.length === 0) return undefined;
+    const attempt = this.withOtherDisks(withNodes);
     const { proposal } = attempt;
     const after = quickSize(described(proposal), this.options);
-    if (!after.ok) return undefined;
     // While nodes are missing, `size` judges neither the objectives nor a guessed or missing load. A condition that only
     // appears afterwards as unknown is therefore not worse.
     const isWorseNow = ({ what, status }: Condition) =>
@@ -210,41 +238,41 @@ class RemedySearch {
           (/^objectives\.|^machines$|^(query|tiflash)-load$/.test(what) ? 'unknown' : 'ok'),
       );
     const errorCount = ({ cluster, workspace }: Proposal) => clusterErrors(cluster, workspace).length;
-    const { conditions } = after.result.outcome;
+    const { conditions } = after.outcome;
     const remaining = conditions.find(isLackOfCapacity) ?? conditions.find(isWorseNow);
-    // PD's balancing keeps apart only the copies of one rule. In a zone that has grown, those of several rules can meet.
-    const lostQuorum = conditions.find((one) => one.what === 'quorums' && isWorseNow(one));
-    if (lostQuorum !== undefined && proposal.cluster.placement)
-      this.obstacle = {
-        costsQuorum: true,
-        why: message(
-          hasLearnersAmongVoters(described(proposal))
-            ? messages.costsQuorumWithLearners
-            : messages.costsQuorum,
-          { reason: lostQuorum.reason ?? '' },
-        ),
-      };
-    else if (remaining !== undefined)
+    if (remaining !== undefined)
       this.obstacle = {
         what: remaining.what,
         why: message(remaining.what.startsWith('objectives.') ? messages.missed : messages.remains, {
           reason: remaining.reason ?? '',
         }),
       };
-    if (remaining !== undefined || errorCount(proposal) > errorCount(this.start)) return undefined;
-    return { proposal, remedy: rendered(this.remedyOf(kind, attempt, after.result), this.options.language) };
+    // Other shortages may remain, but not that of nodes, and at least one must end.
+    const remains = conditions.filter(isLackOfCapacity);
+    const helps =
+      remains.length < this.before.outcome.conditions.filter(isLackOfCapacity).length &&
+      remains.every(({ what }) => what !== 'nodes' && what !== 'repair');
+    if (!helps || conditions.some(isWorseNow) || errorCount(proposal) > errorCount(this.start))
+      return undefined;
+    const remedy = {
+      ...this.remedyOf(kind, attempt, after),
+      remains: remains.map(({ reason = '' }) => reason),
+    };
+    return { proposal, remedy: rendered<Remedy>(remedy, this.options.language) };
   }
 
   private remedyOf(
     kind: RemedyKind,
     { proposal, steps }: Attempt,
     after: QuickSizeResult,
-  ): Unrendered<Remedy> {
+  ): Unrendered<Omit<Remedy, 'remains'>> {
     const { purchases, ...effect } = effectOf(proposal, this.before, after, this.options);
+    const settings = steps.flatMap((step) => step.settings ?? []);
     return {
       kind,
       title: titleOf(steps.map(({ title }) => title)),
       changes: steps.flatMap(({ changes }) => changes),
+      ...(settings.length > 0 && { settings: paragraph(settings) }),
       ...effect,
       drawback: paragraph(
         steps.filter(({ addsNodes }) => !addsNodes || kind === 'nodes').map(({ drawback }) => drawback),
@@ -284,7 +312,7 @@ class RemedySearch {
   }
 
   private shortOrders(proposal: Proposal): Order[] {
-    return lastingOrdersOf(described(proposal), this.horizon).filter(({ short }) => short !== null);
+    return ordersOf(described(proposal), this.horizon).filter(({ short }) => short !== null);
   }
 
   private lacksDisks(): boolean {

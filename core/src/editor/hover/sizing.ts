@@ -10,7 +10,7 @@ import { isIn } from '../../input/cluster/described-in';
 import { configMapsOf } from '../../input/config/maps';
 import { describeCluster } from '../../model/description/describe';
 import { statusMarks } from '../../model/results/outcome';
-import { inlineMarkdown } from '../../present/summary-markdown';
+import { inlineMarkdown, reasonMarkdown } from '../../present/summary-markdown';
 import { containsOffset, pathAt } from '../context/path-at';
 import { type SizedSetting, sizedSettings } from '../hints/sized-settings';
 import { memoryFigures } from '../lenses/budgets';
@@ -35,9 +35,16 @@ export function figureParagraphs(figures: readonly LensFigure[], language: Langu
     if (text === '' && last !== undefined) last.titles.push(title);
     else paragraphs.push({ titles: [title], text });
   }
-  return paragraphs.map(({ titles, text }) =>
-    [`**${inlineMarkdown(titles.join(' · '))}**`, ...(text === '' ? [] : [inlineMarkdown(text)])].join(' — '),
-  );
+  return [
+    ...paragraphs.map(({ titles, text }) =>
+      [`**${inlineMarkdown(titles.join(' · '))}**`, ...(text === '' ? [] : [inlineMarkdown(text)])].join(
+        ' — ',
+      ),
+    ),
+    ...figures
+      .flatMap(({ reasons }) => reasons?.() ?? [])
+      .map((one) => reasonMarkdown(one, language, '&emsp;')),
+  ];
 }
 
 /** Returns the hover of a memory setting: the memory budget of the fullest machine that the setting applies to. */

@@ -7,20 +7,26 @@
  */
 
 import { serversWithoutLoad } from '../../answers/conditions/unknown-load';
+import { needsSampleOf } from '../../answers/judge/losses';
+import { ordersOf } from '../../answers/size/accepted-orders';
 import { defaultHorizon } from '../../answers/size/count-nodes';
 import { dateAfter, monthName } from '../../answers/size/dates';
 import { noSpareStore, sizingForLenses } from '../../answers/size/listed';
 import { decidingLossOf, lacksRepairRoom, needSentence, type Order } from '../../answers/size/order';
+import { basisOf } from '../../answers/size/verdict/basis';
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { message, render, tr } from '../../base/messages/message';
+import { rendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
+import type { Description } from '../../model/description/describe';
 import { shortageMark } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
-import type { Component, OutOfService } from '../../model/results/size-result';
+import type { Basis, Component, OutOfService } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
 import { roleOf } from '../../model/sizing/components';
 import { knowsTiflashCpu } from '../../model/sizing/tiflash/queries';
+import { basisSection } from '../../present/summaries/size-basis';
 import type { LensContext, LensFigure } from './figure';
 
 const titles = {
@@ -36,6 +42,8 @@ const titles = {
   noCountIsEnough: tr('No count is enough'),
   limited: tr('Limited by {resource}'),
   cpu: tr('CPU {share}'),
+  checking: tr('Counting…'),
+  rulesFirst: tr('Needs other placement rules'),
 };
 
 const notes = {
@@ -44,7 +52,6 @@ const notes = {
   afterFailure: tr('limited by {resource} after a failure'),
   failures: tr('too few to survive a failure'),
   from: tr('{reason} from {when}'),
-  unlikely: tr('unlikely to last {months} months'),
   out: tr('{count} out of service'),
 };
 
@@ -73,16 +80,10 @@ export function countFigures(
         explain: () => [render(problem, language)],
       },
     ];
-  const middleOrder = orders.find((one) => one.component === component);
-  if (middleOrder === undefined) return [];
-  // A raised order may be that of an earlier text. It counts only if it starts from the same numbers.
-  const order =
-    context.raisedOrders?.find(
-      ({ middleCount, order: raised }) =>
-        raised.component === component &&
-        raised.present === middleOrder.present &&
-        middleCount === middleOrder.count.mid,
-    )?.order ?? middleOrder;
+  const proposed = orders.find((one) => one.component === component);
+  if (proposed === undefined) return [];
+  const order = component === 'tikv' ? acceptedOrder(context, proposed) : proposed;
+  if (order === undefined) return [{ status: 'unknown', titles: [format(titles.checking)] }];
   const { outOfService, because, short, larger } = order;
   const hasNeededCount = because !== null || short !== null;
   // The nodes are enough in number, but each needs more cores.
@@ -101,6 +102,28 @@ export function countFigures(
   // The component's nodes are in several sections, so the title says that the count is a total.
   const totalTitles = figure.titles.map((needs) => format(titles.total, { needs }));
   return [{ ...figure, titles: [...totalTitles, ...figure.titles.slice(-1)] }];
+}
+
+/** The most stores whose losses are judged between two keystrokes. */
+const maxQuickStores = 200;
+
+/** Returns true if the verdict on an order of TiKV needs a sample of Regions, or covers very many stores. */
+export function hasSlowVerdict(described: Description, { count, present, because }: Order): boolean {
+  const { placement } = described.demand.subject.cluster;
+  return (
+    because !== null &&
+    (placement !== undefined || Math.max(count.mid, present) > maxQuickStores || needsSampleOf(described))
+  );
+}
+
+/** Returns the order of TiKV that the verdict accepts, or undefined while a slow verdict is still missing. */
+function acceptedOrder({ described, acceptedOrders }: LensContext, proposed: Order): Order | undefined {
+  if (acceptedOrders === undefined || !hasSlowVerdict(described, proposed))
+    return ordersOf(described).find(({ component }) => component === 'tikv');
+  // An answer may be that for an earlier text. It counts only if it starts from the same numbers.
+  return acceptedOrders.find(
+    ({ proposedCount, order }) => order.present === proposed.present && proposedCount === proposed.count.mid,
+  )?.order;
 }
 
 /**
@@ -125,7 +148,17 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
     };
   if (short !== null) {
     const note = shortageNote(context, order, short);
-    return { status: shortageMark(short), titles: [format(titles.needs, args)], note, explain };
+    const reasons = () => {
+      const basis = rendered<Basis | null>(basisOf(described, order, defaultHorizon, today), language);
+      return basisSection({ ...order, basis }, language);
+    };
+    return {
+      status: shortageMark(short),
+      titles: [format(order.costsQuorum ? titles.rulesFirst : titles.needs, args)],
+      note,
+      explain,
+      reasons,
+    };
   }
   // The node count is sufficient, but a resource may still run out in a way that more nodes cannot fix. Skip memory and
   // disk space, which have their own lenses.
@@ -210,7 +243,6 @@ function shortageNote(
   const { because } = order;
   if (because === null) return undefined;
   if (because === 'failures') return format(notes.failures);
-  if (order.short?.only === 'lasts') return format(notes.unlikely, { months: defaultHorizon });
   const reason = lacksRepairRoom(order)
     ? format(notes.repair, { lost: decidingLossOf(order) })
     : format(isShortWithAllNodesUp ? notes.limited : notes.afterFailure, {

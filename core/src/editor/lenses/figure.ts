@@ -4,10 +4,11 @@ import type { Order } from '../../answers/size/order';
 import type { Format, Language } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { OutcomeStatus } from '../../model/results/outcome';
+import type { Section } from '../../present/summary';
 
-/** An order whose count is higher than that of the middle estimates (`middleCount`), which is unlikely to last. */
-export interface RaisedOrder {
-  readonly middleCount: number;
+/** The order of TiKV that the verdict has accepted, and the count that the search had proposed for it. */
+export interface AcceptedOrder {
+  readonly proposedCount: number;
   readonly order: Order;
 }
 
@@ -17,8 +18,8 @@ export interface LensContext {
   readonly format: Format;
   /** Today's date, such as `2027-06-30`. Without it, lenses count months from now instead of naming them. */
   readonly today: string | undefined;
-  /** The futures are too slow to judge for the first display, so only a later refresh has the raised orders. */
-  readonly raisedOrders?: readonly RaisedOrder[];
+  /** The answers of `lensAcceptedOrders` so far. Without this field, the lenses wait for the verdict themselves. */
+  readonly acceptedOrders?: readonly AcceptedOrder[] | undefined;
 }
 
 export interface LensFigure {
@@ -30,6 +31,8 @@ export interface LensFigure {
   readonly note?: string | undefined;
   /** Returns the sentences for the hover. They are computed on demand because they can be slow. */
   readonly explain?: () => string[];
+  /** Returns the arithmetic of a count, for the hover. */
+  readonly reasons?: () => Section[];
 }
 
 /** Returns true if a figure has the status `failed` or `warning`. An unknown status does not count. */

@@ -4,8 +4,9 @@
  */
 
 import { unreadForCounts, unreadHeadlines } from '../../answers/conditions/unread';
-import { lastingOrdersOf } from '../../answers/size/lasting';
+import { ordersOf } from '../../answers/size/accepted-orders';
 import { sizingForLenses } from '../../answers/size/listed';
+import type { Order } from '../../answers/size/order';
 import type { Role } from '../../base/facts/roles';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
@@ -19,8 +20,8 @@ import { headlineOf, statusMarks } from '../../model/results/outcome';
 import { componentOf } from '../../model/sizing/components';
 import { knowsLoad } from '../../model/sizing/demand';
 import { diskFigures, memoryFigures } from './budgets';
-import { countFigures, cpuFigures } from './count';
-import { isFailedOrWarning, type LensContext, type LensFigure, type RaisedOrder } from './figure';
+import { countFigures, cpuFigures, hasSlowVerdict } from './count';
+import { type AcceptedOrder, isFailedOrWarning, type LensContext, type LensFigure } from './figure';
 import { bucketFigures, cacheFigures } from './s3';
 
 /** The lenses of one section. Their titles include the marks, such as ✓. */
@@ -48,7 +49,7 @@ export function sizeLenses(
   plan: Plan | undefined,
   language: Language,
   today?: string,
-  raisedOrders: readonly RaisedOrder[] = [],
+  acceptedOrders?: readonly AcceptedOrder[],
 ): SizeRow[] {
   const hasHardware = ({ resources }: Instance) =>
     (resources.diskBytes ?? resources.memoryBytes) !== undefined;
@@ -58,7 +59,7 @@ export function sizeLenses(
     language,
     format: formatIn(language),
     today,
-    raisedOrders,
+    acceptedOrders,
   };
   // The Pods of a TidbMonitor are added, so that its section gets a row too.
   const clusterWithMonitors = withMonitorPods(cluster);
@@ -67,15 +68,16 @@ export function sizeLenses(
     .flatMap((section) => rowsOf(context, section, nodesIn(clusterWithMonitors, section)));
 }
 
-/** Returns the orders that the futures raise. This is slow, so the caller runs it apart and passes the result to `sizeLenses`. */
-export function lensRaisedOrders(cluster: Cluster, plan: Plan | undefined): RaisedOrder[] {
+/** Returns the accepted order of TiKV if its verdict is slow. The caller runs this apart, and passes the result to `sizeLenses`. */
+export function lensAcceptedOrders(cluster: Cluster, plan: Plan | undefined): AcceptedOrder[] {
   const described = describeCluster(cluster, plan);
-  const { orders } = sizingForLenses(described);
-  return (orders.length === 0 ? [] : lastingOrdersOf(described)).flatMap((order, index) =>
-    order.raisedFrom === undefined
-      ? []
-      : { middleCount: orders[index]?.count.mid ?? 0, order: { ...order, count: exactly(order.count.mid) } },
-  );
+  const isTikv = ({ component }: Order) => component === 'tikv';
+  const proposed = sizingForLenses(described).orders.find(isTikv);
+  const order =
+    proposed && hasSlowVerdict(described, proposed) ? ordersOf(described).find(isTikv) : undefined;
+  return proposed && order
+    ? [{ proposedCount: proposed.count.mid, order: { ...order, count: exactly(order.count.mid) } }]
+    : [];
 }
 
 /** Returns the nodes of a section. Stores that are only in a dump belong to the first section of their role. */

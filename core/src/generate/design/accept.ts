@@ -4,9 +4,9 @@ import { judgeLatency, modelledLatency } from '../../answers/objectives/latency'
 import { judgingObjectives } from '../../answers/objectives/objectives';
 import { judgeRestore } from '../../answers/objectives/restore';
 import { simulating } from '../../answers/simulate/simulate';
+import { ordersOf } from '../../answers/size/accepted-orders';
 import { bottleneckOf } from '../../answers/size/bottleneck';
 import { countersOf, defaultHorizon } from '../../answers/size/count-nodes';
-import { ordersOf } from '../../answers/size/needs';
 import type { Order } from '../../answers/size/order';
 import { outOfReach } from '../../answers/size/out-of-reach';
 import { judgeOrders } from '../../answers/size/size';

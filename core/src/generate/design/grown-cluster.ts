@@ -4,7 +4,7 @@
  */
 
 import { addNodes } from '../../answers/size/add-nodes';
-import { ordersOf } from '../../answers/size/needs';
+import { proposedOrdersOf } from '../../answers/size/needs';
 import { awsOfferFor } from '../../answers/size/prices/aws-prices';
 import { listedCosts } from '../../answers/size/prices/machines';
 import { groupBy } from '../../base/collections/maps';
@@ -138,7 +138,11 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   };
   const todaysDescription = describeFiles(filesWithPrices({}));
   if (todaysDescription === undefined) return reject('other', message(messages.cannotAdd));
-  const orders = ordersOf(todaysDescription, wish.options.horizon, wish.reserve?.(todaysDescription.demand));
+  const orders = proposedOrdersOf(
+    todaysDescription,
+    wish.options.horizon,
+    wish.reserve?.(todaysDescription.demand),
+  );
   yield;
   const machines = new Map(
     orders.map((order) => [
@@ -291,7 +295,7 @@ function nodesOf(
     return costOf(withoutPrice) / hoursPerMonth;
   });
   const zoneKey = cluster.levels.find(isZone) ?? 'zone';
-  return size.needs.map(({ component, present, each }) => {
+  return size.needs.map(({ component, present, each, count }) => {
     const zones = cluster.nodes.flatMap(
       (node) => (componentOf(node) === component && domainOf(node, zoneKey)) || [],
     );
@@ -300,6 +304,7 @@ function nodesOf(
       machine: machines.get(component)?.name ?? 'current',
       each,
       count: present,
+      needed: count.mid,
       added: present - instancesOf(todaysDescription.demand.subject.cluster, component).length,
       byZone: Object.fromEntries(
         [...groupBy(zones, (zone) => zone)].map(([zone, zoneNodes]) => [zone, zoneNodes.length]),

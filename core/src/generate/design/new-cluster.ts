@@ -236,6 +236,7 @@ function toFoundDesign(wish: Wish, { candidate }: Proposal, accepted: Accepted):
       each: nodeMachineOf(hasPods ? podShareOf(machine) : machine),
       ...(hasPods && { node: nodeMachineOf(machine) }),
       count,
+      needed: accepted.size.needs.find((need) => need.component === component)?.count.mid ?? count,
       ...(machines !== count && { machines }),
       added: count,
       byZone: Object.fromEntries(

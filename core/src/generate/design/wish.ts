@@ -14,6 +14,7 @@ import { LineIndex } from '../../base/text/tree/lines';
 import type { Place } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
+import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
 import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
 import { currencyOf, pricesOf } from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
@@ -112,7 +113,14 @@ export function readWish(file: InputFile | undefined, options: DesignOptions): R
     return { ok: false, problem: problemAt((plan) => pricesOf(plan)[0]?.at, message(messages.currency)) };
   const entries = flagEntries(options.flags ?? {});
   if (!entries.ok) return entries;
-  const { plan, findings } = reread(original.plan, { ...options.changes, ...changesOf(entries.result) });
+  // `reread` changes only whole sections and their own keys, so deeper keys are written into the text first.
+  const isDeep = ({ path }: PlanEntry) => path.length > 2;
+  const text = withPlanEntries(parsed.path, parsed.text, entries.result.filter(isDeep));
+  if (!text.ok) return text;
+  const { plan, findings } = reread(
+    entries.result.some(isDeep) ? readPlan(parseFile(parsed.path, text.result)).plan : original.plan,
+    { ...options.changes, ...changesOf(entries.result.filter((entry) => !isDeep(entry))) },
+  );
   // A valid flag may still contradict the plan, as a catalogue without prices contradicts a budget.
   const contradiction = entries.result.length > 0 ? findings.find(isError) : undefined;
   if (contradiction !== undefined) return { ok: false, problem: contradiction.message };

@@ -1,6 +1,6 @@
 /** Reads the flags of `size` and `design` that stand in for keys of a plan. */
 
-import { tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { parseFile } from '../../base/text/parse';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
@@ -21,45 +21,75 @@ const keyByFlag = {
   environment: 'environment',
 } as const;
 
-/** The typed text of each flag. */
-export type PlanFlags = Readonly<Partial<Record<keyof typeof keyByFlag, string | undefined>>>;
+/** The typed text of each flag. `set` has a text `KEY=VALUE` for any key of the plan. */
+export type PlanFlags = Readonly<Partial<Record<keyof typeof keyByFlag, string | undefined>>> & {
+  readonly set?: readonly string[] | undefined;
+};
 
 /** The flags that give the amount of data. */
 export const sizeFlags = ['data', 'innodb-size', 'export-size', 'size-on-disk'] as const;
 
+const planName = 'topology.plan.yaml';
+
 const messages = {
   located: tr('{where}: {problem}'),
+  noValue: tr('Write KEY=VALUE with a key of the plan, such as hardware.tikv.disk=4TB.'),
   twoSizes: tr('--{size} and --{second} both give the amount of data. Leave out one of them.'),
 };
 
 /** Returns the keys and values that the flags set in a plan. Refuses a value that is invalid or has two meanings. */
-export function flagEntries(flags: PlanFlags): Result<PlanEntry[]> {
+export function flagEntries({ set = [], ...named }: PlanFlags): Result<PlanEntry[]> {
+  const flags: Record<string, string | undefined> = { ...named };
+  const setEntries: PlanEntry[] = [];
+  for (const text of set) {
+    const [, key, value] = /^([^=]+)=(.*\S.*)$/.exec(text) ?? [];
+    const where = `--set ${key ?? text}`;
+    if (key === undefined || value === undefined)
+      return refused(messages.located, { where, problem: message(messages.noValue) });
+    // A key that has a flag means the same as that flag.
+    const flag = Object.entries(keyByFlag).find(([, flagKey]) => flagKey === key)?.[0];
+    const isCollection = /^\s*[[{]/.test(value);
+    if (flag !== undefined && !isCollection) {
+      flags[flag] = value;
+      continue;
+    }
+    const entry = isCollection
+      ? { path: key.split('.'), yaml: value.trim() }
+      : typedEntry(key.split('.'), value);
+    const problem = problemOf(entry);
+    if (problem !== undefined) return refused(messages.located, { where, problem });
+    setEntries.push(entry);
+  }
   const [size, second] = sizeFlags.filter((flag) => flags[flag] !== undefined);
   if (size !== undefined && second !== undefined) return refused(messages.twoSizes, { size, second });
   // A size flag replaces the plan's amount of data, so the other keys for that amount are removed.
   const entries: PlanEntry[] = removals(
     ...sizeFlags.flatMap((flag) => (size && flag !== size ? keyByFlag[flag] : [])),
   );
-  const textByFlag = new Map(Object.entries(flags));
   for (const [flag, key] of Object.entries(keyByFlag)) {
-    const text = textByFlag.get(flag);
+    const text = flags[flag];
     if (text === undefined) continue;
     // Accept `nothing`, which is the word that the `new` command uses for `none`.
     const entry = typedEntry(key.split('.'), flag === 'survive' && text === 'nothing' ? 'none' : text);
-    const problem = planOfEntries([entry]).findings[0]?.message;
+    const problem = problemOf(entry);
     if (problem !== undefined) return refused(messages.located, { where: `--${flag}`, problem });
     entries.push(entry);
   }
-  return { ok: true, result: entries };
+  return { ok: true, result: [...entries, ...setEntries] };
+}
+
+/** Returns why an entry is no valid part of a plan, or undefined if it is one. */
+function problemOf(entry: PlanEntry): Message | undefined {
+  const text = withPlanEntries(planName, '', [entry]);
+  return text.ok ? readPlan(parseFile(planName, text.result)).findings[0]?.message : text.problem;
 }
 
 /** Reads a plan that has nothing but these entries. */
 export function planOfEntries(entries: readonly PlanEntry[]): PlanFile {
-  const path = 'topology.plan.yaml';
   const text = withPlanEntries(
-    path,
+    planName,
     '',
     entries.filter(({ yaml }) => yaml !== ''),
   );
-  return readPlan(parseFile(path, text.ok ? text.result : ''));
+  return readPlan(parseFile(planName, text.ok ? text.result : ''));
 }

@@ -8,6 +8,7 @@ import type { Order } from '../../answers/size/order';
 import { groupBy } from '../../base/collections/maps';
 import type { SizedRole } from '../../base/facts/hardware';
 import { roleName } from '../../base/facts/roles';
+import { atLeast, survivalPreferencesSince } from '../../base/facts/versions';
 import { type Message, message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
 import { replaceScalar } from '../../base/text/edit/edit';
@@ -17,10 +18,11 @@ import { trialOf } from '../../check/trial';
 import { describeCluster } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 import type { Remedy } from '../../model/results/remedy';
-import { componentNames, machineOf } from '../../model/sizing/components';
+import { componentNames, countedName, machineOf } from '../../model/sizing/components';
+import { preferencesClause } from '../../rules/policies/isolation-lost';
 import { dividedMemory } from '../../rules/resources/memory/divide-memory';
 import { memoryShortages } from '../../rules/resources/memory/shortages';
-import { textOf, writeSizes } from '../../rules/resources/memory/write-sizes';
+import { processLimitKey, textOf, writeSizes } from '../../rules/resources/memory/write-sizes';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import type { ControlEdits } from './control-definition';
 import { controlFor } from './control-for';
@@ -35,6 +37,8 @@ export interface RemedyStep {
   readonly title: Message;
   readonly drawback: Message;
   readonly changes: Remedy['changes'];
+  /** A sentence with the settings and their values, if the title does not name them. */
+  readonly settings?: Message;
   readonly edits: ControlEdits;
 }
 
@@ -42,10 +46,14 @@ const titles = {
   add: tr('add {nodes}'),
   some: tr('{more} {name}'),
   disk: tr('grow the {count} {name} disks to {size}'),
+  oneDisk: tr('grow the disk of {name} to {size}'),
   memory: tr('give each {name} {size} of memory'),
   cpu: tr('give each {name} {size} cores'),
   isolation: tr('set isolation-level to {value}'),
+  preferences: tr('add {clause} to the policy {names}'),
   caches: tr('lower the caches and memory limits'),
+  settings: tr('Set {assignments}.'),
+  assignment: tr('{name}’s {key} to {value}'),
   replace: tr('replace a lost machine yourself'),
 };
 
@@ -55,6 +63,7 @@ const drawbacks = {
   disk: tr('A fuller store takes longer to repair.'),
   restart: tr('Each {name} has to be restarted.'),
   isolation: tr('A lost {level} is not rebuilt, so the data lacks a copy until it is back.'),
+  preferences: tr('PD moves the copies that are too close together.'),
   caches: tr('More reads go to the disks, and large queries have less memory.'),
   replace: tr('Until you do, a second failure can stop service.'),
 };
@@ -63,7 +72,7 @@ const drawbacks = {
 export function orderStep(proposal: Proposal, orders: readonly Order[]): RemedyStep | undefined {
   const edits = orderEdits(proposal, orders);
   const nodes = orders.map(({ component, count, present }) =>
-    message(titles.some, { more: count.mid - present, name: componentNames[component] }),
+    message(titles.some, { more: count.mid - present, name: countedName(component, count.mid - present) }),
   );
   const tikv = orders.find(({ component }) => component === 'tikv');
   return (
@@ -109,6 +118,27 @@ export function isolationStep({ cluster, plan }: Proposal): RemedyStep | undefin
   };
 }
 
+/** Returns the step that makes each policy without `SURVIVAL_PREFERENCES` spread its copies by PD's location labels. */
+export function preferencesStep({ cluster }: Proposal): RemedyStep | undefined {
+  const labels = cluster.replication.locationLabels.value;
+  const policies = cluster.placement?.policies.filter(
+    ({ survivalPreferences }) => survivalPreferences.length === 0,
+  );
+  const clauses = policies?.map((policy) => preferencesClause(policy, labels)) ?? [];
+  const [first] = clauses;
+  if (!policies || !first || labels.length === 0 || !atLeast(cluster.version.value, survivalPreferencesSince))
+    return undefined;
+  return {
+    title: message(titles.preferences, {
+      clause: first.text,
+      names: listOf(policies.map(({ name }) => name)),
+    }),
+    drawback: message(drawbacks.preferences),
+    changes: [{ key: 'SURVIVAL_PREFERENCES', value: `[${labels.join(', ')}]` }],
+    edits: { edits: clauses.map(({ edit }) => edit) },
+  };
+}
+
 /** Returns the step that fits the settings to the memory, with the sizes of the quick fix of `check`. */
 export function cacheStep(proposal: Proposal): RemedyStep | undefined {
   const { cluster, plan } = proposal;
@@ -123,12 +153,20 @@ export function cacheStep(proposal: Proposal): RemedyStep | undefined {
       )
     : [];
   if (sizes.length === 0) return undefined;
-  const changes = [...groupBy(sizes, ({ key }) => key)].map(([key, ofKey]) => ({
-    key,
-    value: textOf(ofKey.reduce((least, size) => (size.bytes < least.bytes ? size : least))),
-  }));
+  const least = [...groupBy(sizes, ({ key, instance }) => `${instance.role} ${key}`).values()].map((ofKey) =>
+    ofKey.reduce((smallest, size) => (size.bytes < smallest.bytes ? size : smallest)),
+  );
+  const changes = least.map((size) => ({ key: size.key, value: textOf(size), role: size.instance.role }));
+  const assignments = changes.map(({ key, value, role }) =>
+    message(titles.assignment, {
+      key: key === processLimitKey ? `resource_control.${key}` : key,
+      value,
+      name: roleName(role),
+    }),
+  );
   return {
     title: message(titles.caches),
+    settings: message(titles.settings, { assignments: listOf(assignments) }),
     drawback: message(drawbacks.caches),
     changes,
     edits: { edits: writeSizes(cluster, sizes) },
@@ -170,10 +208,10 @@ export function upgradeSteps(
           ? written.result
           : undefined
         : roleEdits(proposal, role, resource, size / present, print(size));
-      const args = { name: roleName(role), count, old: print(present), size: print(size) };
+      const args = { name: componentNames[role], count, old: print(present), size: print(size) };
       return (
         edits && {
-          title: message(titles[resource], args),
+          title: message(resource === 'disk' && count === 1 ? titles.oneDisk : titles[resource], args),
           drawback: message(resource === 'disk' ? drawbacks.disk : drawbacks.restart, args),
           changes: [{ key: `hardware.${role}.${resource}`, value: resource === 'cpu' ? size : print(size) }],
           edits,

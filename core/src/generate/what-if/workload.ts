@@ -10,7 +10,7 @@ import { type Interval, isExact } from '../../base/units/quantity';
 import { describeCluster } from '../../model/description/describe';
 import { sources } from '../../model/sizing/assumptions';
 import { dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
-import { dataAfter } from '../../model/sizing/growing';
+import { dataAfter, partlyScaled } from '../../model/sizing/growing';
 import { hasTiFlashTables } from '../../model/sizing/subject';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { acceptedEdits, type ControlDefinition, type ControlEdits } from './control-definition';
@@ -181,8 +181,14 @@ function scaleMeasurements(
 ): Required<Pick<ControlEdits, 'edits' | 'notes'>> {
   const statedKeys = factor === 1 ? [] : keys.filter((key) => plan?.observed[key] !== undefined);
   const names = statedKeys.map((key) => `observed.${key}`).join(', ');
+  const described = describeCluster(cluster, plan);
+  // Only a part of the used space and of the Regions follows the data.
+  const factorOf = (key: ScaledKey) =>
+    key === 'ingest'
+      ? factor
+      : partlyScaled(described.demand.sheet, key === 'regions' ? key : 'stored', factor);
   return {
-    edits: statedKeys.flatMap((key) => scaleObserved(describeCluster(cluster, plan), key, factor)),
+    edits: statedKeys.flatMap((key) => scaleObserved(described, key, factorOf(key))),
     notes: statedKeys.length === 0 ? [] : [message(messages.scaled, { keys: names })],
   };
 }

@@ -128,8 +128,10 @@ function withActualFill(usage: Usage, cluster: Description, month: number, needs
   const isTikvToday = month === 0 && component === 'tikv';
   const fullest = measured ?? (isTikvToday ? fullestPlaced(cluster, limit, needsSample) : undefined);
   if (fullest === undefined || Math.abs(fullest.use - use) <= measuredFillStep) return usage;
-  // `fullest` replaces the judge's figure if it is higher. Today's measurement of TiKV replaces it even if lower.
-  return fullest.use > use || (isTikvToday && measured !== undefined) ? { ...usage, ...fullest } : usage;
+  // `fullest` replaces the judge's figure if it is higher. Today's measurement or sample of TiKV replaces it even if lower,
+  // unless the sample was capped at the limit.
+  const isExact = isTikvToday && (measured !== undefined || (needsSample && fullest.use !== limit));
+  return fullest.use > use || isExact ? { ...usage, ...fullest } : usage;
 }
 
 /**

@@ -201,22 +201,6 @@ export function placedAllUp(fleet: Fleet, demand: Demand, outlook: Outlook, need
 }
 
 /**
- * Returns true if a repair brings a TiKV disk within `margin` of its limit, with the copies where a sample of Regions puts
- * them. `margin` is a fraction of the disk.
- */
-export function repairFillsDisk(fleet: Fleet, demand: Demand, outlook: Outlook, margin: number): boolean {
-  const diskLoads = diskLoadsOf(fleet, demand, outlook).filter(({ work }) => work.component === 'tikv');
-  return (
-    keepsRepairRoom(demand.subject.plan) &&
-    judgedFailures(fleet, demand).some(({ survivors, situation }) =>
-      usagesOf(placedSituation(fleet, survivors, situation(), demand, diskLoads, true), diskLoads).some(
-        ({ scalable, limit }) => isBeyond(scalable, limit - margin),
-      ),
-    )
-  );
-}
-
-/**
  * Returns the situations after the repairs for which the disks must have room. A store needs its `room` in copies of the
  * data, and its own Raft log besides.
  */
@@ -339,7 +323,7 @@ export function tooFewOf(fleet: Fleet, demand: Demand): NodeShortage[] {
   if (lacksStores || (tikvRules.length > 0 && displacesVoters(coarsenedFleet(fleet))))
     belowMinimum.push({ component: 'tikv' });
   const statelessComponents: Component[] = [
-    ...(subject.isTikvAlone ? [] : (['tidb'] as const)),
+    ...(leastNodes(subject).has('tidb') ? (['tidb'] as const) : []),
     ...companionRoles.filter((role) => carriesLoad(subject, role)),
     ...(knowsLoad(demand, 'tiflash-compute') ? (['tiflash-compute'] as const) : []),
   ];

@@ -3,6 +3,7 @@
 import { remembered } from '../../base/collections/remembered';
 import { isWithinZone } from '../../input/cluster/level-names';
 import { needsNoSpare } from '../../input/formats/plan/trial-cluster';
+import { standingsOf } from '../description/facts';
 import { maxStatedReplicas } from '../description/tiflash/replicas';
 import type { Component } from '../results/size-result';
 import { carriesLoad } from '../sizing/companions';
@@ -11,16 +12,24 @@ import { hasTiflashQueries } from '../sizing/tiflash/queries';
 
 /**
  * Returns the minimum number of nodes of each component, however small the load is. If the amount of data is unknown,
- * the minimum is the present number of stores. PD and monitoring are omitted, because no load changes their count.
+ * the minimum is the present number of stores, and at least one for each replica. PD and monitoring are omitted, because no load changes their count.
  */
 export const leastNodes = remembered((subject: Subject): ReadonlyMap<Component, number> => {
   // `shapes` has the present number of nodes of each role.
   const { cluster, plan, shapes, workload, replicas } = subject;
   const spare = needsNoSpare(subject) ? 0 : 1;
   const minCounts = new Map<Component, number>([
-    ['tikv', workload.knowsData ? 1 : shapes.tikv.count || Math.ceil(replicas)],
+    [
+      'tikv',
+      workload.knowsData
+        ? 1
+        : (spare ? Math.max(shapes.tikv.count, Math.ceil(replicas)) : shapes.tikv.count) ||
+          Math.ceil(replicas),
+    ],
   ]);
-  if (!subject.isTikvAlone) minCounts.set('tidb', Math.max(1 + spare, minTidbForClosestReads(subject)));
+  // Output that lists only the stores says nothing about TiDB.
+  if (!subject.isTikvAlone && standingsOf(cluster).servers !== 'unknown')
+    minCounts.set('tidb', Math.max(1 + spare, minTidbForClosestReads(subject)));
   const minTiflashStores = Math.max(
     1 + spare,
     ...(plan?.workload.tables ?? []).map((table) => table.tiflash?.value ?? 0),

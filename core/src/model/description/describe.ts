@@ -54,6 +54,8 @@ import { knownIsolation, unknownLabels, unknownLabelsMessage } from './unknown-l
 import { versionRangeMessages } from './version-range';
 
 export interface Description {
+  /** The arguments of `describeCluster`, from which a changed cluster can be described. */
+  readonly source: { readonly cluster: Cluster; readonly plan: Plan | undefined };
   readonly name: string;
   readonly path: string;
   readonly version: string;
@@ -247,6 +249,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
   ];
   const isolation = cluster.replication.isolationLevel.value;
   return {
+    source: { cluster: written, plan },
     name: cluster.name,
     path: cluster.path,
     version,

@@ -54,6 +54,8 @@ export interface DesignResult extends Warned {
 export interface Guess {
   /** The key in the plan under which the user can give the real value. */
   readonly key: string;
+  /** The components whose load is higher at the high end of the guess, each with the factor. */
+  readonly loads: readonly { readonly component: Component; readonly factor: number }[];
   /**
    * The cost of the extra nodes and traffic if the value is at the high end of its range, in the `costUnit` of the
    * designs.
@@ -190,6 +192,8 @@ export interface DesignNodes {
   /** The Kubernetes Node to buy for each new Pod. */
   readonly node?: NodeMachine;
   readonly count: number;
+  /** The count that `size` gives for the design's files. The rest of `count` is margin. */
+  readonly needed: number;
   /**
    * The number of machines to buy, if it differs from `count`. It is 0 if PD runs on TiDB's machines, and less than
    * `count` if several stores share a machine. `each` then describes a machine instead of a node.

@@ -12,12 +12,18 @@ import type { Words } from '../../base/messages/rendered';
 export const remedyKinds = ['setting', 'nodes', 'machines', 'objective'] as const;
 export type RemedyKind = (typeof remedyKinds)[number];
 
-/** With its changes in the files, no condition of capacity fails or warns, and no other condition is worse. */
+/** With its changes in the files, no condition of capacity fails or warns except those in `remains`, and none is worse. */
 export interface Remedy {
   readonly kind: RemedyKind;
   readonly title: Words;
-  /** Each `key` is a component with its new count, a key of the plan, or a setting of a server. */
-  readonly changes: readonly { readonly key: string; readonly value: number | string }[];
+  /** Each `key` is a component with its new count, a key of the plan, or a setting of a server, which then has its `role`. */
+  readonly changes: readonly {
+    readonly key: string;
+    readonly value: number | string;
+    readonly role?: string;
+  }[];
+  /** A sentence with the settings and their values, if the title does not name them. */
+  readonly settings?: Words;
   /** The added cost. Null if a price is unknown. */
   readonly costPerMonth: number | null;
   /** The added cost of machines that have a one-time price. */
@@ -29,6 +35,8 @@ export interface Remedy {
   /** `unknown` if a condition of capacity that was unknown before is still unknown. */
   readonly status: 'ok' | 'unknown';
   readonly drawback: Words;
+  /** The shortages that no remedy was found to end. */
+  readonly remains: readonly Words[];
   readonly purchases: readonly Purchase[];
 }
 
@@ -41,6 +49,8 @@ export function chosenRemedy(remedies: readonly Remedy[], kind: RemedyKind | und
 export interface Purchase {
   readonly item: Words;
   readonly count: number;
+  /** Where the new nodes go, such as `1 in z1 and 1 in z2`. Absent if that is unknown. */
+  readonly places?: Words;
   /** The month from which the first of them is needed, and its date if today's date is known. */
   readonly month: number;
   readonly date: string | null;

@@ -11,6 +11,7 @@ import type { Derivation } from '../../engines/formula/derivation';
 import type { SizeKind } from '../../input/formats/plan/other-sizes';
 import type { UnreadValue } from '../../input/formats/plan/plan';
 import type { Budget, MemoryUse } from './budget';
+import type { Addition, Need } from './need';
 import type { Remedy } from './remedy';
 import type { Component, DecidingLimit, Resource } from './resource';
 import type { Warned } from './results';
@@ -71,6 +72,8 @@ export interface SizeResult extends Warned {
   readonly ifFaster?: Words;
   /** The factor by which the data grows until the horizon, by the middle figures. */
   readonly dataGrowth: number;
+  /** The same for the space on TiKV's disks, of which a part does not grow. */
+  readonly storageGrowth: number;
   /** A value of the plan that the counts depend on, and that could not be read. The counts then mean nothing. */
   readonly unread?: UnreadValue;
   /** One entry for each role whose measured memory use is in the plan. */
@@ -110,12 +113,21 @@ export interface QuickSizeResult
       | 'curve'
       | 'dataUnit'
       | 'dataGrowth'
+      | 'storageGrowth'
       | 'unread'
     > {
   /** The nodes that are needed, by component. `byMonth` includes at least the month of the horizon. */
   readonly needs: readonly (Pick<
     Need,
-    'component' | 'each' | 'present' | 'byMonth' | 'because' | 'short' | 'outOfService'
+    | 'component'
+    | 'each'
+    | 'present'
+    | 'byMonth'
+    | 'because'
+    | 'short'
+    | 'outOfService'
+    | 'costsQuorum'
+    | 'isEstimated'
   > & {
     readonly count: Pick<Interval, 'mid'> & Partial<Interval>;
   })[];
@@ -192,100 +204,8 @@ export interface Figure {
   readonly derivation: Derivation;
 }
 
+export type { Addition, Basis, Need, NewNodes, NodeMachine, OutOfService } from './need';
 export type { Component };
-
-/** The hardware of one node. */
-export interface NodeMachine {
-  readonly cores: number;
-  readonly memoryBytes: number;
-  readonly diskBytes: number;
-}
-
-/** Nodes to add in one location. */
-export interface NewNodes {
-  /**
-   * The labels that the new nodes share: their location and any storage tier. Each new machine also needs its own
-   * host label.
-   */
-  readonly labels: Readonly<Record<string, string>>;
-  readonly count: number;
-  /** The number of machines. Less than `count` if a machine runs several nodes. */
-  readonly machines: number;
-  /** The node whose hardware and settings the new nodes copy. Null for the first nodes of a component. */
-  readonly like: string | null;
-}
-
-export interface Need {
-  readonly component: Component;
-  /** The number of nodes that the files list, including those that are out of service. */
-  readonly present: number;
-  readonly outOfService?: OutOfService;
-  /** The total that is needed at the horizon, including the present nodes. */
-  readonly count: Interval;
-  /** If the count of the middle estimates is unlikely to last, `count.mid` is higher. This is the month from which it applies. */
-  readonly raisedFrom?: number;
-  /** With this total of every component, the nodes are enough in 80 % of the futures. At least `count.mid`. */
-  readonly safeCount: number;
-  /** The hardware of each node. */
-  readonly each: NodeMachine;
-  /** The instance type, such as `m6i.4xlarge`. Set only if a list gives the price. */
-  readonly machineType?: string;
-  /** The missing nodes, by location. */
-  readonly add: readonly NewNodes[];
-  /**
-   * The resource that decides the count, or `failures` if fewer nodes would not survive a failure. Null if the load is
-   * unknown. The count is then the number of present nodes.
-   */
-  readonly because: Resource | 'failures' | null;
-  /**
-   * The month from which the present nodes are too few. `allUp` is true if they are too few even without a failure.
-   * Null if they are enough.
-   */
-  readonly short: {
-    readonly month: number;
-    readonly allUp: boolean;
-    /**
-     * Set if the service is safe in that month by the middle estimates, so that even an order for today is a warning:
-     * - `fills-disk`: a repair fills one disk to its limit, and goes on elsewhere.
-     * - `lasts`: the nodes fall short in most futures.
-     */
-    readonly only?: 'fills-disk' | 'lasts';
-    /**
-     * `machine`, or a label such as `zone`: after the loss of one such domain, there is no room to rebuild its copies.
-     * Set only if the domain has more than one store.
-     */
-    readonly lost?: string;
-  } | null;
-  /**
-   * The size that each node needs if more nodes do not help, as for PD's single leader. Null if the nodes are large
-   * enough.
-   */
-  readonly larger: { readonly cores: number } | null;
-  /**
-   * The cost of the needed machines, or null without prices. A shared machine is billed to its most expensive
-   * component.
-   */
-  readonly costPerMonth: number | null;
-  /** `count.mid` as the load grows, from now on. */
-  readonly byMonth: readonly { readonly month: number; readonly count: number }[];
-  /** A sentence such as `9 TiKV (has 6): disk space decides, from month 11 on`. */
-  readonly sentence: Words;
-}
-
-export interface Addition {
-  readonly component: Component;
-  /** The first month in which the existing nodes are too few. 0 is now. */
-  readonly month: number;
-  /** The calendar month of `month`, such as `2027-06`. Null if it is unknown. */
-  readonly date: string | null;
-  /** The number of nodes to add. */
-  readonly more: number;
-  /** The total afterwards. */
-  readonly count: number;
-  /** What these nodes add to the result's `costPerMonth`. Null without their price. */
-  readonly costPerMonth: number | null;
-  readonly sentence: Words;
-}
 
 export interface Measurement {
   /** The key in the plan, such as `observed.tikvCpu`. */
@@ -375,13 +295,4 @@ export interface GrowthLimit {
   readonly lowBytes: number;
   readonly highBytes: number;
   readonly sentence: Words;
-}
-
-/** The nodes of a component that are down or leaving. */
-export interface OutOfService {
-  readonly count: number;
-  /** The part of `count` that is down. */
-  readonly down: number;
-  /** The month from which the remaining nodes are too few. Null if they never are. */
-  readonly month: number | null;
 }

@@ -12,6 +12,7 @@ import {
   instanceLocations,
 } from '../../input/cluster/location';
 import { locationsBySubnet, statedValue } from '../../input/cluster/subnets';
+import { withUnnamedZones } from '../../input/formats/operator/domains';
 
 export type TopologyKind =
   /** The whole cluster. */
@@ -79,7 +80,9 @@ interface DraftNode {
  * Returns the cluster's tree: location labels from coarse to fine, then machines. A machine without labels is placed
  * in the zone of the other machines in its subnet. `lineIndexes` has the line index of each file, by path.
  */
-export function topologyOf(cluster: Cluster, lineIndexes: ReadonlyMap<string, LineIndex>): TopologyNode {
+export function topologyOf(written: Cluster, lineIndexes: ReadonlyMap<string, LineIndex>): TopologyNode {
+  // The answers assume three zones for a manifest that names none, so the picture has them too.
+  const cluster = withUnnamedZones(written);
   const root = newDraft('cluster', '', cluster.name);
   const levels = cluster.replication.locationLabels.value;
   const locations = instanceLocations(cluster);

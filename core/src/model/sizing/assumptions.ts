@@ -14,6 +14,7 @@ export const assumptionTexts = {
   ),
   dataCounted: tr('Regions and bytes are those that PD counts, not those of the plan.'),
   dataFromRegions: tr('The data is estimated from the measured number of Regions, each full.'),
+  startsEmpty: tr('The database starts empty, which counts as 1 MB.'),
   dataFromUse: tr(
     'The data is estimated from the measured use of the stores, with the modelled compression.',
   ),

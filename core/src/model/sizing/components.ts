@@ -3,6 +3,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { type SizedRole, sizedRoles } from '../../base/facts/hardware';
+import { localized, type Wording } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { partName } from '../results/names';
 import type { Component } from '../results/size-result';
@@ -18,6 +19,14 @@ export const componentNames: Readonly<Record<Component, string>> = {
   ticdc: 'TiCDC',
   monitoring: 'Prometheus',
 };
+
+/** Returns the name that follows a number of nodes. Only the English `Node` has a plural. */
+export function countedName(component: Component, count: number): Wording {
+  const name = componentNames[component];
+  return count !== 1 && name.endsWith(' Node')
+    ? localized((language) => (language === 'en' ? `${name}s` : name))
+    : name;
+}
 
 /** Returns the display name of a component or a failure domain. */
 export function scopeName(scope: string): string {

@@ -17,16 +17,19 @@ export interface CorePool {
 
 /**
  * Returns all pools that limit a process: the machine's cores, the cores to which `numa_node` or `numa_cores` pins
- * it, and its own quota. The list is empty if no file gives any of them.
+ * it, and its own quota. Without any of them, a Pod has the cores that it requests. Otherwise the list is empty.
  */
 export const corePools = remembered((instance: Instance): readonly CorePool[] => {
-  const { cpuCores, machineCores } = instance.resources;
+  const { cpuCores, machineCores, requestedCores } = instance.resources;
   const pinned = pinnedCores(instance);
   const pools: CorePool[] = pinned === undefined ? [] : [pinned];
   if (machineCores !== undefined) pools.push({ key: 'machine', cores: machineCores.value });
   // `cpuCores` is a quota, unless it comes from the plan, where it describes the whole machine.
   if (cpuCores !== undefined && cpuCores.origin !== 'plan')
     pools.push({ key: undefined, cores: cpuCores.value });
+  // Only its request is sure to be left for a Pod. A fraction of a core is a placeholder that says nothing about the Node.
+  if (pools.length === 0 && requestedCores !== undefined && requestedCores.value >= 1)
+    pools.push({ key: undefined, cores: requestedCores.value });
   return pools.filter(({ cores }) => cores > 0);
 });
 

@@ -116,7 +116,7 @@ function dataWorks(source: WorkSource): Work[] {
   // A measured amount includes only the copies that exist (`copies`). A computed amount includes all copies that the
   // rules ask for (`replicas`).
   const peerOptions: WorkOptions = {
-    grows: 'data',
+    grows: 'regions',
     // The whole amount is divided among the stores by the copies they hold, and may use 100 % of their capacity.
     shareByCopies: 1,
     limit: 1,
@@ -128,6 +128,7 @@ function dataWorks(source: WorkSource): Work[] {
       perNode: sheet.value('raft_log') ?? exactly(0),
       copies: copiesInStoredSize(source.subject),
       ...diskSpaceOptions(source, 'store_disk'),
+      grows: 'stored',
     }),
     ...work(source, 'tikv', 'regions', sheet.value('peers_per_store'), {
       typicalCapacity: sheet.value('peers_most')?.mid,

@@ -7,8 +7,11 @@ import type { Planned } from '../../input/formats/plan/plan';
 /** One of the three estimates of an uncertain value: `low`, `mid` or `high`. */
 export type End = keyof Interval;
 
-/** The quantities that grow independently: the data and the queries. */
-export type GrowingQuantity = 'data' | 'queries';
+/**
+ * The quantities that grow. The data and the queries grow independently. The bytes on TiKV's disks (`stored`) and the
+ * Regions follow the data, but each has a part that does not grow.
+ */
+export type GrowingQuantity = 'data' | 'stored' | 'regions' | 'queries';
 
 /** The growth factor of each quantity, by month and by end of the range. Today's factor is 1. */
 export type GrowthFactors = Readonly<Record<GrowingQuantity, (month: number, end: End) => number>>;
@@ -18,16 +21,38 @@ interface Rates {
   readonly qpsGrowth?: Growth | undefined;
 }
 
+/** For each of these quantities, the formula of its whole, and that of the part which is proportional to the data. */
+const partFormulas = {
+  stored: ['stored_copies', 'growing_copies'],
+  regions: ['regions_count', 'growing_regions'],
+} as const;
+type PartlyGrowing = keyof typeof partFormulas;
+
+/** Returns the factor by which a quantity changes if the data changes by `dataFactor`. */
+export function partlyScaled(
+  sheet: Values,
+  quantity: PartlyGrowing,
+  dataFactor: number,
+  end: End = 'mid',
+): number {
+  const [wholeFormula, partFormula] = partFormulas[quantity];
+  const [whole, part] = [sheet.value(wholeFormula)?.[end], sheet.value(partFormula)?.[end]];
+  return whole && part !== undefined && part < whole ? 1 + (part / whole) * (dataFactor - 1) : dataFactor;
+}
+
 /** Returns the growth factors for the plan's `workload.growth` and `workload.qpsGrowth`. */
 export function growthFactorsOf({ growth, qpsGrowth }: Rates, sheet: Values): GrowthFactors {
   const data = sheet.value('data');
+  const dataFactor = (month: number, end: End) => {
+    const dataToday = data?.[end] ?? 0;
+    return growth === undefined || dataToday <= 0 ? 1 : dataAfter(dataToday, month, growth, end) / dataToday;
+  };
+  const partly = (quantity: PartlyGrowing) => (month: number, end: End) =>
+    growth === undefined || month === 0 ? 1 : partlyScaled(sheet, quantity, dataFactor(month, end), end);
   return {
-    data: (month, end) => {
-      const dataToday = data?.[end] ?? 0;
-      return growth === undefined || dataToday <= 0
-        ? 1
-        : dataAfter(dataToday, month, growth, end) / dataToday;
-    },
+    data: dataFactor,
+    stored: partly('stored'),
+    regions: partly('regions'),
     queries: (month, end) => (qpsGrowth === undefined ? 1 : dataAfter(1, month, qpsGrowth, end)),
   };
 }

@@ -3,12 +3,14 @@
 import type { DimensionName } from '../../base/units/dimension';
 import { exactly, type Interval, type Quantity } from '../../base/units/quantity';
 import type { Plan, Planned } from '../../input/formats/plan/plan';
+import type { Demand } from './demand';
+import { partlyScaled } from './growing';
 import { times } from './intervals';
 import type { Measured, Measurement } from './measured/measured';
 import { type Subject, withWorkload } from './subject';
 
 /** Returns the subject with `bytes` of data, counted as one copy before compression. */
-export function withData(subject: Subject, bytes: number): Subject {
+export function withData({ subject, sheet }: Pick<Demand, 'subject' | 'sheet'>, bytes: number): Subject {
   const { plan, measured, workload } = subject;
   const planWithData = (value: Interval) =>
     plan && { ...plan, workload: { ...plan.workload, data: planned('bytes', value) } };
@@ -21,16 +23,17 @@ export function withData(subject: Subject, bytes: number): Subject {
   }
   const factor = bytes / dataToday.mid;
   const { dataBytes, peers, regions, usedBytes } = measured;
-  const scale = (measurement: Measurement) => ({
+  const regionFactor = partlyScaled(sheet, 'regions', factor);
+  const scale = (measurement: Measurement, by: number) => ({
     ...measurement,
-    value: times(measurement.value, exactly(factor)),
+    value: times(measurement.value, exactly(by)),
   });
   const scaled: Measured = {
     ...measured,
     ...(dataBytes !== undefined && { dataBytes: dataBytes * factor }),
-    ...(peers !== undefined && { peers: peers * factor }),
-    ...(regions && { regions: scale(regions) }),
-    ...(usedBytes && { usedBytes: scale(usedBytes) }),
+    ...(peers !== undefined && { peers: peers * regionFactor }),
+    ...(regions && { regions: scale(regions, regionFactor) }),
+    ...(usedBytes && { usedBytes: scale(usedBytes, partlyScaled(sheet, 'stored', factor)) }),
   };
   return withWorkload(subject, planWithData(times(dataToday, exactly(factor))), scaled);
 }

@@ -5,6 +5,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { compressedShare, compressionExpression } from '../../base/facts/compression';
+import { shapeSource } from '../../base/facts/hardware';
 import { type CostPerQuery, queryFactors } from '../../base/facts/query-costs';
 import type { Message } from '../../base/messages/message';
 import { allInputs, formulasByProfile, type Profile } from '../../engines/formula/catalogue';
@@ -66,6 +67,10 @@ function overridesOf(subject: Subject, profile: Profile): Override[] {
     ...analyticOverrides(plan),
     ...(profile === 'physical' ? keyCompression(subject) : []),
     ...fallbackOverrides(subject),
+    // TiDB's capacity-planning text gives PD as many failures to survive as the Regions.
+    ...(profile === 'textbook'
+      ? [{ name: 'pd_count', expression: 'replicas >= 5 ? 5 : 3', source: shapeSource.textbook }]
+      : []),
   ];
   return [...groupBy(overrides, ({ name }) => name).values()].map(([first]) => first);
 }

@@ -27,6 +27,8 @@ export interface WorkloadInputs {
   /** The fraction of the data that remains without the prefixes and padding of its index entries. */
   readonly payloadShare: number;
   readonly knowsData: boolean;
+  /** True if the amount of data is only estimated from the used disk space. */
+  readonly isDataFromUse: boolean;
   readonly knowsQueries: boolean;
 }
 
@@ -78,6 +80,7 @@ export function workloadInputs(
     assumptions,
     payloadShare: data?.payloadShare ?? 1,
     knowsData: data !== undefined,
+    isDataFromUse: data?.template === assumptionTexts.dataFromUse,
     knowsQueries: qps !== undefined,
   };
 }
@@ -98,11 +101,31 @@ interface DataEstimate {
   readonly keyBytes?: number;
 }
 
-/**
- * Returns the size of one copy of all data before compression. It takes the first of these that is available: PD's
- * count, the plan's `workload.data`, the plan's tables, the number of Regions, and the used disk space.
- */
+/** Growth is a factor of today's data. So an empty database counts as this many bytes, about as TiDB's own tables. */
+const emptyDatabaseBytes = 1e6;
+
+/** Returns the size of one copy of all data before compression. A growth in bytes is enough to know it. */
 export function logicalData(
+  plan: Plan | undefined,
+  measured: Measured,
+  regionBytes: number,
+  copies: number,
+): DataEstimate | undefined {
+  const data = statedData(plan, measured, regionBytes, copies);
+  return !data?.value.mid && plan?.workload.growth?.value.dimension === 'byteRate'
+    ? {
+        value: exactly(emptyDatabaseBytes),
+        source: sources.assumption,
+        template: assumptionTexts.startsEmpty,
+      }
+    : data;
+}
+
+/**
+ * Returns the first of these that is available: PD's count, the plan's `workload.data`, the plan's tables, the number of
+ * Regions, and the used disk space.
+ */
+function statedData(
   plan: Plan | undefined,
   { dataBytes, regions, usedBytes }: Measured,
   regionBytes: number,

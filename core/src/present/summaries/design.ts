@@ -16,7 +16,7 @@ import {
 } from '../../model/results/design-result';
 import { partName } from '../../model/results/names';
 import type { NextStep } from '../../model/results/next-step';
-import { componentNames } from '../../model/sizing/components';
+import { componentNames, countedName } from '../../model/sizing/components';
 import type { Section, Summary, Table } from '../summary';
 import { billNotes, serviceCosts } from './design/bill';
 import { comparisonOf, designComparisonFigures, designTitle } from './design-comparison';
@@ -54,6 +54,8 @@ const messages = {
   choose: tr('Write the files of the recommended design. For another, use --choose {names}.'),
   check: tr('Replace the example addresses and names in {folder} with yours, and check the files.'),
   change: tr('Give the new nodes in {folder} their real addresses, and plan the steps.'),
+  margin: tr('Of {all} {name}, {needed} are needed, and the rest is margin for the guess at {key}.'),
+  plainMargin: tr('Of {all} {name}, {needed} are needed, and the rest is margin.'),
   guess: tr('Guess: {sentence}'),
   guesses: tr('Smaller guesses'),
   recommendedGuesses: tr('Guesses of the recommended design'),
@@ -117,6 +119,7 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             // The doubts are the notes that explain why the verdict is not a tick, so they come early.
             ...result.doubts,
             ...result.instead,
+            ...(result.written ? [] : marginNotes(leading, result, format)),
             ...guesses.slice(0, guessNoteCount).map((sentence) => format(messages.guess, { sentence })),
             ...billNotes(leading, language),
             ...result.notes.filter((note) => !result.doubts.includes(note)),
@@ -146,6 +149,19 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
   // `summaryOf` shows `path` at the end of the line that names the cluster. A design has no path, so the horizon is
   // shown there.
   return summaryOf({ ...result, path: horizonText }, options, parts);
+}
+
+/** Returns a note for each component whose new nodes include a margin. It names the guess that raises the load most. */
+function marginNotes({ nodes }: Design, { guesses }: DesignResult, format: Format): string[] {
+  return nodes.flatMap(({ component, count: all, needed, added }) => {
+    const [largest] = guesses
+      .flatMap(({ key, loads }) =>
+        loads.flatMap((load) => (load.component === component ? { key, ...load } : [])),
+      )
+      .sort((a, b) => b.factor - a.factor);
+    const args = { all, needed, name: countedName(component, all), key: largest?.key ?? '' };
+    return added > 0 && all > needed ? format(largest ? messages.margin : messages.plainMargin, args) : [];
+  });
 }
 
 /** Returns a remark on the resource that runs out first, or none if no resource does. */

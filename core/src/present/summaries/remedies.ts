@@ -1,7 +1,7 @@
 /** Words the remedies of `size` for the terminal, the report and the purchase request. */
 
 import { formatIn, type Language, tr, translate } from '../../base/messages/message';
-import { joinList } from '../../base/messages/punctuation';
+import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printNumber } from '../../base/units/print';
 import type { Remedy } from '../../model/results/remedy';
 import type { SizeResult } from '../../model/results/size-result';
@@ -12,6 +12,7 @@ const messages = {
   several: tr('Do one of these'),
   monthly: tr('{cost} {currency} a month'),
   once: tr('{cost} {currency} once'),
+  remains: tr('This remains: {reason}.'),
   free: tr('no cost'),
   unpriced: tr('price unknown'),
 };
@@ -42,6 +43,12 @@ export function arePriced(remedies: readonly Remedy[]): boolean {
   return remedies.some(({ costPerMonth, costOnce }) => (costOnce ?? costPerMonth) !== null);
 }
 
+/** Returns what a remedy's title leaves out: the values of its settings, the shortages that remain, and its drawback. */
+export function remedyNote({ settings, remains, drawback }: Remedy, language: Language): string {
+  const remaining = remains.map((reason) => formatIn(language)(messages.remains, { reason }));
+  return [settings, ...remaining, drawback].filter(Boolean).join(punctuation(language).sentence);
+}
+
 /** Returns the remedies as choices, each with its cost, its date and its drawback. */
 export function remedyChoices(
   { remedies, currency = 'USD' }: SizeResult,
@@ -53,7 +60,7 @@ export function remedyChoices(
     options: remedies.map((remedy) => ({
       title: remedy.title,
       facts: [...(arePriced(remedies) ? [remedyCost(remedy, currency, language)] : []), remedy.until],
-      note: remedy.drawback,
+      note: remedyNote(remedy, language),
     })),
   };
 }

@@ -72,7 +72,7 @@ export function horizonMonthsOf({ needs }: QuickSizeResult): number {
 
 function storageLine(result: QuickSizeResult, language: Language): SummaryFigure | undefined {
   const format = formatIn(language);
-  const { dataUnit, dataGrowth } = result;
+  const { dataUnit, dataGrowth, storageGrowth } = result;
   const [data, replicated, stored] = ['logical', 'replicated', 'provisioned'].map(
     (name) => figureNamed(result, `storage.${name}`)?.value,
   );
@@ -83,7 +83,7 @@ function storageLine(result: QuickSizeResult, language: Language): SummaryFigure
     stored: printBytes(stored, dataUnit.family),
   });
   const months = horizonMonthsOf(result);
-  const later = { today, months, stored: printBytes(stored * dataGrowth, dataUnit.family) };
+  const later = { today, months, stored: printBytes(stored * storageGrowth, dataUnit.family) };
   return {
     label: format(messages.storage),
     text: dataGrowth === 1 ? today : format(months === 12 ? messages.inYear : messages.inMonths, later),

@@ -1,5 +1,6 @@
 /** Builds the main table of the `size` command: the nodes that each role has and needs, and how full they are. */
 
+import { shownCount } from '../../answers/size/order';
 import { costIn } from '../../answers/size/prices/bill';
 import { serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { sum } from '../../base/collections/sum';
@@ -93,7 +94,7 @@ export function needsTable(result: SizeResult, language: Language): Table {
             [
               format(messages.total),
               printTotal(({ present, outOfService }) => present - (outOfService?.count ?? 0)),
-              printTotal(({ count }) => count.mid),
+              printTotal(shownCount),
               '',
               '',
               '',
@@ -137,7 +138,7 @@ function countCells(need: QuickSizeResult['needs'][number], language: Language):
           note: formatIn(language)(messages.outOfService, { count: outOfService.count }),
         },
     {
-      text: isCountKnown ? printNumber(count.mid) : '?',
+      text: isCountKnown ? printNumber(shownCount(need)) : '?',
       status: short === null ? undefined : shortageMark(short),
     },
   ];

@@ -1,7 +1,7 @@
 /** Builds the summary of the `size` command, with one row for each component. */
 
 import { monthName } from '../../answers/size/dates';
-import { isEnough, newLocationsText } from '../../answers/size/order';
+import { newLocationsText } from '../../answers/size/order';
 import { priceAfterOrder } from '../../answers/size/prices/bill';
 import { dueReplacement } from '../../answers/size/verdict/out-of-service';
 import { groupBy } from '../../base/collections/maps';
@@ -16,12 +16,18 @@ import {
 } from '../../base/messages/message';
 import { listOf, punctuation } from '../../base/messages/punctuation';
 import { printHardwareBytes, printNumber } from '../../base/units/print';
-import { printLikelihood, recommendedShare } from '../../model/results/design-result';
 import type { NextStep } from '../../model/results/next-step';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
-import type { Figure, Need, NodeMachine, SizeResult } from '../../model/results/size-result';
-import { componentNames } from '../../model/sizing/components';
+import type {
+  Bottleneck,
+  Figure,
+  Measurement,
+  Need,
+  NodeMachine,
+  SizeResult,
+} from '../../model/results/size-result';
+import { countedName } from '../../model/sizing/components';
 import type { Section, Summary, Value } from '../summary';
 import { durationRemark } from './durations';
 import {
@@ -34,6 +40,7 @@ import {
   summaryOf,
 } from './parts';
 import { remedyChoices } from './remedies';
+import { basisSection, shortageSections } from './size-basis';
 import { budgetSection, componentName } from './size-budgets';
 import { headroomNotes } from './size-headroom';
 import { comparisonSection, horizonMonthsOf, sizeLines } from './size-lines';
@@ -54,7 +61,6 @@ const messages = {
   once: tr('The machines cost {cost} {currency} once, which is in no monthly sum.'),
   later: tr('Start with {nodes}. More are needed from {when}.'),
   some: tr('{more} {name}'),
-  lasts: tr('These nodes are {share} likely to last {months} months.'),
   cores: tr('{cores} cores'),
   redundancy: tr('redundancy'),
   unknown: tr('not sized'),
@@ -99,17 +105,26 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     ({ name }) => name === 'tikv.diskSaturation' || name === 'zones.traffic',
   );
   // The next step is to add nodes, or else to measure. So only an order needs a note on what is estimated.
-  const estimates = result.additions.length > 0 ? result.measureNext.slice(0, 1) : [];
+  const estimates = result.additions.length > 0 ? doubtsOf(result).slice(0, 1) : [];
+  const reasons = shortageSections(result.needs, language);
+  // The arithmetic of an order already shows a limit that is passed today.
+  const limits = limitsOf(result).flatMap(({ component, resource, month, sentence }) =>
+    month === 0 &&
+    result.needs.some(
+      (need) => need.component === component && need.short && need.basis?.resource === resource,
+    )
+      ? []
+      : sentence,
+  );
+  const doubts = [...estimates.map(({ sentence }) => sentence), ...(result.measuredNotes ?? [])];
   const notes: Value[] = [
-    ...limitsOf(result).map(({ sentence }) => ({ text: sentence })),
-    ...estimates.map(({ sentence }) => ({ text: sentence })),
-    ...(result.measuredNotes ?? []).map((text) => ({ text })),
+    ...[...limits, ...doubts].map((text) => ({ text })),
     ...headroomNotes(result, language),
     ...(result.notes ?? []).map((text) => ({ text, status: 'warning' as const })),
     ...result.memoryUse.map(({ sentence, details }) => ({
       text: [sentence, ...details].join(punctuation(language).sentence),
     })),
-    ...[...lastingNotes(result, format), ...billNotes(result, format)].map((text) => ({ text })),
+    ...billNotes(result, format).map((text) => ({ text })),
     ...(latency === null ? [] : [{ text: latency }]),
     ...(asksForBackups(result) ? durationRemark(result.durations, language) : []).map((text) => ({ text })),
     ...rates.map(({ title, text }) => ({ text: title + punctuation(language).colon + text })),
@@ -127,6 +142,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     choices: remedyChoices(result, language),
     table: needsTable(result, language),
     figures: Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
+    reasons,
     notes,
     next: [...nextSteps(result, language), ...sampleSteps(result.measureNext, language)],
     sections: [
@@ -135,6 +151,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
         ...sentenceSection('additions', messages.additions, result.additions),
         contents: format(messages.schedule),
       },
+      ...result.needs.flatMap((need) => (need.short === null ? basisSection(need, language) : [])),
       nodeSection(result.needs, language),
       budgetSection(result, months, language),
       comparisonSection(result, language),
@@ -158,17 +175,11 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   return { ...summary, next: [...summary.next, step] };
 }
 
-/**
- * Returns a note if the nodes are enough, but their chance of lasting until the horizon is too low. Omits it if the
- * headline already says so.
- */
-function lastingNotes(result: SizeResult, format: Format): string[] {
-  const { lasts: chanceToLast, outcome } = result;
-  if (chanceToLast === null || chanceToLast >= recommendedShare || isEnough(result.needs) === false)
-    return [];
-  return outcome.decidedBy === 'lasts'
-    ? []
-    : [format(messages.lasts, { share: printLikelihood(chanceToLast), months: horizonMonthsOf(result) })];
+/** Returns the measurements of the components that may need more nodes than they have or are ordered, the best first. */
+export function doubtsOf({ needs, measureNext }: Pick<SizeResult, 'needs' | 'measureNext'>): Measurement[] {
+  return measureNext.filter(({ component, before }) =>
+    needs.some((need) => need.component === component && before.high > Math.max(need.present, before.mid)),
+  );
 }
 
 /** Returns true if the verdict is not a tick and its headline is about the number of nodes. */
@@ -181,7 +192,7 @@ function scheduleSentence({ additions, outcome }: SizeResult, language: Language
   const [first, second] = groupBy(additions, ({ month }) => month).values();
   if (first === undefined || second === undefined || !isHeadlineAboutNodeCount(outcome)) return undefined;
   const nodes = listOf(
-    first.map(({ component, more }) => message(messages.some, { more, name: componentNames[component] })),
+    first.map(({ component, more }) => message(messages.some, { more, name: countedName(component, more) })),
   );
   return formatIn(language)(messages.later, { nodes, when: monthName(second[0]) });
 }
@@ -221,7 +232,10 @@ function asksForBackups({ figures, uses, outcome }: SizeResult): boolean {
  * `curve` is the limit that decides when nodes must be added. If both are about one resource, only the earlier is
  * kept.
  */
-function limitsOf({ curve, bottleneck }: SizeResult): { readonly sentence: string }[] {
+function limitsOf({
+  curve,
+  bottleneck,
+}: SizeResult): Pick<Bottleneck, 'component' | 'resource' | 'month' | 'sentence'>[] {
   // The headline and the table already show a machine whose memory is short today.
   if (bottleneck?.resource === 'memory' && bottleneck.month === 0) return curve?.month === 0 ? [curve] : [];
   if (curve === null) return bottleneck === null ? [] : [bottleneck];
@@ -273,7 +287,7 @@ function nextSteps(
     .map((need) => {
       const domains = newLocationsText(need);
       const isAddedInSteps = additions.filter(({ component }) => component === need.component).length > 1;
-      const plainName = componentNames[need.component];
+      const plainName = countedName(need.component, need.count.mid - need.present);
       const name = isAddedInSteps ? format(messages.inAll, { name: plainName }) : plainName;
       const args = { count: need.count.mid - need.present, name, places: domains };
       // `args.count` assumes that the nodes out of service return, and `all` assumes that they do not.
@@ -294,7 +308,8 @@ function nextSteps(
   if (memory?.status === 'failed' && !needs.some(({ short, because }) => short && because === 'memory'))
     return [{ title: format(messages.memoryFirst), commands: [] }];
   if (orders.length > 0) return [{ title: titles.join(punctuation(language).sentence), commands: [] }];
-  return measureNext
+  // A tick says “probably” if a component may need more nodes than it has, so its measurement comes first.
+  return [...doubtsOf({ needs, measureNext }), ...measureNext]
     .slice(0, 1)
     .filter(({ commands }) => !commands)
     .map(({ sentence, key }) => ({ title: sentence, commands: [], keys: [key] }));

@@ -15,10 +15,11 @@ const title = tr('Add {nodes} to the topology');
 const maxAddedNodes = 100;
 
 /** `count` nodes are needed, and `present` nodes exist. `short` is null if the existing nodes are enough. */
-type Needed = Pick<Order, 'component' | 'add' | 'short' | 'because' | 'count' | 'present'>;
+type Needed = Pick<Order, 'component' | 'add' | 'short' | 'because' | 'count' | 'present' | 'costsQuorum'>;
 
 /**
- * Returns the fix, or undefined if no node is missing or the files cannot be edited. The new nodes have example
+ * Returns the fix, or undefined if no node is missing, new stores would cost a quorum, or the files cannot be edited.
+ * The new nodes have example
  * addresses that none of `clusters` uses. The editor also offers the fix on the topology's sections that get new
  * nodes, such as `tikv_servers`.
  */
@@ -30,6 +31,7 @@ export function moreNodesFix(
   // `because`, the reason for the count, is null if a formula in the plan dictates the count. Such a count has not been
   // checked, so skip it.
   const orders = needs.filter(({ short, because }) => short !== null && because !== null);
+  if (orders.some(({ costsQuorum }) => costsQuorum)) return undefined;
   const missingCount = ({ count, present }: Needed) => count.mid - present;
   if (orders.length === 0 || sum(orders.map(missingCount)) > maxAddedNodes) return undefined;
   const usedHosts = clusters.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? []));

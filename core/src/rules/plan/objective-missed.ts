@@ -1,6 +1,6 @@
 /** Reports an objective of the plan that the cluster misses. */
 
-import { lastingOrdersOf } from '../../answers/size/lasting';
+import { ordersOf } from '../../answers/size/accepted-orders';
 import { tr } from '../../base/messages/message';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { RuleContext } from '../context';
@@ -43,7 +43,7 @@ function moreNodesRemedy(
   cluster: Description,
   { clusters }: RuleContext,
 ): Pick<Violation, 'fixes' | 'related'> {
-  const fix = moreNodesFix(cluster, lastingOrdersOf(cluster), clusters);
+  const fix = moreNodesFix(cluster, ordersOf(cluster), clusters);
   if (fix === undefined) return {};
   return { fixes: [fix], related: (fix.alsoAt ?? []).map((key) => related(key, messages.section)) };
 }

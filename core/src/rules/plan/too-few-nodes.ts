@@ -5,8 +5,7 @@
 
 import { breachesOf } from '../../answers/conditions/breaches';
 import { wantedLosses } from '../../answers/judge/losses';
-import { lastingOrdersOf } from '../../answers/size/lasting';
-import { ordersOf } from '../../answers/size/needs';
+import { ordersOf } from '../../answers/size/accepted-orders';
 import type { Order } from '../../answers/size/order';
 import { guessesOf, orderTrouble } from '../../answers/size/outcome';
 import { wholeSteps } from '../../answers/size/verdict/order-headline';
@@ -88,7 +87,7 @@ export const tooFewNodes: Rule = {
       const headline = isCertain || restsOnTables ? shortage?.headlines[0] : undefined;
       if (headline === undefined) continue;
       // The fix adds the whole order of `size`, so that it leaves no shortage.
-      const fix = moreNodesFix(description, lastingOrdersOf(description), clusters);
+      const fix = moreNodesFix(description, ordersOf(description), clusters);
       yield {
         at: countPlace(cluster, roleOf(order.component)),
         severity: isCertain ? 'warning' : 'information',

@@ -65,7 +65,13 @@ const messages = {
   add: tr('Add {text}'),
 } as const;
 
-function addPreferencesFix({ end }: PlacementPolicy, labels: readonly string[]) {
+/** Returns the clause that spreads a policy's copies by these labels, and the edit that appends it to the policy. */
+export function preferencesClause({ end }: PlacementPolicy, labels: readonly string[]) {
   const text = `SURVIVAL_PREFERENCES="[${labels.join(', ')}]"`;
-  return choiceFix(messages.add, { text }, [{ at: end, newText: ` ${text}` }]);
+  return { text, edit: { at: end, newText: ` ${text}` } };
+}
+
+function addPreferencesFix(policy: PlacementPolicy, labels: readonly string[]) {
+  const { text, edit } = preferencesClause(policy, labels);
+  return choiceFix(messages.add, { text }, [edit]);
 }

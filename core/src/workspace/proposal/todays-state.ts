@@ -96,9 +96,17 @@ export function withTodaysState(written: Cluster, todays: PlannedCluster): Clust
   for (const [id, { isMeasured, otherBytes: bytes }] of copiesStayInPlace ? [] : storeDisks(today))
     if (isMeasured && stayingById.has(id)) otherBytes.set(id, bytes);
   const { cluster, copies, tiflashCopies } = subject;
+  const earlier = todays.cluster.proposed;
   return {
     ...(state === undefined ? clusterAfter : withState(clusterAfter, state)),
-    proposed: { written, today: cluster, copies, tiflashCopies, otherBytes },
+    // If today's cluster is itself a proposal, the measurements are those of the cluster before it.
+    proposed: {
+      written,
+      today: earlier?.today ?? cluster,
+      copies: earlier?.copies ?? copies,
+      tiflashCopies: earlier?.tiflashCopies ?? tiflashCopies,
+      otherBytes: new Map([...(earlier?.otherBytes ?? []), ...otherBytes]),
+    },
   };
 }
 

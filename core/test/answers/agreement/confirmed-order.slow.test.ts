@@ -37,11 +37,9 @@ describe('near the limit of the disks, a warning about the repair comes with an 
         const plan = `workload: { data: ${gb} GB }\nformulas: { disk_per_byte: 1, raft_log: 10 GB }`;
         const opened = openCluster(filesOf({ tikv: [2, 2, 2], isIsolated }, plan), { language: 'en' });
         assert.ok(opened.ok);
-        const answer = quickSize(describeCluster(opened.result.cluster, opened.result.plan), {
+        const { outcome, needs } = quickSize(describeCluster(opened.result.cluster, opened.result.plan), {
           language: 'en',
         });
-        assert.ok(answer.ok);
-        const { outcome, needs } = answer.result;
         const warns = outcome.conditions.some(({ what, status }) => what === 'repair' && status !== 'ok');
         assert.deepEqual([warns, needs.some(({ short }) => short)], [gb > 770, gb > 770]);
       });

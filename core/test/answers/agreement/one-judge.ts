@@ -80,7 +80,7 @@ export function contradictions(drawn: Realistic): string[] {
       !isWorse(ofSimulate, judged.includes(failure) ? ofSize : ofSurvive);
     return agree ? [] : [said];
   });
-  const isShort = sized.needs.some(({ short }) => short !== null && short.only !== 'lasts');
+  const isShort = sized.needs.some(({ short }) => short !== null);
   const isTroubled = isShort || lossConditions.some((what) => isBroken(statusOf(sized.outcome, what)));
   // A shortage that rests on the assumed size of a policy's tables is only a note.
   const hasNote =
@@ -105,7 +105,7 @@ export function contradictions(drawn: Realistic): string[] {
   return [
     ...found,
     ...marksAgainstFigures(simulated, fail, drawn.placement === 'learner'),
-    ...figures(failure, simulated, sized, rows.length === 1, drawn.placement === 'learner'),
+    ...figures(failure, simulated, sized, rows.length === 1),
     ...changedByIdleEvent(drawn, fail, simulated),
   ];
 }
@@ -176,7 +176,6 @@ function figures(
   simulated: SimulateResult,
   sized: SizeResult,
   isAllData: boolean,
-  isRestless: boolean,
 ): string[] {
   const found: string[] = [];
   const compare = (what: string, one: number | undefined, other: number | undefined, tolerance: number) => {
@@ -206,8 +205,6 @@ function figures(
   const planned = sized.uses.find(
     ({ component, resource }) => component === 'tikv' && resource === 'disk-space',
   )?.use;
-  // Beside a learner, size takes the fuller of PD's two states, so it may only be too high.
-  if (!isRestless || (planned ?? 0) < fullest)
-    compare('the fullest disk today in size and simulate', planned, fullest, fillTolerance);
+  compare('the fullest disk today in size and simulate', planned, fullest, fillTolerance);
   return found;
 }

@@ -69,7 +69,7 @@ function headlines({ cluster, plan, described, simulate }: ReturnType<typeof ope
     toEnd(surviving(described, { language: 'en' })),
     simulate(),
     given(whyCluster(cluster, plan, { fail: 'zone=z2', language: 'en' })),
-    given(sizeDescribed(cluster, plan, 'en')),
+    sizeDescribed(cluster, plan, 'en'),
   ].map(({ outcome }) => formatOutcome(outcome));
 }
 

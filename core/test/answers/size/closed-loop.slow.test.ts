@@ -2,8 +2,8 @@
 
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
+import { ordersOf } from '#core/answers/size/accepted-orders';
 import { addNodes } from '#core/answers/size/add-nodes';
-import { ordersOf } from '#core/answers/size/needs';
 import type { Order } from '#core/answers/size/order';
 import { safetyQuestion } from '#core/answers/survive/question';
 import { answeringSafety } from '#core/answers/survive/survive';

@@ -74,8 +74,7 @@ describe('the curve of the limit that decides', () => {
         cluster,
       );
       assert.ok(curve);
-      // The curve shows the middle estimates, so an order for nodes that are only unlikely to last may come before it.
-      const months = needs.flatMap(({ short }) => (short && short.only !== 'lasts' ? short.month : []));
+      const months = needs.flatMap(({ short }) => (short ? short.month : []));
       if (months.length > 0) assert.ok(curve.month !== null && curve.month <= Math.min(...months));
       if (outcome.status === 'ok') assert.ok(curve.month === null || curve.month > 12);
       for (const { month, use, ordered = 0 } of curve.points) {

@@ -47,7 +47,7 @@ describe('the headline of size on disks', () => {
     [
       'data: 3 TB, growth: 50 %/year',
       disks('1 TB'),
-      'failed: Add 6 TiKV (15 in all), the first now: no disk space to repair a lost store',
+      'failed: Add 6 TiKV (15 in all), starting now: no disk space to repair a lost store',
     ],
     [
       'data: 2 TB',
@@ -103,7 +103,7 @@ describe('the headline of size on disks', () => {
       const more = `${disks('1 TB')}\nobjectives: { survive: ${survive} }`;
       const { outcome, answer } = sized(`data: ${data}`, more, exampleTopology(parts));
       assert.match(outcome.headline, new RegExp(`no disk space to repair a lost ${lost}$`));
-      assert.match(answer, new RegExp(`A lost ${lost} could not be repaired`));
+      assert.match(answer, new RegExp(`If a ${lost} fails, the other disks have no room`));
     });
 
   it('takes no count and no date from an unknown disk, and names a size that is enough', () => {

@@ -55,9 +55,7 @@ describe('the most data and QPS of a cluster', () => {
         const { needs } = sized(drawn, { ...drawn, [key]: factor * most.mid });
         const need = needs.find((one) => one.component === component);
         // The limit is that of the middle estimates, so an order that only raises the likelihood does not count.
-        return (
-          need?.short !== null && need?.short.only !== 'lasts' && (factor > 1 || need?.because === resource)
-        );
+        return need?.short !== null && (factor > 1 || need?.because === resource);
       };
       if (most.mid > 0) assert.deepEqual([isShort(0.97), isShort(1.03)], [false, true]);
     });

@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { lacksCapacity } from '#core/answers/size/outcome';
 import { size } from '#core/commands/size';
 import { sizeSummary } from '#core/present/summaries/size';
 
@@ -32,16 +33,11 @@ describe('how likely the nodes last', () => {
     assert.equal(holds(tikv.safeCount, tidb.safeCount - 1), false);
   });
 
-  it('warns below 50 %, unless nodes are ordered anyway', () => {
+  it('orders nothing and fails no condition of capacity below 50 %', () => {
     const [tikv = 0, tidb = 0] = sized(3, 2, unsure).needs.map(({ count }) => count.mid);
-    const statusWith = (stores: number, servers: number) => {
-      const { lasts, outcome } = sized(stores, servers, unsure);
-      return [(lasts ?? 1) < 0.5, outcome.conditions.find(({ what }) => what === 'lasts')?.status];
-    };
-    assert.deepEqual(statusWith(tikv, tidb), [false, 'ok']);
-    assert.deepEqual(statusWith(tikv - 1, tidb), [true, 'warning']);
-    assert.deepEqual(statusWith(3, 2), [true, 'ok']);
-    assert.deepEqual(statusWith(30, 20), [false, 'ok']);
+    const { lasts, outcome, additions } = sized(tikv, tidb, unsure);
+    assert.ok(lasts !== null && lasts < 0.5);
+    assert.deepEqual([additions, lacksCapacity(outcome)], [[], false]);
   });
 
   for (const [why, plan] of [

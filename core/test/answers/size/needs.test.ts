@@ -86,7 +86,7 @@ describe('TiKV stores needed', () => {
     assert.equal(tikv?.because, 'disk-space');
     assert.match(
       result.answer,
-      /^Order 7 more TiKV with 10 cores, 64 GiB and 1 TB each, for a total of 12 TiKV\. From month \d+, a lost store could not be repaired within the usable disk space\.$/,
+      /^Order 7 more TiKV with 10 cores, 64 GiB and 1 TB each, for a total of 12 TiKV\. From month \d+, the other disks have no room to rebuild the data of a failed store\.$/,
     );
   });
 });
@@ -95,11 +95,11 @@ describe('nodes for the CPU', () => {
   const rows: readonly (readonly [why: string, plan: string, tidb: number, tikv: number])[] = [
     // 60 % of 20 cores are 12, of 30 cores 18; a node gives 8. Two TiKV of three have a copy less to write.
     ['as measured', 'observed: { qps: 1000, tidbCpu: 60 %, tikvCpu: 60 % }', 3, 3],
-    // Four TiDB would be exactly at their limit, so the error of the measurement makes them unlikely to last.
+    // Four TiDB are exactly at their limit after a loss. The error of the measurement orders nothing.
     [
       'with twice the queries',
       'workload: { qps: 2000 }\nobserved: { qps: 1000, tidbCpu: 60 %, tikvCpu: 60 % }',
-      5,
+      4,
       6,
     ],
     [

@@ -76,12 +76,12 @@ describe('the size that counts', () => {
     ['workload: { sizeOnDisk: 9 TB }', { data: '2T' }, 'storage.logical', 2e12],
     ['workload: { data: much }', { data: '2T' }, 'storage.logical', 2e12],
     ['workload: { data: 9 TB }', { 'size-on-disk': '2T' }, 'storage.provisioned', 2e12],
-    // Twice the data is twice the 6 × 500 GB that were measured.
+    // Twice the data is twice the 6 × 500 GB that were measured, except for the placeholders of 40 GB each.
     [
       'workload: { data: 1 TB }\nobserved: { storeUsed: 500 GB }',
       { data: '2T' },
       'storage.provisioned',
-      6e12,
+      6 * (2 * 460e9 + 40e9),
     ],
     [
       'workload: { data: 1 TB }\nobserved: { storeUsed: 500 GB }',

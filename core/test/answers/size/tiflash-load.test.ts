@@ -1,5 +1,4 @@
 import { strict as assert } from 'node:assert';
-import { render } from '#core/base/messages/message';
 import { check } from '#core/check/check';
 import { size } from '#core/commands/size';
 
@@ -100,6 +99,6 @@ describe('an analytic query that cannot be sized', () => {
 
   it('says how much longer the deadline must be if no node count meets it', () => {
     const answer = size(filesOf(true, 'analytics: [{ cpuTime: 1000 h, within: 1 s }]'), options);
-    assert.match(answer.ok ? '' : render(answer.problem, 'en'), /`within` must be 11\.3 times as long/);
+    assert.match(answer.ok ? (answer.result.noRemedy ?? '') : '', /`within` must be 11\.3 times as long/);
   });
 });

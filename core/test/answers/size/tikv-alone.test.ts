@@ -20,7 +20,6 @@ describe('a cluster that lists no TiDB', () => {
     ['with tables', stores, 'workload: { tables: [{ rows: 1e6, row: 100 B }] }', 2],
     ['with machines for TiDB', stores, 'hardware: { tidb: { cpu: 8 } }', 2],
     ['with TiFlash', `${stores}tiflash_servers: [{ host: 10.0.2.1 }]`, 'workload: { data: 100 GB }', 2],
-    ['whose import saw none', `# regionwise: unknown=tidb\n${stores}`, 'workload: { data: 100 GB }', 2],
   ];
   for (const [title, text, plan, needed] of rows) {
     it(`${title} needs ${needed ?? 'none'}`, () => {
@@ -33,4 +32,18 @@ describe('a cluster that lists no TiDB', () => {
       assert.equal(answer.result.needs.find(({ component }) => component === 'tidb')?.count.mid, needed);
     });
   }
+
+  it('whose import saw none gets no order for it, and no tick', () => {
+    const plan =
+      'workload: { data: 100 GB, qps: 1000 }\nhardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }';
+    const answer = size(
+      [
+        { path: 'topology.yaml', text: `# regionwise: unknown=tidb\n${stores}` },
+        { path: 'topology.plan.yaml', text: plan },
+      ],
+      { language: 'en' },
+    );
+    assert.ok(answer.ok);
+    assert.deepEqual([answer.result.additions, answer.result.outcome.status], [[], 'unknown']);
+  });
 });

@@ -41,13 +41,12 @@ function changeOf(today: readonly InputFile[], { wanted }: Way) {
   const { cluster, plan } = opened({ today, wanted }).proposal;
   const described = describeCluster(cluster, plan);
   const sized = quickSize(described, { language: 'en' });
-  assert.ok(sized.ok);
   return {
     outcome: [outcome.status, outcome.headline],
     diff,
     steps: steps.map(({ title, commands, minutes }) => ({ title, commands, minutes })),
     risks,
-    size: [sized.result.outcome.status, sized.result.needs, sized.result.uses],
+    size: [sized.outcome.status, sized.needs, sized.uses],
     survive: toEnd(surviving(described, { language: 'en' })).levels,
   };
 }

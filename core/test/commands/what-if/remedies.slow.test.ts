@@ -1,7 +1,7 @@
 /** The law of advice: with the order or any remedy in the files, `size` finds no shortage, at the promised price. */
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { lastingOrdersOf } from '#core/answers/size/lasting';
+import { ordersOf } from '#core/answers/size/accepted-orders';
 import type { Order } from '#core/answers/size/order';
 import { capacityConditions } from '#core/answers/size/outcome';
 import { monthlyPrice } from '#core/answers/size/prices/bill';
@@ -68,8 +68,7 @@ function asked(files: readonly InputFile[]) {
   assert.ok(opened.ok);
   const described = describeCluster(opened.result.cluster, opened.result.plan);
   const sized = quickSize(described, { language });
-  assert.ok(sized.ok);
-  const { conditions } = sized.result.outcome;
+  const { conditions } = sized.outcome;
   const shortages = conditions.filter(
     ({ what, status }) => capacityConditions.includes(what) && ['warning', 'failed'].includes(status),
   );
@@ -129,10 +128,10 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
     const { shortages, described } = askedWith(orders);
     return [
       ...shortages.flatMap(({ what, reason }) => (what === 'memory' ? [] : `${what}: ${reason}`)),
-      ...lastingOrdersOf(described).flatMap(({ component, short }) => (short ? `more ${component}` : [])),
+      ...ordersOf(described).flatMap(({ component, short }) => (short ? `more ${component}` : [])),
     ];
   };
-  const orders = lastingOrdersOf(before.described).filter(({ short }) => short !== null);
+  const orders = ordersOf(before.described).filter(({ short }) => short !== null);
   assert.deepEqual(shortagesWith(orders), [], 'the order');
   for (const order of orders)
     assert.notDeepEqual(
@@ -289,10 +288,7 @@ describe('following the advice of size gives a tick', () => {
         })),
       );
       const proposal = proposalOf(workspace, cluster);
-      const edited = withControlEdits(
-        proposal,
-        orderEdits(proposal, lastingOrdersOf(described)) ?? assert.fail(),
-      );
+      const edited = withControlEdits(proposal, orderEdits(proposal, ordersOf(described)) ?? assert.fail());
       assert.ok(edited.ok);
       const { subject } = asked(edited.result.files).described.demand;
       assert.equal(subject.copies.toFixed(1), copies);

@@ -77,7 +77,8 @@ describe('the answer of size', () => {
   ] as const)
     it(`says why nothing helps with ${workload}`, () => {
       const { remedies, noRemedy = '' } = sized(workload);
-      assert.deepEqual(remedies, []);
+      // The nodes end the other shortages.
+      assert.ok(remedies.every(({ remains }) => remains.length > 0));
       assert.match(noRemedy, why);
     });
 

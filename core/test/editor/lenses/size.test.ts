@@ -5,7 +5,7 @@ import { analyse } from '#core/check/analyse';
 import { hoverContextAt } from '#core/editor/hover/context';
 import { figureParagraphs, memoryHover } from '#core/editor/hover/sizing';
 import { costLens } from '#core/editor/lenses/cost';
-import { lensRaisedOrders, sizeLenses } from '#core/editor/lenses/size';
+import { lensAcceptedOrders, sizeLenses } from '#core/editor/lenses/size';
 import { type FixtureCommand, type FixtureInput, runFixtures } from '../../fixtures';
 
 const topology = `server_configs: { pd: { replication.location-labels: [zone] } }
@@ -37,7 +37,7 @@ function opened({ args, files: given }: FixtureInput) {
     plan,
     language,
     args.get('today'),
-    args.has('futures') ? lensRaisedOrders(cluster, plan) : [],
+    args.has('pending') ? [] : lensAcceptedOrders(cluster, plan),
   ).filter(({ section }) => (args.get('only') ?? section.role).split(',').includes(section.role));
   return { analysis, files, cluster, plan, rows, language } as const;
 }

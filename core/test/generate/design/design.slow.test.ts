@@ -22,10 +22,10 @@ function assertHolds(files: readonly InputFile[], level: string, horizon?: numbe
     [],
   );
   assert.equal(survived.result.safety?.answer, 'safe');
-  // The cheapest design is enough by the middle estimates. It gets an order only if it is unlikely to last.
+  // The cheapest design is enough by the middle estimates.
   const { needs, additions, lasts } = sized.result;
   assert.deepEqual(
-    needs.filter(({ short }) => short !== null && short.only !== 'lasts'),
+    needs.filter(({ short }) => short !== null),
     [],
   );
   assert.equal(additions.length > 0, (lasts ?? 1) < 0.5);

@@ -72,9 +72,8 @@ describe('the shapes of a design', () => {
       const found = cheapest(plan, survive, platform);
       assert.equal(found.nodes, nodes);
       const sized = sizeCluster(found.cluster, { language: 'en' });
-      assert.ok(sized.ok);
       for (const { component, count, byZone, costPerMonth } of found.design.nodes) {
-        const need: Need | undefined = sized.result.needs.find((one) => one.component === component);
+        const need: Need | undefined = sized.needs.find((one) => one.component === component);
         assert.equal(need?.present, count, component);
         assert.equal(need?.costPerMonth?.toFixed(2), costPerMonth.toFixed(2), component);
         assert.equal(

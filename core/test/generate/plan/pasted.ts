@@ -139,8 +139,7 @@ export function read(files: readonly InputFile[]) {
   const { cluster } = planned;
   const survival = toEnd(surviving(describeCluster(cluster, planned.plan), { language: 'en' }));
   const sized = sizeDescribed(cluster, planned.plan, 'en');
-  assert.ok(sized.ok);
-  const size = sized.result;
+  const size = sized;
   const chips = chipsOf(planned, 'en');
   const conditions = [survival, size].flatMap(({ outcome }) => outcome.conditions);
   const measured = size.measureNext.map(({ key }) => key);

@@ -104,6 +104,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     horizon,
     cluster: flags.text('cluster'),
     flags: readWorkloadFlags(flags),
+    skipsFutures: flags.text('format') !== 'json',
   };
   // A figure is a named number of the sizing result, such as `storage.provisioned`.
   const figureName = flags.text('explain');

@@ -54,6 +54,7 @@ function joinBlocks(blocks: readonly Block[]): string {
 function allBlocks(summary: Summary, print: PrintOptions): Block[] {
   return [
     ...headBlocks(summary, print, true),
+    ...(summary.reasons ?? []).map((reason) => reasonLines(reason, print)),
     noteLines(summary, print, Number.POSITIVE_INFINITY),
     summary.next.flatMap((step, index) => stepLines(step, index, print)),
     ...summary.sections.map((section) => sectionLines(section, print)),
@@ -62,13 +63,10 @@ function allBlocks(summary: Summary, print: PrintOptions): Block[] {
 
 /** Fits a summary into one screen. A step's commands are shown all or none, because half of a procedure may do harm. */
 function oneScreenBlocks(summary: Summary, print: PrintOptions): Block[] {
-  const head = headBlocks(summary, print, false);
-  // Counts the lines of the blocks, including a blank line after each non-empty block.
-  const heightOf = (blocks: readonly Block[]) =>
-    blocks.reduce((sum, { length }) => sum + (length && length + 1), 0);
+  const head = headWithReason(summary, print);
   // Reserve the last line for the footer, which says what is left out.
   const freeLines = screen.lines - 1 - heightOf(head);
-  const reservedNoteLines = heightOf([noteLines(summary, print, minNoteLines)]);
+  const reservedNoteLines = heightOf([noteLines(summary, print, summary.reasons?.length ? 1 : minNoteLines)]);
   const linesByStep = summary.next.map((step, index) => stepLines(step, index, print));
   // The number of steps to show, or -1 for all. The list ends before the first step that does not fit, or before a
   // fallback step: one that is needed only if the failed nodes never come back.
@@ -88,6 +86,36 @@ function oneScreenBlocks(summary: Summary, print: PrintOptions): Block[] {
       : linesByStep.slice(0, shownStepCount < 0 ? undefined : shownStepCount).flat();
   const notes = noteLines(summary, print, Math.min(maxNoteLines, freeLines - heightOf([steps]) - 1));
   return [...head, notes, steps, footer(summary, shownStepCount < 0 ? undefined : shownStepCount, print)];
+}
+
+/** Counts the lines of the blocks, including a blank line after each non-empty block. */
+function heightOf(blocks: readonly Block[]): number {
+  return blocks.reduce((sum, { length }) => sum + (length && length + 1), 0);
+}
+
+/** Returns the head with the first reason, if that fits. The key figures give way to it if necessary. */
+function headWithReason(summary: Summary, print: PrintOptions): Block[] {
+  const head = headBlocks(summary, print, false);
+  const [first] = summary.reasons ?? [];
+  if (first === undefined) return head;
+  const reason = reasonLines(first, print);
+  const shortHead = headBlocks({ ...summary, figures: [] }, print, false);
+  // A few notes, the first next step and the footer must still fit.
+  const fits = (blocks: readonly Block[], noteCount: number) =>
+    heightOf([...blocks, reason]) + noteCount + 2 + (summary.next.length > 0 ? 2 : 0) <= screen.lines;
+  if (fits(head, minNoteLines)) return [...head, reason];
+  return fits(shortHead, 1) ? [...shortHead, reason] : head;
+}
+
+function reasonLines({ title, text = '', items = [], table }: Section, print: PrintOptions): string[] {
+  const paragraphLines = (paragraph: string) =>
+    wrapParagraph(paragraph, { indent: 4 }).map((line) => `    ${line}`);
+  return [
+    `  ${print.style.strong(sanitizeLine(title))}`,
+    ...paragraphLines(text),
+    ...(table ? fullTable(table, print).map((line) => `  ${line}`) : []),
+    ...items.flatMap((item) => paragraphLines(toValue(item).text)),
+  ];
 }
 
 /** Returns the head of a summary. `subject` says what the answer is about. `showsAll` lifts all limits on length. */
@@ -211,7 +239,7 @@ function choiceLines({ title, options }: NonNullable<Summary['choices']>, { styl
       indent + width(row) <= screen.columns
         ? [row]
         : wrapParagraph(`${option.title} · ${facts}`, { indent, lines: 3 });
-    const below = [...rest, ...wrapParagraph(option.note, { indent, lines: 2 }).map(style.faint)];
+    const below = [...rest, ...wrapParagraph(option.note, { indent, lines: 3 }).map(style.faint)];
     return [`  ${index + 1}  ${first}`, ...below.map((line) => ' '.repeat(indent) + line)];
   });
   return [`  ${style.faint(title)}`, ...lines];

@@ -2,7 +2,7 @@
 
 import type { CancellationToken, Position } from 'vscode-languageserver';
 import { sizeFigures } from '#core/answers';
-import { formatIn, render } from '#core/base';
+import { formatIn } from '#core/base';
 import { type Hover, planValueHover } from '#core/editor';
 import { type JudgedObjective, judgedObjectives } from '#core/input';
 import type { ObjectiveCost } from '#core/model';
@@ -87,10 +87,7 @@ async function clusterEffectParagraphs(
   });
   return [
     ...verdictParagraphs,
-    ...(size.ok
-      ? planValueHover(hoveredKey, cluster, size.result, language)
-      : [render(size.problem, language)]
-    ).map(escapeKeepingBullets),
+    ...planValueHover(hoveredKey, cluster, size, language).map(escapeKeepingBullets),
   ];
 }
 

@@ -22,9 +22,9 @@ export function sizingLensRows(session: Session, document: OpenDocument, reading
   const { analysis, lines } = reading;
   const command = { command: commands.showReport, arguments: [uri, 'capacity'] };
   const clusters = clustersWithSectionsIn(analysis, path);
-  // Request the *raised orders* from the worker: counts that are higher because the nodes are unlikely to last.
-  if (clusters.some((cluster) => analysis.plans.has(cluster)))
-    refreshLensesWith(session, document, 'raisedOrders', {});
+  // A slow verdict on the order of TiKV comes from the worker.
+  if (clusters.some((cluster) => analysis.plans.has(cluster) || cluster.running !== undefined))
+    refreshLensesWith(session, document, 'acceptedOrders', {});
   return clusters.flatMap((cluster) => {
     // While the plan or a dump cannot be read, the rows stay in place but show `?` instead of ticks.
     const mark = statusMarks[unreadFiles(cluster, analysis).length === 0 ? 'ok' : 'unknown'];
@@ -52,7 +52,7 @@ export function clustersWithSectionsIn({ clusters }: Analysis, path: string): Cl
 
 /**
  * Returns the sizing figures of the sections in a file, or none for a cluster that cannot be modelled. They take only
- * milliseconds, so they are computed here. Only the raised orders are slow, and come from the worker thread's last
+ * milliseconds, so they are computed here. Only a slow verdict on the order of TiKV comes from the worker thread's last
  * answer.
  */
 export function sectionFigures(
@@ -62,10 +62,14 @@ export function sectionFigures(
   language: Language,
 ): SizeRow[] {
   if (cluster.fragment || unanswerable(cluster, analysis) !== undefined) return [];
-  const raisedOrders = new Map(Object.entries(lastAnswer(document, 'raisedOrders', {}) ?? {})).get(
+  const acceptedOrders = new Map(Object.entries(lastAnswer(document, 'acceptedOrders', {}) ?? {})).get(
     cluster.name,
   );
-  return sizeLenses(cluster, analysis.plans.get(cluster), language, analysis.today, raisedOrders).filter(
-    ({ section }) => isIn(section.key, document.path),
-  );
+  return sizeLenses(
+    cluster,
+    analysis.plans.get(cluster),
+    language,
+    analysis.today,
+    acceptedOrders ?? [],
+  ).filter(({ section }) => isIn(section.key, document.path));
 }

@@ -14,7 +14,7 @@ import {
   trAs,
   translate,
 } from '#core/base';
-import { type Cluster, clusterId, isMachineLevel } from '#core/input';
+import { type Cluster, clusterId, isMachineLevel, withUnnamedZones } from '#core/input';
 import {
   bucketPath,
   type DomainChoice,
@@ -75,7 +75,8 @@ type NamedDomain = Pick<FailurePart, 'label' | 'group'> & {
 };
 
 /** Returns all failure domains of a cluster. One machine may appear as a host, as a machine and as a store. */
-export function domainsIn(cluster: Cluster): DomainChoice[] {
+export function domainsIn(written: Cluster): DomainChoice[] {
+  const cluster = withUnnamedZones(written);
   return listDomains({ nodes: nodesOf(cluster), levels: cluster.replication.locationLabels.value });
 }
 

@@ -1,26 +1,26 @@
 import type { Analysis } from '#core/check';
-import { lensRaisedOrders, type RaisedOrder } from '#core/editor';
+import { type AcceptedOrder, lensAcceptedOrders } from '#core/editor';
 import { unanswerable } from '#core/workspace';
 import { answerCacheKey } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
 import type { JobParams } from './job-params';
 import { LruCache } from './lru-cache';
 
-const orderCache = new LruCache<RaisedOrder[]>(8);
+const orderCache = new LruCache<AcceptedOrder[]>(8);
 
-/** Returns the orders whose count by the middle estimates is unlikely to last, by the name of their cluster. */
-export function* raisedOrders(
+/** Returns the accepted orders whose verdict is too slow for the first lenses, by the name of their cluster. */
+export function* acceptedOrders(
   analysis: Analysis,
   { path }: JobParams,
-): Generator<unknown, Record<string, RaisedOrder[]>> {
-  const countsByCluster: [string, RaisedOrder[]][] = [];
+): Generator<unknown, Record<string, AcceptedOrder[]>> {
+  const countsByCluster: [string, AcceptedOrder[]][] = [];
   for (const cluster of clustersOfDocument(analysis, path)) {
     const plan = analysis.plans.get(cluster);
     if (cluster.fragment || unanswerable(cluster, analysis) !== undefined) continue;
     const counts = yield* orderCache.getOrCompute(answerCacheKey(cluster, plan, {}), function* () {
       // Let other jobs run before this slow step.
       yield;
-      return lensRaisedOrders(cluster, plan);
+      return lensAcceptedOrders(cluster, plan);
     });
     if (counts.length > 0) countsByCluster.push([cluster.name, counts]);
   }

@@ -1,9 +1,9 @@
+import { acceptedOrders } from './accepted-orders';
 import { change, difference } from './change';
 import { costs, design } from './design';
 import { failure } from './failure';
 import { lossVerdict } from './loss-verdict';
 import { plan } from './plan';
-import { raisedOrders } from './raised-orders';
 import { report } from './report';
 import { survival } from './survival';
 import { takeDowns } from './take-downs';
@@ -29,7 +29,7 @@ export const jobs = {
   difference,
   design,
   costs,
-  raisedOrders,
+  acceptedOrders,
   tree,
   whatIf,
   remedies,

@@ -28,7 +28,14 @@ export function reportLostJobs(
 
 /** Returns true for a job that the editor requests automatically, without a command from the user. */
 function isAutomatic(job: JobName): boolean {
-  return ['verdict', 'survival', 'plan', 'difference', 'costs', 'raisedOrders', 'tree', 'takeDowns'].includes(
-    job,
-  );
+  return [
+    'verdict',
+    'survival',
+    'plan',
+    'difference',
+    'costs',
+    'acceptedOrders',
+    'tree',
+    'takeDowns',
+  ].includes(job);
 }

@@ -1,9 +1,8 @@
 /** Defines the background job that computes the lenses of a plan. */
 
 import { judgingObjectives, type NamedObjectiveJudgement, survivalOutcome } from '#core/answers';
-import { render } from '#core/base';
 import { type Analysis, errorsFirst, withErrors } from '#core/check';
-import { objectiveVerdict, sizeDescribed, sizeVerdict } from '#core/commands';
+import { objectiveVerdict, sizeDescribed } from '#core/commands';
 import type { JudgedObjective } from '#core/input';
 import {
   type AnswerOutcome,
@@ -67,10 +66,9 @@ export function* plan(
     };
   };
   if (question === 'needs') {
-    const answer = sizeDescribed(cluster, clusterPlan, language);
-    const outcome = sizeVerdict(answer, language);
-    if (!answer.ok) return answerOf(outcome, render(answer.problem, language), 'capacity');
-    const summary = sizeSummary(withErrors(answer.result, cluster, analysis, language), { language });
+    const answer = sizeDescribed(cluster, clusterPlan, language, { skipsFutures: true });
+    const { outcome } = answer;
+    const summary = sizeSummary(withErrors(answer, cluster, analysis, language), { language });
     // A hover omits the next steps that have shell commands.
     const nextSteps = summary.next.filter(({ commands }) => commands.length === 0);
     return {

@@ -1,7 +1,7 @@
-import { hasAdviceToTry } from '#core/answers';
+import { lacksCapacity } from '#core/answers';
 import { render } from '#core/base';
 import type { Analysis } from '#core/check';
-import { pendingOrder, remedyFields, sizeDescribed, WhatIf } from '#core/commands';
+import { pendingOrder, sizeDescribed, WhatIf, withTriedRemedies } from '#core/commands';
 import { type Wanted, whatIfKeys } from '#core/generate';
 import { type Cluster, clusterId } from '#core/input';
 import type { Remedy, SizeResult } from '#core/model';
@@ -61,9 +61,9 @@ export function* whatIf(
   // If `budgets` is set here, it holds a problem, which is shown instead of the comparison.
   const comparison = budgets ?? (yield* trial.comparing(wanted));
   const result = comparison.ok ? comparison.result : render(comparison.problem, language);
-  const parts = whatIfParts(trial.controls(), result, view).text;
+  const partsOf = (shown: typeof result) => whatIfParts(trial.controls(), shown, view).text;
   // The remedies are those of the files, so they stay on the page while other values are tried.
-  if (stage !== undefined || whatIfKeys.some((key) => key in wanted)) return parts;
+  if (stage !== undefined || whatIfKeys.some((key) => key in wanted)) return partsOf(result);
   const deployed = bought && deployedVersionOf(path, bought);
   const pending = cluster.fragment
     ? undefined
@@ -72,14 +72,22 @@ export function* whatIf(
         today: analysis.today,
       });
   const filesSize = comparison.ok ? comparison.result.before.size : null;
-  if (filesSize === null || !hasAdviceToTry(filesSize, cluster))
-    return parts + remediesPart(undefined, view, undefined, pending).text;
-  const found = remedyFields(yield* trial.remedying());
+  if (filesSize === null || !lacksCapacity(filesSize.outcome))
+    return partsOf(result) + remediesPart(undefined, view, undefined, pending).text;
+  const found = yield* trial.remedying();
   if (cached.size === undefined) {
-    const size = sizeDescribed(cluster, analysis.plans.get(cluster), language, { today: analysis.today });
-    cached.size = size.ok ? { ...size.result, ...found } : undefined;
+    const size = sizeDescribed(cluster, analysis.plans.get(cluster), language, {
+      today: analysis.today,
+      skipsFutures: true,
+    });
+    cached.size = withTriedRemedies(size, found, language);
   }
-  return parts + remediesPart(cached.size, view, wanted.remedy, pending).text;
+  // Until a remedy is chosen, the headline is that of `size`, which names the first remedy.
+  const shown =
+    typeof result === 'string' || result.isChanged || result.before.size.outcome.decidedBy !== 'nodes'
+      ? result
+      : { ...result, verdict: { ...result.verdict, headline: cached.size.outcome.headline } };
+  return partsOf(shown) + remediesPart(cached.size, view, wanted.remedy, pending).text;
 }
 
 /** Returns the remedies for a cluster's shortage of capacity. */

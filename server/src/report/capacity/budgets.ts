@@ -37,14 +37,12 @@ export function mainBars(budgets: readonly Budget[], language: Language): Markup
  * come first. The notes are the side effects of writing the *What if* values into the files.
  */
 export function calculationSection(
-  size: QuickSizeResult | null,
+  size: QuickSizeResult,
   notes: readonly string[],
   { id, language }: View,
 ): Markup | undefined {
-  const items = [...notes, ...(size ? calculationTexts(size, language) : [])].map(
-    (text) => html`<li>${prose(text)}</li>`,
-  );
-  const budgets = size?.budgetsToday ?? [];
+  const items = [...notes, ...calculationTexts(size, language)].map((text) => html`<li>${prose(text)}</li>`);
+  const budgets = size.budgetsToday;
   const budgetsOfMainBars = mainBudgets(budgets);
   const otherBars = budgets
     .filter((budget) => isMainPartKnown(budget) && !budgetsOfMainBars.includes(budget))

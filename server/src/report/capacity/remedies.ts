@@ -4,11 +4,12 @@ import { lacksCapacity } from '#core/answers';
 import { tr, translate } from '#core/base';
 import type { PendingOrder } from '#core/commands';
 import { type RemedyKind, type SizeResult, statusMarks } from '#core/model';
-import { arePriced, remedyCost } from '#core/present';
+import { arePriced, remedyCost, remedyNote, shortageSections } from '#core/present';
 import { copyButton } from '../command';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { copyRequestLabel, purchaseRequest } from '../purchase-request';
+import { reasonBlocks } from '../summary';
 
 const label = tr('Remedies');
 const pendingLabel = tr('The deployed cluster lacks these, so they must be ordered:');
@@ -22,6 +23,9 @@ button.remedy::before { content: ""; position: absolute; left: 12px; top: 12px; 
 button.remedy:hover, .remedy[aria-pressed=true] { border-color: var(--link); }
 .remedy[aria-pressed=true] { box-shadow: inset 0 0 0 1px var(--link); }
 button.remedy[aria-pressed=true]::before { border-color: var(--link); background: var(--link); }
+.reason { margin: 12px 0; overflow-x: auto; }
+.reason p { margin: 4px 0; }
+.capacity:has(.remedy:first-child:not([data-remedy=nodes])) .files-steps .acts { display: none; }
 [data-part=remedies] .acts { margin: 8px 0; }
 `;
 
@@ -45,7 +49,7 @@ export function remediesPart(
   const copy =
     request &&
     html`<p class="acts">${copyButton(request, translate(copyRequestLabel, language), language)}</p>`;
-  return html`<div id="${id}-remedies" data-part="remedies">${short && remedyList(short, view, chosen)}${order}${copy}</div>`;
+  return html`<div id="${id}-remedies" data-part="remedies">${short && [remedyList(short, view, chosen), reasonBlocks(shortageSections(short.needs, language), view)]}${order}${copy}</div>`;
 }
 
 function remedyList(
@@ -56,9 +60,9 @@ function remedyList(
   const { remedies, currency = 'USD' } = size;
   const isSavedPage = hrefOf !== undefined;
   const cards = remedies.map((remedy) => {
-    const { kind, title, drawback, until, status } = remedy;
+    const { kind, title, until, status } = remedy;
     const cost = arePriced(remedies) ? remedyCost(remedy, currency, language) : undefined;
-    const cells = html`<b>${prose(title)}</b> <b>${cost}</b> <small>${prose(drawback)}</small> <small><span class="value ${status}">${statusMarks[status]}</span> ${until}</small>`;
+    const cells = html`<b>${prose(title)}</b> <b>${cost}</b> <small>${prose(remedyNote(remedy, language))}</small> <small><span class="value ${status}">${statusMarks[status]}</span> ${until}</small>`;
     return isSavedPage
       ? html`<div class="remedy">${cells}</div>`
       : html`<button type="button" class="remedy" id="${id}-remedy-${kind}" data-remedy="${kind}" aria-pressed="${String(kind === chosen)}">${cells}</button>`;

@@ -5,7 +5,7 @@
 
 import { tr, translate } from '#core/base';
 import { filesHeadline } from '#core/commands';
-import type { ClusterReport, Headline, SizeResult } from '#core/model';
+import type { ClusterReport, SizeResult } from '#core/model';
 import { sizeSummary } from '#core/present';
 import { chipRows } from '../acts/chips';
 import type { View } from '../links';
@@ -18,7 +18,7 @@ const messages = {
   aboutFilesOnly: tr('These are about the files, not about the tried values.'),
 };
 
-/** Returns the tab for a cluster that the `size` command could size. */
+/** Returns the tab for a complete cluster. */
 export function capacitySection(
   size: SizeResult,
   { input: commandArguments, noSpare: noSpareStoreWarning }: ClusterReport,
@@ -35,12 +35,4 @@ export function capacitySection(
   const caveats = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p><ul class="items">${noteItems}</ul>${status === 'unknown' ? undefined : chips}${status === 'ok' ? steps : undefined}${table && tableBlock(table, view)}${collapsedSections(sections, view)}`;
   return html`<div class="capacity">${capacityFrame(filesHeadline({ size, noSpare: noSpareStoreWarning }, language), size, view)}
 ${status === 'unknown' ? chips : undefined}${status === 'ok' ? undefined : html`<div class="files-steps">${steps}</div>`}${collapsedSection(`${view.id}-caveats`, translate(messages.caveats, language), undefined, caveats)}</div>`;
-}
-
-/**
- * Returns the tab for a complete cluster that the `size` command refuses. The controls remain, because other values
- * may work.
- */
-export function unsizedSection(outcome: Headline, view: View): Markup {
-  return html`<div class="capacity">${capacityFrame({ ...outcome, about: '' }, null, view)}</div>`;
 }

@@ -40,18 +40,17 @@ type Results = Partial<Record<(typeof resultNames)[number], Markup | undefined>>
  * Returns the parts for the values in the files. A report saved to disk has no controls, because controls work only in
  * an editor.
  */
-export function capacityFrame(verdict: CapacityHeadline, size: SizeResult | null, view: View): Markup {
+export function capacityFrame(verdict: CapacityHeadline, size: SizeResult, view: View): Markup {
   const whatIfView = { ...view, id: `${view.id}-what-if` };
   const results = resultParts(sizingResults(size, null, [], whatIfView), whatIfView);
   const status = statusPart(verdict, whatIfView);
   const isSavedPage = view.hrefOf !== undefined;
-  if (isSavedPage) return html`${status}${remediesPart(size ?? undefined, whatIfView)}${results}`;
+  if (isSavedPage) return html`${status}${remediesPart(size, whatIfView)}${results}`;
   // With a shortage, the remedies come first and the controls are folded. An editor requests the remedies later.
   const panel = controlsPart([], whatIfView);
-  const controls =
-    size && lacksCapacity(size.outcome)
-      ? html`<details id="${whatIfView.id}-others"><summary>${translate(messages.others, view.language)}</summary>${panel}</details>`
-      : panel;
+  const controls = lacksCapacity(size.outcome)
+    ? html`<details id="${whatIfView.id}-others"><summary>${translate(messages.others, view.language)}</summary>${panel}</details>`
+    : panel;
   return html`<div class="what-if" id="${whatIfView.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(whatIfView)}${status}</header>${remediesPart(undefined, whatIfView)}${controls}${results}</div>`;
 }
 
@@ -89,13 +88,12 @@ export function whatIfParts(
 
 /** Returns the result parts for a sizing. `filesSize` is the sizing with the values of the files, for comparison. */
 function sizingResults(
-  size: QuickSizeResult | null,
+  size: QuickSizeResult,
   filesSize: QuickSizeResult | null,
   notes: readonly string[],
   view: View,
 ): Results {
   const folds = calculationSection(size, notes, view);
-  if (size === null) return { folds };
   return {
     roles: rolesTable(size, view),
     bars: mainBars(size.budgetsToday, view.language),

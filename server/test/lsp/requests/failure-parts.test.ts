@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { analyse } from '#core/check';
+import { describeCluster } from '#core/model';
 import { resolveFailure } from '#core/model/description/failures/failure-domain';
-import { nodesOf } from '#core/model/description/nodes';
 import { domainsIn, failureParts, roleCounts } from '#server/lsp/requests/failure-parts';
 import { parseSimulationArguments } from '#server/protocol/read-failure';
 
@@ -89,7 +89,7 @@ describe('the parts that can fail', () => {
       assert.ok(cluster);
       const parts = failureParts([cluster], 'en');
       assert.equal(new Set(parts.map(({ label }) => label)).size, parts.length);
-      const layout = { nodes: nodesOf(cluster), levels: cluster.replication.locationLabels.value };
+      const layout = describeCluster(cluster);
       const failing = ({ path }: { path: string }) => {
         const found = resolveFailure(layout, path);
         assert.ok(found.ok, path);

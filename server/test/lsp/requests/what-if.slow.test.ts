@@ -46,7 +46,7 @@ describe('language server: What if', () => {
     ],
     [
       { data: '8000000000000' },
-      /^✕ The data does not fit on the disks Add \d+ TiKV, the first now.*too small.*Storage: 8 TB/,
+      /^✕ The data does not fit on the disks Add \d+ TiKV, starting now.*too small.*Storage: 8 TB/,
     ],
     [{ growth: 0 }, /the files 6 TiKV/],
     [{ tiflash: 2 }, /^✕ These values cannot be tried The cluster has no value “tiflash”\. Data 2 TB/],

@@ -4,6 +4,7 @@ import type { Language } from '../../../base/messages/message';
 import { otherProfile } from '../../../engines/formula/catalogue';
 import type { Description } from '../../../model/description/describe';
 import type { Figure } from '../../../model/results/size-result';
+import type { Demand } from '../../../model/sizing/demand';
 import { fillSheet } from '../../../model/sizing/sheet';
 import { figureContextOf } from './figure';
 import { figureOf, figureRows } from './rows';
@@ -22,4 +23,10 @@ export function storageFigures(cluster: Description, language: Language): Figure
         ? figureOf(context, fillSheet(subject, other).sheet.withoutRanges(), row, `@${other}`)
         : []),
     ]);
+}
+
+/** Returns the factor by which `storage.provisioned` grows until `month`. The Raft logs in it do not grow. */
+export function storageGrowthOf({ sheet, growing }: Demand, month: number): number {
+  const [all, copies = 0] = ['storage_provisioned', 'stored_copies'].map((name) => sheet.value(name)?.mid);
+  return all ? 1 + (copies * (growing.stored(month, 'mid') - 1)) / all : 1;
 }

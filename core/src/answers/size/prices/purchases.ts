@@ -4,13 +4,16 @@ import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import { roleName } from '../../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
+import { listOf } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { Instance, Resources } from '../../../input/cluster/cluster';
+import { isMachineLevel } from '../../../input/cluster/level-names';
 import { followsHardware, measuredRoles, measuresRole } from '../../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../../model/description/describe';
+import { domainOf } from '../../../model/description/nodes';
 import { type HardwareChange, type HardwareResource, printAmount } from '../../../model/difference/hardware';
 import type { Purchase } from '../../../model/results/remedy';
-import type { Need } from '../../../model/results/size-result';
+import type { Addition, Need } from '../../../model/results/size-result';
 import {
   componentNames,
   componentOf,
@@ -29,8 +32,10 @@ import { cents } from './bill';
 import { isPaidOnce, listedCosts, machineTypesOf } from './machines';
 
 const messages = {
-  typed: tr('{name} node with {machine} ({machineType})'),
-  node: tr('{name} node with {machine}'),
+  typed: tr('{name} with {machine} ({machineType})'),
+  node: tr('{name} with {machine}'),
+  name: tr('{name} node'),
+  place: tr('{count} in {labels}'),
 };
 
 const upgradeItems: Readonly<Record<HardwareResource, Template>> = {
@@ -51,6 +56,9 @@ const fieldsOf: Readonly<Record<HardwareResource, readonly (keyof Resources)[]>>
 };
 
 type Sized = Pick<Need, 'component' | 'each' | 'short'>;
+
+/** The month from which a number of new nodes is needed. */
+type Due = Pick<Addition, 'component' | 'month' | 'more'>;
 
 /** Returns true if the plan says that the cluster does not exist yet. Dumps and measured nodes show that it does. */
 export function isNewCluster({ demand, dumps }: Description): boolean {
@@ -87,15 +95,18 @@ export function boughtIn(proposal: Proposal): {
 
 /**
  * Returns the lines of a purchase request, the upgrades first. `needs` are the orders of `size` for today's cluster and
- * for the proposed one: the former give the dates, and the latter the hardware that no file states. Each line costs what
+ * for the proposed one: the former give the dates, and the latter the hardware that no file states. `schedule` dates
+ * the nodes one by one, if it has just as many and no hardware grows. Each line costs what
  * it adds to the bill after the lines before it.
  */
 export function purchasesOf(
   proposal: Proposal,
   needs: { readonly today: readonly Sized[]; readonly proposed: readonly Sized[] },
+  schedule: () => readonly Due[],
   today: string | undefined,
 ): Unrendered<Purchase>[] {
-  const { subject } = describeCluster(proposal.cluster, proposal.plan).demand;
+  const described = describeCluster(proposal.cluster, proposal.plan);
+  const { subject } = described.demand;
   const { ids, upgrades } = boughtIn(proposal);
   const dated = ({ role }: Instance) => {
     const month =
@@ -146,16 +157,57 @@ export function purchasesOf(
       costPerMonth: followsHardware(subject.plan, instance.role) ? cost : null,
     };
   });
+  const zoneOf = zoneReader(described);
   const nodeLines = needs.proposed.flatMap((need) =>
-    newNodesOf(need, ids, subject).map(({ item, nodes }) => {
-      const cost = addedCost(() => {
-        for (const node of nodes) owned.set(node.id, node);
-      });
-      const costPerMonth = isPaidOnce(subject.plan, need.component) ? null : cost;
-      return { item, count: nodes.length, ...dated(nodes[0]), costPerMonth };
+    newNodesOf(need, ids, subject).flatMap(({ item, nodes }) => {
+      const steps =
+        upgrades.length > 0 ? [] : schedule().filter(({ component }) => component === need.component);
+      const isScheduled = sum(steps.map(({ more }) => more)) === nodes.length;
+      const waiting = inTurn(nodes, zoneOf);
+      return (isScheduled ? steps : [{ month: dated(nodes[0]).month, more: nodes.length }]).map(
+        ({ month, more }) => {
+          const bought = waiting.splice(0, more);
+          const cost = addedCost(() => {
+            for (const node of bought) owned.set(node.id, node);
+          });
+          const costPerMonth = isPaidOnce(subject.plan, need.component) ? null : cost;
+          const byZone = groupBy(bought, zoneOf);
+          const places = [...byZone].map(([labels, { length }]) =>
+            message(messages.place, { count: length, labels }),
+          );
+          return {
+            item,
+            count: more,
+            ...(!byZone.has('') && byZone.size <= maxPlaces && { places: listOf(places) }),
+            month,
+            date: dateAfter(today, month),
+            costPerMonth,
+          };
+        },
+      );
     }),
   );
   return [...upgradeLines, ...nodeLines];
+}
+
+/** A line of a request names at most this many locations. */
+const maxPlaces = 9;
+
+/** Returns a function that gives a node's location at the coarsest level above the machines that has several values. */
+function zoneReader({ nodes, levels }: Description): (node: Instance) => string {
+  const level = levels.find(
+    (key) => !isMachineLevel(key) && new Set(nodes.flatMap((node) => domainOf(node, key) ?? [])).size > 1,
+  );
+  const zones = new Map(nodes.map((node) => [node.id, level && domainOf(node, level)]));
+  return ({ id }) => zones.get(id) ?? '';
+}
+
+/** Returns the nodes in an order that takes one from each location in turn, so that each first part is balanced. */
+function inTurn(nodes: readonly Instance[], zoneOf: (node: Instance) => string): Instance[] {
+  return [...groupBy(nodes, zoneOf).values()]
+    .flatMap((zoneNodes) => zoneNodes.map((node, turn) => ({ node, turn })))
+    .sort((a, b) => a.turn - b.turn)
+    .map(({ node }) => node);
 }
 
 /** Returns the monthly cost of the machines of some nodes, or undefined if one of them has no price. */
@@ -187,8 +239,9 @@ function newNodesOf(
     const [machineType] = followsHardware(plan, roleOf(component))
       ? machineTypesOf({ ...cluster, instances: nodes })
       : [];
+    const name = componentNames[component];
     const args = {
-      name: componentNames[component],
+      name: component === roleOf(component) ? message(messages.name, { name }) : name,
       machine: machineText(hardware.get(nodes[0]) ?? each, familiesOf(cluster, plan)),
       machineType: machineType ?? '',
     };

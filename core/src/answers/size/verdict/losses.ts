@@ -5,6 +5,7 @@ import { message, tr } from '../../../base/messages/message';
 import { hasGrowth } from '../../../model/capacity/limit/deciding';
 import type { Description } from '../../../model/description/describe';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
+import type { RepairObstacle } from '../../conditions/breaches';
 import { repairAfter } from '../../judge/after-loss';
 import { type LossLevel, modelsToJudge, wantedLosses } from '../../judge/losses';
 import { levelChecks, lossName } from '../../survive/outcome';
@@ -44,6 +45,29 @@ export function sizeLossChecks(cluster: Description, horizon: number): Check[] {
       rests: what === 'repair' ? rests : rests.map(({ sources }) => ({ sources })),
     };
   });
+}
+
+/** Returns the trouble if a loss that must be survived can break a quorum. */
+export function quorumTrouble(cluster: Description): Trouble | undefined {
+  const levels = wantedLosses(cluster, 'sample');
+  return levels.length === 0
+    ? undefined
+    : levelChecks(cluster, levels).find(({ what }) => what === 'quorums')?.trouble;
+}
+
+/** Returns true if the condition `repair` finds TiKV's disks too full, today or with the data of `month`. */
+export function lacksRoomForRepair(cluster: Description, month: number): boolean {
+  const models = modelsToJudge(cluster, 'sample');
+  const isOfTikvDisks = (obstacle: RepairObstacle | undefined) =>
+    obstacle?.component === 'tikv' && obstacle.cause !== 'repair-off';
+  const looksAhead = models !== undefined && month > 0 && hasGrowth(cluster.demand);
+  return wantedLosses(cluster, 'sample').some(({ losses }) =>
+    losses.some(
+      ({ domains, after }) =>
+        isOfTikvDisks(after.repair) ||
+        (looksAhead && isOfTikvDisks(repairAfter(models, [domains[0]], { month, end: 'mid' }))),
+    ),
+  );
 }
 
 /** Returns a warning for the first month within the horizon in which growth hinders the repair after a loss. */

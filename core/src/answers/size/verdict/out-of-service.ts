@@ -11,7 +11,7 @@ import type { Description } from '../../../model/description/describe';
 import type { OutcomeStatus } from '../../../model/results/outcome';
 import type { Need, OutOfService } from '../../../model/results/size-result';
 import { type Check, trouble } from '../../../model/results/verdict';
-import { componentNames, componentOf } from '../../../model/sizing/components';
+import { componentOf, countedName } from '../../../model/sizing/components';
 import type { Demand } from '../../../model/sizing/demand';
 import { monthName } from '../dates';
 
@@ -102,7 +102,7 @@ export function stateChecks(orders: readonly CountedOrder[]): Check[] {
 
 function nodesText(orders: readonly CountedOrder[]): Message {
   const texts = orders.map(({ component, outOfService: { count } = { count: 0 } }) =>
-    message(messages.nodes, { count, name: componentNames[component] }),
+    message(messages.nodes, { count, name: countedName(component, count) }),
   );
   return listOf(texts);
 }

@@ -106,6 +106,14 @@ export const physicalDiskFormulas: readonly Formula[] = [
     source: derivedSource,
   },
   {
+    name: 'growing_copies',
+    unit: 'B',
+    expression: 'stored_copies * data / (data + mvcc_garbage)',
+    title: tr('The part of the copies that grows with the data'),
+    explanation: tr('Old versions follow the writes. TiKV’s reserved file follows the size of the disk.'),
+    source: derivedSource,
+  },
+  {
     name: 'stored_data',
     unit: 'B',
     expression: 'stored_copies * data / (data + mvcc_garbage) / max(space_amplification, 1)',

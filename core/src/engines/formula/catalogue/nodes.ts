@@ -53,9 +53,9 @@ export const nodeCountFormulas: readonly Formula[] = [
   {
     name: 'pd_count',
     unit: 'count',
-    expression: 'replicas >= 5 ? 5 : 3',
+    expression: '3',
     title: tr('PD members needed'),
-    explanation: tr('As many failures as the Regions survive: three members for one, five for two.'),
+    explanation: tr('Three members in separate places keep their majority after the loss of one place.'),
     source: 'TiDB documentation: hardware-and-software-requirements (at least 3)',
   },
   {

@@ -35,6 +35,16 @@ export const regionFormulas: readonly Formula[] = [
     source: 'TiKV: coprocessor.region-split-size (96 MiB, from v8.4.0 256 MiB); TiDB: split-table',
   },
   {
+    name: 'growing_regions',
+    unit: 'count',
+    expression: 'data / (region_size * region_fill) + extra_regions',
+    title: tr('The Regions that grow with the data'),
+    explanation: tr(
+      'Even an empty table has a Region, so a small database has more Regions than its data fills.',
+    ),
+    source: 'TiKV: coprocessor.region-split-size',
+  },
+  {
     name: 'peers_per_store',
     unit: 'count',
     expression: 'regions_count * replicas / stores',

@@ -63,9 +63,13 @@ export function* guessesOf(
     const costPerMonth = cents(Math.max(0, atHighEnd.machineCost - baseline.machineCost) + extraTrafficCost);
     const effect = effectOf(atHighEnd.lacking, extraTrafficCost);
     const sentence = render(message(template, { ...args, key, effect }), language);
+    const loads = atHighEnd.components.flatMap(({ component, use }, index) => {
+      const factor = Number((use / (baseline.components[index]?.use || use || 1)).toPrecision(3));
+      return factor > 1 ? { component, factor } : [];
+    });
     if (costPerMonth > 0 || usedSpareCost > 1e-9)
       ranked.push({
-        guess: { key, costPerMonth, sentence, ...commandsToMeasure(demand.subject.plan, key) },
+        guess: { key, loads, costPerMonth, sentence, ...commandsToMeasure(demand.subject.plan, key) },
         usedSpareCost,
         names,
       });
@@ -81,6 +85,7 @@ export function* guessesOf(
  * - `machineCost`: the monthly cost of the design's machines, and of any further machines that are needed.
  * - `usedCapacityCost`: the monthly cost of the share of the design's machines that is in use.
  * - `traffic`: the monthly cost of the traffic.
+ * - `components`: each component with its highest use, as a share of the limit.
  * - `lacking`: a phrase with the needed number of nodes, for each component that has too few.
  */
 function needsOf({ cluster, design }: DesignedCluster, demand: Demand, month: number) {
@@ -95,6 +100,7 @@ function needsOf({ cluster, design }: DesignedCluster, demand: Demand, month: nu
       .filter((usage) => usage.component === component)
       .map(({ use, limit }) => use / limit);
     return {
+      component,
       name: componentNames[component],
       needed: count(outlook),
       present: sum(nodes.map((entry) => entry.count)),
@@ -103,6 +109,7 @@ function needsOf({ cluster, design }: DesignedCluster, demand: Demand, month: nu
     };
   });
   return {
+    components,
     machineCost: sum(
       components.map(
         ({ needed, present, cost }) => (cost * Math.max(needed, present)) / Math.max(1, present),

@@ -90,13 +90,30 @@ function storeParts(demand: Demand, month: number, component: 'tikv' | 'tiflash'
     source,
   });
   const heldShare = shareFactor('held', titles.placement);
-  // In each call of `grownPart`, the first argument names the part. The argument `'data'` after the formula says that
-  // the part grows at the rate of the data.
+  const growsWith = component === 'tikv' ? 'stored' : 'data';
+  const [live, old] = component === 'tikv' ? growthOfParts(demand) : [demand, demand];
+  // In each call of `grownPart`, the first argument names the part.
   return [
-    ...grownPart('data', demand, month, dataFormula, 'data', heldShare),
-    ...grownPart('old-versions', demand, month, oldVersionsFormula, 'data', heldShare),
+    ...grownPart('data', live, month, dataFormula, growsWith, heldShare),
+    ...grownPart('old-versions', old, month, oldVersionsFormula, growsWith, heldShare),
     ...(work.perNode === undefined ? [] : formulaPart('raft-log', demand.sheet, 'raft_log')),
-    ...grownPart('repair', demand, month, totalFormula, 'data', shareFactor('repair', titles.failure)),
+    ...grownPart('repair', demand, month, totalFormula, growsWith, shareFactor('repair', titles.failure)),
+  ];
+}
+
+/**
+ * Returns two demands, whose growth `stored` is that of TiKV's live data and that of its old versions. The live data
+ * grows with the data, and the old versions have the rest of the growth. A measured size is all live data.
+ */
+function growthOfParts(demand: Demand): [Demand, Demand] {
+  const { sheet, growing } = demand;
+  const [live = 0, old = 0] = [formulas.tikv.data, formulas.tikv.old].map((name) => sheet.value(name)?.mid);
+  if (old === 0) return [demand, demand];
+  const ofOld = (month: number) =>
+    ((live + old) * growing.stored(month, 'mid') - live * growing.data(month, 'mid')) / old;
+  return [
+    { ...demand, growing: { ...growing, stored: growing.data } },
+    { ...demand, growing: { ...growing, stored: (month) => (month === 0 ? 1 : ofOld(month)) } },
   ];
 }
 

@@ -57,6 +57,8 @@ export function formulaPart(name: DiskPartName, sheet: Sheet, formula: string): 
 
 const growthTitles = {
   data: tr('Growth of the data until the horizon'),
+  stored: tr('Growth of the stored bytes until the horizon'),
+  regions: tr('Growth of the Regions until the horizon'),
   queries: tr('Growth of the queries until the horizon'),
 } as const satisfies Readonly<Record<GrowingQuantity, Template>>;
 

@@ -3,6 +3,7 @@
  * that formula as text.
  */
 
+import { compressedShare } from '../../../base/facts/compression';
 import type { Interval } from '../../../base/units/quantity';
 import type { Profile } from '../../../engines/formula/catalogue';
 import { constantExpression } from '../../../engines/formula/formula';
@@ -63,7 +64,8 @@ export function measuredCores({ plan, shapes, measuredOn }: Subject): Override[]
  * Returns overrides for the observed amounts of data. An amount is *counted* if it comes from a dump of PD, and
  * *measured* if the plan states it.
  */
-export function measuredFormulas({ plan, measured, stores }: Subject, profile: Profile): Override[] {
+export function measuredFormulas(subject: Subject, profile: Profile): Override[] {
+  const { plan, measured, stores } = subject;
   const { regions, peers, usedBytes, tiflashBytes } = measured;
   const { data, dataFrom } = plan?.workload ?? {};
   const ingest = plan?.observed.ingest?.value;
@@ -71,7 +73,11 @@ export function measuredFormulas({ plan, measured, stores }: Subject, profile: P
   const overrides: Override[] = [];
   const add = (name: string, expression: Override['expression'], source: Override['source']) =>
     overrides.push({ name, expression, source });
-  if (regions !== undefined) add('regions_count', constantExpression(regions.value), sourceOf(regions));
+  if (regions !== undefined) {
+    add('regions_count', constantExpression(regions.value), sourceOf(regions));
+    // A Region that has just split is half full. Regions beyond that number are those of empty or small tables.
+    add('growing_regions', 'data / (region_size * 50 %) + extra_regions', sourceOf(regions));
+  }
   if (peers !== undefined) add('peers_per_store', `${peers / stores}`, sources.counted);
   if (profile === 'physical' && ingest !== undefined) {
     add('write_rate', constantExpression(ingest, 'B/s'), sources.measured);
@@ -93,7 +99,31 @@ export function measuredFormulas({ plan, measured, stores }: Subject, profile: P
   // subtracted again.
   if (usedBytes?.isCounted && profile === 'physical') add('placeholder_share', '0', source);
   add('stored_data', 'stored_copies', source);
+  if (profile === 'physical') add('growing_copies', growingCopies(subject), source);
   return overrides;
+}
+
+/**
+ * Returns the expression for the measured bytes that grow with the data. TiKV reports its placeholder file as used. That
+ * file has 1 % of the disk, and at least 1 GiB. Source: tikv/tikv components/server/src/common.rs, `init_fs`.
+ */
+function growingCopies({ plan, measured, measuredOn, workload }: Subject): string {
+  const { usedBytes } = measured;
+  // If the data is only known from the used bytes, then all of them count as data.
+  if (usedBytes === undefined || workload.isDataFromUse) return 'stored_copies';
+  const placeholders = Math.round(
+    Math.max(0.01 * (measuredOn.diskBytes ?? 0), 2 ** 30 * measuredOn.tikv.count),
+  );
+  // The disks have no placeholders if they hold less than those. Data seldom shrinks below the low end of the range.
+  const leastBytes = `min(stored_copies, data * replicas * ${compressedShare.low})`;
+  const withoutPlaceholders =
+    usedBytes.value.mid > placeholders
+      ? `max(stored_copies - ${placeholders} B, ${leastBytes})`
+      : 'stored_copies';
+  // A growth in bytes takes no more room than without compression, whatever else fills the disks today.
+  return plan?.workload.growth?.value.dimension === 'byteRate'
+    ? `min(${withoutPlaceholders}, data * replicas)`
+    : withoutPlaceholders;
 }
 
 /**

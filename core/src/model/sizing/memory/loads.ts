@@ -47,6 +47,7 @@ function memoryLoadsOf(subject: Subject): MemoryLoad[] {
       growsWith: grows,
     });
   const dataLoad = loadBuilder('data', workload.knowsData);
+  const regionLoad = loadBuilder('regions', workload.knowsData);
   const queryLoad = loadBuilder('queries', true);
   const changefeedLoad = loadBuilder('queries', carriesLoad(subject, 'ticdc'));
   const tiflashLoads = (['tiflash', 'tiflash-write'] as const).flatMap((component) => [
@@ -62,7 +63,7 @@ function memoryLoadsOf(subject: Subject): MemoryLoad[] {
   const presentComponents = new Set(cluster.instances.map(componentOf));
   return [
     {
-      ...dataLoad('tikv', 'peers_per_store', 'peers_per_store', 'memory_peers'),
+      ...regionLoad('tikv', 'peers_per_store', 'peers_per_store', 'memory_peers'),
       factor: stores,
       // Measurements cover the copies that exist, but the formulas count all copies that the rules ask for.
       copies: measured.peers === undefined ? replicas : copies,
@@ -73,7 +74,7 @@ function memoryLoadsOf(subject: Subject): MemoryLoad[] {
     queryLoad('tidb', 'session_plans', 'cached_plans', 'all_plans_memory'),
     queryLoad('tidb', 'running_statements', 'tidb_statements', 'all_statements_memory'),
     ...optionalLoads.filter(({ component }) => presentComponents.has(component)),
-    dataLoad('pd', 'regions_count', 'regions_count', 'pd_region_memory'),
+    regionLoad('pd', 'regions_count', 'regions_count', 'pd_region_memory'),
   ];
 }
 

@@ -8,7 +8,7 @@ import { joinList, punctuation } from '../../../base/messages/punctuation';
 import { printNumber, printShare } from '../../../base/units/print';
 import type { Design, Purchase } from '../../../model/results/design-result';
 import type { BillLine } from '../../../model/results/size-result';
-import { componentNames } from '../../../model/sizing/components';
+import { countedName } from '../../../model/sizing/components';
 
 const serviceNames = {
   traffic: tr('Traffic'),
@@ -65,7 +65,7 @@ export function purchaseNotes(
       nodes
         .filter((group) => group.added > 0)
         .map(({ component, added: count }) =>
-          format(messages.nodes, { count, name: componentNames[component] }),
+          format(messages.nodes, { count, name: countedName(component, count) }),
         ),
       language,
     );

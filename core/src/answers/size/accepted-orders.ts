@@ -1,0 +1,161 @@
+/**
+ * Decides what to order. The search for counts (`proposedOrdersOf`) uses mean shares, and only proposes. This file adds
+ * the proposed stores to the cluster, and asks the verdict that `survive` gives. That verdict follows PD's placement.
+ */
+
+import { fewest } from '../../base/collections/fewest';
+import { remembered } from '../../base/collections/remembered';
+import { type Message, message, tr } from '../../base/messages/message';
+import { hasGrowth } from '../../model/capacity/limit/deciding';
+import { fillsUnknownDisks } from '../../model/capacity/stated-disks';
+import type { Description } from '../../model/description/describe';
+import { isWorse } from '../../model/results/verdict';
+import { lazyInterval } from '../../model/sizing/intervals';
+import { hasLearnersAmongVoters } from '../judge/losses';
+import { type Counter, countersOf, defaultHorizon } from './count-nodes';
+import { proposedOrdersOf } from './needs';
+import { newNodesOf } from './new-nodes';
+import type { Order } from './order';
+import { type Counts, withPresentMachines } from './sites';
+import { lacksRoomForRepair, quorumTrouble } from './verdict/losses';
+import { withNewStores } from './with-new-stores';
+
+const messages = {
+  preferences: tr(
+    'Add SURVIVAL_PREFERENCES to the placement policies first. With new nodes alone: {reason}.',
+  ),
+  leaders: tr(
+    'Change the placement rules first: for example, keep followers out of the leader’s zone. With new nodes alone: {reason}.',
+  ),
+  learners: tr(
+    'Change the placement rules first: for example, replace the voters’ rule with one for each zone. With new nodes alone: {reason}.',
+  ),
+};
+
+/** An order of more nodes than this is a new design, and is not tried. */
+export const maxTriedNodes = 500;
+
+/** If the verdict still finds no room after this many rounds of more stores, stores are not what is lacking. */
+const maxRounds = 6;
+
+interface Accepted {
+  readonly orders: readonly Order[];
+  /** The machines at each site that shares the search of TiKV, if the verdict needs more than were proposed. */
+  readonly raisedCounts?: Counts;
+  /** Says what must change first, if the new stores would cost a quorum. */
+  readonly lostQuorum?: Message;
+}
+
+/** Returns what the cluster needs within `horizon` months, by the middle estimates. */
+export function ordersOf(cluster: Description, horizon = defaultHorizon): readonly Order[] {
+  return accepted(cluster, `${horizon}`).orders;
+}
+
+/** Returns what must change before the ordered stores are added, or undefined if they cost no quorum. */
+export function lostQuorumOf(cluster: Description, horizon: number): Message | undefined {
+  return accepted(cluster, `${horizon}`).lostQuorum;
+}
+
+/** Returns the machines at each of a component's sites once the order is bought. */
+export function orderedCountsOf(
+  cluster: Description,
+  { search, smallest }: Counter,
+  horizon: number,
+): Counts {
+  const raised = search.components.includes('tikv')
+    ? accepted(cluster, `${horizon}`).raisedCounts
+    : undefined;
+  return raised ?? smallest({ month: horizon, end: 'mid' }).counts;
+}
+
+/** The horizon is a string because it is a cache key. */
+const accepted = remembered((cluster: Description, horizonKey: string): Accepted => {
+  const horizon = Number(horizonKey);
+  const { demand } = cluster;
+  const orders = proposedOrdersOf(cluster, horizon);
+  const proposed = orders.find(({ component }) => component === 'tikv');
+  const counter = countersOf(cluster, demand).find(({ component }) => component === 'tikv');
+  // `because` is null if the load is unknown or a formula sets the count.
+  if (!counter || !proposed?.because || proposed.count.mid - proposed.present > maxTriedNodes)
+    return { orders };
+  const withOrder = withNewStores(cluster, proposed.add);
+  // Stores that are out of service count as present here. The condition `states` asks for their return.
+  const raisedCounts =
+    proposed.outOfService || fillsUnknownDisks(demand, 'tikv') || !lacksRoomForRepair(withOrder, horizon)
+      ? undefined
+      : countsWithRoom(cluster, counter, horizon);
+  const order = raisedCounts ? raisedOrder(cluster, proposed, raisedCounts, withOrder, horizon) : proposed;
+  const lostQuorum = quorumAdvice(cluster, raisedCounts ? withNewStores(cluster, order.add) : withOrder);
+  return {
+    orders: orders.map((one) =>
+      one === proposed ? { ...order, ...(lostQuorum && { costsQuorum: true }) } : one,
+    ),
+    ...(raisedCounts && { raisedCounts }),
+    ...(lostQuorum && { lostQuorum }),
+  };
+});
+
+/** Adds stores until the verdict finds room for each repair, and trims them by the same test. Undefined if none help. */
+function countsWithRoom(
+  cluster: Description,
+  { search, smallest }: Counter,
+  month: number,
+): Counts | undefined {
+  const outlook = { month, end: 'mid' } as const;
+  const least = withPresentMachines(smallest(outlook).counts);
+  const isProposable = search.acceptsIn(cluster.demand, outlook);
+  const accepts = (counts: Counts) =>
+    isProposable(counts) &&
+    !lacksRoomForRepair(withNewStores(cluster, newNodesOf(cluster, counts, 'tikv')), month);
+  let counts = least;
+  for (let round = 0; round < maxRounds; round++) {
+    counts = search.grown(counts, 'tikv');
+    if (accepts(counts)) return search.lowered(counts, 'tikv', least, accepts);
+  }
+  return undefined;
+}
+
+/** Returns the order for `counts`. `withProposed` is the cluster with the stores of the `proposed` order. */
+function raisedOrder(
+  cluster: Description,
+  proposed: Order,
+  counts: Counts,
+  withProposed: Description,
+  horizon: number,
+): Order {
+  const add = newNodesOf(cluster, counts, 'tikv');
+  const mid = add.reduce((total, { count }) => total + count, proposed.present);
+  const raisedFrom = hasGrowth(cluster.demand)
+    ? (fewest((month) => lacksRoomForRepair(withProposed, month), horizon, horizon) ?? horizon)
+    : 0;
+  const { short, because } = proposed;
+  return {
+    ...proposed,
+    count: lazyInterval((end) =>
+      end === 'mid' ? mid : (end === 'low' ? Math.min : Math.max)(mid, proposed.count[end]),
+    ),
+    raisedFrom,
+    add,
+    because: short ? because : 'disk-space',
+    short:
+      short && short.month <= raisedFrom ? short : { month: raisedFrom, allUp: false, only: 'fills-disk' },
+  };
+}
+
+/**
+ * Returns what to change first if the new stores cost a quorum. PD's balancing keeps apart only the copies of one rule,
+ * by that rule's labels. So in a zone that has grown, several copies can meet.
+ */
+function quorumAdvice(today: Description, withOrder: Description): Message | undefined {
+  const { placement } = today.demand.subject.cluster;
+  const after = placement && withOrder !== today ? quorumTrouble(withOrder) : undefined;
+  if (after === undefined) return undefined;
+  const lacksPreferences = placement?.policies.some(
+    ({ rules, survivalPreferences }) =>
+      survivalPreferences.length === 0 && rules.some(({ rule }) => rule.count > 1),
+  );
+  const args = { reason: after.headlines[0] ?? '' };
+  if (lacksPreferences && after.status === 'failed') return message(messages.preferences, args);
+  if (!isWorse(after.status, quorumTrouble(today)?.status ?? 'ok')) return undefined;
+  return message(hasLearnersAmongVoters(withOrder) ? messages.learners : messages.leaders, args);
+}

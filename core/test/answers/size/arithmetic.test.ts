@@ -1,0 +1,157 @@
+import { strict as assert } from 'node:assert';
+import { size } from '#core/index';
+import { sizeSummary } from '#core/present/summaries/size';
+import { summaryMarkdown } from '#core/present/summary-markdown';
+import { filesOf, type Shape } from '../../model/capacity/clusters';
+
+/** The machines have 10 cores and 1 TB for each store. */
+function sized(shape: Shape, plan: string, set: readonly string[] = []) {
+  const answer = size(filesOf(shape, plan), { skipsFutures: true, flags: { set } });
+  return answer.ok ? answer.result : assert.fail(answer.problem);
+}
+
+const tikvOf = (...input: Parameters<typeof sized>) => sized(...input).needs[0] ?? assert.fail();
+const percent = (share: number) => Math.round(100 * share);
+const [three, six] = [
+  { tikv: [1, 1, 1], isIsolated: true },
+  { tikv: [2, 2, 2], isIsolated: true },
+];
+
+describe('the arithmetic of a count', () => {
+  it('explains the jump from 3 to 9 stores', () => {
+    // Each zone holds 900 GB. After a loss, one store holds them all with 6 stores, and two share them with 9.
+    const result = sized(three, 'workload: { sizeOnDisk: 2.7 TB }');
+    const basis = result.needs[0]?.basis ?? assert.fail();
+    assert.deepEqual(
+      basis.rows.map(({ count, allUp, use }) => [count, percent(allUp), percent(use)]),
+      [
+        [3, 90, 90],
+        [6, 45, 90],
+        [9, 30, 45],
+      ],
+    );
+    const text = summaryMarkdown(sizeSummary(result, { language: 'en' }), { language: 'en' });
+    assert.match(text, /Why 9 TiKV: disk space.*3 TiKV keep no room for a repair/s);
+  });
+
+  const sums = [
+    ['workload: { sizeOnDisk: 4 TB, growth: 25 % }', '4 TB today × 1.25 (growth) = 5 TB'],
+    [
+      'workload: { data: 2 TB, growth: 50 % }\nformulas: { disk_per_byte: 0.5, raft_log: 0 B, mvcc_garbage: 0 B }',
+      '2 TB of data × 1.5 (growth) × 3 copies × 0.5 (compressed) = 4.5 TB',
+    ],
+  ] as const;
+  for (const [plan, sum] of sums) it(`is ${sum}`, () => assert.equal(tikvOf(six, plan).basis?.sum, sum));
+
+  it('shows fewer nodes than there are only for a measured load', () => {
+    const needsCell = (plan: string) => {
+      const cell = sizeSummary(sized(six, plan), { language: 'en' }).table?.rows[0]?.[2];
+      return typeof cell === 'string' ? cell : cell?.text;
+    };
+    assert.deepEqual(['workload: { data: 100 GB }', 'observed: { storeUsed: 20 GB }'].map(needsCell), [
+      '6',
+      '3',
+    ]);
+  });
+});
+
+describe('growth in bytes', () => {
+  // 20 GB a day are 7.3 TB in a year.
+  const later = tikvOf(six, 'workload: { data: 7.3 TB, qps: 5k }').count.mid;
+  for (const data of ['', 'data: 0, ', 'data: 1 MB, ', 'data: 1 GB, ', 'data: 10 GB, '])
+    it(`needs the stores of the later data, from “${data}”`, () =>
+      assert.equal(tikvOf(six, `workload: { ${data}growth: 20 GB/day, qps: 5k }`).count.mid, later));
+
+  it('does not multiply the placeholder files', () => {
+    // Each disk of 1 TB has a placeholder of 10 GB. The other 3 GB grow with the data, from 10 GB to 375 GB.
+    const result = sized(
+      three,
+      'workload: { data: 10 GB, growth: 1 GB/day }\nobserved: { storeUsed: 13 GB }',
+    );
+    assert.equal(Math.round(13 * result.storageGrowth), Math.round(10 + 3 * 37.5));
+  });
+});
+
+describe('the headline', () => {
+  // Each zone of six stores may hold 790 GB after a loss.
+  const ticks = [
+    ['{ low: 1 TB, mid: 1.5 TB, high: 2 TB }', 'The nodes are enough for today’s workload'],
+    ['{ low: 1 TB, mid: 1.5 TB, high: 3 TB }', 'The nodes are probably enough for today’s workload'],
+  ];
+  for (const [bytes, headline] of ticks)
+    it(`is “${headline}” for ${bytes}`, () =>
+      assert.equal(sized(six, `workload: { sizeOnDisk: ${bytes}, qps: 100 }`).outcome.headline, headline));
+
+  it('names the first remedy beside the nodes', () => {
+    const { outcome, remedies } = sized(six, 'workload: { sizeOnDisk: 3 TB }\nprices: { list: aws }');
+    assert.deepEqual(
+      [remedies[0]?.kind, outcome.headline.split(':')[0]],
+      ['machines', 'Add 3 TiKV or larger disks now'],
+    );
+  });
+
+  it('asks whether each store has a disk of its own, if that would cancel the order', () => {
+    const files = filesOf({ ...six, storesPerMachine: 2 }, 'workload: { sizeOnDisk: 6 TB }').map((file) => ({
+      ...file,
+      text: file.text.replace(/port: 2016(\d), /g, '$&data_dir: /nvme$1/tikv, '),
+    }));
+    const answer = size(files, { skipsFutures: true });
+    assert.match(
+      answer.ok ? answer.result.outcome.headline : '',
+      /^Does each TiKV have a disk of its own\? If not, add 6/,
+    );
+  });
+
+  it('names the cause if no count helps, and the present figures stay', () => {
+    // The new machines go to zones with a label. The machine without one keeps a copy of everything.
+    const files = filesOf(
+      { tikv: [2, 2, 2], storesPerMachine: 2, replicas: 5 },
+      'workload: { data: 8 TB }',
+    ).map((file) => ({ ...file, text: file.text.replace(/zone: z3, (?=rack: r0, host: h10.0.3.2)/g, '') }));
+    const answer = size(files, { skipsFutures: true });
+    assert.ok(answer.ok);
+    const { outcome, noRemedy, needs, additions } = answer.result;
+    assert.deepEqual([outcome.status, needs[0]?.present, additions], ['failed', 12, []]);
+    assert.match(noRemedy ?? '', /10\.0\.3\.2.* Check its labels/);
+  });
+});
+
+describe('the remedies', () => {
+  it('also grow a small disk of Prometheus', () => {
+    const files = filesOf(six, 'workload: { sizeOnDisk: 3 TB }').map((file) => ({
+      ...file,
+      text: file.path.endsWith('plan.yaml')
+        ? file.text.replace('hardware: { ', '$&monitoring: { disk: 20 GB }, ')
+        : `${file.text}monitoring_servers: [{ host: 10.0.9.9 }]\n`,
+    }));
+    const answer = size(files, { skipsFutures: true });
+    const byNodes = answer.ok ? answer.result.remedies.find(({ kind }) => kind === 'nodes') : undefined;
+    assert.match(byNodes?.title ?? '', /^Add 3 TiKV and grow the disk of Prometheus/);
+    assert.deepEqual(byNodes?.remains, []);
+  });
+});
+
+describe('--set', () => {
+  const plan = 'workload: { sizeOnDisk: 3 TB }';
+  it('sets any key of the plan', () => {
+    assert.deepEqual(
+      [[], ['hardware.default.disk=2TB'], ['workload.sizeOnDisk=1TB']].map(
+        (set) => tikvOf(six, plan, set).short !== null,
+      ),
+      [true, false, false],
+    );
+  });
+
+  const refusals = [
+    ['hardware.default.disk', /KEY=VALUE/],
+    ['hardware.default.disc=2TB', /disk/],
+    ['hardware.default.disk=much', /much/],
+    ['hardware.default.disk=3.840 GB', /3840 GB/],
+    ['sites=[{zone: a', /--set sites/],
+  ] as const;
+  for (const [text, cause] of refusals)
+    it(`refuses ${text}`, () => {
+      const answer = size(filesOf(six, plan), { flags: { set: [text] } });
+      assert.match(answer.ok ? '' : answer.problem, cause);
+    });
+});

@@ -1,0 +1,109 @@
+/** The laws that make a count arithmetic, on drawn clusters. */
+
+import { strict as assert } from 'node:assert';
+import fc from 'fast-check';
+import { ordersOf } from '#core/answers/size/accepted-orders';
+import { isLackOfCapacity } from '#core/answers/size/outcome';
+import { quickSize } from '#core/answers/size/quick-size';
+import { basisOf } from '#core/answers/size/verdict/basis';
+import { toEnd } from '#core/base/steps';
+import { openWithFlags } from '#core/commands/size';
+import { remediesOf } from '#core/commands/what-if/remedies';
+import { describeCluster } from '#core/model/description/describe';
+import type { Proposal } from '#core/workspace/proposal/proposal';
+import { runs } from '../../../../tools/mocha/runs';
+import { filesOf } from '../../model/capacity/clusters';
+
+const language = 'en';
+const perZone = (min: number, max: number) =>
+  fc.array(fc.integer({ min, max }), { minLength: 3, maxLength: 3 });
+
+const clusters = fc.record({
+  tikv: perZone(1, 3),
+  tidb: perZone(1, 2),
+  racks: fc.constantFrom(1, 2),
+  storesPerMachine: fc.constantFrom(1, 1, 2),
+  isIsolated: fc.boolean(),
+  level: fc.constantFrom('zone', 'host'),
+  dataGb: fc.integer({ min: 0, max: 6000 }),
+  qps: fc.integer({ min: 1000, max: 80_000 }),
+  growth: fc.constantFrom('0 %', '30 %', '5 GB/day'),
+  /** The factor by which the load is raised. */
+  more: fc.constantFrom(1.05, 1.3, 2),
+});
+type Drawn = typeof clusters extends fc.Arbitrary<infer Value> ? Value : never;
+
+function opened({ level, dataGb, qps, growth, ...shape }: Drawn): Proposal {
+  const plan = `workload: { data: ${Math.round(dataGb) + 1} GB, qps: ${Math.round(qps)}, growth: ${growth} }
+objectives: { survive: ${level} }`;
+  const proposal = openWithFlags(filesOf(shape, plan), { language });
+  return proposal.ok ? proposal.result : assert.fail();
+}
+
+const described = ({ cluster, plan }: Proposal) => describeCluster(cluster, plan);
+
+/** The nodes that the cluster has once its order is bought. */
+function countsOf(drawn: Drawn) {
+  const [tikv = 0, tidb = 0] = ordersOf(described(opened(drawn))).map(({ count, present }) =>
+    Math.max(count.mid, present),
+  );
+  return { tikv, tidb };
+}
+
+function holds(law: (drawn: Drawn) => void, usualRuns: number) {
+  return function (this: Mocha.Context) {
+    this.timeout(0);
+    fc.assert(fc.property(clusters, law), runs(200, usualRuns));
+  };
+}
+
+describe('a count', () => {
+  it(
+    'never falls with more load, and data orders no TiDB',
+    holds((drawn) => {
+      const counts = countsOf(drawn);
+      const withData = countsOf({ ...drawn, dataGb: drawn.dataGb * drawn.more });
+      const withQueries = countsOf({ ...drawn, qps: drawn.qps * drawn.more });
+      assert.equal(withData.tidb, counts.tidb);
+      assert.ok(
+        withData.tikv >= counts.tikv && withQueries.tikv >= counts.tikv && withQueries.tidb >= counts.tidb,
+      );
+    }, 10),
+  );
+
+  it(
+    'is within the limit, and the next smaller count is not',
+    holds((drawn) => {
+      const cluster = described(opened(drawn));
+      for (const order of ordersOf(cluster)) {
+        const { component, short, because, raisedFrom, count } = order;
+        const basis = basisOf(cluster, order, 12, undefined);
+        if (basis === null)
+          assert.ok(!short || because === 'failures' || raisedFrom !== undefined, component);
+        else {
+          assert.ok(basis.use <= basis.limit && basis.limit < basis.fewer.use, component);
+          assert.ok(basis.fewer.count < count.mid && basis.rows.at(-1)?.count === count.mid, component);
+        }
+      }
+    }, 10),
+  );
+
+  it(
+    'can be bought, and then no shortage is left',
+    holds((drawn) => {
+      const proposal = opened(drawn);
+      const { tried, noRemedy } = toEnd(remediesOf(proposal, { language }));
+      const isShort = ordersOf(described(proposal)).some(({ short }) => short !== null);
+      assert.equal(
+        tried.some(({ remedy }) => remedy.kind === 'nodes'),
+        isShort,
+        noRemedy ?? '',
+      );
+      for (const { proposal: after } of tried)
+        assert.deepEqual(
+          quickSize(described(after), { language }).outcome.conditions.filter(isLackOfCapacity),
+          [],
+        );
+    }, 4),
+  );
+});
