@@ -78,12 +78,12 @@ const settingsByFlag: Readonly<Record<string, string>> = {
   reads: 'workload.reads=80%',
   writes: 'workload.reads=80%',
   connections: 'workload.connections=2000',
-  rows: "'workload.tables=[{name: orders, rows: 1B, row: 500 B}]'",
+  rows: "'workload.tables=[{name: orders, rows: 1e9, row: 500 B}]'",
   zones: "'sites=[{zone: z1}, {zone: z2}, {zone: z3}]'",
   budget: 'objectives.budget=5000USD/month',
   latency: 'objectives.p99=20ms',
   p99: 'objectives.p99=20ms',
-  rto: 'objectives.rto=30s',
+  rto: 'objectives.rto=1min',
   tps: 'workload.qps=20k',
 };
 

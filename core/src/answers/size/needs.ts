@@ -310,12 +310,17 @@ function nodeHardwareOf(
   const statedValue = (values: readonly (number | undefined)[]) => values[templateIndex] ?? median(values);
 
   const defaultValue = (name: string) => sheet.value(name)?.mid ?? 0;
+  // A Pod without a limit is bought with the memory that it requests, unless that is a placeholder.
+  const requested = statedValue(nodes.map(({ resources }) => resources.requestedMemoryBytes?.value)) ?? 0;
+  const requestedMemory = requested >= 2 ** 30 ? requested : undefined;
   const disk =
     statedValue(nodes.map(diskBytesReader(cluster))) ??
     defaultValue(role === 'tikv' ? 'store_disk' : `${role}_node_disk`);
   return {
     cores: statedValue(coresOf(nodes)) ?? defaultValue(`${role}_node_cores`),
-    memoryBytes: Math.round(statedValue(memoryOf(nodes)) ?? defaultValue(`${role}_node_memory`)),
+    memoryBytes: Math.round(
+      statedValue(memoryOf(nodes)) ?? requestedMemory ?? defaultValue(`${role}_node_memory`),
+    ),
     diskBytes: role === 'tidb' || role === 'tiproxy' ? 0 : Math.round(disk),
   };
 }

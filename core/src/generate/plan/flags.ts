@@ -43,9 +43,8 @@ export function flagEntries({ set = [], ...named }: PlanFlags): Result<PlanEntry
   const setEntries: PlanEntry[] = [];
   for (const text of set) {
     const [, key, value] = /^([^=]+)=(.*\S.*)$/.exec(text) ?? [];
-    const where = `--set ${key ?? text}`;
     if (key === undefined || value === undefined)
-      return refused(messages.located, { where, problem: message(messages.noValue) });
+      return refused(messages.located, { where: `--set ${text}`, problem: message(messages.noValue) });
     // A key that has a flag means the same as that flag.
     const flag = Object.entries(keyByFlag).find(([, flagKey]) => flagKey === key)?.[0];
     const isCollection = /^\s*[[{]/.test(value);
@@ -56,9 +55,14 @@ export function flagEntries({ set = [], ...named }: PlanFlags): Result<PlanEntry
     const entry = isCollection
       ? { path: key.split('.'), yaml: value.trim() }
       : typedEntry(key.split('.'), value);
-    const problem = problemOf(entry);
-    if (problem !== undefined) return refused(messages.located, { where, problem });
     setEntries.push(entry);
+  }
+  // Some keys are valid only together, such as the shares of the statements. So a single one is blamed only if all fail.
+  const setProblem = problemOf(...setEntries);
+  if (setProblem !== undefined) {
+    const isBlamed = (entry: PlanEntry) => problemOf(entry)?.template === setProblem.template;
+    const where = `--set ${setEntries.find(isBlamed)?.path.join('.') ?? ''}`.trim();
+    return refused(messages.located, { where, problem: setProblem });
   }
   const [size, second] = sizeFlags.filter((flag) => flags[flag] !== undefined);
   if (size !== undefined && second !== undefined) return refused(messages.twoSizes, { size, second });
@@ -78,9 +82,9 @@ export function flagEntries({ set = [], ...named }: PlanFlags): Result<PlanEntry
   return { ok: true, result: [...entries, ...setEntries] };
 }
 
-/** Returns why an entry is no valid part of a plan, or undefined if it is one. */
-function problemOf(entry: PlanEntry): Message | undefined {
-  const text = withPlanEntries(planName, '', [entry]);
+/** Returns why the entries are no valid plan, or undefined if they are one. */
+function problemOf(...entries: readonly PlanEntry[]): Message | undefined {
+  const text = withPlanEntries(planName, '', entries);
   return text.ok ? readPlan(parseFile(planName, text.result)).findings[0]?.message : text.problem;
 }
 

@@ -142,6 +142,11 @@ describe('--set', () => {
     );
   });
 
+  it('takes keys that are valid only together', () => {
+    const set = ['workload.statements.write=30%', 'workload.statements.pointGet=70%'];
+    assert.equal(tikvOf(six, plan, set).count.mid, 9);
+  });
+
   const refusals = [
     ['hardware.default.disk', /KEY=VALUE/],
     ['hardware.default.disc=2TB', /disk/],

@@ -52,3 +52,9 @@ describe('joined messages', () => {
     assert.deepEqual(withoutRepeats(all), [all[0], all[2]]);
   });
 });
+
+describe('the plural of a level', () => {
+  const rows = { zone: 'two zones', city: 'two cities', bay: 'two bays' };
+  for (const [level, expected] of Object.entries(rows))
+    it(expected, () => assert.equal(render(message(tr('two {level}s'), { level }), 'en'), expected));
+});

@@ -65,6 +65,9 @@ const spellings: readonly (readonly [Key, number | RegExp, ...string[]])[] = [
   ['workload.qps', 40_000, '4e4', '2.4M/min', '40k per second', '每秒4万', '4万次/秒'],
   ['workload.qps', 1.2e6, '1.2M', '1.2 million', '120万', '1,200,000', '1.200.000'],
   ['workload.qps', /read as 40, but may mean 40000/, '40.000'],
+  ['workload.data', /read as 8 GB, but may mean 8000 GB/, '8.000 GB', '8.000GB'],
+  ['workload.data', 1.234e9, '1.234 GB'],
+  ['workload.data', 1.92e12, '1.920 TB'],
   ['workload.qps', /“40M”/, '40m'],
   [
     'workload.growth',

@@ -27,6 +27,7 @@ const messages = {
   allUp: tr('All up'),
   judged: tr('Against the limit'),
   repaired: tr('After a lost {lost} is repaired'),
+  worstRepaired: tr('After the worst loss is repaired'),
   worst: tr('After the worst loss'),
   lost: tr('After one {lost} is lost'),
   jump: tr(
@@ -93,7 +94,8 @@ export function basisOf(
       failure === undefined ? [] : (lostLevelOf(cluster, component, failure) ?? unit),
     ),
   );
-  const afterLoss = resource === 'disk-space' ? messages.repaired : messages.lost;
+  const [afterLoss, afterWorst] =
+    resource === 'disk-space' ? [messages.repaired, messages.worstRepaired] : [messages.lost, messages.worst];
   const isJump =
     resource === 'disk-space' &&
     todays &&
@@ -116,7 +118,7 @@ export function basisOf(
     headings: [
       size ? message(messages.nodes, { name, size }) : localized(() => name),
       message(messages.allUp),
-      message(lost === undefined ? messages.judged : otherLost === undefined ? afterLoss : messages.worst, {
+      message(lost === undefined ? messages.judged : otherLost === undefined ? afterLoss : afterWorst, {
         lost: lost ?? '',
       }),
     ],
