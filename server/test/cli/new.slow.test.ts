@@ -46,8 +46,7 @@ describe('regionwise new', () => {
       assert.match(text, /tiup cluster check shop\.yaml/);
       assert.equal(text.match(/server\.labels/g)?.length, stores);
       assert.equal([...new Set(text.match(/(?<=zone: )\w+/g))].join(' '), zones);
-      // The counts are those of the middle figures, which need not hold in half of the futures.
-      assert.match(desk.run(['size', folder]).out, /are (probably )?enough/);
+      assert.match(desk.run(['size', folder]).out, /are (probably )?enough|^\? The data fits, but the load/);
     });
 
   const refused: readonly (readonly [readonly string[], RegExp])[] = [

@@ -258,7 +258,7 @@ export function monthlyCount(
 ): (month: number) => number {
   const counter =
     order.because === null ? undefined : counters.find(({ component }) => component === order.component);
-  const { raisedFrom = Number.POSITIVE_INFINITY } = order;
+  const raisedFrom = order.raisedFrom ?? Number.POSITIVE_INFINITY;
   // On shared machines, an earlier month may divide the load differently. Its counts are then no step toward the order.
   const leadsToOrder = (month: number) =>
     counters.every(
@@ -270,7 +270,7 @@ export function monthlyCount(
     month < raisedFrom && counter && leadsToOrder(month)
       ? Math.min(
           counter.count({ month, end: 'mid' }),
-          order.raisedFrom === undefined ? Number.POSITIVE_INFINITY : order.count.mid,
+          Number.isFinite(raisedFrom) ? order.count.mid : Number.POSITIVE_INFINITY,
         )
       : order.count.mid;
 }

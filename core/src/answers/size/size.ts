@@ -132,6 +132,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   const safeCounts = options.skipsFutures ? [] : safeCountsOf(described, orders, horizon);
   const needs = orders.map((order, index) => ({
     ...needOf(order, counters, horizon, today),
+    raisedFrom: order.raisedFrom ?? null,
     basis: basisOf(described, order, horizon, today),
     safeCount: safeCounts[index] ?? order.count.mid,
     costPerMonth: costOf(order.component, subject, orders),

@@ -32,8 +32,11 @@ export interface Need {
   readonly outOfService?: OutOfService;
   /** The total that is needed at the horizon, including the present nodes. */
   readonly count: Interval;
-  /** The month from which PD's uneven placement needs more stores than mean shares would. `count.mid` includes them. */
-  readonly raisedFrom?: number;
+  /**
+   * The month from which PD's uneven placement needs more stores than mean shares would. `count.mid` includes them. In
+   * the answer of `size`, it is null if that never happens.
+   */
+  readonly raisedFrom?: number | null;
   /** True if the placement rules must change first, because the new stores would cost a quorum. */
   readonly costsQuorum?: true;
   /** True if the load that decides the count was not measured. */

@@ -88,7 +88,7 @@ describe('the headline of size on disks', () => {
           `10.1.${zone}.${host}`,
           `port: ${port}`,
           `status_port: ${port + 20}`,
-          `data_dir: /disk${port}/tikv`,
+          `data_dir: /data/tikv-${port}`,
           `config: { server.labels: { zone: z${zone} } }`,
         ),
       ),

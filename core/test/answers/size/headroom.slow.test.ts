@@ -28,7 +28,8 @@ function sized(drawn: Drawn, { data, qps }: Pick<Drawn, 'data' | 'qps'> = drawn)
 pd_servers: [{ host: 10.0.0.1 }, { host: 10.0.0.2 }, { host: 10.0.0.3 }]
 tidb_servers: [${servers.map((one) => one.replace('server.labels', 'labels'))}]
 tikv_servers: [${stores}]`;
-  const storeUsed = Math.round((1.2 * data) / stores.length);
+  // Each store also has a placeholder file of 1 % of its disk.
+  const storeUsed = Math.round((1.2 * data) / stores.length + drawn.diskGb * 1e7);
   const plan = `version: v8.5.1
 workload: { data: ${Math.round(data)} B, qps: ${Math.round(qps)} }
 objectives: { survive: ${drawn.survive} }
@@ -54,7 +55,6 @@ describe('the most data and QPS of a cluster', () => {
       const isShort = (factor: number) => {
         const { needs } = sized(drawn, { ...drawn, [key]: factor * most.mid });
         const need = needs.find((one) => one.component === component);
-        // The limit is that of the middle estimates, so an order that only raises the likelihood does not count.
         return need?.short !== null && (factor > 1 || need?.because === resource);
       };
       if (most.mid > 0) assert.deepEqual([isShort(0.97), isShort(1.03)], [false, true]);

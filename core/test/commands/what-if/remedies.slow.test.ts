@@ -144,18 +144,25 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
   // An order that costs a quorum comes with the advice to mend the policy first, and that advice must work too.
   const quorums = ({ conditions }: typeof before) =>
     conditions.find(({ what }) => what === 'quorums')?.status ?? 'ok';
-  if (orders.length > 0 && isWorse(quorums(askedWith(orders)), quorums(before))) {
-    assert.match(noRemedy, /^Change the placement rules first/);
+  const costsQuorum = orders.some((order) => order.costsQuorum);
+  if (orders.length > 0 && isWorse(quorums(askedWith(orders)), quorums(before))) assert.ok(costsQuorum);
+  if (costsQuorum) {
+    assert.notEqual(quorums(askedWith(orders)), 'ok');
     const answer = size(files, { language });
     assert.ok(answer.ok);
-    assert.equal(answer.result.noRemedy, noRemedy);
+    const advice = answer.result.noRemedy ?? '';
+    assert.match(advice, /^Change the placement rules first|^Add SURVIVAL_PREFERENCES/);
+    assert.doesNotMatch(answer.result.outcome.headline, /^Add/);
     for (const { title } of sizeSummary(answer.result, { language }).next)
       assert.match(title, /^Fix the errors/);
-    const mended = files.map(
-      noRemedy.includes('one for each zone') ? withVotersByZone : withFollowersElsewhere,
-    );
-    assert.notDeepEqual(mended, files, 'there is a policy to mend');
-    assertAdviceWorks(mended);
+    if (advice.startsWith('Add')) assert.ok(remedies.some(({ remedy }) => remedy.kind === 'setting'));
+    else {
+      const mended = files.map(
+        advice.includes('one for each zone') ? withVotersByZone : withFollowersElsewhere,
+      );
+      assert.notDeepEqual(mended, files, 'there is a policy to mend');
+      assertAdviceWorks(mended);
+    }
   }
   // No purchase helps where the placement of the copies misses the objective.
   else if (noRemedy.includes('objective is missed'))

@@ -23,12 +23,12 @@ function assertHolds(files: readonly InputFile[], level: string, horizon?: numbe
   );
   assert.equal(survived.result.safety?.answer, 'safe');
   // The cheapest design is enough by the middle estimates.
-  const { needs, additions, lasts } = sized.result;
+  const { needs, additions } = sized.result;
   assert.deepEqual(
     needs.filter(({ short }) => short !== null),
     [],
   );
-  assert.equal(additions.length > 0, (lasts ?? 1) < 0.5);
+  assert.deepEqual(additions, []);
 }
 
 describe('design', () => {

@@ -1,6 +1,6 @@
 /** Formats a design as a purchase request in Markdown, for its card and for `design --format markdown`. */
 
-import { formatIn, type Language, printNumber, punctuation, sum, tr, trAs } from '#core/base';
+import { formatIn, joinList, type Language, printNumber, punctuation, sum, tr, trAs } from '#core/base';
 import { type Design, type DesignResult, printLikelihood, resourceNames } from '#core/model';
 import {
   componentName,
@@ -24,6 +24,7 @@ const messages = {
   role: tr('Role'),
   count: trAs('of items', 'Count'),
   cost: tr('USD a month'),
+  zone: tr('{zone} gets {nodes}.'),
   total: tr('Total'),
   why: trAs('heading', 'Why'),
   lasts: tr('The cluster is {share} likely to last {horizon} months.'),
@@ -58,6 +59,7 @@ export function designRequest(design: Design, result: DesignResult, language: La
     `# ${format(isNew ? messages.title : messages.grownTitle)}`,
     `**${format(isPriced ? messages.priced : messages.unpriced, { count, cost: printNumber(cost) })}**`,
     ...(count === 0 ? [] : [itemTable(design, language)]),
+    ...(isNew ? zoneSentences(design, language).map(inlineMarkdown) : []),
     ...purchaseNotes(design, language).map(inlineMarkdown),
     `## ${format(messages.why)}`,
     paragraph(workload, format(messages.lasts, { share: printLikelihood(design.holds), horizon })),
@@ -78,6 +80,18 @@ export function designRequest(design: Design, result: DesignResult, language: La
       : format(isPriced ? messages.ownPrices : messages.noPrices),
   ];
   return `${blocks.join('\n\n')}\n`;
+}
+
+/** Returns a sentence for each zone, with the nodes that go there. Empty for a cluster in one zone. */
+function zoneSentences({ nodes }: Design, language: Language): string[] {
+  const zones = [...new Set(nodes.flatMap(({ byZone }) => Object.keys(byZone)))];
+  const sentences = zones.map((zone) => {
+    const counts = nodes.flatMap(({ component, byZone }) =>
+      byZone[zone] ? `${byZone[zone]} ${componentName(component, language)}` : [],
+    );
+    return formatIn(language)(messages.zone, { zone, nodes: joinList(counts, language) });
+  });
+  return zones.length < 2 ? [] : [sentences.join(punctuation(language).sentence)];
 }
 
 /** Returns the machines to buy and their monthly cost. The cost of a new cluster includes its traffic and storage. */

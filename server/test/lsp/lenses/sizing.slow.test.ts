@@ -42,15 +42,20 @@ describe('language server: sizing', () => {
     assert.match((await lenses(monitor)).join('\n'), /prometheus: \{\} ▲ Disk [\d,]+ % of 1 GiB/);
   });
 
-  it('raises the count once the futures are judged', async () => {
+  it('gives the count under a policy once the verdict has accepted it', async () => {
+    // Each zone holds 1.3 TB. Two disks of 1 TB in a zone have no room to repair one of them, and three have.
     client.openAt(
       'file:///d/topology.plan.yaml',
-      'workload: { data: 2.65 TB, growth: 30 %, qps: 10k }\nhardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }\n',
+      'workload: { sizeOnDisk: 3.9 TB, qps: 10k }\nhardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }\n',
     );
-    const doubtful = client.openAt('file:///d/topology.yaml', healthy);
-    const tikv = async () => (await lenses(doubtful)).find((lens) => lens.startsWith('tikv_servers')) ?? '';
-    while (!(await tikv()).includes('Needs')) await new Promise((resume) => setTimeout(resume, 20));
-    assert.match(await tikv(), /^tikv_servers: ▲ Needs 9, has 6$/);
+    client.openAt(
+      'file:///d/policies.sql',
+      'CREATE PLACEMENT POLICY p FOLLOWERS=2 SURVIVAL_PREFERENCES="[zone, host]";\n',
+    );
+    const short = client.openAt('file:///d/topology.yaml', healthy);
+    const tikv = async () => (await lenses(short)).find((lens) => lens.startsWith('tikv_servers')) ?? '';
+    while ((await tikv()).includes('Counting')) await new Promise((resume) => setTimeout(resume, 20));
+    assert.equal(await tikv(), 'tikv_servers: ? May need 9, has 6');
   });
 
   it('appears above each section, below the verdict on the first line', async () => {

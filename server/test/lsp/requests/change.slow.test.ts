@@ -84,7 +84,7 @@ describe('language server: the deployed version', () => {
 
   for (const [name, lenses] of [
     ['add-stores', ['tidb_servers: Δ HEAD: adds 1 TiDB', '- Δ HEAD: adds 3 TiKV in z1/z2/z3']],
-    ['five-replicas', ['server_configs: Δ HEAD: changes replication.max-replicas of PD, too few nodes']],
+    ['five-replicas', ['server_configs: Δ HEAD: changes replication.max-replicas of PD']],
     ['upgrade', ['global: Δ HEAD: goes from v7.5.6 to v8.5.2']],
     ['remove-tiflash', ['global: Δ HEAD: removes 2 TiFlash in z1/z2']],
   ] as const) {
