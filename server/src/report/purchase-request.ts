@@ -90,7 +90,7 @@ export function purchaseRequest(size: SizeResult, language: Language, chosen?: R
     `**${inlineMarkdown(lead ?? formatOutcome(outcome))}**`,
   ];
   if (size.unread !== undefined) return `${head.join('\n\n')}\n`;
-  const prose = (...sentences: readonly (string | undefined)[]) =>
+  const prose = (...sentences: readonly (string | false | undefined)[]) =>
     inlineMarkdown(sentences.filter(Boolean).join(punctuation(language).sentence));
   const section = (title: Template, ...blocks: readonly string[]) =>
     blocks.some(Boolean) ? [`## ${format(title)}`, ...blocks] : [];
@@ -104,7 +104,7 @@ export function purchaseRequest(size: SizeResult, language: Language, chosen?: R
   const reasons = remedy
     ? [
         ...shortageSentences(size, language),
-        remedy.until && format(messages.lasts, { until: remedy.until }),
+        remedy.until && remedy.untilMonth !== 0 && format(messages.lasts, { until: remedy.until }),
         remedyNote(remedy, language),
       ]
     : [

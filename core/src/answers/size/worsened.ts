@@ -17,6 +17,7 @@ import { judgingLosses, levelIndex, levelsFrom, modelsToJudge, needsSampleOf } f
 import { judgingObjectives } from '../objectives/objectives';
 import { ordersOf } from './accepted-orders';
 import { memoryTroubles } from './memory-check';
+import { proposedOrdersOf } from './needs';
 import { needSentence } from './order';
 import { guessesOf, orderTrouble, sizeChecks } from './outcome';
 
@@ -215,7 +216,8 @@ function* objectiveFaults(cluster: Description): Steps<Fault[]> {
 }
 
 function* sizeFaults(cluster: Description): Steps<Fault[]> {
-  const needs = ordersOf(cluster, 0);
+  // The faults after a loss are judged apart, so the proposed orders are enough to find a shortage.
+  const needs = proposedOrdersOf(cluster, 0);
   yield;
   const missingNodeFaults = needs.flatMap((need): Fault[] => {
     const { component, count, present, short } = need;
@@ -230,7 +232,7 @@ function* sizeFaults(cluster: Description): Steps<Fault[]> {
         // This is a getter because the sentence shows a range of node counts, which takes two more searches. Most
         // faults are old and never shown.
         get why() {
-          return needSentence(need);
+          return needSentence(ordersOf(cluster, 0).find((order) => order.component === component) ?? need);
         },
       },
     ];

@@ -2,7 +2,7 @@
 
 import { scheduleOf } from '../../answers/size/additions';
 import { defaultHorizon } from '../../answers/size/count-nodes';
-import { capacityConditions } from '../../answers/size/outcome';
+import { capacityConditions, lacksCapacity } from '../../answers/size/outcome';
 import { cents, followsHardware, monthlyPrice, oneTimePrice } from '../../answers/size/prices/bill';
 import { boughtIn, purchasesOf } from '../../answers/size/prices/purchases';
 import { once } from '../../base/collections/remembered';
@@ -19,6 +19,7 @@ import type { ProspectOptions } from './prospects';
 
 const messages = {
   until: tr('until {when}'),
+  stillShort: tr('not enough alone'),
   noGrowth: tr('without growth'),
 };
 
@@ -51,12 +52,15 @@ export function effectOf(
       isPriced && oldPrice !== undefined && newPrice !== undefined ? cents(newPrice - oldPrice) : null,
     ...(costOnce && { costOnce }),
     untilMonth: month !== undefined && Number.isFinite(month) ? month : null,
-    until: !hasGrowth(to.demand)
-      ? message(messages.noGrowth)
-      : Number.isFinite(month)
-        ? message(messages.until, { when })
-        : when,
-    status: isUnknown ? 'unknown' : 'ok',
+    until:
+      month === 0
+        ? message(messages.stillShort)
+        : !hasGrowth(to.demand)
+          ? message(messages.noGrowth)
+          : Number.isFinite(month)
+            ? message(messages.until, { when })
+            : when,
+    status: isUnknown || lacksCapacity(after.outcome) ? 'unknown' : 'ok',
     purchases: purchasesOf(
       proposal,
       { today: before.needs, proposed: after.needs },

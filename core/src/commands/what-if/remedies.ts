@@ -188,22 +188,26 @@ class RemedySearch {
           ? components.map((component) => [component, resource])
           : [],
       ),
-      ...ordersOf(described(this.start), this.horizon).flatMap(
-        ({ component, larger }): [Component, Upgrade][] => (larger ? [[component, 'cpu']] : []),
-      ),
+      ...this.smallMachines(this.start),
     ];
     return this.upgraded(this.unchanged, scarce);
   }
 
-  /** Grows the disks that no new store relieves. This comes last, because Prometheus needs more room for more stores. */
-  private withOtherDisks(attempt: Attempt): Attempt {
+  /** Upgrades what no new node relieves: disks without data, and PD's cores. This comes last, because Prometheus needs more room for more stores. */
+  private withOtherUpgrades(attempt: Attempt): Attempt {
     const scarce = budgetsOf(described(attempt.proposal), this.horizon).flatMap(
       ({ status, resource, components }): [Component, Upgrade][] =>
         resource === 'disk' && isShortage(status) && !components.some(holdsData)
           ? components.map((component) => [component, resource])
           : [],
     );
-    return this.upgraded(attempt, scarce);
+    return this.upgraded(attempt, [...scarce, ...this.smallMachines(attempt.proposal)]);
+  }
+
+  private smallMachines(proposal: Proposal): [Component, Upgrade][] {
+    return ordersOf(described(proposal), this.horizon).flatMap(
+      ({ component, larger }): [Component, Upgrade][] => (larger ? [[component, 'cpu']] : []),
+    );
   }
 
   /** Returns the attempt with the smallest useful upgrade of each scarce resource. */
@@ -226,7 +230,7 @@ class RemedySearch {
         ? withoutNodes
         : withStep(withoutNodes, orderStep(withoutNodes.proposal, orders), true);
     if (withNodes === undefined || withNodes.steps.length === 0) return undefined;
-    const attempt = this.withOtherDisks(withNodes);
+    const attempt = this.withOtherUpgrades(withNodes);
     const { proposal } = attempt;
     const after = quickSize(described(proposal), this.options);
     // While nodes are missing, `size` judges neither the objectives nor a guessed or missing load. A condition that only
@@ -295,7 +299,7 @@ class RemedySearch {
   /** Counts what a proposal still lacks: the missing nodes, and the machines that are too small although no node is missing. */
   private shortfallOf(proposal: Proposal): number {
     const orders = this.shortOrders(proposal);
-    const smallMachines = budgetsOf(described(proposal), this.horizon).filter(
+    const smallParts = budgetsOf(described(proposal), this.horizon).filter(
       ({ status, resource, components }) =>
         isShortage(status) &&
         (resource === 'memory' ||
@@ -304,11 +308,7 @@ class RemedySearch {
             components,
           )),
     );
-    return (
-      addedNodes(orders) +
-      smallMachines.length +
-      ordersOf(described(proposal), this.horizon).filter(({ larger }) => larger).length
-    );
+    return addedNodes(orders) + smallParts.length + this.smallMachines(proposal).length;
   }
 
   private shortOrders(proposal: Proposal): Order[] {

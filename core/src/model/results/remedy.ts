@@ -32,7 +32,7 @@ export interface Remedy {
   readonly untilMonth: number | null;
   /** How long the remedy lasts, such as `until June 2029`. */
   readonly until: Words;
-  /** `unknown` if a condition of capacity that was unknown before is still unknown. */
+  /** `unknown` if a condition of capacity that was unknown before is still unknown, or if a shortage remains. */
   readonly status: 'ok' | 'unknown';
   readonly drawback: Words;
   /** The shortages that no remedy was found to end. */

@@ -78,7 +78,12 @@ describe('the answer of size', () => {
     it(`says why nothing helps with ${workload}`, () => {
       const { remedies, noRemedy = '' } = sized(workload);
       // The nodes end the other shortages.
-      assert.ok(remedies.every(({ remains }) => remains.length > 0));
+      assert.ok(
+        remedies.every(
+          ({ remains, status, until }) =>
+            remains.length > 0 && status !== 'ok' && until === 'not enough alone',
+        ),
+      );
       assert.match(noRemedy, why);
     });
 
