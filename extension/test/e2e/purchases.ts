@@ -26,6 +26,34 @@ prices: { list: aws }
 hosts:
 ${zones.flatMap((zone) => [8, 9].map((number) => `  10.8.${zone}.${number}: { labels: { zone: z${zone} } }\n`)).join('')}`;
 
+/** The manifest names no zone, and TiDB has a request without a limit. */
+const manifest = `apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata: { name: clicks }
+spec:
+  version: v8.5.0
+  topologySpreadConstraints:
+    - topologyKey: topology.kubernetes.io/zone
+  pd:
+    baseImage: pingcap/pd
+    replicas: 3
+    requests: { cpu: 4, memory: 8Gi, storage: 50Gi }
+    config: |
+      [replication]
+      location-labels = ["topology.kubernetes.io/zone", "kubernetes.io/hostname"]
+  tikv:
+    baseImage: pingcap/tikv
+    replicas: 6
+    requests: { cpu: 14, memory: 56Gi, storage: 1Ti }
+    limits: { cpu: 16, memory: 56Gi }
+    config: {}
+  tidb:
+    baseImage: pingcap/tidb
+    replicas: 3
+    requests: { cpu: 14, memory: 28Gi }
+    config: {}
+`;
+
 /** Tests that *Apply* buys nothing: a remedy gets its change plan, and its purchase request stays the same. */
 export async function purchases(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
@@ -40,6 +68,12 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
     writeFileSync(join(editor.workspace, 'billing', kind, `by-${kind}.yaml`), topology);
     writeFileSync(join(editor.workspace, 'billing', kind, `by-${kind}.plan.yaml`), plan);
   }
+  mkdirSync(join(editor.workspace, 'clicks'));
+  writeFileSync(join(editor.workspace, 'clicks', 'clicks.yaml'), manifest);
+  writeFileSync(
+    join(editor.workspace, 'clicks', 'clicks.plan.yaml'),
+    'workload: { data: 3.4 TiB, qps: 70k }\nobjectives: { survive: zone }\nprices: { list: aws }\n',
+  );
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   const button = (name: string) => workbench.webview().getByRole('button', { name, exact: true });
   const copiedRequest = async () => {
@@ -72,4 +106,21 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
       assert.equal(await copiedRequest(), request);
       assert.doesNotMatch(editor.log(), /\[error\]/i);
     });
+
+  await tally.step(
+    'an ordinary manifest has zones in its drawing, and a request with its arithmetic',
+    async () => {
+      await workbench.closeAll();
+      await workbench.openFile('clicks/clicks.yaml');
+      await workbench.showReport('Overview');
+      await workbench.webview().getByText('zone-c', { exact: true }).first().waitFor();
+      await workbench.screenshot('manifest-overview');
+      await workbench.closeAll();
+      await workbench.openFile('clicks/clicks.yaml');
+      await workbench.showReport('Capacity');
+      await workbench.webview().getByText('Why 5 TiDB: CPU').waitFor();
+      await workbench.screenshot('manifest-capacity');
+      assert.match(await copiedRequest(), /TiDB node with 14 cores and 28 GiB.*zone-a.*TiDB of 14 cores/s);
+    },
+  );
 }
