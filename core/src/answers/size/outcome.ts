@@ -133,7 +133,7 @@ export function sizeChecks(
   const guesses = guessesOf(cluster);
   const order = orderTrouble(needs, steps, guesses);
   const question = order && ownDisksQuestion(cluster, needs, horizon);
-  const missingNodes = question ? { ...order, headlines: [question] } : order;
+  const missingNodes = question ? { ...order, headlines: [question.headline] } : order;
   // An unknown disk is reported by the condition `disks` instead.
   const guess = guesses.find(({ resource, missing }) => resource !== 'disk-space' || missing !== 'hardware');
   const { knowsData, knowsQueries } = cluster.demand.subject.workload;

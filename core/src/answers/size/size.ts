@@ -61,6 +61,7 @@ import { basisOf } from './verdict/basis';
 import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
 import { sizeLossChecks } from './verdict/losses';
 import type { Step } from './verdict/order-headline';
+import { ownDisksQuestion } from './verdict/own-disks';
 import { fasterGrowthText, workloadText } from './workload-text';
 
 export interface SizeOptions {
@@ -144,7 +145,9 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   // If an objective is missed, the answer says so instead of what to order. The objective `p99` is left out here,
   // because the field `latency` reports it.
   const missed = objectives.find(({ status, objective }) => status === 'missed' && objective !== 'p99');
+  const question = ownDisksQuestion(described, needs, horizon);
   const notes = [
+    ...(question ? [question.note] : []),
     ...smallFirstDiskNotes(cluster),
     ...unknownDiskNotes(described, horizon),
     ...speedNotes(described, diskSpeedMonths(needs, horizon)),

@@ -2,7 +2,6 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
-import { roleName } from '../../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
@@ -20,6 +19,7 @@ import {
   instancesOf,
   machineOf,
   roleOf,
+  scopeName,
 } from '../../../model/sizing/components';
 import { coresOf } from '../../../model/sizing/core-pools';
 import { familiesOf } from '../../../model/sizing/families';
@@ -142,7 +142,7 @@ export function purchasesOf(
     const [{ instance, resource, from, to }] = changes;
     const cost = addedCost(() => takeResources(changes, (id) => wanted.get(id)?.resources));
     const args = {
-      name: roleName(instance.role),
+      name: scopeName(instance.role),
       old: printAmount(resource, from),
       size: printAmount(resource, to),
     };

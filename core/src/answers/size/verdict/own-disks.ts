@@ -1,6 +1,7 @@
 /** Asks whether each store has a disk of its own, if the answer would cancel an order. */
 
 import { groupBy } from '../../../base/collections/maps';
+import { remembered } from '../../../base/collections/remembered';
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Instance } from '../../../input/cluster/cluster';
 import { likelyMounts } from '../../../input/cluster/data-dir';
@@ -13,33 +14,48 @@ const question = {
   short: tr('Does each TiKV have its own disk?'),
 };
 
-/**
- * Returns the question as a headline, or undefined. A plan's `disk` is the one disk of a machine, although the folders of
- * the stores may suggest a disk for each. The rule `plan/one-disk` has the fix.
- */
+const note = tr(
+  'No TiKV has to be ordered if each has a disk of its own. In that case, list the disks under `disks` in the plan.',
+);
+
+/** Returns the question as a headline and as a note, or undefined if its answer changes no order. */
 export function ownDisksQuestion(
-  { source: { cluster, plan } }: Description,
+  cluster: Description,
   needs: readonly Order[],
   horizon: number,
-): Message | undefined {
-  const isShortTikv = ({ component, short }: Order) => component === 'tikv' && short !== null;
+): { readonly headline: Message; readonly note: Message } | undefined {
   const order = needs.find(isShortTikv);
-  if (order?.because !== 'disk-space' || cluster.running !== undefined) return undefined;
-  // The id of a shared disk ends with its path, which only `disks` gives.
-  const sharing = cluster.instances.filter(({ resources }) => resources.sharedDisk?.endsWith(' '));
-  const withOwnDisk = new Map<Instance, Instance>();
-  for (const stores of groupBy(sharing, ({ resources }) => resources.sharedDisk).values())
-    for (const store of likelyMounts(stores).length === 0 ? [] : stores) {
-      const { sharedDisk: _, diskBytes: part, ...resources } = store.resources;
-      if (part !== undefined)
-        withOwnDisk.set(store, {
-          ...store,
-          resources: { ...resources, diskBytes: { ...part, value: part.value * stores.length } },
-        });
-    }
-  if (withOwnDisk.size === 0) return undefined;
-  const instances = cluster.instances.map((one) => withOwnDisk.get(one) ?? one);
-  return proposedOrdersOf(describeCluster({ ...cluster, instances }, plan), horizon).some(isShortTikv)
+  const withOwnDisks = order?.because === 'disk-space' ? describedWithOwnDisks(cluster) : undefined;
+  return !order || !withOwnDisks || proposedOrdersOf(withOwnDisks, horizon).some(isShortTikv)
     ? undefined
-    : message(question, { more: order.count.mid - order.present });
+    : { headline: message(question, { more: order.count.mid - order.present }), note: message(note) };
 }
+
+function isShortTikv({ component, short }: Order): boolean {
+  return component === 'tikv' && short !== null;
+}
+
+/**
+ * Returns the cluster with a whole disk for each store, or undefined if nothing suggests that. A plan's `disk` is the one disk of a machine, although the folders of
+ * the stores may suggest a disk for each. The rule `plan/one-disk` has the fix.
+ */
+const describedWithOwnDisks = remembered(
+  ({ source: { cluster, plan } }: Description): Description | undefined => {
+    if (cluster.running !== undefined) return undefined;
+    // The id of a shared disk ends with its path, which only `disks` gives.
+    const sharing = cluster.instances.filter(({ resources }) => resources.sharedDisk?.endsWith(' '));
+    const withOwnDisk = new Map<Instance, Instance>();
+    for (const stores of groupBy(sharing, ({ resources }) => resources.sharedDisk).values())
+      for (const store of likelyMounts(stores).length === 0 ? [] : stores) {
+        const { sharedDisk: _, diskBytes: part, ...resources } = store.resources;
+        if (part !== undefined)
+          withOwnDisk.set(store, {
+            ...store,
+            resources: { ...resources, diskBytes: { ...part, value: part.value * stores.length } },
+          });
+      }
+    if (withOwnDisk.size === 0) return undefined;
+    const instances = cluster.instances.map((one) => withOwnDisk.get(one) ?? one);
+    return describeCluster({ ...cluster, instances }, plan);
+  },
+);
