@@ -40,6 +40,7 @@ export const messages = {
   survives: trAs('verdict', 'Survives'),
   capacityShort: tr('Capacity falls short'),
   capacityUnknown: tr('Capacity is unknown'),
+  locationsUnknown: tr('Locations unconfirmed'),
   tooLarge: tr('? Too large to judge'),
   sizeCluster: tr('Size this cluster…'),
   size: tr('Size…'),

@@ -50,6 +50,7 @@ const messages = {
   },
   noCount: tr('No number of {name} is enough'),
   noServers: tr('Cannot tell whether it is enough: the files list no TiDB'),
+  empty: tr('the database starts empty (`workload.data`)'),
   noLoad: tr('Cannot tell what it needs: the workload is unknown'),
   hardware: {
     ...tr('Cannot tell whether it is enough: disks or cores are unknown'),
@@ -136,7 +137,7 @@ export function sizeChecks(
   const missingNodes = question ? { ...order, headlines: [question.headline] } : order;
   // An unknown disk is reported by the condition `disks` instead.
   const guess = guesses.find(({ resource, missing }) => resource !== 'disk-space' || missing !== 'hardware');
-  const { knowsData, knowsQueries } = cluster.demand.subject.workload;
+  const { knowsData, knowsQueries, isAssumedEmpty } = cluster.demand.subject.workload;
   return [
     {
       what: 'nodes',
@@ -149,6 +150,7 @@ export function sizeChecks(
           : undefined),
       rests: [
         { sources: [...(knowsData ? [] : ['workload.data']), ...(knowsQueries ? [] : ['workload.qps'])] },
+        ...(isAssumedEmpty ? [{ sources: ['workload.data'], clause: message(messages.empty) }] : []),
         { sources: needs.some(isUnsizedChangefeed) ? ['workload.cdc'] : [] },
         ...guesses.map(assumptionBehind),
       ],

@@ -126,7 +126,9 @@ function problemsOutsideSize(before: Prospects, after: Prospects, hasNewError: b
   const urgent: Headline[] = [];
   const known: Headline[] = [];
   if (overall.status !== 'ok' && !hasSameCause(overall, after.size.outcome)) {
-    if (overall.status !== 'failed' && hasSameCause(overall, before.overall)) known.push(overall);
+    // A shortage may have hidden an older doubt about survival, which is no news once a remedy ends the shortage.
+    const isOld = hasSameCause(overall, before.overall) || hasSameCause(overall, before.survival);
+    if (overall.status !== 'failed' && isOld) known.push(overall);
     // Skip a verdict on the findings if there is a new error, because `messages.error` below says the same.
     else if (!hasNewError || overall.topic !== 'findings') urgent.push(overall);
   }

@@ -193,7 +193,10 @@ class RemedySearch {
     return this.upgraded(this.unchanged, scarce);
   }
 
-  /** Upgrades what no new node relieves: disks without data, and PD's cores. This comes last, because Prometheus needs more room for more stores. */
+  /**
+   * Upgrades what no new node relieves: the disks without data, and PD's cores. This comes after the order, because
+   * Prometheus needs more room for more stores.
+   */
   private withOtherUpgrades(attempt: Attempt): Attempt {
     const scarce = budgetsOf(described(attempt.proposal), this.horizon).flatMap(
       ({ status, resource, components }): [Component, Upgrade][] =>

@@ -29,6 +29,8 @@ export interface WorkloadInputs {
   readonly knowsData: boolean;
   /** True if the amount of data is only estimated from the used disk space. */
   readonly isDataFromUse: boolean;
+  /** True if nothing gives the amount of data, so that a growth in bytes is taken to start from none. */
+  readonly isAssumedEmpty: boolean;
   readonly knowsQueries: boolean;
 }
 
@@ -80,6 +82,7 @@ export function workloadInputs(
     assumptions,
     payloadShare: data?.payloadShare ?? 1,
     knowsData: data !== undefined,
+    isAssumedEmpty: data?.template === assumptionTexts.startsEmpty && plan?.workload.data === undefined,
     isDataFromUse: data?.template === assumptionTexts.dataFromUse,
     knowsQueries: qps !== undefined,
   };

@@ -62,6 +62,15 @@ describe('growth in bytes', () => {
     it(`needs the stores of the later data, from “${data}”`, () =>
       assert.equal(tikvOf(six, `workload: { ${data}growth: 20 GB/day, qps: 5k }`).count.mid, later));
 
+  it('says beside the verdict that a database of unknown size is taken to be empty', () => {
+    const assumes = (data: string) =>
+      sized(six, `workload: { ${data}growth: 1 GB/day, qps: 100 }`).outcome.assumes ?? '';
+    assert.deepEqual(
+      ['', 'data: 0, '].map((data) => assumes(data).includes('starts empty')),
+      [true, false],
+    );
+  });
+
   it('does not multiply the placeholder files', () => {
     // Each disk of 1 TB has a placeholder of 10 GB. The other 3 GB grow with the data, from 10 GB to 375 GB.
     const result = sized(

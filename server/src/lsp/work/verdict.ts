@@ -73,7 +73,7 @@ export function* verdict(
   const mark = isPending && status === 'ok' ? '…' : statusMarks[status];
   // These shorter titles are used if the headline does not fit into the lens.
   const genericTitles =
-    topic === 'capacity' ? [status === 'unknown' ? messages.capacityUnknown : messages.capacityShort] : [];
+    topic === 'capacity' ? [status === 'unknown' ? unknownTitle(overall) : messages.capacityShort] : [];
   const fallbacks = [...genericTitles, messages.seeReport].map((template) => translate(template, language));
   const survival = errorsFirst(parts.survival, cluster, analysis, language);
   const isAboutSurvival = topic !== 'capacity' && hasSameCause(survival, overall);
@@ -91,6 +91,11 @@ export function* verdict(
     isPending,
     isAboutSurvival,
   };
+}
+
+/** Returns the short title for a verdict of `size` that is unknown. The nodes may be enough, and only their zones guessed. */
+function unknownTitle({ decidedBy }: Headline) {
+  return decidedBy === 'objectives.survive' ? messages.locationsUnknown : messages.capacityUnknown;
 }
 
 /** The titles of the second lens, from long to short, for a headline that does not fit or would repeat the first lens. */

@@ -41,6 +41,7 @@ const terms = {
   added: tr('({today} + {amount} of growth)'),
   growth: tr('{left} × {factor} (growth)'),
   copies: tr('{left} × {count} copies × {factor} (compressed)'),
+  overhead: tr('{left} × {count} copies × {factor} (overhead)'),
   perCore: tr('{left} ÷ {qps} QPS a core'),
   equals: tr('{left} = {total}'),
   inAll: tr('{total} in all'),
@@ -166,8 +167,9 @@ function sumOf(
   if (isEstimated && resource === 'disk-space' && component === 'tikv' && data) {
     const factor = growing.data(month, 'mid');
     const left = withGrowth(message(terms.data, { amount: print(data) }), data, factor);
-    const compressed = printNumber(total / (data * factor * subject.replicas));
-    return equals(message(terms.copies, { left, count: printNumber(subject.replicas), factor: compressed }));
+    const onDisk = total / (data * factor * subject.replicas);
+    const args = { left, count: printNumber(subject.replicas), factor: printNumber(onDisk) };
+    return equals(message(onDisk < 1 ? terms.copies : terms.overhead, args));
   }
   if (isEstimated && resource === 'cpu' && (component === 'tidb' || component === 'tikv') && qps) {
     const factor = growing.queries(month, 'mid');
