@@ -1,4 +1,4 @@
-import { ordersOf } from '../answers/size/accepted-orders';
+import { ordersOf } from '../answers/size/verdict/accepted-orders';
 import { checkEdits, type FileChange } from '../base/text/edit/checked-edits';
 import type { Analysis } from '../check/analyse';
 import { toFixResult } from '../check/check';

@@ -7,6 +7,7 @@ import type { Language } from '#core/base/messages/message';
 import { analyse } from '#core/check/analyse';
 import { report } from '#core/commands/report';
 import { simulate } from '#core/commands/simulate';
+import { withUnnamedZones } from '#core/input';
 import { asLikely } from '#core/model/description/failures/failed-domain';
 import { resolveFailure } from '#core/model/description/failures/failure-domain';
 import { nodesOf } from '#core/model/description/nodes';
@@ -193,7 +194,7 @@ async function clickEverything(page: Page, files: Files): Promise<void> {
   assert.ok(cluster !== undefined && clicked.length > 0);
   const levels = cluster.replication.locationLabels.value;
   for (const { fail, failed, answers } of clicked) {
-    const resolved = resolveFailure({ nodes: nodesOf(cluster), levels }, fail);
+    const resolved = resolveFailure({ nodes: nodesOf(withUnnamedZones(cluster)), levels }, fail);
     assert.ok(resolved.ok, `${fail} is a failure that can be simulated`);
     // Monitoring fails with its machine, and is not in the drawing.
     const expected = resolved.result

@@ -7,7 +7,7 @@ import { roleName } from '../../base/facts/roles';
 import { message, type Template, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import type { Description } from '../../model/description/describe';
-import { ordersOf } from '../size/accepted-orders';
+import { ordersOf } from '../size/verdict/accepted-orders';
 import { type Fault, worsening } from '../size/worsened';
 import type { Runbook } from './runbook';
 

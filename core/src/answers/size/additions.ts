@@ -7,13 +7,13 @@ import type { Description } from '../../model/description/describe';
 import type { Addition, Need } from '../../model/results/size-result';
 import { countedName } from '../../model/sizing/components';
 import type { Subject } from '../../model/sizing/subject';
-import { ordersOf } from './accepted-orders';
 import { countersOf } from './count-nodes';
 import { dateAfter, dateRemark } from './dates';
 import { needOf } from './needs';
 import type { Order } from './order';
 import { cents } from './prices/bill';
 import { newNodePrice } from './prices/machines';
+import { ordersOf } from './verdict/accepted-orders';
 import type { Step } from './verdict/order-headline';
 
 const messages = {

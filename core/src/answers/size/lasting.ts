@@ -3,11 +3,11 @@ import type { Description } from '../../model/description/describe';
 import { recommendedShare } from '../../model/results/design-result';
 import { knowsLoad } from '../../model/sizing/demand';
 import { hasWorkload } from '../../model/sizing/subject';
-import { orderedCountsOf } from './accepted-orders';
 import { countersOf } from './count-nodes';
 import { holdingShareOf } from './futures';
 import { countIn, LikelyCounts } from './likely-counts';
 import type { Order } from './order';
+import { orderedCountsOf } from './verdict/accepted-orders';
 
 /** Returns the fraction of the futures in which the nodes are enough. Null if the load or the stores' disks are unknown. */
 export function lastingShareOf(

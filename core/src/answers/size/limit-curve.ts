@@ -18,11 +18,11 @@ import type { Description } from '../../model/description/describe';
 import type { LimitCurve } from '../../model/results/size-result';
 import type { Outlook } from '../../model/sizing/work';
 import { unknownIfGuessed } from '../objectives/capacity';
-import { orderedCountsOf } from './accepted-orders';
 import type { Counter } from './count-nodes';
 import { dateAfter, monthName } from './dates';
 import { proposedOrdersOf } from './needs';
 import type { Order } from './order';
+import { orderedCountsOf } from './verdict/accepted-orders';
 
 export interface CurveOptions {
   readonly horizon: number;

@@ -12,7 +12,6 @@ import type { QuickSizeResult } from '../../model/results/size-result';
 import { dataUnitOf } from '../../model/sizing/data-unit';
 import { unreadForCounts, withUnread } from '../conditions/unread';
 import { withOutageFirst } from '../judge/outage-first';
-import { ordersOf } from './accepted-orders';
 import { firstAdditions } from './additions';
 import { countersOf, defaultHorizon } from './count-nodes';
 import { figureContextOf } from './figures/figure';
@@ -21,6 +20,7 @@ import { storageFigures, storageGrowthOf } from './figures/storage';
 import { type CurveOptions, limitCurve } from './limit-curve';
 import { monthlyCount } from './needs';
 import { judgeOrders } from './size';
+import { ordersOf } from './verdict/accepted-orders';
 
 /** Matches the figures on caches that are shown below the bars. None of them depends on a node count. */
 const quickFigureNames = /^memory\.cacheShare$|^tiflash\.hotCacheShare$/;

@@ -31,7 +31,6 @@ import { withOutageFirst } from '../judge/outage-first';
 import { judgedOutcome } from '../objectives/judgement';
 import { judgeLatency } from '../objectives/latency';
 import { judgingObjectives } from '../objectives/objectives';
-import { lostQuorumOf, ordersOf } from './accepted-orders';
 import { additionsOf } from './additions';
 import { assumptionsOf } from './assumption-list';
 import { bottleneckOf } from './bottleneck';
@@ -57,6 +56,7 @@ import { diskSpeedMonths, monthsAhead, sizeChecks, sizeOutcome } from './outcome
 import { billOf, priceFacts, totalOf } from './prices/bill';
 import { costOf, machineInputs, machineTypeOf } from './prices/machines';
 import { isNewCluster } from './prices/purchases';
+import { lostQuorumOf, ordersOf } from './verdict/accepted-orders';
 import { basisOf } from './verdict/basis';
 import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
 import { sizeLossChecks } from './verdict/losses';

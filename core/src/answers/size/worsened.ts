@@ -15,11 +15,11 @@ import { type AfterLoss, breachesOf } from '../conditions/breaches';
 import { afterLoss } from '../judge/after-loss';
 import { judgingLosses, levelIndex, levelsFrom, modelsToJudge, needsSampleOf } from '../judge/losses';
 import { judgingObjectives } from '../objectives/objectives';
-import { ordersOf } from './accepted-orders';
 import { memoryTroubles } from './memory-check';
 import { proposedOrdersOf } from './needs';
 import { needSentence } from './order';
 import { guessesOf, orderTrouble, sizeChecks } from './outcome';
+import { ordersOf } from './verdict/accepted-orders';
 
 /** A condition that does not hold, for one part of the cluster. */
 export interface Fault {

@@ -3,11 +3,11 @@
  * offered only if `size` then finds no shortage that another remedy would end. So the price and the date are those that the edited files give.
  */
 
-import { maxTriedNodes, ordersOf } from '../../answers/size/accepted-orders';
 import { defaultHorizon } from '../../answers/size/count-nodes';
 import type { Order } from '../../answers/size/order';
 import { isLackOfCapacity, isShortage, lacksCapacity } from '../../answers/size/outcome';
 import { quickSize } from '../../answers/size/quick-size';
+import { maxTriedNodes, ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { relievesDisk } from '../../answers/size/verdict/disks';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';

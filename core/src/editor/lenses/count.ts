@@ -8,11 +8,11 @@
 
 import { serversWithoutLoad } from '../../answers/conditions/unknown-load';
 import { needsSampleOf } from '../../answers/judge/losses';
-import { ordersOf } from '../../answers/size/accepted-orders';
 import { defaultHorizon } from '../../answers/size/count-nodes';
 import { dateAfter, monthName } from '../../answers/size/dates';
 import { noSpareStore, sizingForLenses } from '../../answers/size/listed';
 import { decidingLossOf, lacksRepairRoom, needSentence, type Order } from '../../answers/size/order';
+import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { basisOf } from '../../answers/size/verdict/basis';
 import { dueReplacement, serviceStatus } from '../../answers/size/verdict/out-of-service';
 import { message, render, tr } from '../../base/messages/message';

@@ -4,9 +4,9 @@
  */
 
 import { unreadForCounts, unreadHeadlines } from '../../answers/conditions/unread';
-import { ordersOf } from '../../answers/size/accepted-orders';
 import { sizingForLenses } from '../../answers/size/listed';
 import type { Order } from '../../answers/size/order';
+import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import type { Role } from '../../base/facts/roles';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';

@@ -4,12 +4,12 @@ import { judgeLatency, modelledLatency } from '../../answers/objectives/latency'
 import { judgingObjectives } from '../../answers/objectives/objectives';
 import { judgeRestore } from '../../answers/objectives/restore';
 import { simulating } from '../../answers/simulate/simulate';
-import { ordersOf } from '../../answers/size/accepted-orders';
 import { bottleneckOf } from '../../answers/size/bottleneck';
 import { countersOf, defaultHorizon } from '../../answers/size/count-nodes';
 import type { Order } from '../../answers/size/order';
 import { outOfReach } from '../../answers/size/out-of-reach';
 import { judgeOrders } from '../../answers/size/size';
+import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { safetyQuestion } from '../../answers/survive/question';
 import type { Finding } from '../../base/findings/finding';
 import { localized, type Message, message, tr } from '../../base/messages/message';

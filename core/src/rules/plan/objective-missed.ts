@@ -1,6 +1,6 @@
 /** Reports an objective of the plan that the cluster misses. */
 
-import { ordersOf } from '../../answers/size/accepted-orders';
+import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { tr } from '../../base/messages/message';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { RuleContext } from '../context';

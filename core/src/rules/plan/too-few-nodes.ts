@@ -5,9 +5,9 @@
 
 import { breachesOf } from '../../answers/conditions/breaches';
 import { wantedLosses } from '../../answers/judge/losses';
-import { ordersOf } from '../../answers/size/accepted-orders';
 import type { Order } from '../../answers/size/order';
 import { guessesOf, orderTrouble } from '../../answers/size/outcome';
+import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { wholeSteps } from '../../answers/size/verdict/order-headline';
 import { unhashed } from '../../base/findings/fingerprint';
 import { tr } from '../../base/messages/message';

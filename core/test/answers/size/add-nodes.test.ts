@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { ordersOf } from '#core/answers/size/accepted-orders';
 import { addNodes } from '#core/answers/size/add-nodes';
+import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { applyEdits } from '#core/base/text/edit/edit';
 import { analyse } from '#core/check/analyse';
 import { describeCluster } from '#core/model/description/describe';

@@ -2,9 +2,9 @@
 
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { ordersOf } from '#core/answers/size/accepted-orders';
 import { addNodes } from '#core/answers/size/add-nodes';
 import type { Order } from '#core/answers/size/order';
+import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { safetyQuestion } from '#core/answers/survive/question';
 import { answeringSafety } from '#core/answers/survive/survive';
 import { groupBy } from '#core/base/collections/maps';

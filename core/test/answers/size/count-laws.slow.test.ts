@@ -2,9 +2,9 @@
 
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { ordersOf } from '#core/answers/size/accepted-orders';
 import { isLackOfCapacity } from '#core/answers/size/outcome';
 import { quickSize } from '#core/answers/size/quick-size';
+import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { basisOf } from '#core/answers/size/verdict/basis';
 import { toEnd } from '#core/base/steps';
 import { openWithFlags } from '#core/commands/size';

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { ordersOf } from '#core/answers/size/accepted-orders';
 import { addNodes } from '#core/answers/size/add-nodes';
+import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { applyEdits } from '#core/base/text/edit/edit';
 import { describeCluster } from '#core/model/description/describe';
 import type { InputFile } from '#core/workspace/files';

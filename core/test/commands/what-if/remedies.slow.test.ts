@@ -1,11 +1,11 @@
 /** The law of advice: with the order or any remedy in the files, `size` finds no shortage, at the promised price. */
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { ordersOf } from '#core/answers/size/accepted-orders';
 import type { Order } from '#core/answers/size/order';
 import { capacityConditions } from '#core/answers/size/outcome';
 import { monthlyPrice } from '#core/answers/size/prices/bill';
 import { quickSize } from '#core/answers/size/quick-size';
+import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { groupBy } from '#core/base/collections/maps';
 import { toEnd } from '#core/base/steps';
 import { openCluster } from '#core/commands/answer';

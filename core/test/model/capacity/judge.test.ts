@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { ordersOf } from '#core/answers/size/accepted-orders';
+import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { sum } from '#core/base/collections/sum';
 import { render } from '#core/base/messages/message';
 import { openCluster } from '#core/commands/answer';

@@ -12,12 +12,12 @@ import { type Resource, resourceNames } from '../../../model/results/resource';
 import type { Basis } from '../../../model/results/size-result';
 import { componentNames, countedName } from '../../../model/sizing/components';
 import { familiesOf } from '../../../model/sizing/families';
-import { orderedCountsOf } from '../accepted-orders';
 import { countersOf } from '../count-nodes';
 import { dateAfter, monthName } from '../dates';
 import { lostLevelOf } from '../needs';
 import type { Order } from '../order';
 import type { Counts } from '../sites';
+import { orderedCountsOf } from './accepted-orders';
 
 const messages = {
   title: tr('Why {count} {name}: {resource}'),

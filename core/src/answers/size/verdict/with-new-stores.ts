@@ -1,11 +1,11 @@
 /** Describes a cluster as it will run with the stores of an order. No file is edited, so this also works for dumps. */
 
-import type { Instance } from '../../input/cluster/cluster';
-import type { Label } from '../../input/cluster/label';
-import { type Description, describeCluster } from '../../model/description/describe';
-import type { NewNodes } from '../../model/results/size-result';
-import { withTodaysState } from '../../workspace/proposal/todays-state';
-import { type NewMachine, type NewProcess, newMachinesOf } from './new-machines';
+import type { Instance } from '../../../input/cluster/cluster';
+import type { Label } from '../../../input/cluster/label';
+import { type Description, describeCluster } from '../../../model/description/describe';
+import type { NewNodes } from '../../../model/results/size-result';
+import { withTodaysState } from '../../../workspace/proposal/todays-state';
+import { type NewMachine, type NewProcess, newMachinesOf } from '../new-machines';
 
 /** Returns the cluster with more TiKV stores. Its measurements remain those of today's stores. */
 export function withNewStores(described: Description, add: readonly NewNodes[]): Description {

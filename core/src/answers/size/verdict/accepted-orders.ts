@@ -3,21 +3,21 @@
  * the proposed stores to the cluster, and asks the verdict that `survive` gives. That verdict follows PD's placement.
  */
 
-import { fewest } from '../../base/collections/fewest';
-import { remembered } from '../../base/collections/remembered';
-import { type Message, message, tr } from '../../base/messages/message';
-import { hasGrowth } from '../../model/capacity/limit/deciding';
-import { fillsUnknownDisks } from '../../model/capacity/stated-disks';
-import type { Description } from '../../model/description/describe';
-import { isWorse } from '../../model/results/verdict';
-import { lazyInterval } from '../../model/sizing/intervals';
-import { hasLearnersAmongVoters } from '../judge/losses';
-import { type Counter, countersOf, defaultHorizon } from './count-nodes';
-import { proposedOrdersOf } from './needs';
-import { newNodesOf } from './new-nodes';
-import type { Order } from './order';
-import { type Counts, withPresentMachines } from './sites';
-import { lacksRoomForRepair, quorumTrouble } from './verdict/losses';
+import { fewest } from '../../../base/collections/fewest';
+import { remembered } from '../../../base/collections/remembered';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { hasGrowth } from '../../../model/capacity/limit/deciding';
+import { fillsUnknownDisks } from '../../../model/capacity/stated-disks';
+import type { Description } from '../../../model/description/describe';
+import { isWorse } from '../../../model/results/verdict';
+import { lazyInterval } from '../../../model/sizing/intervals';
+import { hasLearnersAmongVoters } from '../../judge/losses';
+import { type Counter, countersOf, defaultHorizon } from '../count-nodes';
+import { proposedOrdersOf } from '../needs';
+import { newNodesOf } from '../new-nodes';
+import type { Order } from '../order';
+import { type Counts, withPresentMachines } from '../sites';
+import { lacksRoomForRepair, quorumTrouble } from './losses';
 import { withNewStores } from './with-new-stores';
 
 const messages = {

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base';
 import { flagEntries } from '#core/generate/plan/flags';
-import { settingAdvice } from '../../src/cli/workload-flags';
+import { settingAdvice } from '../../../src/cli/workload-flags';
 
 describe('the --set that an unknown flag is answered with', () => {
   const flags = 'cpu cores memory ram disk reads writes connections rows zones budget latency p99 rto tps';
