@@ -40,7 +40,8 @@ const messages = {
 /** Returns the keys and values that the flags set in a plan. Refuses a value that is invalid or has two meanings. */
 export function flagEntries({ set = [], ...named }: PlanFlags): Result<PlanEntry[]> {
   const flags: Record<string, string | undefined> = { ...named };
-  const setEntries: PlanEntry[] = [];
+  // As with any flag, the last value of a key counts.
+  const entryByKey = new Map<string, PlanEntry>();
   for (const text of set) {
     const [, key, value] = /^([^=]+)=(.*\S.*)$/.exec(text) ?? [];
     if (key === undefined || value === undefined)
@@ -55,8 +56,9 @@ export function flagEntries({ set = [], ...named }: PlanFlags): Result<PlanEntry
     const entry = isCollection
       ? { path: key.split('.'), yaml: value.trim() }
       : typedEntry(key.split('.'), value);
-    setEntries.push(entry);
+    entryByKey.set(key, entry);
   }
+  const setEntries = [...entryByKey.values()];
   // Some keys are valid only together, such as the shares of the statements. So a single one is blamed only if all fail.
   const setProblem = problemOf(...setEntries);
   if (setProblem !== undefined) {

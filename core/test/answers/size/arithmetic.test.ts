@@ -152,6 +152,11 @@ describe('--set', () => {
     );
   });
 
+  it('takes the last value of a repeated key', () => {
+    const set = ['hardware.default.disk=1TB', 'hardware.default.disk=2TB'];
+    assert.equal(tikvOf(six, plan, set).short, null);
+  });
+
   it('takes keys that are valid only together', () => {
     const set = ['workload.statements.write=30%', 'workload.statements.pointGet=70%'];
     assert.equal(tikvOf(six, plan, set).count.mid, 9);
