@@ -129,7 +129,9 @@ function* clusterReport(
   const surviveOptions = { language, alone: true };
   const unanswerableReason = unanswerable(cluster, analysis);
   const isUnanswerable = cluster.fragment || unanswerableReason !== undefined;
-  const size = isUnanswerable ? undefined : sizeDescribed(cluster, plans.get(cluster), language, { today });
+  const size = isUnanswerable
+    ? undefined
+    : sizeDescribed(cluster, plans.get(cluster), language, { today, skipsFutures: true });
   const described = isUnanswerable ? undefined : describeCluster(cluster, plans.get(cluster));
   const withFileErrors = <Result extends Warned>(result: Result) =>
     withErrors(result, cluster, analysis, language);

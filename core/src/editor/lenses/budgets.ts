@@ -25,7 +25,12 @@ import type { OutcomeStatus } from '../../model/results/outcome';
 import { dataUnitOf } from '../../model/sizing/data-unit';
 import { type MemoryBudget, worstExcesses } from '../../model/sizing/memory/machines';
 import type { SingleBudget } from '../../model/sizing/own-budget';
-import { fullestBudget, namedParts, usedBytesOf } from '../../present/summaries/size-budgets';
+import {
+  fullestBudget,
+  namedParts,
+  requestedUseText,
+  usedBytesOf,
+} from '../../present/summaries/size-budgets';
 import { cacheComparison, storageComparison } from '../../present/summaries/size-lines';
 import type { LensContext, LensFigure } from './figure';
 
@@ -158,6 +163,11 @@ export function memoryFigures(context: LensContext, nodes: readonly Instance[]):
     ...(nodes[0]?.role === 'tikv' ? cacheComparison(today, language) : []),
   ];
   const bytes = printRoughly(atHorizon.neededBytes.mid);
+  if (totalBytes === null && atHorizon.requestedBytes !== undefined) {
+    const share = requestedUseText(today, atHorizon.requestedBytes, language);
+    const [, ...shorter] = shareTitles(context, titles.memory, takenBytes, atHorizon.requestedBytes);
+    return [{ titles: [format(titles.memory, { share }), ...shorter], explain }];
+  }
   // The available memory is unknown, so show the size to buy.
   if (totalBytes === null) {
     const advised = { bytes: printHardwareBytes(atHorizon.advisedBytes ?? 0) };

@@ -65,7 +65,11 @@ export function* acceptOrRefuse(
   knownCodes: ReadonlySet<string> = new Set(),
 ): Steps<Accepted | Refused> {
   const { language, horizon } = wish.options;
-  const analysis = analyse(files, { language });
+  // The slow rules judge a whole year, which says nothing about a trial for fewer months.
+  const analysis = analyse(files, {
+    language,
+    withoutSamples: wish.isTrial === true && horizon < defaultHorizon,
+  });
   yield;
   const chosen = chooseCluster(analysis, undefined);
   if (!chosen.ok) return { cause: 'other', reason: chosen.problem };

@@ -35,7 +35,7 @@ export function mergedBudgets(budgets: readonly SingleBudget[]): Budget[] {
   return equalBudgets(budgets).map((group) => {
     const [{ resource, scope, components, totalBytes, limitBytes, neededBytes, leastBytes, status, parts }] =
       group;
-    const [{ advisedBytes }] = group;
+    const [{ advisedBytes, requestedBytes }] = group;
     // `of` is the id of the instance that a part belongs to. `end` is the low, middle or high estimate.
     const roundedParts = parts.map(({ name, of, bytes }) => ({
       name,
@@ -53,6 +53,7 @@ export function mergedBudgets(budgets: readonly SingleBudget[]): Budget[] {
       neededBytes: lazyInterval((end) => (end === 'mid' ? midTotalBytes : Math.round(neededBytes[end]))),
       ...(resource === 'disk' && { leastBytes: leastBytes ?? 0 }),
       ...(advisedBytes && { advisedBytes }),
+      ...(requestedBytes && { requestedBytes }),
       status,
       parts: roundedParts,
     };
@@ -65,9 +66,10 @@ function groupingKeyOf({
   components,
   totalBytes,
   limitBytes,
+  requestedBytes,
   status,
   parts,
 }: SingleBudget): string {
   const bytes = parts.map(({ name, bytes }) => `${name} ${Math.round(bytes.mid)}`).sort();
-  return `${resource} ${components} ${totalBytes} ${limitBytes} ${status} ${bytes}`;
+  return `${resource} ${components} ${totalBytes} ${limitBytes} ${requestedBytes} ${status} ${bytes}`;
 }

@@ -28,6 +28,7 @@ const messages = {
   of: tr('{used} of {total}'),
   needs: tr('needs ≥ {bytes}'),
   advised: tr('needs {bytes}'),
+  requested: tr('{use} requested'),
   monitoring: tr('Monitoring'),
   memory: tr('Memory of {names}'),
   disk: tr('Disk of {names}'),
@@ -151,10 +152,21 @@ export function budgetUseCell(result: QuickSizeResult, budget: Budget, language:
   const text =
     totalBytes && isMainPartKnown(budget)
       ? render(printUse(usedBytesOf(budget), totalBytes), language)
-      : later.advisedBytes === undefined
-        ? printUsedOfTotal(budget, later.neededBytes.mid, language)
-        : formatIn(language)(messages.advised, { bytes: printHardwareBytes(later.advisedBytes) });
+      : later.requestedBytes !== undefined
+        ? requestedUseText(budget, later.requestedBytes, language)
+        : later.advisedBytes === undefined
+          ? printUsedOfTotal(budget, later.neededBytes.mid, language)
+          : formatIn(language)(messages.advised, { bytes: printHardwareBytes(later.advisedBytes) });
   return status === 'ok' || status === 'unknown' ? text : { text: `${statusMarks[status]} ${text}`, status };
+}
+
+/** Returns the use of a Pod that has no limit, such as `4 % of 28 GiB requested`. */
+export function requestedUseText(
+  budget: Pick<Budget, 'parts'>,
+  requestedBytes: number,
+  language: Language,
+): string {
+  return formatIn(language)(messages.requested, { use: printUse(usedBytesOf(budget), requestedBytes) });
 }
 
 /** Formats bytes as "used of total", or as the disk to buy if the total is unknown. */

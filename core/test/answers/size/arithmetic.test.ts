@@ -72,13 +72,23 @@ describe('growth in bytes', () => {
   });
 
   it('does not multiply the placeholder files', () => {
-    // Each disk of 1 TB has a placeholder of 10 GB. The other 3 GB grow with the data, from 10 GB to 375 GB.
+    // Each disk of 1 TB has a placeholder of 10 GB. The other 6 GB grow with the data, from 10 GB to 375 GB.
     const result = sized(
       three,
-      'workload: { data: 10 GB, growth: 1 GB/day }\nobserved: { storeUsed: 13 GB }',
+      'workload: { data: 10 GB, growth: 1 GB/day }\nobserved: { storeUsed: 16 GB }',
     );
-    assert.equal(Math.round(13 * result.storageGrowth), Math.round(10 + 3 * 37.5));
+    assert.equal(Math.round(16 * result.storageGrowth), Math.round(10 + 6 * 37.5));
   });
+
+  for (const used of ['10.1 GB', '11 GB', '13 GB'])
+    it(`orders as many stores as without a measurement if ${used} are nearly all placeholder`, () => {
+      const workload = 'workload: { data: 10 GB, growth: 10 GB/day }';
+      const [modelled, measured] = [workload, `${workload}\nobserved: { storeUsed: ${used} }`].map(
+        (plan) => sized(six, plan).needs.find(({ component }) => component === 'tikv')?.count.mid ?? 0,
+      );
+      assert.ok(measured !== undefined && measured > 6);
+      assert.equal(measured, modelled);
+    });
 });
 
 describe('the headline', () => {

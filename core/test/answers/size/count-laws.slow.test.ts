@@ -18,12 +18,17 @@ const language = 'en';
 const perZone = (min: number, max: number) =>
   fc.array(fc.integer({ min, max }), { minLength: 3, maxLength: 3 });
 
+const policy = `CREATE PLACEMENT POLICY spread FOLLOWERS=2 SURVIVAL_PREFERENCES="[zone, host]";
+ALTER TABLE orders PLACEMENT POLICY=spread;`;
+
 const clusters = fc.record({
   tikv: perZone(1, 3),
   tidb: perZone(1, 2),
   racks: fc.constantFrom(1, 2),
   storesPerMachine: fc.constantFrom(1, 1, 2),
   isIsolated: fc.boolean(),
+  isShared: fc.boolean(),
+  sql: fc.constantFrom('', '', policy),
   level: fc.constantFrom('zone', 'host'),
   dataGb: fc.integer({ min: 0, max: 6000 }),
   qps: fc.integer({ min: 1000, max: 80_000 }),
@@ -64,7 +69,7 @@ describe('a count', () => {
       const counts = countsOf(drawn);
       const withData = countsOf({ ...drawn, dataGb: drawn.dataGb * drawn.more });
       const withQueries = countsOf({ ...drawn, qps: drawn.qps * drawn.more });
-      assert.equal(withData.tidb, counts.tidb);
+      if (!drawn.isShared) assert.equal(withData.tidb, counts.tidb);
       assert.ok(
         withData.tikv >= counts.tikv && withQueries.tikv >= counts.tikv && withQueries.tidb >= counts.tidb,
       );

@@ -8,7 +8,8 @@ import type { MemoryBudget } from '../../sizing/memory/machines';
 
 /**
  * Adds `advisedBytes` to the budgets of unknown size. It is the sum of the sizes that sizing assumes for the processes.
- * If they need more, it is the next power of two, because memory is sold in such sizes.
+ * If they need more, it is the next power of two, because memory is sold in such sizes. A Pod whose need is known
+ * is counted with its request instead, if that covers the need.
  */
 export function withAdvisedMemory(budgets: readonly MemoryBudget[], { sheet }: Demand): MemoryBudget[] {
   const bytesByRole = new Map<string, number>();
@@ -17,6 +18,8 @@ export function withAdvisedMemory(budgets: readonly MemoryBudget[], { sheet }: D
   return budgets.map((budget) => {
     const { totalBytes, instances, neededBytes } = budget;
     if (totalBytes !== null) return budget;
+    const requestedBytes = instances[0]?.resources.requestedMemoryBytes?.value ?? 0;
+    if (budget.isComplete && neededBytes.mid <= requestedBytes) return { requestedBytes, ...budget };
     const assumed = sum(instances.map((one) => (componentOf(one) ? bytesOf(one.role) : 0)));
     const advisedBytes = neededBytes.mid <= assumed ? assumed : 2 ** Math.ceil(Math.log2(neededBytes.mid));
     return { advisedBytes, ...budget };

@@ -3,7 +3,6 @@
  * that formula as text.
  */
 
-import { compressedShare } from '../../../base/facts/compression';
 import type { Interval } from '../../../base/units/quantity';
 import type { Profile } from '../../../engines/formula/catalogue';
 import { constantExpression } from '../../../engines/formula/formula';
@@ -114,8 +113,9 @@ function growingCopies({ plan, measured, measuredOn, workload }: Subject): strin
   const placeholders = Math.round(
     Math.max(0.01 * (measuredOn.diskBytes ?? 0), 2 ** 30 * measuredOn.tikv.count),
   );
-  // The disks have no placeholders if they hold less than those. Data seldom shrinks below the low end of the range.
-  const leastBytes = `min(stored_copies, data * replicas * ${compressedShare.low})`;
+  // The placeholders are only estimated, so a small remainder says little about the data. It yields to the model.
+  const leastBytes = 'min(stored_copies, data * replicas * compression_ratio * space_amplification)';
+  // The disks have no placeholders if they hold less than those.
   const withoutPlaceholders =
     usedBytes.value.mid > placeholders
       ? `max(stored_copies - ${placeholders} B, ${leastBytes})`
