@@ -19,7 +19,7 @@ const perZone = (min: number, max: number) =>
   fc.array(fc.integer({ min, max }), { minLength: 3, maxLength: 3 });
 
 const policy = `CREATE PLACEMENT POLICY spread FOLLOWERS=2 SURVIVAL_PREFERENCES="[zone, host]";
-ALTER TABLE orders PLACEMENT POLICY=spread;`;
+ALTER RANGE global PLACEMENT POLICY=spread;`;
 
 const clusters = fc.record({
   tikv: perZone(1, 3),
@@ -69,7 +69,12 @@ describe('a count', () => {
       const counts = countsOf(drawn);
       const withData = countsOf({ ...drawn, dataGb: drawn.dataGb * drawn.more });
       const withQueries = countsOf({ ...drawn, qps: drawn.qps * drawn.more });
-      if (!drawn.isShared) assert.equal(withData.tidb, counts.tidb);
+      // On shared machines, a new node of one component also relieves the other, so only their sum is certain to grow.
+      if (drawn.isShared) {
+        const machinesOf = ({ tikv, tidb }: typeof counts) => tikv / drawn.storesPerMachine + tidb;
+        return assert.ok(Math.min(machinesOf(withData), machinesOf(withQueries)) >= machinesOf(counts));
+      }
+      assert.equal(withData.tidb, counts.tidb);
       assert.ok(
         withData.tikv >= counts.tikv && withQueries.tikv >= counts.tikv && withQueries.tidb >= counts.tidb,
       );
