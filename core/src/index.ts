@@ -151,7 +151,11 @@ export function compare(
   others: readonly (readonly InputFile[])[] = [],
   options: CompareOptions = {},
 ): Outcome<CompareResult> {
-  return call('compare', [today, ...(Array.isArray(others) ? others : [others])], options, (validOptions) =>
-    toEnd(comparing(linkFiles(today), others.map(linkFiles), validOptions), validOptions.onStep),
-  );
+  return call('compare', [today, ...(Array.isArray(others) ? others : [others])], options, (validOptions) => {
+    const compared = toEnd(
+      comparing(linkFiles(today), others.map(linkFiles), validOptions),
+      validOptions.onStep,
+    );
+    return compared.ok ? { ok: true, result: compared.result.result } : compared;
+  });
 }

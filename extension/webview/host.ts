@@ -23,7 +23,7 @@ import { type WhatIfAnswer, type WhatIfParams, whatIfRequest } from '../../serve
 import type { Actions } from './acts/actions';
 import { runAfter } from './drawing/down';
 import { StagedRequests } from './live/stages';
-import type { PageMessage, PageUpdate, ReportUpdate } from './messages';
+import type { PageMessage, PageUpdate, ProposalDone, ReportUpdate } from './messages';
 
 /** The debounce delay between an edit and the refresh of the report. */
 const debounceMs = 250;
@@ -39,7 +39,7 @@ export interface ReportEditor {
   /** Replaces the displayed page with a new one. */
   load(html: string, uri: string): void;
   /** Sends an update to the displayed page. */
-  post(update: ReportUpdate | PageUpdate): void;
+  post(update: ReportUpdate | PageUpdate | ProposalDone): void;
   /** Returns a sentence that says why there is no report: the document has no cluster, or `error` occurred. */
   explainMissingReport(error?: unknown): string;
   /** The label of the button that requests a missing report again. Without it, there is no such button. */
@@ -95,7 +95,7 @@ export class ReportHost {
   private timer: ReturnType<typeof setTimeout> | undefined;
   /** True if a refresh is needed. The refresh starts once the page is visible and no request is running. */
   private isRefreshDue = false;
-  /** Answers the controls of *What if*. */
+  /** Answers the controls of *What if*, and the tab *Design*. */
   private readonly whatIfRequests = new StagedRequests(
     async ({ inputs: wanted, form, cluster }, stage, signal) => {
       const params: WhatIfParams = { uri: this.uri, cluster, wanted, form, stage };
@@ -193,6 +193,8 @@ export class ReportHost {
     } else if (message.type === 'act') {
       void this.actions.run(this.uri, message).then((hasChangedFiles) => {
         if (!hasChangedFiles) return;
+        // An edit would be made again on the new text.
+        if ('wanted' in message.action) this.editor.post({ type: 'done', cluster: message.cluster ?? '' });
         this.markStale('files');
         return this.refresh();
       });

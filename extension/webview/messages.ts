@@ -84,6 +84,8 @@ export interface InputsMessage {
   /** In a report: the ids of the form and of its cluster. */
   readonly form?: string | undefined;
   readonly cluster?: string | undefined;
+  /** True for the form of the tab *Design*. */
+  readonly isDesign?: boolean;
 }
 
 /** The answer to the `InputsMessage` with the same `serial`: HTML with the new results, or an error. */
@@ -119,6 +121,12 @@ export interface ReportUpdate {
     | BrokenFile
     | { readonly sentence: string; readonly retryLabel?: string | undefined }
     | undefined;
+}
+
+/** The proposal for a cluster has been applied or kept, so the page must forget it. */
+export interface ProposalDone {
+  readonly type: 'done';
+  readonly cluster: string;
 }
 
 export type PageMessage =
@@ -169,7 +177,13 @@ export function readMessage(value: unknown): PageMessage | undefined {
     const inputs = Object.entries(value.inputs).map(([name, text]) => [name, String(text)] as const);
     const { serial, form, cluster } = value;
     const formIds = typeof form === 'string' && typeof cluster === 'string' && { form, cluster };
-    return { type: 'inputs', serial, inputs: Object.fromEntries(inputs), ...formIds };
+    return {
+      type: 'inputs',
+      serial,
+      inputs: Object.fromEntries(inputs),
+      ...formIds,
+      ...(value.isDesign === true && { isDesign: true }),
+    };
   }
   const buttonType = plainButtonTypes.find((type) => type === value.type);
   if (buttonType !== undefined) return { type: buttonType };

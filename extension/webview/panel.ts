@@ -22,7 +22,14 @@ import { Actions } from './acts/actions';
 import { editorHost } from './acts/editor-host';
 import type { ChangePanels } from './change-panels';
 import { type Answer, type ReportEditor, ReportHost, type ShowOptions } from './host';
-import { type PageMessage, type PageUpdate, type ReportUpdate, readMessage, readState } from './messages';
+import {
+  type PageMessage,
+  type PageUpdate,
+  type ProposalDone,
+  type ReportUpdate,
+  readMessage,
+  readState,
+} from './messages';
 import { messagePage } from './page';
 import { revealSource } from './reveal-source';
 import { showPage } from './show-page';
@@ -125,7 +132,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     if (this.panel !== undefined) showPage(this.panel.webview, html, this.host.uri);
   }
 
-  post(update: ReportUpdate | PageUpdate): void {
+  post(update: ReportUpdate | PageUpdate | ProposalDone): void {
     void this.panel?.webview.postMessage(update);
   }
 

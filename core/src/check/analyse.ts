@@ -253,6 +253,18 @@ export const clusterErrors = rememberedPair((cluster: Cluster, workspace: Worksp
   findingsIn(cluster, workspace, errorRuleFindings(cluster, workspace), ['error'], undefined),
 );
 
+/** Works like `clusterErrors`, and also covers the cluster's rules and policies. Unlike `allErrorsOf`, it runs no slow rule. */
+export const quickErrorsOf = rememberedPair((cluster: Cluster, workspace: Workspace): readonly Finding[] =>
+  findingsIn(
+    cluster,
+    workspace,
+    errorRuleFindings(cluster, workspace),
+    ['error'],
+    undefined,
+    filesAbout(cluster, workspace),
+  ),
+);
+
 /** Returns the errors and warnings in the files of one cluster and in its plan. The edits of their fixes are not checked. */
 export function clusterErrorsAndWarnings(
   cluster: Cluster,

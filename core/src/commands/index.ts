@@ -2,6 +2,9 @@
 
 export { changing } from './change';
 export { collect } from './collect';
+export { type Comparison, comparing, comparingVersions } from './compare/compare';
+export { orderOf, sheetOf } from './compare/sheet';
+export { editedVersion, filesToWrite, otherVersion, type Version } from './compare/versions';
 export { importWarnings, pastedIn, wholeFiles, withPasted } from './library/pasted';
 export { maxHorizonMonths } from './library/validate';
 export { type ChangeFiles, openProposal, openToday } from './open-proposal';
@@ -13,5 +16,6 @@ export { simulatingOn } from './simulate';
 export { openWithFlags, sizeDescribed, withTriedRemedies } from './size';
 export { type CapacityHeadline, filesHeadline } from './what-if/headline';
 export { priceTag } from './what-if/price-tag';
+export type { ProposalPart } from './what-if/proposing';
 export type { Prospects } from './what-if/prospects';
 export { WhatIf, type WhatIfResult } from './what-if/what-if';

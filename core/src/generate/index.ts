@@ -1,7 +1,7 @@
 /**
  * Exports the code that writes a cluster's files. `design/` writes them from a workload, `new/` from a few answers,
  * and `import/` from a running cluster. `plan/` asks the user for the keys that a plan lacks, and `what-if/` writes
- * other values into the files.
+ * other values into the files. `reshape/` has the edits that change a cluster's shape.
  */
 
 export { answerPlan } from './design/answer-fields';
@@ -33,6 +33,8 @@ export { planDraft } from './plan/draft';
 export type { AnswerField } from './plan/field';
 export type { PlanFlags } from './plan/flags';
 export { answerForm } from './plan/form';
+export { editsAt, type ReshapeChoices, reshapeChoices } from './reshape/choices';
+export { type LayoutName, layoutTitles } from './reshape/cluster-edit';
 export {
   nodeKeys,
   type Wanted,

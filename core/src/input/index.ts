@@ -6,7 +6,7 @@
 export type { Cluster, DocumentKind, Instance, Replication, Section } from './cluster/cluster';
 export { clusterId } from './cluster/cluster-id';
 export { filesOf, isDescribedIn, isIn } from './cluster/described-in';
-export { isMachineLevel } from './cluster/level-names';
+export { isMachineLevel, rankOf } from './cluster/level-names';
 export type { Origin, Sourced } from './cluster/source';
 export { configHelp } from './config/help';
 export { findPath } from './formats/keys';

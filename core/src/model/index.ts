@@ -41,6 +41,7 @@ export {
 } from './results/outcome';
 export type { ChangedLine, ChangeResult, ChangeStep } from './results/proposal/change-result';
 export type { ComparedOption, CompareResult } from './results/proposal/compare-result';
+export type { OptionOrder, OptionSheet } from './results/proposal/option-sheet';
 export { chosenRemedy, type Purchase, type Remedy, type RemedyKind, remedyKinds } from './results/remedy';
 export type {
   Chip,

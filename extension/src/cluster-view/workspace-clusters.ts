@@ -66,7 +66,7 @@ export async function looksLikeTopology(uri: Uri): Promise<boolean> {
 async function* topologies(): AsyncGenerator<Uri> {
   const savedUris = await workspace.findFiles(
     '**/*.{yaml,yml}',
-    '**/{node_modules,.git}/**',
+    '**/{node_modules,.git,*.alternatives}/**',
     maxSearchResults,
   );
   const openUris = workspace.textDocuments.filter(isSupportedDocument).map(({ uri }) => uri);

@@ -5,6 +5,7 @@ import type {
   DocumentEdit,
   ReportActionAnswer,
   ReportActionParams,
+  SavedPage,
 } from '../../../server/src/protocol/report-action';
 import type { RolloutParams } from '../../../server/src/protocol/what-if';
 import type { ActMessage } from './message';
@@ -48,8 +49,10 @@ export interface ActionHost {
    */
   apply(changes: readonly FileChange[], words: ActionEdit['words']): Promise<'done' | 'outdated' | 'refused'>;
   show(message: string): void;
-  /** Sends `regionwise/change`, and shows the page with the steps of the change, or its problem. */
-  showChangePlan(params: RolloutParams): Promise<void>;
+  /** Lets the user save a page. `uri` is that of the report's document. */
+  savePage(page: SavedPage, uri: string): Promise<void>;
+  /** Sends `regionwise/change`, and shows the page with the steps of the change, or its problem. An `unapplied` change has nothing to undo. */
+  showChangePlan(params: RolloutParams, state?: 'unapplied'): Promise<void>;
 }
 
 /**
@@ -94,6 +97,9 @@ export class Actions {
       answer = isWorthRepeating ? await host.request(params) : { message: words.refused };
     }
     if ('message' in answer) host.show(answer.message);
+    if ('page' in answer) await host.savePage(answer.page, params.uri);
+    if ('rollout' in answer)
+      await host.showChangePlan({ uri: params.uri, rollout: answer.rollout }, 'unapplied');
     return false;
   }
 }

@@ -2,6 +2,7 @@
 
 import {
   commands as editorCommands,
+  env,
   l10n,
   Range,
   Uri,
@@ -14,6 +15,7 @@ import {
   type ActionEdit,
   type ReportActionAnswer,
   reportActionRequest,
+  type SavedPage,
 } from '../../../server/src/protocol/report-action';
 import { commands } from '../../../server/src/protocol/requests';
 import type { Session } from '../../src/client';
@@ -42,9 +44,33 @@ export function editorHost(session: Session, changePanels: ChangePanels): Action
       void offerUndo(editedFiles, latestEdit, words);
       return 'done';
     },
-    showChangePlan: (params) => showChangePlan(session, changePanels, params, latestEdit),
+    showChangePlan: (params, state) =>
+      showChangePlan(session, changePanels, params, state ? undefined : latestEdit),
+    savePage,
     show: (message) => void window.showInformationMessage(message),
   };
+}
+
+/** Asks where to save a page, writes it, and offers to open it. */
+async function savePage({ name, html }: SavedPage, documentUri: string): Promise<void> {
+  const folder = documentUri.startsWith('untitled:')
+    ? workspace.workspaceFolders?.[0]?.uri
+    : Uri.joinPath(Uri.parse(documentUri), '..');
+  const uri = await window.showSaveDialog({
+    ...(folder && { defaultUri: Uri.joinPath(folder, name) }),
+    filters: { HTML: ['html'] },
+  });
+  if (uri === undefined) return;
+  const path = workspace.asRelativePath(uri);
+  try {
+    await workspace.fs.writeFile(uri, new TextEncoder().encode(html));
+  } catch (error) {
+    return void window.showErrorMessage(l10n.t('{0} could not be written: {1}', path, String(error)));
+  }
+  const buttons = uri.scheme === 'file' ? [l10n.t('Open in Browser')] : [];
+  void window
+    .showInformationMessage(l10n.t('Saved {0}.', path), ...buttons)
+    .then((clicked) => clicked && env.openExternal(uri));
 }
 
 /**

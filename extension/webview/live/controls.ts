@@ -1,9 +1,12 @@
 /**
  * Runs inside the report's page, and handles the controls of *What if*: sliders, − and + buttons, remedies, *Reset* and *Apply*.
- * Each cluster has one form of controls, and each control moves along a list of steps.
+ * Each cluster has one form of controls, and each control moves along a list of steps. The tab *Design* adds its
+ * edits to the same proposal.
  */
 import { on } from '../../../server/src/protocol/page-events';
-import type { Control, WhatIfAction } from '../../../server/src/protocol/what-if';
+import { type Control, proposalActionKinds, type WhatIfAction } from '../../../server/src/protocol/what-if';
+import { withEdit } from '../design/edit-list';
+import { connectGestures } from '../design/gestures';
 import { type ChosenSteps, choose, controlPosition, isValueInFiles } from './steps';
 
 /** Stores the values that the user has chosen. They outlive the controls, which are redrawn from the files after an edit. */
@@ -13,18 +16,25 @@ export class Controls {
   /** The kind of the chosen remedy, by the id of the cluster. A remedy and single values exclude one another. */
   private readonly remedyByCluster = new Map<string, string | undefined>();
 
+  /** The edits of the tab *Design*, by the id of the cluster. */
+  private readonly editsByCluster = new Map<string, readonly string[]>();
+
   constructor(onChange: (form: HTMLElement) => void) {
-    const updateChoices = (element: HTMLElement, change: (chosen: ChosenSteps) => ChosenSteps) => {
+    const update = (element: HTMLElement, change: (cluster: string) => void) => {
       const form = element.closest<HTMLElement>('[data-inputs]');
       if (form === null || element.ariaDisabled === 'true') return;
-      this.choicesByCluster.set(clusterOf(form), change(this.choicesOf(form)));
-      this.remedyByCluster.set(
-        clusterOf(form),
-        element.ariaPressed === 'true' ? undefined : element.dataset.remedy,
-      );
+      change(clusterOf(form));
       onChange(form);
       this.show(form);
     };
+    const updateChoices = (element: HTMLElement, change: (chosen: ChosenSteps) => ChosenSteps) =>
+      update(element, (cluster) => {
+        this.choicesByCluster.set(cluster, change(this.choicesByCluster.get(cluster) ?? {}));
+        this.remedyByCluster.set(
+          cluster,
+          element.ariaPressed === 'true' ? undefined : element.dataset.remedy,
+        );
+      });
     on('input', '[data-control] input', (slider) => {
       const control = controlOf(slider);
       const stepIndex = Number((slider as HTMLInputElement).value);
@@ -39,20 +49,66 @@ export class Controls {
         return choose(control, chosen, isSet ? currentIndex + Number(button.dataset.step) : currentIndex);
       });
     });
-    on('click', '[data-reset], [data-remedy]', (button) => updateChoices(button, () => ({})));
+    on('click', '[data-remedy]', (button) => updateChoices(button, () => ({})));
+    on('click', '[data-reset]', (button) => update(button, (cluster) => this.forget(cluster)));
+    on('click', '[data-drop]', (chip) => {
+      // Until the next answer, the other chips have the indexes of the old list.
+      if (chip.closest('[data-inputs]')?.querySelector('[data-part=status][aria-busy=true]')) return;
+      update(chip, (cluster) => this.drop(cluster, chip.dataset.drop ?? ''));
+    });
+    connectGestures((element, edit, undoes) =>
+      update(element, (cluster) =>
+        this.editsByCluster.set(cluster, withEdit(this.editsByCluster.get(cluster) ?? [], edit, undoes)),
+      ),
+    );
+  }
+
+  /** Discards the whole proposal for a cluster. */
+  forget(cluster: string): void {
+    for (const byCluster of [this.choicesByCluster, this.remedyByCluster, this.editsByCluster])
+      byCluster.delete(cluster);
+  }
+
+  /** Takes back one part of a proposal: `remedy`, the control with that name, or the edit with that index. */
+  private drop(cluster: string, key: string): void {
+    const { [key]: _, ...others } = this.choicesByCluster.get(cluster) ?? {};
+    this.choicesByCluster.set(cluster, others);
+    if (key === 'remedy') this.remedyByCluster.delete(cluster);
+    this.editsByCluster.set(
+      cluster,
+      this.editsByCluster.get(cluster)?.filter((_, index) => String(index) !== key) ?? [],
+    );
   }
 
   /** Returns the chosen values of a form, in the format of `regionwise/whatIf`. */
   valuesOf(form: HTMLElement): Record<string, string> {
     const remedy = this.remedyByCluster.get(clusterOf(form));
-    if (remedy !== undefined) return { remedy };
-    return Object.fromEntries(
-      Object.entries(this.choicesOf(form)).map(([name, { value }]) => [name, String(value)]),
-    );
+    const edits = this.editsByCluster.get(clusterOf(form))?.join('\n');
+    const values = Object.entries(this.choicesOf(form)).map(([name, { value }]) => [name, String(value)]);
+    return { ...(remedy === undefined ? Object.fromEntries(values) : { remedy }), ...(edits && { edits }) };
+  }
+
+  /** Shows the proposal in a form's controls, and gives its buttons their actions. */
+  show(form: HTMLElement): void {
+    this.showChoices(form);
+    const wanted = this.valuesOf(form);
+    const isChanged = Object.keys(wanted).length > 0;
+    // The page marks an outdated result with the attribute `inert`. Such a result cannot be applied.
+    const isCurrent = form.querySelector('[data-part][inert]') === null;
+    form.querySelector('[data-reset]')?.setAttribute('aria-disabled', String(!isChanged));
+    for (const button of form.querySelectorAll<HTMLElement>('[data-apply]')) {
+      const kind = proposalActionKinds.find((one) => one === button.dataset.apply) ?? 'what-if';
+      // A page can also show today's cluster alone, or with its alternatives.
+      const isUsable = isCurrent && (isChanged || kind === 'page');
+      const action: WhatIfAction = { kind, wanted };
+      button.ariaDisabled = String(!isUsable);
+      if (isUsable) button.dataset.act = JSON.stringify(action);
+      else delete button.dataset.act;
+    }
   }
 
   /** Shows the chosen values in the controls. Drops a choice that equals the value in the files, as after *Apply*. */
-  show(form: HTMLElement): void {
+  private showChoices(form: HTMLElement): void {
     const elements = [...form.querySelectorAll<HTMLElement>('[data-control]')];
     if (elements.length === 0) return;
     const controls = elements.map(controlOf);
@@ -69,15 +125,6 @@ export class Controls {
     for (const card of cards) card.ariaPressed = String(card === chosenCard);
     // A remedy that has been applied is no longer on the page.
     this.remedyByCluster.set(clusterOf(form), chosenCard?.dataset.remedy);
-    const isChanged = pendingChoices.length > 0 || chosenCard !== undefined;
-    // The page marks an outdated result with the attribute `inert`. Such a result cannot be applied.
-    const canApply = isChanged && form.querySelector('[data-part][inert]') === null;
-    const action: WhatIfAction = { kind: 'what-if', wanted: this.valuesOf(form) };
-    form.querySelector('[data-reset]')?.setAttribute('aria-disabled', String(!isChanged));
-    const apply = form.querySelector('[data-apply]');
-    apply?.setAttribute('aria-disabled', String(!canApply));
-    if (canApply) apply?.setAttribute('data-act', JSON.stringify(action));
-    else apply?.removeAttribute('data-act');
   }
 
   private choicesOf(form: HTMLElement): ChosenSteps {

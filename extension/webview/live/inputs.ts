@@ -8,7 +8,7 @@
  *   until it has the latest answer.
  */
 import { on } from '../../../server/src/protocol/page-events';
-import type { InputsMessage, PageUpdate, ReportUpdate } from '../messages';
+import type { InputsMessage, PageUpdate, ProposalDone, ReportUpdate } from '../messages';
 import { Controls } from './controls';
 import { keepControlsInPlace, markBusy, replacePart, showStatus } from './parts';
 
@@ -42,12 +42,14 @@ export class LiveInputs {
     });
     window.addEventListener(
       'message',
-      ({ data }: MessageEvent<PageUpdate | ReportUpdate | 'refresh' | null>) => {
+      ({ data }: MessageEvent<PageUpdate | ReportUpdate | ProposalDone | 'refresh' | null>) => {
         if (data === null) return;
         // A message with a `type` updates the whole report. One without it answers a request of this form.
         if (data === 'refresh') this.requestAnew(debounceMs);
-        else if ('type' in data) this.onReportUpdate(data);
-        else if (data.serial >= this.minAcceptedSerial) this.showAnswer(data);
+        else if (!('type' in data)) {
+          if (data.serial >= this.minAcceptedSerial) this.showAnswer(data);
+        } else if (data.type === 'done') this.controls.forget(data.cluster);
+        else this.onReportUpdate(data);
       },
     );
     document.addEventListener('tabchange', () => {
@@ -80,7 +82,7 @@ export class LiveInputs {
   }
 
   private request(form: HTMLElement, delayMs: number): void {
-    const { inputs: status = '', cluster } = form.dataset;
+    const { inputs: status = '', cluster, tab } = form.dataset;
     const serial = ++this.serial;
     if (status === '') markBusy(form, true);
     else {
@@ -88,7 +90,15 @@ export class LiveInputs {
       showStatus(form, status);
     }
     const inputs = { ...this.typed, ...this.controls.valuesOf(form) };
-    const send = () => this.send({ type: 'inputs', serial, inputs, form: form.id, cluster });
+    const send = () =>
+      this.send({
+        type: 'inputs',
+        serial,
+        inputs,
+        form: form.id,
+        cluster,
+        ...(tab === 'design' && { isDesign: true }),
+      });
     clearTimeout(this.timer);
     if (delayMs === 0) send();
     else this.timer = window.setTimeout(send, delayMs);

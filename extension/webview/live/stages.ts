@@ -3,9 +3,16 @@
  * - `bars`: how full each resource is;
  * - `verdict`: the verdict;
  * - `undefined` (no stage name): the whole page, including the remedies.
+ *
+ * The tab *Design* has stages of its own, which begin with the drawing and end with the change plan.
  */
 
-import type { WhatIfAnswer, WhatIfStage } from '../../../server/src/protocol/what-if';
+import {
+  type DesignStage,
+  designStages,
+  type WhatIfAnswer,
+  type WhatIfStage,
+} from '../../../server/src/protocol/what-if';
 import type { InputsMessage, PageUpdate } from '../messages';
 
 /**
@@ -14,9 +21,11 @@ import type { InputsMessage, PageUpdate } from '../messages';
  */
 const debounceMs = 120;
 
+type Stage = WhatIfStage | DesignStage;
+
 type RequestStage = (
   message: InputsMessage,
-  stage: WhatIfStage | undefined,
+  stage: Stage | undefined,
   signal: AbortSignal,
 ) => Promise<WhatIfAnswer>;
 
@@ -24,7 +33,7 @@ type RequestStage = (
 export class StagedRequests {
   private runningRequest = new AbortController();
   /** The stage in progress. Undefined during the last stage, and while idle. */
-  private stage: WhatIfStage | undefined;
+  private stage: Stage | undefined;
   /** The newest values that arrived while the bars were being computed. */
   private waitingMessage: InputsMessage | undefined;
 
@@ -52,7 +61,7 @@ export class StagedRequests {
     this.cancel();
     const { signal } = this.runningRequest;
     /** Runs one stage, and returns true if the next stage should follow. */
-    const runStage = async (stage: WhatIfStage | undefined, waitMs = 0): Promise<boolean> => {
+    const runStage = async (stage: Stage | undefined, waitMs = 0): Promise<boolean> => {
       this.stage = stage;
       if (waitMs > 0) await new Promise((resolve) => setTimeout(resolve, waitMs));
       if (signal.aborted) return false;
@@ -67,6 +76,10 @@ export class StagedRequests {
       if (this.waitingMessage !== undefined) void this.answer(this.waitingMessage, true);
       return !signal.aborted && 'html' in answer;
     };
+    if (message.isDesign) {
+      for (const stage of designStages) if (!(await runStage(stage))) break;
+      return;
+    }
     // Without changed values, the page already has the bars. With them, it keeps the remedies of the files.
     const triesValues = Object.keys(message.inputs).some((name) => name !== 'remedy');
     if (triesValues && !(await runStage('bars'))) return;

@@ -32,6 +32,8 @@ export interface Client {
   readonly showsDocuments: boolean;
   /** True if the client can fetch an action's edit later, with `codeAction/resolve`. */
   readonly resolvesCodeActionEdits: boolean;
+  /** True if the client shows an action that cannot be chosen, with the reason. */
+  readonly showsDisabledActions: boolean;
   readonly hasVersionedEdits: boolean;
   /** True if a workspace edit may create a file. */
   readonly createsFiles: boolean;
@@ -81,6 +83,7 @@ export function readClient(params: InitializeParams): Client {
     isUntrusted: options.untrusted === true,
     showsDocuments: window?.showDocument?.support === true,
     resolvesCodeActionEdits: textDocument?.codeAction?.resolveSupport?.properties.includes('edit') === true,
+    showsDisabledActions: textDocument?.codeAction?.disabledSupport === true,
     hasVersionedEdits: workspace?.workspaceEdit?.documentChanges === true,
     createsFiles: workspace?.workspaceEdit?.resourceOperations?.includes('create') === true,
     hasRelatedInformation: textDocument?.publishDiagnostics?.relatedInformation === true,

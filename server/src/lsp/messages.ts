@@ -98,6 +98,10 @@ export const progressTexts = {
 export const jobTexts = {
   whatIf: tr('the what-if'),
   remedies: tr('the remedies'),
+  designTab: tr('the proposal'),
+  savedComparison: tr('the proposal'),
+  editProblems: tr('the proposal'),
+  savedReport: tr('the report'),
   tree: tr('the cluster view'),
   verdict: tr('the verdict'),
   survival: tr('what the cluster survives'),

@@ -20,7 +20,18 @@ export interface ReportActionParams {
   readonly answers?: Readonly<Record<string, string>>;
 }
 
-export type ReportAction = FixAction | OrderAction | ZonesAction | AskAction | WhatIfAction;
+export type ReportAction =
+  | FixAction
+  | OrderAction
+  | ZonesAction
+  | AskAction
+  | WhatIfAction
+  | SaveReportAction;
+
+/** The action that returns the report as a page to save. */
+interface SaveReportAction {
+  readonly kind: 'report';
+}
 
 /** The action that applies a quick fix of a finding. `path` is the finding's file, and `code` is its rule code. */
 export interface FixAction {
@@ -53,10 +64,18 @@ export interface AskAction {
   readonly keys?: readonly string[];
 }
 
-/** A question, an edit, or a message that says why there is no edit. */
+/** A page for the client to save. `name` is a suggestion for its file. */
+export interface SavedPage {
+  readonly name: string;
+  readonly html: string;
+}
+
+/** A question, an edit, a page, a change to plan, or a message that says why there is none of these. */
 export type ReportActionAnswer =
   | { readonly question: TopologyQuestion }
   | ActionEdit
+  | { readonly page: SavedPage }
+  | { readonly rollout: Rollout }
   | { readonly message: string };
 
 export interface ActionEdit {

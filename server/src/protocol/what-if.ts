@@ -1,5 +1,6 @@
 /**
- * This module defines the request behind the controls of *What if*, in the report's *Capacity* tab. It also has the
+ * This module defines the request behind the controls of *What if*, in the report's *Capacity* tab, and behind
+ * the tab *Design*. It also has the
  * types for the *Apply* button, which writes the tried values into the files.
  */
 import type { ChangeParams } from './requests';
@@ -9,7 +10,8 @@ export const whatIfRequest = 'regionwise/whatIf';
 
 /**
  * Numbers or decimal strings, by control name. An omitted control keeps its value from the files. Instead of values,
- * `remedy` alone may name the kind of a remedy.
+ * `remedy` alone may name the kind of a remedy. Beside either, `edits` has the edits of the tab *Design*, one on each
+ * line, as `compare --edit` takes them.
  */
 export type WantedValues = Readonly<Record<string, number | string>>;
 
@@ -25,7 +27,7 @@ export interface WhatIfParams {
    */
   readonly form?: string | undefined;
   /** If set, only a part of the answer is computed, which is faster. */
-  readonly stage?: WhatIfStage | undefined;
+  readonly stage?: WhatIfStage | DesignStage | undefined;
 }
 
 /**
@@ -34,15 +36,28 @@ export interface WhatIfParams {
  */
 export type WhatIfStage = 'bars' | 'verdict';
 
+/** The stages of the tab *Design*, from quick to slow. Each answers with the whole tab, and fills more rows of its table. */
+export const designStages = ['drawing', 'survival', 'figures', 'change'] as const;
+
+export type DesignStage = (typeof designStages)[number];
+
+/** The alternatives of `shop.yaml` are kept in the folders `shop.alternatives/1` to `3`. */
+export const alternativesSuffix = '.alternatives';
+
 /**
  * New HTML for the report, or the reason why there is none. Each element replaces the report's element with the same
  * `data-part` attribute.
  */
 export type WhatIfAnswer = { readonly html: string } | { readonly problem: string };
 
-/** The action of the *Apply* button. */
+/**
+ * What a button does with the proposal. `what-if` is *Apply*, `keep` writes it as an alternative, `page` returns the
+ * comparison as a page, and `steps` asks for its change plan.
+ */
+export const proposalActionKinds = ['what-if', 'keep', 'page', 'steps'] as const;
+
 export interface WhatIfAction {
-  readonly kind: 'what-if';
+  readonly kind: (typeof proposalActionKinds)[number];
   readonly wanted: WantedValues;
 }
 

@@ -1,10 +1,11 @@
-/** This module draws one cluster in four tabs. Without scripts, and in print, the tabs appear one below the other. */
+/** This module draws one cluster in tabs. Without scripts, and in print, the tabs appear one below the other. */
 
-import { type Language, type Template, tr, translate } from '#core/base';
+import { type Language, type Template, tr, trAs, translate } from '#core/base';
 import type { ClusterReport, Headline, TopologyNode } from '#core/model';
 import { type ReportTab, reportTabs } from '../protocol/requests';
 import { capacityView } from './acts/views';
 import { capacitySection } from './capacity/section';
+import { designFrame } from './compare/tab';
 import { drawCluster } from './drawing';
 import { failuresSection } from './failures';
 import { findingList, findingsOutcome } from './findings';
@@ -19,6 +20,7 @@ export const tabNames: Readonly<Record<ReportTab, Template>> = {
   overview: tr('Overview'),
   failures: tr('Failures'),
   capacity: tr('Capacity'),
+  design: trAs('tab', 'Design'),
   findings: tr('Findings'),
 };
 
@@ -33,11 +35,11 @@ const messages = {
   location: tr('Location'),
 };
 
-/** Returns the headline of each tab except the overview. */
+/** Returns the headline of each tab that answers a question. */
 export function tabHeadlinesOf(
   cluster: ClusterReport,
   language: Language,
-): Record<Exclude<ReportTab, 'overview'>, Headline> {
+): Record<Exclude<ReportTab, 'overview' | 'design'>, Headline> {
   const { survive, size, unfilled, file, otherFiles } = cluster;
   const unknownHeadline = (text: Template): Headline => ({
     status: 'unknown',
@@ -63,7 +65,7 @@ interface SectionState {
 export function clusterSection(
   cluster: ClusterReport,
   view: View,
-  { tab: openTab, isOpen, isAlone }: SectionState,
+  { tab: wantedTab, isOpen, isAlone }: SectionState,
 ): Markup {
   const { id, language } = view;
   const { size } = cluster;
@@ -79,6 +81,7 @@ export function clusterSection(
       size !== undefined
         ? capacitySection(size, cluster, capacityView(cluster, viewOf('capacity')))
         : verdictHeading(outcomes.capacity),
+    design: designFrame(viewOf('design')),
     findings: html`${verdictHeading(outcomes.findings)}${findingList(files, view)}${instancesSection(cluster, view)}`,
   };
   const { length: findingCount } = files.flatMap(({ findings }) => findings);
@@ -86,11 +89,16 @@ export function clusterSection(
     findingCount === 0
       ? undefined
       : html` <span class="count ${outcomes.findings.status === 'ok' ? 'hint' : outcomes.findings.status}">${findingCount}</span>`;
-  const tabs = reportTabs.map(
+  // Only an editor can reshape a cluster, and only one that is whole.
+  const shownTabs = reportTabs.filter(
+    (tab) => tab !== 'design' || (view.hrefOf === undefined && cluster.survive !== undefined),
+  );
+  const openTab = shownTabs.includes(wantedTab) ? wantedTab : 'overview';
+  const tabs = shownTabs.map(
     (tab) =>
       html`<button type="button" role="tab" id="${id}-${tab}-tab" data-tab="${tab}" aria-controls="${id}-${tab}" aria-selected="${String(tab === openTab)}" tabindex="${tab === openTab ? 0 : -1}">${translate(tabNames[tab], language)}${tab === 'findings' ? findingsBadge : undefined}</button>`,
   );
-  const bodies = reportTabs.map(
+  const bodies = shownTabs.map(
     (tab) =>
       html`<div class="panel${tab === openTab ? ' open' : ''}" role="tabpanel" id="${id}-${tab}" aria-labelledby="${id}-${tab}-tab"><p class="panel-title">${translate(tabNames[tab], language)}</p>${panels[tab]}</div>`,
   );

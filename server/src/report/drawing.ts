@@ -4,8 +4,8 @@
  * layout.
  */
 
-import { formatIn, groupBy, punctuation, tr, trAs, translate, withTerms } from '#core/base';
-import { isMachineLevel } from '#core/input';
+import { formatIn, groupBy, type Language, punctuation, tr, trAs, translate, withTerms } from '#core/base';
+import { isMachineLevel, rankOf } from '#core/input';
 import { bucketPath, type LoneResult, partName, type TopologyInstance, type TopologyNode } from '#core/model';
 import { FailureButtons } from './choice';
 import type { View } from './links';
@@ -54,6 +54,12 @@ export interface DrawingAppearance {
    * part.
    */
   readonly showsRealState?: true;
+  /** Returns true for an instance that a proposal adds. */
+  readonly isNew?: (instance: TopologyInstance) => boolean;
+  /** Returns what a card gets besides its nodes: attributes, markup beside its name, and markup after its nodes. */
+  readonly extrasOf?: (
+    card: TopologyNode,
+  ) => Partial<Record<'attributes' | 'head' | 'tail', Markup | undefined>>;
   /** The heading, in place of the default one. */
   readonly title?: Markup;
   /** The text for the S3 bucket, with its size, if TiFlash keeps its data in S3. */
@@ -61,9 +67,11 @@ export interface DrawingAppearance {
   readonly bucketState?: NodeState | undefined;
 }
 
+/** Creates the HTML attributes that make a part clickable. */
+export type PartButtons = Pick<FailureButtons, 'attributesFor'>;
+
 interface DrawingContext extends DrawingAppearance, View {
-  /** Creates the HTML attributes that make a part clickable. */
-  readonly failureButtons: FailureButtons;
+  readonly buttons: PartButtons;
   /** The number that identifies each instance in the HTML, as its `data-node` attribute. */
   readonly nodeNumbers: ReadonlyMap<TopologyInstance, number>;
 }
@@ -108,22 +116,7 @@ export function drawCluster(
   const format = formatIn(view.language);
   const instances = instancesIn(topology);
   const failureButtons = new FailureButtons(singleFailureResults, instances, view);
-  const context: DrawingContext = {
-    ...appearance,
-    ...view,
-    failureButtons,
-    nodeNumbers: new Map(instances.map((one, index) => [one, index])),
-  };
-  const machines = topology.children.filter(isMachine);
-  // A machine without a location gets its own card. If there are many such machines, they share one card.
-  const hasFewMachines = machines.length <= maxNamedMachines;
-  const nodesWithOwnCard = topology.children.filter((node) => hasFewMachines || !isMachine(node));
-  const cards = hasFewMachines
-    ? nodesWithOwnCard
-    : [{ ...topology, children: machines }, ...nodesWithOwnCard];
-  const drawnCards = cards.map((node) =>
-    card(node, cards.length === 1 ? maxNamedMachinesInOnlyCard : maxNamedMachines, context),
-  );
+  const context = contextOf(topology, failureButtons, appearance, view);
   const legendEntry = (kind: string, state: NodeState | undefined, text: string) =>
     html` <span class="key"><span class="store ${kind}" data-state="${state}"></span> ${text}</span>`;
   const tiflash = instances.filter(({ role }) => role === 'tiflash');
@@ -137,23 +130,71 @@ export function drawCluster(
     ),
     appearance.states?.map((state) => legendEntry('tikv', state, format(messages[state]))),
   ];
-  const densityClass = isCrowded(topology)
-    ? ' many'
-    : instances.length <= fewPerCard * cards.length
-      ? ' few'
-      : '';
   const hint =
     singleFailureResults.length === 0
       ? undefined
       : html` <span class="scripted if-saved">${format(messages.clickToPreview)}</span><span class="if-live">${format(messages.clickToFail)}</span>`;
-  return html`<h4>${appearance.title ?? format(messages.title)}</h4><figure class="topology"${singleFailureResults.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${appearance.showsRealState && html` data-present=""`}><div class="cards${densityClass}">${drawnCards}</div>${bucketElement(context)}${failureButtons.popup(view.cluster)}<figcaption>${format(messages[appearance.caption])}${hint}${legend}</figcaption></figure>`;
+  return html`<h4>${appearance.title ?? format(messages.title)}</h4><figure class="topology"${singleFailureResults.length === 0 ? undefined : html` data-cluster="${view.cluster}"`}${appearance.showsRealState && html` data-present=""`}>${cardsOf(topology, context)}${bucketElement(context)}${failureButtons.popup(view.cluster)}<figcaption>${format(messages[appearance.caption])}${hint}${legend}</figcaption></figure>`;
+}
+
+function contextOf(
+  topology: TopologyNode,
+  buttons: PartButtons,
+  appearance: DrawingAppearance,
+  view: View,
+): DrawingContext {
+  return {
+    ...appearance,
+    ...view,
+    buttons,
+    nodeNumbers: new Map(instancesIn(topology).map((one, index) => [one, index])),
+  };
+}
+
+/** Returns only the cards of a drawing. The cards of a region's zones get a frame, which has the name of that region. */
+export function drawZones(
+  topology: TopologyNode,
+  buttons: PartButtons,
+  appearance: DrawingAppearance,
+  view: View,
+): Markup {
+  const context = contextOf(topology, buttons, appearance, view);
+  const regions = topology.children.filter(isRegion);
+  const others = { ...topology, children: topology.children.filter((node) => !regions.includes(node)) };
+  const frame = (region: TopologyNode) =>
+    html`<div class="region" data-zones="${Math.min(3, region.children.length)}"><p>${locationLabel(region, 'name', context)}${appearance.extrasOf?.(region).head}</p>${cardsOf(region, context)}</div>`;
+  return html`${regions.length > 0 ? html`<div class="regions">${regions.map(frame)}</div>` : undefined}${others.children.length > 0 ? cardsOf(others, context) : undefined}`;
+}
+
+/** Returns true for a region whose children include zones. */
+export function isRegion({ kind, level, children }: TopologyNode): boolean {
+  return kind === 'label' && rankOf(level) === 0 && children.some((child) => !isMachine(child));
+}
+
+/** Returns the nodes that get a card. A machine without a location gets its own. If there are many, they share one. */
+export function cardNodesOf(parent: TopologyNode): TopologyNode[] {
+  const machines = parent.children.filter(isMachine);
+  return machines.length <= maxNamedMachines
+    ? [...parent.children]
+    : [{ ...parent, children: machines }, ...parent.children.filter((node) => !isMachine(node))];
+}
+
+function cardsOf(parent: TopologyNode, context: DrawingContext): Markup {
+  const cards = cardNodesOf(parent);
+  const isOnlyCard = cards.length === 1 && parent.kind === 'cluster';
+  const densityClass = isCrowded(parent)
+    ? ' many'
+    : instancesIn(parent).length <= fewPerCard * cards.length
+      ? ' few'
+      : '';
+  return html`<div class="cards${densityClass}">${cards.map((node) => card(node, isOnlyCard ? maxNamedMachinesInOnlyCard : maxNamedMachines, context))}</div>`;
 }
 
 /** Returns the S3 bucket below the cards, or undefined if the cluster has none. */
 function bucketElement({
   bucket: text,
   bucketState: state,
-  failureButtons,
+  buttons,
   nodeNumbers,
 }: DrawingContext): Markup | undefined {
   if (text === undefined) return undefined;
@@ -161,16 +202,16 @@ function bucketElement({
   const attributes = html`class="bucket" title="${title}" data-node="${nodeNumbers.size}"${state && html` data-state="${state}"`}`;
   return partElement(
     attributes,
-    failureButtons.attributesFor(`${title} ${text}`, [bucketPath], []),
+    buttons.attributesFor(`${title} ${text}`, [bucketPath], []),
     html`<b>${title}</b> ${text}`,
   );
 }
 
-function isMachine({ kind, level, children }: TopologyNode): boolean {
+export function isMachine({ kind, level, children }: TopologyNode): boolean {
   return kind === 'machine' || (kind === 'label' && isMachineLevel(level) && children.length === 0);
 }
 
-function isStore({ role }: TopologyInstance): boolean {
+export function isStore({ role }: TopologyInstance): boolean {
   return role === 'tikv' || role === 'tiflash';
 }
 
@@ -190,7 +231,8 @@ function card(node: TopologyNode, maxNamed: number, context: DrawingContext): Ma
     ([role, { length }], index) =>
       html`${index > 0 ? ' · ' : ''}<span class="unit">${format(messages.count, { count: length, role })}</span>`,
   );
-  return html`<div class="card${node.kind === 'unplaced' || node.kind === 'unscheduled' ? ' unplaced' : ''}">${locationLabel(node, 'name', context)}${instances.length > manyPerCard ? html`<small>${counts}</small>` : undefined}<div class="rows">${rowsOf(node, maxNamed, context)}</div></div>`;
+  const { attributes, head, tail } = context.extrasOf?.(node) ?? {};
+  return html`<div class="card${node.kind === 'unplaced' || node.kind === 'unscheduled' ? ' unplaced' : ''}"${attributes}>${locationLabel(node, 'name', context)}${head}${instances.length > manyPerCard ? html`<small>${counts}</small>` : undefined}<div class="rows">${rowsOf(node, maxNamed, context)}</div>${tail}</div>`;
 }
 
 /** Returns a row for each rack, then the machines. Machines without a store come last. */
@@ -223,17 +265,21 @@ function machineSquares(node: TopologyNode, context: DrawingContext): Markup {
     : html`<div class="machine">${locationLabel(node, 'bar', context)}${squares}</div>`;
 }
 
+/** Returns the name of a location or a machine, or the words for a box that has none. */
+export function nodeName({ kind, name }: TopologyNode, language: Language): string {
+  return kind === 'label' || kind === 'machine'
+    ? name
+    : translate(messages[kind === 'cluster' ? 'machines' : kind], language);
+}
+
 /** Returns the label of a location: its name as text, or the bar that joins the squares of a machine. */
 function locationLabel(node: TopologyNode, kind: 'name' | 'bar', context: DrawingContext): Markup {
-  const text =
-    node.kind === 'label' || node.kind === 'machine'
-      ? node.name
-      : translate(messages[node.kind === 'cluster' ? 'machines' : node.kind], context.language);
+  const text = nodeName(node, context.language);
   const title =
     node.kind === 'label'
       ? withTerms(partName(`${node.level}=${text}`, { withLevel: true }), context.language)
       : text;
-  const buttonAttributes = context.failureButtons.attributesFor(title, node.domains, instancesIn(node));
+  const buttonAttributes = context.buttons.attributesFor(title, node.domains, instancesIn(node));
   return partElement(html`class="${kind}" title="${title}"`, buttonAttributes, kind === 'name' ? text : '');
 }
 
@@ -250,10 +296,10 @@ function square(
   const tooltip = notes.length === 0 ? title : title + remark(notes.join(comma));
   const [fill, state] = [context.fillOf(instance), context.stateOf?.(instance)];
   const stateAttributes = html`${fill === undefined ? undefined : html` data-fill="${fill}"`}${state && html` data-state="${state}"`}`;
-  const attributes = html`class="${isStore(instance) ? 'store' : 'chip'} ${classOf(instance)}" title="${tooltip}" data-node="${context.nodeNumbers.get(instance)}"${stateAttributes}`;
+  const attributes = html`class="${isStore(instance) ? 'store' : 'chip'} ${classOf(instance)}${context.isNew?.(instance) ? ' new' : ''}" title="${tooltip}" data-node="${context.nodeNumbers.get(instance)}"${stateAttributes}`;
   return partElement(
     attributes,
-    context.failureButtons.attributesFor(tooltip, [...domains, ...machineDomains], [instance]),
+    context.buttons.attributesFor(tooltip, [...domains, ...machineDomains], [instance]),
     isStore(instance) ? '' : roleName(role),
   );
 }

@@ -7,7 +7,7 @@ import type { ClusterReport, ReportData } from '#core/model';
 import type { ReportTab, Shown } from '../protocol/requests';
 import { clusterSection, tabHeadlinesOf, tabNames } from './cluster';
 import { findingList } from './findings';
-import type { Links, View } from './links';
+import { actionButton, type Links, type View } from './links';
 import { html, type Markup, prose, resolveShellSentences, trusted } from './markup';
 import { pageScript } from './script';
 import { pageStyle } from './style';
@@ -31,6 +31,7 @@ const messages = {
   cluster: tr('Cluster'),
   unknown: tr('Unknown'),
   otherFiles: tr('Other files'),
+  save: tr('Save this report as a page…'),
 };
 
 export interface PageOptions extends Links, Pick<View, 'down'> {
@@ -69,7 +70,7 @@ export function reportPage(data: ReportData, { tab, ...links }: PageOptions = {}
 <h1 class="unseen">${data.title}</h1>
 ${hasOneCluster ? sections : html`${listSection}${sections}`}
 <p class="notice" role="status"></p>
-<footer>Regionwise ${madeBy.version}${madeBy.command && html` · <code>${madeBy.command}</code>`}</footer>
+<footer>Regionwise ${madeBy.version}${madeBy.command && html` · <code>${madeBy.command}</code>`} ${actionButton({ kind: 'report' }, translate(messages.save, language), viewOf(''), 'link')}</footer>
 </main>`;
   const isSaved = links.hrefOf !== undefined;
   return wholePage(data.title, language, pageStyle, body, isSaved);

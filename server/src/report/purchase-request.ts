@@ -37,6 +37,7 @@ import {
   remedyNote,
   rightColumn,
   shortageSections,
+  type Table,
   tableMarkdown,
 } from '#core/present';
 import { sentencesOf } from './sentences';
@@ -241,8 +242,17 @@ function presentNodes({ needs, bill }: SizeResult, language: Language): Line[] {
     }));
 }
 
-/** Returns the table of the lines, or an empty text without any. A column that no line fills is left out. */
 function purchaseTable(lines: readonly Line[], currency: string, language: Language): string {
+  const table = purchaseTableOf(lines, currency, language);
+  return table === undefined ? '' : tableMarkdown(table, language);
+}
+
+/** Returns the table of the lines, or undefined without any. A column that no line fills is left out. */
+export function purchaseTableOf(
+  lines: readonly Line[],
+  currency: string,
+  language: Language,
+): Table | undefined {
   const format = formatIn(language);
   const rows = lines.map(({ item, count, places = '', month, date = null, costPerMonth }) => [
     item,
@@ -264,9 +274,6 @@ function purchaseTable(lines: readonly Line[], currency: string, language: Langu
   ];
   const isFilled = (_: unknown, column: number) => rows.some((row) => row[column] !== '');
   return rows.length === 0
-    ? ''
-    : tableMarkdown(
-        { columns: columns.filter(isFilled), rows: rows.map((row) => row.filter(isFilled)) },
-        language,
-      );
+    ? undefined
+    : { columns: columns.filter(isFilled), rows: rows.map((row) => row.filter(isFilled)) };
 }

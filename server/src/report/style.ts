@@ -1,5 +1,6 @@
 import { barStyle } from './capacity/bar-style';
 import { whatIfStyle } from './capacity/what-if-style';
+import { designStyle } from './compare/style';
 import { overviewStyle } from './overview/style';
 import { pictureStyle } from './picture-style';
 
@@ -178,6 +179,7 @@ ${pictureStyle}
 ${overviewStyle}
 ${barStyle}
 ${whatIfStyle}
+${designStyle}
 @media screen and (scripting: enabled) {
   .cluster:not(.open), .panel:not(.open), .panel-title { display: none; }
   .cluster > header { position: sticky; top: 0; z-index: 2; }

@@ -35,6 +35,11 @@ export function actionHost(
       return 'done';
     },
     show: showNotice,
+    savePage: async ({ name, html }) => {
+      const href = URL.createObjectURL(new Blob([html], { type: 'text/html' }));
+      Object.assign(document.createElement('a'), { href, download: name }).click();
+      URL.revokeObjectURL(href);
+    },
     showChangePlan: (params) => change.show(params),
   };
 }

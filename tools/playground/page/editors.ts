@@ -26,6 +26,7 @@ const languages = {
   json: () => json(),
   sql: () => sql({ dialect: MySQL }),
   sh: () => [],
+  txt: () => [],
 };
 
 /** An address is one word: to select, and to rename. */
@@ -65,13 +66,26 @@ export class Editors {
     this.events.onEdit();
   }
 
+  /** The names of the files that are directly in a folder. The alternatives of a cluster have folders of their own. */
+  namesIn(folderUri: string): string[] {
+    const prefix = this.nameOf(folderUri.replace(/\/?$/, '/'));
+    return this.open
+      .flatMap(({ name }) => (name.startsWith(prefix) ? name.slice(prefix.length) : []))
+      .filter((name) => !name.includes('/'));
+  }
+
+  /** Returns the path of a file within the cluster's folder. */
+  private nameOf(uri: string): string {
+    return decodeURIComponent(uri.split('/').slice(4).join('/'));
+  }
+
   textOf(uri: string): string | undefined {
     return this.at(uri)?.view.state.doc.toString();
   }
 
   /** Applies edits as one step of the file's history, and shows the first. A file that is not there is created. */
   edit(uri: string, edits: readonly TextEdit[]): void {
-    const editor = this.at(uri) ?? this.create({ name: uri.slice(uri.lastIndexOf('/') + 1), text: '' });
+    const editor = this.at(uri) ?? this.create({ name: this.nameOf(uri), text: '' });
     if (!this.open.includes(editor)) this.open = [...this.open, editor];
     const { doc } = editor.view.state;
     const offset = ({ line, character }: TextEdit['range']['start']) =>

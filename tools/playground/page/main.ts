@@ -202,7 +202,7 @@ async function start(): Promise<void> {
   speak();
   const server = startServer(dataOf('server'), {
     settings: () => ({ language, codeLens: { enabled: false } }),
-    listFolder: () => ({ names: editors.opened().files.map(({ name }) => name) }),
+    listFolder: ({ uri }) => ({ names: editors.namesIn(uri) }),
   });
   await openAddress();
   client.connect(await server);

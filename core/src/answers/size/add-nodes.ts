@@ -12,6 +12,7 @@ import { asMap, entries, find } from '../../base/text/tree/walk';
 import { undeployedStores } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
+import { sectionOfRole } from '../../input/schemas/tiup/topology';
 import type { Description } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { instancesOf, roleOf } from '../../model/sizing/components';
@@ -28,15 +29,20 @@ export function addNodes(
   orders: Ordered,
   usedAddresses: readonly string[] = [],
 ): Edit[] | undefined {
-  const { cluster, plan } = description.demand.subject;
-  if (cluster.kind !== 'tiup' && (cluster.scaleOutRoot ?? cluster.kubernetes) === undefined) return undefined;
+  const { cluster } = description.demand.subject;
   // Add nothing if the file already has undeployed stores of a role that is being ordered. The order was computed for
   // the running cluster, so these stores may already fulfil it.
   if (
     undeployedStores(cluster).some(({ role }) => orders.some(({ component }) => roleOf(component) === role))
   )
     return undefined;
-  const machines = newMachinesOf(description, orders, usedAddresses);
+  return addMachines(description, newMachinesOf(description, orders, usedAddresses));
+}
+
+/** Works like `addNodes`, for machines that have been made already. */
+export function addMachines(description: Description, machines: readonly NewMachine[]): Edit[] | undefined {
+  const { cluster, plan } = description.demand.subject;
+  if (cluster.kind !== 'tiup' && (cluster.scaleOutRoot ?? cluster.kubernetes) === undefined) return undefined;
   const editLists =
     cluster.kubernetes === undefined
       ? [...addServers(cluster, machines), ...addHosts(plan?.root, machines)]
@@ -53,7 +59,11 @@ type EditLists = (readonly Edit[])[];
 function addServers({ root, scaleOutRoot }: Cluster, machines: readonly NewMachine[]): EditLists {
   const top = asMap(scaleOutRoot ?? root);
   const sections = [
-    ...groupBy(machines, ({ component }) => `${component === 'ticdc' ? 'cdc' : roleOf(component)}_servers`),
+    ...groupBy(
+      machines.flatMap((machine) => machine.processes.map((server) => ({ ...machine, processes: [server] }))),
+      ({ component, processes: [server] }) =>
+        sectionOfRole(server?.like?.role ?? roleOf(component))?.name ?? '',
+    ),
   ];
   // Edit existing sections before creating new ones. Both edits may insert at the end of the file, where a new section
   // must follow the items added to the last existing section.
@@ -86,11 +96,11 @@ function addServers({ root, scaleOutRoot }: Cluster, machines: readonly NewMachi
 function firstServer({ component, address, processes }: NewMachine) {
   const labels = processes[0]?.labels ?? {};
   const configKey = component === 'tikv' ? 'config' : 'learner_config';
-  const hasLabels = isStore(component) && Object.keys(labels).length > 0;
+  const hasLabels = isStoreComponent(component) && Object.keys(labels).length > 0;
   return { host: address, ...(hasLabels ? { [configKey]: { 'server.labels': labels } } : {}) };
 }
 
-function isStore(component: Component): boolean {
+export function isStoreComponent(component: Component): boolean {
   return component === 'tikv' || roleOf(component) === 'tiflash';
 }
 
@@ -126,7 +136,8 @@ function addHosts(root: MapNode | undefined, machines: readonly NewMachine[]): E
       .filter(({ key }) => key.text !== 'labels')
       .map(({ key, value }) => `${key.text}: ${copyInFlow(value)}`);
     const labels = first?.labels ?? {};
-    if (!isStore(component) && Object.keys(labels).length > 0) fields.push(`labels: ${flowText(labels)}`);
+    if (!isStoreComponent(component) && Object.keys(labels).length > 0)
+      fields.push(`labels: ${flowText(labels)}`);
     return fields.length === 0 ? [] : [`${stringText(address)}: { ${fields.join(', ')} }`];
   });
   if (root === undefined || lines.length === 0) return [];

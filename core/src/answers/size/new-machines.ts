@@ -1,10 +1,10 @@
 /** Generates the new machines of an order, with unused addresses and names. */
 
-import { groupBy } from '../../base/collections/maps';
+import { cached, groupBy } from '../../base/collections/maps';
 import type { Instance } from '../../input/cluster/cluster';
-import { isMachineLevel } from '../../input/cluster/level-names';
+import { isMachineLevel, isWithinZone } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
-import { domainOf } from '../../model/description/nodes';
+import { domainOf, type Node } from '../../model/description/nodes';
 import type { Component, NewNodes } from '../../model/results/size-result';
 import { instancesOf, roleOf } from '../../model/sizing/components';
 import type { Order } from './order';
@@ -18,6 +18,7 @@ export interface NewProcess {
 }
 
 export interface NewMachine {
+  /** The main component. A copy of a shared machine also has processes of others. */
   readonly component: Component;
   readonly address: string;
   readonly processes: readonly NewProcess[];
@@ -25,23 +26,15 @@ export interface NewMachine {
 
 export type Ordered = readonly Pick<Order, 'component' | 'add'>[];
 
-/**
- * Returns the new machines. Each address is counted up from that of an existing machine in the same location, so that
- * it stays in its zone's subnet if possible.
- */
+/** Returns the new machines of some orders. */
 export function newMachinesOf(
   description: Description,
   orders: Ordered,
   usedAddresses: readonly string[],
 ): NewMachine[] {
-  const { nodes, levels } = description;
-  const { cluster, plan } = description.demand.subject;
-  const freeAddress = freeNameGenerator([
-    ...nodes.map(({ machineName }) => machineName),
-    ...(plan?.hosts.keys() ?? []),
-    ...usedAddresses,
-  ]);
-  const freeName = freeNameGenerator(nodes.flatMap(({ name, domains }) => [name, ...domains.values()]));
+  const { levels } = description;
+  const { cluster } = description.demand.subject;
+  const newMachine = machineMaker(description, usedAddresses);
   return orders.flatMap(({ component, add }) => {
     const present = instancesOf(cluster, component);
     // Each entry of `add` asks for nodes in one location, modelled on the existing instance `like`.
@@ -55,33 +48,75 @@ export function newMachinesOf(
       const [{ labels, like }] = tierEntries;
       const templates =
         like?.host === undefined ? [like] : present.filter(({ host }) => host?.value === like.host?.value);
-      const nearest = nearestNode(description, component, labels);
-      const hostKey = levels.find(isMachineLevel) ?? levels.at(-1);
       const count = Math.round(tierEntries.reduce((total, { machines }) => total + machines, 0));
-      return Array.from({ length: count }, (): NewMachine => {
-        const address = freeAddress(nearest?.machineName ?? '10.0.1.1');
-        // If the nearest machine has a host label, the new machine needs one too, and follows the same naming.
-        const nearestHostLabel =
-          hostKey === undefined || hostKey in labels || nearest === undefined
-            ? undefined
-            : domainOf(nearest, hostKey);
-        const hostLabels =
-          hostKey === undefined || nearestHostLabel === undefined
-            ? {}
-            : { [hostKey]: nearestHostLabel === nearest?.address ? address : freeName(nearestHostLabel) };
-        const commonLabels = Object.entries(labels).filter(([key, value]) =>
-          tierEntries.every((entry) => entry.labels[key] === value),
-        );
-        const processes = templates.map((template) => ({
-          like: template,
-          labels: { ...Object.fromEntries(commonLabels), ...hostLabels },
-          name: template?.name && freeName(template.name.value),
-        }));
-        return { component, address, processes };
-      });
+      const commonLabels = Object.entries(labels).filter(([key, value]) =>
+        tierEntries.every((entry) => entry.labels[key] === value),
+      );
+      return Array.from({ length: count }, () =>
+        newMachine(component, templates, Object.fromEntries(commonLabels)),
+      );
     });
   });
 }
+
+/**
+ * Returns a function that makes a machine with a process for each template, in the location that `labels` give. Its
+ * address is counted up from that of an existing machine there, so that it stays in its zone's subnet if possible. A new
+ * zone gets a subnet of its own.
+ */
+export function machineMaker(description: Description, usedAddresses: readonly string[]) {
+  const { nodes, levels } = description;
+  const addresses = [
+    ...nodes.map(({ machineName }) => machineName),
+    ...(description.demand.subject.plan?.hosts.keys() ?? []),
+    ...usedAddresses,
+  ];
+  const freeAddress = freeNameGenerator(addresses);
+  const freeName = freeNameGenerator(nodes.flatMap(({ name, domains }) => [name, ...domains.values()]));
+  const subnetOf = (address: string) => address.replace(/\.\d+$/, '.0');
+  const usedSubnets = new Set(addresses.map(subnetOf));
+  const subnetOfNewZone = new Map<string, string>();
+  const addressBefore = (address: string, labels: NewNodes['labels']) => {
+    const zone = Object.entries(labels).filter(([key]) => levels.includes(key) && !isWithinZone(key));
+    const isKnown = nodes.some((node) => zone.every(([key, value]) => domainOf(node, key) === value));
+    if (isKnown || !ipv4Pattern.test(address)) return address;
+    return cached(subnetOfNewZone, zone.join(), () => {
+      let subnet = subnetOf(address);
+      while (usedSubnets.has(subnet)) subnet = subnetOf(successor(subnet.replace(/0$/, '254')));
+      usedSubnets.add(subnet);
+      return subnet;
+    });
+  };
+  const hostKey = levels.find(isMachineLevel) ?? levels.at(-1);
+  const nearestByLocation = new Map<string, Node | undefined>();
+  return (
+    component: Component,
+    templates: readonly (Instance | undefined)[],
+    labels: NewNodes['labels'],
+  ): NewMachine => {
+    const nearest = cached(nearestByLocation, JSON.stringify([component, labels]), () =>
+      nearestNode(description, component, labels),
+    );
+    const address = freeAddress(addressBefore(nearest?.machineName ?? '10.0.1.1', labels));
+    // If the nearest machine has a host label, the new machine needs one too, and follows the same naming.
+    const nearestHostLabel =
+      hostKey === undefined || hostKey in labels || nearest === undefined
+        ? undefined
+        : domainOf(nearest, hostKey);
+    const hostLabels =
+      hostKey === undefined || nearestHostLabel === undefined
+        ? {}
+        : { [hostKey]: nearestHostLabel === nearest?.address ? address : freeName(nearestHostLabel) };
+    const processes = templates.map((template) => ({
+      like: template,
+      labels: { ...labels, ...hostLabels },
+      name: template?.name && freeName(template.name.value),
+    }));
+    return { component, address, processes };
+  };
+}
+
+const ipv4Pattern = /^\d{1,3}(?:\.\d{1,3}){3}$/;
 
 /** Returns the node whose location best matches `labels`. Prefers the same component, and then the last in the file. */
 function nearestNode({ nodes }: Description, component: Component, labels: NewNodes['labels']) {
@@ -98,7 +133,7 @@ function nearestNode({ nodes }: Description, component: Component, labels: NewNo
 }
 
 /** Returns a function that counts up from a name to the next free name, and never returns a name twice. */
-function freeNameGenerator(used: readonly string[]): (after: string) => string {
+export function freeNameGenerator(used: readonly string[]): (after: string) => string {
   const taken = new Set(used.map((name) => name.toLowerCase()));
   return (after) => {
     let name = successor(after);
@@ -110,7 +145,7 @@ function freeNameGenerator(used: readonly string[]): (after: string) => string {
 
 /** Returns the next IPv4 address, IPv6 address or host name. */
 function successor(name: string): string {
-  if (/^\d{1,3}(?:\.\d{1,3}){3}$/.test(name)) {
+  if (ipv4Pattern.test(name)) {
     const [a = 0, b = 0, c = 0, d = 0] = name.split('.').map(Number);
     if (d < 254) return [a, b, c, d + 1].join('.');
     return (c < 255 ? [a, b, c + 1, 1] : [a, b + 1, 0, 1]).join('.');

@@ -3,78 +3,117 @@
  * version of that cluster is a proposal for it, and a different cluster stands on its own.
  */
 
-import { render } from '../../base/messages/message';
+import { type Language, render } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import type { Steps } from '../../base/steps';
 import type { Headline } from '../../model/results/outcome';
 import type { ComparedOption, CompareResult } from '../../model/results/proposal/compare-result';
 import type { InputFile } from '../../workspace/files';
-import type { OpenedCluster } from '../../workspace/proposal/proposal';
+import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
 import type { AnswerOptions } from '../answer';
 import { changingTo } from '../change';
-import { isDump, openAlone, openProposal, openToday } from '../open-proposal';
+import { isDump, openToday } from '../open-proposal';
 import type { ProspectOptions } from '../what-if/prospects';
 import { compareHeadline } from './headline';
-import { figuresOf, unreadFigures } from './option';
+import { type Depth, figuresOf, unreadFigures } from './option';
+import { editedVersion, notesOf, otherVersion, type Version, withEdits } from './versions';
 
 export interface CompareCommandOptions extends AnswerOptions, ProspectOptions {
   /** The names of today's cluster and of the other options. The default is the path of each topology. */
   readonly names?: readonly string[] | undefined;
+  /** Edits of today's files, such as `add 3 tikv`. Together they make the last option. */
+  readonly edits?: readonly string[] | undefined;
+}
+
+/** The result, with the clusters behind its options. A page draws them, and `--output` writes the last one. */
+export interface Comparison {
+  readonly result: CompareResult;
+  readonly today: Result<OpenedCluster>;
+  /** The options after today's. */
+  readonly versions: readonly Version[];
 }
 
 /**
- * Compares today's files with each list of `others`. Without others, a scale-out file among today's files is the other
- * option. An option that cannot be used is shown with its problem. Fails only if no option can be used.
+ * Compares today's files with each list of `others`, and with the edited files. Without either, a scale-out file among
+ * today's files is the other option. An option that cannot be used is shown with its problem. Fails if no option can be
+ * used, or if an edit cannot be made.
  */
 export function* comparing(
   todaysFiles: readonly InputFile[],
   others: readonly (readonly InputFile[])[],
-  { names = [], ...options }: CompareCommandOptions,
-): Steps<Result<CompareResult>> {
+  { names = [], edits = [], ...options }: CompareCommandOptions,
+): Steps<Result<Comparison>> {
   const { language } = options;
-  const proposals = (others.length > 0 ? others : [todaysFiles])
-    .map((wanted) => ({ wanted, proposal: openProposal({ today: todaysFiles, wanted }, options) }))
-    .filter(
-      ({ proposal }) => others.length > 0 || (proposal.ok && proposal.result.cluster.base !== undefined),
-    );
+  const isAlone = others.length + edits.length === 0;
+  const versions = (isAlone ? [todaysFiles] : others)
+    .map((wanted, index) => otherVersion(todaysFiles, wanted, names[index + 1], options))
+    .filter(({ proposal }) => !isAlone || (proposal.ok && proposal.result.cluster.base !== undefined));
   // The dumps beside another version of today's cluster describe today's, as they do for `change`.
   const dumps = todaysFiles.some(isDump)
     ? []
-    : (proposals.find(({ proposal }) => proposal.ok)?.wanted.filter(isDump) ?? []);
+    : (others[versions.findIndex(({ proposal }) => proposal.ok)]?.filter(isDump) ?? []);
   const today = openToday([...todaysFiles, ...dumps], options);
-  const opened = proposals.map(({ wanted, proposal }) =>
-    proposal.ok ? proposal : openAlone(wanted, options),
-  );
-  if (!today.ok && opened.every(({ ok }) => !ok)) return today;
-  function* optionOf(index: number, files: readonly InputFile[], cluster: Result<OpenedCluster>) {
-    const name = names[index] ?? (cluster.ok ? cluster.result.cluster.path : (files[0]?.path ?? ''));
-    const figures = cluster.ok
-      ? yield* figuresOf(cluster.result, options)
-      : unreadFigures(cluster.problem, language);
-    return { name, ...figures, change: null };
+  if (!today.ok && (edits.length > 0 || versions.every(({ opened }) => !opened.ok))) return today;
+  if (today.ok && edits.length > 0) {
+    const edited = withEdits(today.result, edits, language);
+    if (!edited.ok) return edited;
+    versions.push(editedVersion(today.result, edited.result, edits, language));
   }
-  const first: ComparedOption = yield* optionOf(0, todaysFiles, today);
+  const name = names[0] ?? (today.ok ? today.result.cluster.path : (todaysFiles[0]?.path ?? ''));
+  return { ok: true, result: yield* comparingVersions(name, today, versions, options, 'change') };
+}
+
+/** Compares opened versions with today's cluster, which has the name `name`. The depth `change` adds the change plans. */
+export function* comparingVersions(
+  name: string,
+  today: Result<OpenedCluster>,
+  versions: readonly Version[],
+  options: ProspectOptions,
+  depth: Depth | 'change',
+): Steps<Comparison> {
+  const { language } = options;
+  function* figures(opened: Result<OpenedCluster>) {
+    return opened.ok
+      ? yield* figuresOf(opened.result, options, depth === 'change' ? 'figures' : depth)
+      : unreadFigures(opened.problem, language);
+  }
+  const first: ComparedOption = { name, ...(yield* figures(today)), change: null };
   const compared = [first];
-  for (const [index, { wanted, proposal }] of proposals.entries()) {
-    const option = yield* optionOf(index + 1, wanted, opened[index] ?? proposal);
-    const planned = proposal.ok ? yield* changingTo(proposal.result, language) : proposal;
-    if (planned.ok) {
-      const { ok, steps, minutes, outcome } = planned.result;
-      const change = {
-        ok,
-        steps: steps.length,
-        minutes,
-        outcome: { status: outcome.status, headline: outcome.headline },
-      };
-      compared.push({ ...option, change });
-    } else
+  for (const version of versions) {
+    const { opened, proposal, edits } = version;
+    const option = {
+      name: version.name,
+      ...(edits && { edits, notes: notesOf(version, language) }),
+      ...(yield* figures(opened)),
+      change: null,
+    };
+    const planned = proposal.ok ? yield* changeOf(proposal.result, language, depth === 'change') : proposal;
+    if (planned?.ok) compared.push({ ...option, change: planned.result });
+    else
       compared.push(
-        today.ok && option.problem === undefined
+        planned && today.ok && opened.ok
           ? { ...option, noChange: render(planned.problem, language) }
           : option,
       );
   }
   const outcome = rendered<Headline>(compareHeadline(first, compared.at(-1) ?? first), language);
-  return { ok: true, result: { schema: 'regionwise/compare/1', outcome, options: compared } };
+  return { result: { schema: 'regionwise/compare/1', outcome, options: compared }, today, versions };
+}
+
+/** The change plans that have been made, by their proposal and language. An editor shows them again with each edit. */
+const changeCache = new WeakMap<Proposal, Map<Language, Result<ComparedOption['change']>>>();
+
+/** Returns the summary of a proposal's change plan. Unless `isDue`, it is undefined if that has not been made yet. */
+function* changeOf(proposal: Proposal, language: Language, isDue: boolean) {
+  const known = changeCache.get(proposal) ?? new Map<Language, Result<ComparedOption['change']>>();
+  changeCache.set(proposal, known);
+  if (!isDue || known.has(language)) return known.get(language);
+  const planned = yield* changingTo(proposal, language);
+  if (!planned.ok) return known.set(language, planned).get(language);
+  const { ok, steps, minutes, outcome } = planned.result;
+  const { status, headline } = outcome;
+  return known
+    .set(language, { ok: true, result: { ok, steps: steps.length, minutes, outcome: { status, headline } } })
+    .get(language);
 }

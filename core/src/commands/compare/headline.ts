@@ -19,12 +19,15 @@ import { componentNames } from '../../model/sizing/components';
 
 const messages = {
   lastOption: tr('The last option'),
+  proposal: tr('The proposal'),
+  pending: tr('Working out the answers…'),
   unread: tr('{name} cannot be read'),
   own: tr('{name}: {headline}'),
   losesLevel: tr('{name} no longer survives the loss of one {level}'),
   gainsLevel: tr('{name} also survives the loss of any one {level}'),
   losesPair: tr('{name} no longer survives the loss of two {level}s'),
   gainsPair: tr('{name} also survives the loss of any two {level}s'),
+  gainsDomain: tr('{name} also survives the loss of {domain}'),
   endsShortage: tr('{name} ends the shortage of capacity'),
   lastsLonger: tr('{name} lasts until {until} instead of {before}'),
   lastsUntil: tr('{name} lasts until {until}'),
@@ -39,12 +42,13 @@ const messages = {
 /** Returns the mark of `last`, with the first of its differences from `today` in the order of their weight. */
 export function compareHeadline(today: ComparedOption, last: ComparedOption): Unrendered<Headline> {
   const { status, headline } = last.outcome;
+  if (last.isPending || today.isPending) return headlineOf('unknown', message(messages.pending));
   if (last === today) return last.outcome;
   const [template, args] = mainDifference(today, last);
   // A long path gives way to a few words, and the option's own headline may have to stand alone.
   return headlineOf(
     status,
-    message(template, { ...args, name: last.name, headline }),
+    message(template, { ...args, name: last.edits ? message(messages.proposal) : last.name, headline }),
     template === messages.own
       ? message(verbatim('{headline}'), { headline })
       : message(template, { ...args, name: message(messages.lastOption) }),
@@ -61,6 +65,13 @@ function mainDifference(today: ComparedOption, last: ComparedOption): readonly [
   if (status === 'failed' || isWorse(status, today.outcome.status)) return [messages.own, {}];
   if (lost !== undefined) return [messages.losesPair, { level: levelWord(lost.level) }];
   const gained = survivedOnlyBy(last, today, true);
+  // Of two cities, only the far one may fail.
+  const [domain] = last.losses.flatMap(({ level, domains = [] }) =>
+    today.losses.some((loss) => loss.level === level && (loss.domains || loss.status !== 'failed'))
+      ? []
+      : domains.filter((one) => one.status !== 'failed' && one.status !== 'unknown'),
+  );
+  if (domain !== undefined && gained?.count !== 1) return [messages.gainsDomain, { domain: domain.name }];
   if (gained !== undefined)
     return [
       gained.count === 1 ? messages.gainsLevel : messages.gainsPair,

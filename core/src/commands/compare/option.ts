@@ -6,6 +6,7 @@ import { sizeCluster } from '../../answers/size/size';
 import { safetyQuestion } from '../../answers/survive/question';
 import { answeringSafetyWithReasons, surviving } from '../../answers/survive/survive';
 import { groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import { type Language, type Message, message, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import type { Steps } from '../../base/steps';
@@ -13,12 +14,14 @@ import type { Interval } from '../../base/units/quantity';
 import { allErrorsOf } from '../../check/analyse';
 import { isMachineLevel, levelNamed } from '../../input/cluster/level-names';
 import { currencyOf } from '../../input/formats/plan/plan';
+import { voterCount } from '../../model/description/classes';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { domainOf } from '../../model/description/nodes';
 import { levelName } from '../../model/results/names';
 import { type Headline, headlineOf } from '../../model/results/outcome';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import type { SurviveResult } from '../../model/results/results';
+import type { SizeResult } from '../../model/results/size-result';
 import { serviceBreach } from '../../model/results/state';
 import { componentNames, componentOf } from '../../model/sizing/components';
 import { worstLosses } from '../../present/summaries/survive';
@@ -32,33 +35,92 @@ const unreadable = tr('The files cannot be read');
 
 export type OptionFigures = Omit<ComparedOption, 'name' | 'change' | 'noChange'>;
 
-/** Returns the figures of a cluster, yielding every few milliseconds. */
+/** The parts of the figures, from quick to slow. `figures` has all of them. */
+export type Depth = 'drawing' | 'survival' | 'figures';
+
+/** What has been worked out for a cluster so far. An editor asks for one depth after the other. */
+interface Known {
+  figures: OptionFigures;
+  size?: SizeResult;
+}
+
+const knownOf = remembered((opened: OpenedCluster, _languageAndDate: string): Known => {
+  const described = describeCluster(opened.cluster, opened.plan);
+  return {
+    figures: {
+      ...noFigures,
+      outcome: { status: 'unknown', headline: '' },
+      isPending: true,
+      replicas: voterCount(described.classes[0]?.rules ?? []),
+      machines: new Set(described.nodes.map(({ machine }) => machine)).size,
+      nodes: nodesOf(described),
+    },
+  };
+});
+
+const keyOf = ({ language, today }: ProspectOptions) => `${language} ${today}`;
+
+/** Returns the figures of a cluster to at least `depth`, yielding every few milliseconds. */
 export function* figuresOf(
-  { workspace, cluster, plan }: OpenedCluster,
+  opened: OpenedCluster,
   options: ProspectOptions,
+  depth: Depth,
 ): Steps<OptionFigures> {
+  const known = knownOf(opened, keyOf(options));
+  const described = describeCluster(opened.cluster, opened.plan);
+  if (depth !== 'drawing' && known.figures.isPending && known.figures.survives.length === 0)
+    known.figures = { ...known.figures, ...(yield* survivalFigures(described, options.language)) };
+  if (depth === 'figures' && known.figures.isPending) {
+    const { isPending: _, ...earlier } = known.figures;
+    known.figures = { ...earlier, ...(yield* laterFigures(opened, sizeOf(opened, options), options)) };
+  }
+  return known.figures;
+}
+
+/** Returns the answer of `size` from which an option's figures come. */
+export function sizeOf(opened: OpenedCluster, options: ProspectOptions): SizeResult {
+  const known = knownOf(opened, keyOf(options));
+  known.size ??= sizeCluster(describeCluster(opened.cluster, opened.plan), {
+    ...options,
+    skipsFutures: true,
+  });
+  return known.size;
+}
+
+function* survivalFigures(
+  described: Description,
+  language: Language,
+): Steps<Pick<OptionFigures, 'replicas' | 'survives' | 'losses'>> {
+  const survival = yield* surviving(described, { language });
+  const wanted = survivalWanted(described);
+  const plannedLevels = wanted.unit === 'machine' ? ['machine', 'Pod'] : [levelName(wanted.value)];
+  return {
+    replicas: survival.replicas,
+    survives: survivedLevels(survival),
+    losses: worstLosses(survival, language).map((loss) =>
+      loss.count === 1 && plannedLevels.includes(loss.level) ? { ...loss, isPlanned: true } : loss,
+    ),
+  };
+}
+
+function* laterFigures(
+  { workspace, cluster, plan }: OpenedCluster,
+  sized: SizeResult,
+  options: ProspectOptions,
+) {
   const { language, today } = options;
   const described = describeCluster(cluster, plan);
-  const survival = yield* surviving(described, { language });
-  const sized = sizeCluster(described, { ...options, skipsFutures: true });
+  yield undefined;
   const parts = yield* judgingParts(described, 'simulation', options, sized);
   const { topic: _, ...outcome } = overallVerdict(parts, cluster, workspace, language);
   // `size` withdraws its figures if one that it needs cannot be read.
   const size = sized.unread === undefined ? sized : undefined;
   const { month, when } = size ? lastingOf({ size }, language) : { month: undefined, when: '' };
   const write = size?.figures.find(({ name }) => name === 'latency.writeP99');
-  const wanted = survivalWanted(described);
-  const plannedLevels = wanted.unit === 'machine' ? ['machine', 'Pod'] : [levelName(wanted.value)];
   const warnings = unreadParts(cluster, workspace).map((part) => render(part, language));
   return {
     outcome,
     ...(warnings.length > 0 && { warnings }),
-    replicas: survival.replicas,
-    nodes: nodesOf(described),
-    survives: survivedLevels(survival),
-    losses: worstLosses(survival, language).map((loss) =>
-      loss.count === 1 && plannedLevels.includes(loss.level) ? { ...loss, isPlanned: true } : loss,
-    ),
     downtimeMs: yield* downtimeOf(described, language),
     writeMs: write ? { low: write.low, mid: write.value, high: write.high } : null,
     untilMonth: month !== undefined && Number.isFinite(month) ? month : null,
@@ -69,13 +131,17 @@ export function* figuresOf(
   };
 }
 
+const noFigures = {
+  ...{ replicas: null, machines: null, nodes: [], survives: [], losses: [], downtimeMs: null, writeMs: null },
+  ...{ untilMonth: null, until: '', costPerMonth: null, currency: currencyOf(undefined), errors: null },
+} as const;
+
 /** Returns an option without figures, for files that cannot be used. */
 export function unreadFigures(problem: Message, language: Language): OptionFigures {
   return {
     outcome: rendered<Headline>(headlineOf('unknown', message(unreadable)), language),
     problem: render(problem, language),
-    ...{ replicas: null, nodes: [], survives: [], losses: [], downtimeMs: null, writeMs: null },
-    ...{ untilMonth: null, until: '', costPerMonth: null, currency: currencyOf(undefined), errors: null },
+    ...noFigures,
   };
 }
 

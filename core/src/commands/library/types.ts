@@ -137,6 +137,8 @@ export interface ChangeOptions extends ClusterOptions, ProgressOptions {}
 export interface CompareOptions extends ClusterOptions, ProgressOptions {
   /** The names of today's cluster and of the other options, in their order. Default: the path of each topology. */
   readonly names?: readonly string[] | undefined;
+  /** Edits of today's files, such as `layout two-cities`. Together they make one more option, which comes last. */
+  readonly edits?: readonly string[] | undefined;
   /** Today's date, such as `2027-06-30`. Without it, the result has no dates. */
   readonly today?: string | undefined;
 }

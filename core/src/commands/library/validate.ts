@@ -113,7 +113,7 @@ const optionsByCall = {
     from: optionType(tr('an array of { path, text }'), isFileList),
   },
   change: { ...clusterOptions, onStep: callback },
-  compare: { ...clusterOptions, onStep: callback, today, names: texts },
+  compare: { ...clusterOptions, onStep: callback, today, names: texts, edits: texts },
 };
 
 export type CallName = keyof typeof optionsByCall;

@@ -11,12 +11,11 @@ import type { Result } from '../../base/result';
 import { type Steps, toEnd } from '../../base/steps';
 import { composeChanges, type FileChange } from '../../base/text/edit/checked-edits';
 import { clusterErrorsAndWarnings } from '../../check/analyse';
+import { replicasRefusal } from '../../generate/reshape/replicas';
 import type { Wanted } from '../../generate/what-if/control-definition';
 import { controlsOf, type WhatIfControl } from '../../generate/what-if/controls';
 import { hasOldPrice } from '../../generate/what-if/hardware';
 import { hasExampleAddresses } from '../../generate/what-if/nodes';
-import { type ControlValue, changedControlValues, withControlValue } from '../../generate/what-if/rewrite';
-import { dumpedKeys, withoutDumps } from '../../generate/what-if/without-dumps';
 import type { Cluster } from '../../input/cluster/cluster';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { describeCluster } from '../../model/description/describe';
@@ -32,6 +31,7 @@ import {
 import { unanswerable } from '../../workspace/unanswerable';
 import type { Workspace } from '../../workspace/workspace';
 import { type CapacityHeadline, filesHeadline, triedHeadline } from './headline';
+import { type Proposed, Proposer } from './proposing';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
 import { type Remedies, remediesOf } from './remedies';
 
@@ -64,28 +64,12 @@ export class WhatIf {
    * Returns the unedited proposal. It parses its own copy of the files, because the editor mutates the caller's parsed
    * files at the next keystroke.
    */
-  private readonly uneditedProposal = once(() =>
+  readonly uneditedProposal = once(() =>
     asToday(reopened(this.callersProposal, this.callersProposal.files, []) ?? this.callersProposal),
   );
-  /**
-   * Returns the unedited proposal without the dumps of the stores, because they would override some tried values. Their
-   * measurements move into the plan. If the files cannot express what the dumps show, the dumps stay.
-   */
-  private readonly proposalWithoutDumps = once(
-    () => withoutDumps(this.uneditedProposal()) ?? this.uneditedProposal(),
-  );
+  private readonly proposer: Proposer;
   /** The prospects of each proposal, cached because successive requests often use the same proposal. */
   private readonly prospectsCache = new WeakMap<Cluster, Prospects>();
-  /**
-   * The steps of the last request. Each step applied one control's value (`setting`) to `from`, and produced `proposal`.
-   * The next request usually differs in only one value, so it reuses the steps before that value.
-   */
-  private stepCache: readonly {
-    readonly from: Proposal;
-    readonly setting: ControlValue;
-    readonly proposal: Proposal;
-  }[] = [];
-
   private remedyCache: Remedies | undefined;
 
   constructor(
@@ -94,19 +78,26 @@ export class WhatIf {
     private readonly options: ProspectOptions,
   ) {
     this.callersProposal = proposalOf(workspace, cluster);
+    this.proposer = new Proposer(this.uneditedProposal, options.language);
     const isFragment = cluster.fragment || cluster.kind === 'tiup-scale-out';
     this.problem = isFragment ? message(fragmentProblem) : unanswerable(cluster, workspace);
   }
 
   /** Returns the controls for the values that can be changed. A cluster that cannot be modelled has none. */
   readonly controls = once((): readonly WhatIfControl[] =>
-    this.problem === undefined ? controlsOf(this.proposalWithoutDumps(), this.options.language) : [],
+    this.problem === undefined
+      ? controlsOf(
+          this.proposer.withoutDumps(),
+          this.options.language,
+          replicasRefusal(this.uneditedProposal()),
+        )
+      : [],
   );
 
   /** Returns the remedies for the files' shortage of capacity. The list is empty if they have none. */
   *remedying(): Steps<Remedies> {
     if (this.problem !== undefined) return { tried: [] };
-    this.remedyCache ??= yield* remediesOf(this.proposalWithoutDumps(), this.options);
+    this.remedyCache ??= yield* remediesOf(this.proposer.withoutDumps(), this.options);
     return this.remedyCache;
   }
 
@@ -122,7 +113,12 @@ export class WhatIf {
   /** Returns the changes that the *Apply* button makes, one for each file. The list is empty if no value differs. */
   changes(wanted: Wanted): Result<readonly FileChange[]> {
     const proposed = toEnd(this.proposing(wanted));
-    return proposed.ok ? { ok: true, result: composeChanges(proposed.result.changes) } : proposed;
+    return proposed.ok
+      ? {
+          ok: true,
+          result: composeChanges(proposed.result.changes).filter(({ before, after }) => before !== after),
+        }
+      : proposed;
   }
 
   /** Returns today's memory and disk budgets with the wanted values. This is a quick first part of `comparing`. */
@@ -165,37 +161,18 @@ export class WhatIf {
     return prospects;
   }
 
-  /**
-   * Returns the proposal with the wanted values. If a dump would override one of them, today's cluster loses the dumps
-   * too, so that the two differ only in the values.
-   */
-  private *proposing(wanted: Wanted): Steps<Result<Proposal>> {
+  /** Returns the proposal, with the list of its parts. */
+  *listing(wanted: Wanted): Steps<Result<Proposed>> {
     if (this.problem !== undefined) return { ok: false, problem: this.problem };
-    if (wanted.remedy !== undefined) {
-      const tried = (yield* this.remedying()).tried.find(({ remedy }) => remedy.kind === wanted.remedy);
-      // A remedy that the files no longer need, as after *Apply*, changes nothing.
-      if (tried) return { ok: true, result: tried.proposal };
-    }
-    const settings = changedControlValues(this.proposalWithoutDumps(), wanted);
-    const start = settings.some(([key]) => dumpedKeys.includes(key))
-      ? this.proposalWithoutDumps()
-      : this.uneditedProposal();
-    const lastSteps = this.stepCache;
-    const steps: (typeof lastSteps)[number][] = [];
-    let proposal = start;
-    for (const [index, setting] of settings.entries()) {
-      const lastStep = lastSteps[index];
-      if (lastStep?.from === proposal && lastStep.setting.join() === setting.join()) steps.push(lastStep);
-      else {
-        const proposed = withControlValue(proposal, setting);
-        if (!proposed.ok) return proposed;
-        steps.push({ from: proposal, setting, proposal: proposed.result });
-        yield;
-      }
-      proposal = steps.at(-1)?.proposal ?? proposal;
-    }
-    this.stepCache = steps;
-    return { ok: true, result: proposal };
+    // A remedy that the files no longer need, as after *Apply*, changes nothing.
+    const remedy =
+      wanted.remedy && (yield* this.remedying()).tried.find((one) => one.remedy.kind === wanted.remedy);
+    return yield* this.proposer.proposing(wanted, remedy);
+  }
+
+  private *proposing(wanted: Wanted): Steps<Result<Proposal>> {
+    const proposed = yield* this.listing(wanted);
+    return proposed.ok ? { ok: true, result: proposed.result.proposal } : proposed;
   }
 }
 

@@ -12,8 +12,8 @@ import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3'
 import { levelsOf } from './tiup-file';
 import { defaultCopies, type Purpose } from './wishes';
 
-const zoneKey = 'topology.kubernetes.io/zone';
-const hostKey = 'kubernetes.io/hostname';
+export const zoneKey = 'topology.kubernetes.io/zone';
+export const hostKey = 'kubernetes.io/hostname';
 
 /**
  * Returns PD's location label for a level. If TiDB reads from the replica in its own zone (`readsClose`), the label
@@ -96,27 +96,20 @@ export function kubernetesFile(
     '#   kubectl create namespace tidb',
     `#   kubectl apply -f ${shellWord(name)}`,
     ...header('tidb'),
-    ...componentHead(
-      'pd',
-      count('pd'),
-      hasOneCopy ? [] : commentLines(copies > defaultCopies ? 'fiveMembers' : 'members', 4),
-    ),
+    ...componentHead('pd', count('pd'), hasOneCopy ? [] : commentLines('members', 4)),
     ...commentLines('failover', 4),
     '    maxFailoverCount: 0',
     ...resources(pods.pd),
     '    config: |',
     '      [replication]',
-    ...commentLines(hasOneCopy ? 'oneCopy' : copies > defaultCopies ? 'fiveCopies' : 'copies', 6),
+    ...commentLines(hasOneCopy ? 'oneCopy' : 'copies', 6),
     `      max-replicas = ${hasOneCopy ? 1 : copies}`,
     ...commentLines(hasZones ? 'zoneLevels' : 'hostLevel', 6),
     ...(layout.readsClose ? commentLines('shortLabels', 6) : []),
     `      location-labels = [${locationLabels.map((key) => JSON.stringify(key)).join(', ')}]`,
     ...(isolation === 'host'
       ? []
-      : [
-          ...commentLines('wideIsolation', 6, { level: isolation }),
-          `      isolation-level = "${storeLabel(layout, isolation)}"`,
-        ]),
+      : [...commentLines('isolation', 6), `      isolation-level = "${storeLabel(layout, isolation)}"`]),
     ...componentHead('tikv', stores),
     '    maxFailoverCount: 0',
     ...commentLines('memoryLimit', 4),

@@ -17,8 +17,7 @@ const commentTexts = {
   ),
   deploy: tr('To deploy it:'),
   oneCopy: tr('One copy of the data: there is no other machine for a second.'),
-  copies: tr('Three copies of all data. When one is lost, two are still a majority.'),
-  fiveCopies: tr('Five copies of all data. When two are lost, three are still a majority.'),
+  copies: tr('The copies of all data. A majority of them must survive a failure.'),
   zoneLevels: tr('PD puts the copies in different zones, and within a zone on different machines.'),
   shortLabels: tr(
     'Close reads need the name "zone". TiDB Operator gives each store and TiDB the zone of its Node.',
@@ -28,11 +27,9 @@ const commentTexts = {
   twoZones: tr(
     'PD puts the copies on different machines. Zones are left out: one of two always holds two of three copies.',
   ),
-  isolation: tr('Never two copies on one machine, even while others are down.'),
-  wideIsolation: tr('Never two copies in one {level}, even while others are down.'),
+  isolation: tr('PD never puts two copies in one place of this level, even while others are down.'),
   sharedMemory: tr('TiKV takes 45 % of the memory by default. Here it shares the machine with TiDB and PD.'),
-  members: tr('Two of three PD are a majority, so one may fail.'),
-  fiveMembers: tr('Three of five PD are a majority, so two may fail.'),
+  members: tr('A majority of the PD must survive a failure.'),
   tidb: tr('SQL. Put a load balancer in front of them.'),
   behindProxy: tr('SQL. Clients reach them through TiProxy.'),
   tiproxy: tr('Clients connect here. Put a load balancer or a virtual IP in front of them.'),

@@ -80,9 +80,7 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
         ]
       : []),
     '',
-    ...(layout.stores < defaultCopies
-      ? []
-      : commentLines(copies > defaultCopies ? 'fiveMembers' : 'members', 0)),
+    ...(layout.stores < defaultCopies ? [] : commentLines('members', 0)),
     ...section('pd'),
     '',
     ...commentLines(layout.stores < defaultCopies ? 'oneTidb' : hasProxy ? 'behindProxy' : 'tidb', 0),
@@ -145,6 +143,13 @@ export function locationLabelsText({ region, zone, rack }: Machine): string {
 
 const mib = 1024 ** 2;
 
+export const readThreadsKey = 'readpool.unified.max-thread-count';
+
+/** Returns the read threads of each of a machine's stores. A lone TiKV takes 80 % of the cores for them. */
+export function readThreadsOf(cpuCores: number, stores: number): number {
+  return Math.max(1, Math.floor((0.8 * cpuCores) / stores));
+}
+
 /**
  * Returns the settings that divide a machine between its stores. By default, TiKV limits itself to 75 % of the
  * machine's memory, so the stores share that amount. Source: TiDB documentation, hybrid-deployment-topology.
@@ -159,7 +164,7 @@ function storeShareLines({
   return [
     `    storage.block-cache.capacity: ${perStore(defaultCacheShare() * memoryBytes)}`,
     `    memory-usage-limit: ${perStore(0.75 * memoryBytes)}`,
-    `    readpool.unified.max-thread-count: ${Math.floor((0.8 * cpuCores) / stores)}`,
+    `    ${readThreadsKey}: ${readThreadsOf(cpuCores, stores)}`,
     `    raftstore.capacity: ${perStore(diskBytes)}`,
   ];
 }
@@ -201,12 +206,9 @@ function replicationLines(
   const { hasZones, stores, zones, copies, isolation, machines } = layout;
   if (stores < defaultCopies) return [...commentLines('oneCopy', 4), '    replication.max-replicas: 1'];
   const commentWithoutZones = zones.length > 1 ? 'twoZones' : machines[0]?.rack ? 'rackLevels' : 'hostLevel';
-  const isolationLines = [
-    ...commentLines(isolation === 'host' ? 'isolation' : 'wideIsolation', 4, { level: isolation }),
-    `    replication.isolation-level: ${isolation}`,
-  ];
+  const isolationLines = [...commentLines('isolation', 4), `    replication.isolation-level: ${isolation}`];
   return [
-    ...commentLines(copies > defaultCopies ? 'fiveCopies' : 'copies', 4),
+    ...commentLines('copies', 4),
     `    replication.max-replicas: ${copies}`,
     ...commentLines(hasZones ? 'zoneLevels' : commentWithoutZones, 4),
     `    replication.location-labels: [${levelsOf(layout).join(', ')}]`,

@@ -37,15 +37,19 @@ const messages = {
   twoSizes: tr('--{size} and --{second} both give the amount of data. Leave out one of them.'),
 };
 
-/** Returns the keys and values that the flags set in a plan. Refuses a value that is invalid or has two meanings. */
-export function flagEntries({ set = [], ...named }: PlanFlags): Result<PlanEntry[]> {
+/**
+ * Returns the keys and values that the flags set in a plan. Refuses a value that is invalid or has two meanings. With
+ * `namesFlag`, the refusal begins with the flag.
+ */
+export function flagEntries({ set = [], ...named }: PlanFlags, namesFlag = true): Result<PlanEntry[]> {
+  const refusal = (where: string, problem: Message): Result<never> =>
+    namesFlag ? refused(messages.located, { where, problem }) : { ok: false, problem };
   const flags: Record<string, string | undefined> = { ...named };
   // As with any flag, the last value of a key counts.
   const entryByKey = new Map<string, PlanEntry>();
   for (const text of set) {
     const [, key, value] = /^([^=]+)=(.*\S.*)$/.exec(text) ?? [];
-    if (key === undefined || value === undefined)
-      return refused(messages.located, { where: `--set ${text}`, problem: message(messages.noValue) });
+    if (key === undefined || value === undefined) return refusal(`--set ${text}`, message(messages.noValue));
     // A key that has a flag means the same as that flag.
     const flag = Object.entries(keyByFlag).find(([, flagKey]) => flagKey === key)?.[0];
     const isCollection = /^\s*[[{]/.test(value);
@@ -64,7 +68,7 @@ export function flagEntries({ set = [], ...named }: PlanFlags): Result<PlanEntry
   if (setProblem !== undefined) {
     const isBlamed = (entry: PlanEntry) => problemOf(entry)?.template === setProblem.template;
     const where = `--set ${setEntries.find(isBlamed)?.path.join('.') ?? ''}`.trim();
-    return refused(messages.located, { where, problem: setProblem });
+    return refusal(where, setProblem);
   }
   const [size, second] = sizeFlags.filter((flag) => flags[flag] !== undefined);
   if (size !== undefined && second !== undefined) return refused(messages.twoSizes, { size, second });
@@ -78,7 +82,7 @@ export function flagEntries({ set = [], ...named }: PlanFlags): Result<PlanEntry
     // Accept `nothing`, which is the word that the `new` command uses for `none`.
     const entry = typedEntry(key.split('.'), flag === 'survive' && text === 'nothing' ? 'none' : text);
     const problem = problemOf(entry);
-    if (problem !== undefined) return refused(messages.located, { where: `--${flag}`, problem });
+    if (problem !== undefined) return refusal(`--${flag}`, problem);
     entries.push(entry);
   }
   return { ok: true, result: [...entries, ...setEntries] };

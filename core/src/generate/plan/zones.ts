@@ -191,10 +191,12 @@ function sitesQuestions(cluster: Cluster): PlanQuestion[] {
   ];
 }
 
-function isValidLabelValue(name: string): boolean {
+/** Returns true if a typed name can be the value of a location label. */
+export function isValidLabelValue(name: string): boolean {
   return /^[\w.-]+$/.test(name);
 }
 
-function refuseName(name: string) {
+/** Returns the refusal of a name that cannot be the value of a label. */
+export function refuseName(name: string) {
   return { ok: false, problem: message(messages.badName, { name }) } as const;
 }

@@ -22,6 +22,8 @@ export type WhatIfKey = (typeof whatIfKeys)[number];
 export type Wanted = Readonly<Partial<Record<WhatIfKey, number>>> & {
   /** A remedy to try in place of the values. */
   readonly remedy?: RemedyKind;
+  /** Edits of the cluster, such as `add 1 tidb zone=z2`. They are made in their order, after the values or the remedy. */
+  readonly edits?: readonly string[];
 };
 
 /** The changes to the files for one new value. */
@@ -50,8 +52,8 @@ export interface ControlDefinition {
   readonly printRoughly?: (value: number) => Message;
   /** The reason why no value can be written. */
   readonly refusal?: Message | undefined;
-  /** Returns the changes to the files that set a value. */
-  readonly write: (value: number) => Result<ControlEdits>;
+  /** Returns the changes to the files that set a value. Absent if an edit of `reshape` sets it. */
+  readonly write?: (value: number) => Result<ControlEdits>;
 }
 
 /** Wraps the changes as a successful result of `ControlDefinition.write`. */

@@ -1,7 +1,7 @@
 /** Renders the controls of *What if* for a cluster, with their texts. A step is a value that the user can choose. */
 
 import { headroomOf } from '../../answers/size/headroom';
-import { type Language, message, render, tr, translate } from '../../base/messages/message';
+import { type Language, type Message, message, render, tr, translate } from '../../base/messages/message';
 import { describeCluster } from '../../model/description/describe';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { type WhatIfKey, whatIfKeys } from './control-definition';
@@ -37,10 +37,18 @@ export interface WhatIfControl {
   readonly refusal?: string;
 }
 
-/** Returns one control for each value that the cluster has. */
-export function controlsOf(proposal: Proposal, language: Language): WhatIfControl[] {
+/** Returns one control for each value that the cluster has. `replicasRefusal` is that of the edit `replicas N`. */
+export function controlsOf(
+  proposal: Proposal,
+  language: Language,
+  replicasRefusal?: Message,
+): WhatIfControl[] {
   const headroom = () => headroomOf(describeCluster(proposal.cluster, proposal.plan));
-  const controls = whatIfKeys.flatMap((key) => controlFor(proposal, key) ?? []);
+  const controls = whatIfKeys
+    .flatMap((key) => controlFor(proposal, key) ?? [])
+    .map((control) =>
+      control.key === 'replicas' ? { ...control, refusal: control.refusal ?? replicasRefusal } : control,
+    );
   return controls.map(({ key, label, present, presentText, defaultValue, print, refusal, ...control }) => {
     const presentLabel = render(
       presentText ?? (present === undefined ? message(unknownText) : print(present)),

@@ -7,7 +7,7 @@ import { intendedLevel } from '../../input/formats/schema/intended-word';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { removals } from '../plan/field';
 import { flagEntries, type PlanFlags, planOfEntries } from '../plan/flags';
-import type { ControlEdits } from './control-definition';
+import { acceptedEdits, type ControlEdits } from './control-definition';
 import { withControlEdits } from './rewrite';
 import { withoutDumps } from './without-dumps';
 import { dataControl, qpsControl } from './workload';
@@ -18,10 +18,10 @@ const messages = {
 
 /**
  * Returns the proposal with the values of the flags in its plan. Measurements are scaled along, as in *What if*, because
- * they would otherwise outrank the flags. The proposal's notes say so.
+ * they would otherwise outrank the flags. The proposal's notes say so. With `namesFlag`, a refusal begins with the flag.
  */
-export function withFlags(original: Proposal, flags: PlanFlags): Result<Proposal> {
-  const entries = flagEntries(flags);
+export function withFlags(original: Proposal, flags: PlanFlags, namesFlag = true): Result<Proposal> {
+  const entries = flagEntries(flags, namesFlag);
   if (!entries.ok) return entries;
   const { workload, objectives } = planOfEntries(entries.result).plan;
   const near = intendedLevel(objectives.survive, original.cluster);
@@ -35,7 +35,7 @@ export function withFlags(original: Proposal, flags: PlanFlags): Result<Proposal
     if (figure === undefined) continue;
     const { refusal, write } = controlOf(proposal);
     if (refusal !== undefined) return { ok: false, problem: refusal };
-    const written = write(figure.value.mid);
+    const written = write?.(figure.value.mid) ?? acceptedEdits({});
     if (!written.ok) return written;
     sideEffects.push(written.result);
   }

@@ -1,7 +1,7 @@
 /** Defines the control for the number of nodes of a component. New nodes go where the `size` command would put them. */
 
-import { addNodes, scalePodSet } from '../../answers/size/add-nodes';
-import { newMachinesOf, type Ordered } from '../../answers/size/new-machines';
+import { addNodes, isStoreComponent, scalePodSet } from '../../answers/size/add-nodes';
+import { type NewMachine, newMachinesOf, type Ordered } from '../../answers/size/new-machines';
 import { newNodesOf } from '../../answers/size/new-nodes';
 import { recordMeasuredOn } from '../../answers/size/observed';
 import { type Counts, sitesOf } from '../../answers/size/sites';
@@ -111,18 +111,22 @@ function editsToAdd(proposal: Proposal, component: Component, counts: Counts): C
 }
 
 /** Returns the changes that add the nodes of some orders, or undefined if the files cannot take them. */
-export function orderEdits(
-  { cluster, plan, usedAddresses }: Proposal,
-  orders: Ordered,
-): ControlEdits | undefined {
-  const described = describeCluster(cluster, plan);
-  const edits = addNodes(described, orders, usedAddresses);
-  if (edits === undefined || cluster.kubernetes !== undefined) return edits && { edits };
-  const machines = newMachinesOf(described, orders, usedAddresses);
-  // Only a plan can state the location of a TiDB server, and `addNodes` does not create a plan. Without a plan, the
-  // locations are therefore returned as `entries` for a new plan.
+export function orderEdits(proposal: Proposal, orders: Ordered): ControlEdits | undefined {
+  const described = describeCluster(proposal.cluster, proposal.plan);
+  const edits = addNodes(described, orders, proposal.usedAddresses);
+  return edits && withLocations(proposal, edits, newMachinesOf(described, orders, proposal.usedAddresses));
+}
+
+/** Completes the edits that add machines with the locations that only a new plan can state, and with a note. */
+export function withLocations(
+  { cluster, plan }: Proposal,
+  edits: readonly Edit[],
+  machines: readonly NewMachine[],
+): ControlEdits {
+  if (cluster.kubernetes !== undefined) return { edits };
+  // Only a plan can state the location of a machine without a store, and `addNodes` does not create a plan.
   const machinesToLocate = machines.filter(
-    ({ component }) => plan?.root === undefined && component === 'tidb',
+    ({ component }) => plan?.root === undefined && !isStoreComponent(component),
   );
   const entries = machinesToLocate.flatMap(({ address, processes: [first] }) =>
     first === undefined || Object.keys(first.labels).length === 0
@@ -135,7 +139,7 @@ export function orderEdits(
     entries,
     notes: [
       message(messages.examples, {
-        name: listOf(orders.map(({ component }) => componentNames[component])),
+        name: listOf([...new Set(machines.map(({ component }) => componentNames[component]))]),
         addresses,
       }),
     ],
@@ -155,7 +159,8 @@ function editsToRemove(proposal: Proposal, component: Component, counts: Counts)
 
 const maxListedNames = 6;
 
-function abbreviatedList(items: readonly string[]): Message | string {
+/** Lists the first few names, and counts the rest. */
+export function abbreviatedList(items: readonly string[]): Message | string {
   const names = items.slice(0, maxListedNames).join(', ');
   return items.length > maxListedNames
     ? message(messages.more, { names, count: items.length - maxListedNames })
@@ -163,10 +168,9 @@ function abbreviatedList(items: readonly string[]): Message | string {
 }
 
 /**
- * Returns the edits that remove the nodes `ids` of one component, or undefined if the files do not list each node
- * separately.
+ * Returns the edits that remove the nodes `ids`, or undefined if the files do not list each node separately.
  */
-function removeNodes(proposal: Proposal, ids: ReadonlySet<string>): Edit[] | undefined {
+export function removeNodes(proposal: Proposal, ids: ReadonlySet<string>): Edit[] | undefined {
   const { cluster, plan } = proposal;
   const removedInstances = cluster.instances.filter(({ id }) => ids.has(id));
   const edits =
@@ -183,11 +187,16 @@ function removeNodes(proposal: Proposal, ids: ReadonlySet<string>): Edit[] | und
 }
 
 function removeServers({ cluster, files }: Proposal, removedInstances: readonly Instance[]): Edit[] {
-  const list = asSequence(find(asMap(cluster.root), removedInstances[0]?.section ?? '')?.value);
-  const nodes = new Set(removedInstances.map(({ node }) => resolve(node)));
-  const items = list?.items.filter((item) => nodes.has(resolve(item))) ?? [];
-  if (list === undefined || items.length !== removedInstances.length) return [];
-  return removeEntries(textIn(files, list.block.path), list, new Set(items));
+  const editLists = [...groupBy(removedInstances, ({ section }) => section ?? '')].map(
+    ([section, instances]) => {
+      const list = asSequence(find(asMap(cluster.root), section)?.value);
+      const nodes = new Set(instances.map(({ node }) => resolve(node)));
+      const items = list?.items.filter((item) => nodes.has(resolve(item))) ?? [];
+      if (list === undefined || items.length !== instances.length) return [];
+      return removeEntries(textIn(files, list.block.path), list, new Set(items));
+    },
+  );
+  return editLists.some((edits) => edits.length === 0) ? [] : editLists.flat();
 }
 
 function removePods({ cluster }: Proposal, ids: ReadonlySet<string>): Edit[] {
@@ -204,6 +213,11 @@ function removeHosts({ cluster, plan, files }: Proposal, ids: ReadonlySet<string
   const machines = groupBy(cluster.instances, ({ host }) => host?.value);
   const empty = hosts.pairs.filter(({ key }) => machines.get(key.text)?.every(({ id }) => ids.has(id)));
   return removeEntries(textIn(files, hosts.block.path), hosts, new Set(empty));
+}
+
+/** Returns a proposal's notes without those that list the addresses of new and removed nodes. */
+export function notesBesideAddresses({ notes }: Proposal): Message[] {
+  return notes.filter(({ template }) => template !== messages.examples && template !== messages.removed);
 }
 
 /** Returns true if a proposal has new machines whose addresses are only examples. */

@@ -109,7 +109,7 @@ function sourceOf(
 }
 
 /** Returns a disk as YAML, with its values spelled as in the plan. `newSize` replaces its size. */
-function diskYaml({ path, size, iops, bandwidth }: Disk, newSize: string | undefined): string {
+export function diskYaml({ path, size, iops, bandwidth }: Disk, newSize?: string): string {
   const spelled = (at: Place | undefined) => at?.block.text.slice(at.from, at.to);
   const fields = {
     path: path && stringText(path.value),

@@ -23,13 +23,13 @@ import { preferencesClause } from '../../rules/policies/isolation-lost';
 import { dividedMemory } from '../../rules/resources/memory/divide-memory';
 import { memoryShortages } from '../../rules/resources/memory/shortages';
 import { processLimitKey, textOf, writeSizes } from '../../rules/resources/memory/write-sizes';
+import { setReplication } from '../../rules/set-replication';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import type { ControlEdits } from './control-definition';
 import { controlFor } from './control-for';
 import { scaleQuantity } from './limits';
 import { orderEdits } from './nodes';
 import { ownedByTiUP } from './refusals';
-import { setReplication } from './set-replication';
 import { sizeYaml } from './sizes';
 
 export interface RemedyStep {
@@ -202,7 +202,7 @@ export function upgradeSteps(
   return (resource === 'disk' && present % 2 ** 30 === 0 ? binaryDiskSizes : largerSizes[resource])
     .filter((size) => size > 1.1 * present)
     .map((size) => () => {
-      const written = control?.write(size);
+      const written = control?.write?.(size);
       const edits = written
         ? written.ok
           ? written.result

@@ -44,7 +44,7 @@ export function changedControlValues(proposal: Proposal, wanted: Wanted): Contro
  */
 export function withControlValue(proposal: Proposal, [key, value]: ControlValue): Result<Proposal> {
   const control = controlFor(proposal, key);
-  if (control === undefined) return refused(messages.noSuchControl, { key });
+  if (control?.write === undefined) return refused(messages.noSuchControl, { key });
   if (control.refusal !== undefined) return { ok: false, problem: control.refusal };
   const changes = control.write(value);
   if (!changes.ok) return changes;

@@ -6,7 +6,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { message, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
@@ -27,6 +27,11 @@ const messages = {
   ),
   moved: tr('The plan gets the data and the disks that the dumps measured.'),
 };
+
+/** Returns true for the note which says that *What if* leaves out the dumps on both sides. */
+export function isAboutBothSides({ template }: Message): boolean {
+  return template === messages.balanced;
+}
 
 /** The controls whose values a dump of the stores overrides. */
 export const dumpedKeys: readonly WhatIfKey[] = [

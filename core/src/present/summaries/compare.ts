@@ -9,7 +9,7 @@ import { statusMarks } from '../../model/results/outcome';
 import type { ComparedOption, CompareResult } from '../../model/results/proposal/compare-result';
 import type { Component } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
-import type { Cell, Summary } from '../summary';
+import type { Cell, Summary, Table, Value } from '../summary';
 import { leftColumn, markedValue } from './parts';
 
 const messages = {
@@ -26,6 +26,10 @@ const messages = {
   change: tr('Getting there'),
   oneStep: tr('1 step, about {time}'),
   steps: tr('{count} steps, about {time}'),
+  writeFiles: tr('Write its files with --output DIR, or a page with --html FILE.'),
+  machines: tr('It has {count} machines instead of {before}.'),
+  dearer: tr('It costs {cost} {currency} more a month.'),
+  cheaper: tr('It costs {cost} {currency} less a month.'),
   seeSteps: tr('Read the steps of the change.'),
 };
 
@@ -35,27 +39,27 @@ const mainComponents: readonly Component[] = ['tikv', 'tidb', 'pd'];
 /** The cell of a figure that the files do not give. */
 const noFigure = '–';
 
+/** The cell of a figure that is still being worked out. */
+export const pendingFigure = '…';
+
 /** The most characters of a name above a column. The end of a path tells options apart. */
 const maxTitleLength = 28;
 
-/**
- * Returns the table, and below it the verdict of each option. A row that no option fills is left out. The
- * suggested command repeats `flags`.
- */
-export function compareSummary(
-  { outcome, options }: CompareResult,
-  language: Language,
-  flags: readonly string[] = [],
-): Summary {
+/** Returns the table, with a column for each option. A row that no option fills is left out. */
+export function compareTable({ options }: CompareResult, language: Language): Table {
   const format = formatIn(language);
-  const { colon } = punctuation(language);
   const time = (ms: number) => render(printDuration(ms), language);
   const row = (label: string | Template, cellOf: (option: ComparedOption) => Cell | undefined): Cell[][] => {
     const cells = options.map((option) => (option.problem === undefined ? cellOf(option) : undefined));
     const title = typeof label === 'string' ? label : format(label);
     return cells.every((cell) => cell === undefined)
       ? []
-      : [[title, ...cells.map((cell) => cell ?? noFigure)]];
+      : [
+          [
+            title,
+            ...cells.map((cell, index) => cell ?? (options[index]?.isPending ? pendingFigure : noFigure)),
+          ],
+        ];
   };
   const components = [...new Set(options.flatMap(({ nodes }) => nodes.map(({ component }) => component)))];
   const componentRows = [
@@ -79,7 +83,8 @@ export function compareSummary(
           const loss = option.losses.find((one) => one.level === level && one.count === count);
           const downtimeMs = loss?.isPlanned && loss.status === 'ok' ? option.downtimeMs?.mid : undefined;
           if (downtimeMs) return markedValue('ok', format(messages.back, { time: time(downtimeMs) }));
-          return loss && { text: loss.effect, status: loss.status };
+          const byDomain = loss?.domains?.map(({ name, status }) => `${statusMarks[status]} ${name}`);
+          return loss && { text: byDomain?.join('  ') ?? loss.effect, status: loss.status };
         }),
       ),
     ...row(messages.write, ({ writeMs }) => (writeMs ? time(writeMs.mid) : undefined)),
@@ -101,28 +106,82 @@ export function compareSummary(
         ? `…${name.slice(1 - maxTitleLength).replace(/^[^/]*\//, '/')}`
         : name,
   );
+  return { columns: ['', ...titles].map(leftColumn), rows };
+}
+
+export interface CompareSummaryOptions {
+  /** The flags that the suggested command repeats. */
+  readonly flags?: readonly string[];
+  /** The path to which the topology of the last option was written. */
+  readonly written?: string | undefined;
+}
+
+/** Returns the table, and below it the verdict of each option. */
+export function compareSummary(
+  result: CompareResult,
+  language: Language,
+  { flags = [], written }: CompareSummaryOptions = {},
+): Summary {
+  const { outcome, options } = result;
+  const format = formatIn(language);
+  const table = compareTable(result, language);
   const [today] = options;
   const last = options.findLast(({ change }) => change !== null && (change.steps > 0 || !change.ok));
+  const wanted = last?.edits ? written : last?.name;
+  const seeSteps = today &&
+    wanted && {
+      title: format(messages.seeSteps),
+      commands: [['regionwise', 'change', today.name, wanted, ...flags].map(shellWord).join(' ')],
+    };
+  const writeFiles = options.at(-1)?.edits &&
+    written === undefined && { title: format(messages.writeFiles), commands: [] };
+  const next = writeFiles || seeSteps;
   return {
     outcome,
-    subject: options.map(({ name }) => name),
+    subject: options.flatMap(({ name, edits }) => edits ?? name),
     figures: [],
-    ...(rows.length > 0 && { table: { columns: ['', ...titles].map(leftColumn), rows } }),
-    notes: options.flatMap(({ outcome: { status, headline }, problem, noChange }, index) => [
-      { text: `${statusMarks[status]} ${titles[index]}${colon}${problem ?? headline}`, status },
-      ...(noChange === undefined ? [] : [{ text: noChange }]),
-    ]),
-    next:
-      today === undefined || last === undefined
-        ? []
-        : [
-            {
-              title: format(messages.seeSteps),
-              commands: [['regionwise', 'change', today.name, last.name, ...flags].map(shellWord).join(' ')],
-            },
-          ],
+    ...(table.rows.length > 0 && { table }),
+    notes: compareNotes(result, language),
+    next: next ? [next] : [],
     sections: [],
   };
+}
+
+/** Returns the verdict of each option, and then the notes on the edits. */
+export function compareNotes(result: CompareResult, language: Language): Value[] {
+  const { colon } = punctuation(language);
+  const [, ...columns] = compareTable(result, language).columns;
+  return [
+    ...result.options.flatMap(({ outcome: { status, headline }, problem, noChange, isPending }, index) => [
+      ...(isPending
+        ? []
+        : [
+            { text: `${statusMarks[status]} ${columns[index]?.title}${colon}${problem ?? headline}`, status },
+          ]),
+      ...(noChange === undefined ? [] : [{ text: noChange }]),
+    ]),
+    ...result.options.flatMap(({ notes = [] }) => notes.map((text) => ({ text }))),
+  ];
+}
+
+/** Returns a sentence such as `9 more machines, for 5,310 USD more a month.`, or undefined if neither differs. */
+export function compareCost({ options }: CompareResult, language: Language): string | undefined {
+  const [today, last] = [options[0], options.at(-1)];
+  if (!today || !last || today.machines === null || last.machines === null) return undefined;
+  const format = formatIn(language);
+  const machines = last.machines - today.machines;
+  const isPriced =
+    last.costPerMonth !== null && today.costPerMonth !== null && last.currency === today.currency;
+  const cost = isPriced ? Math.round(last.costPerMonth) - Math.round(today.costPerMonth) : 0;
+  const parts = [
+    machines !== 0 && format(messages.machines, { count: last.machines, before: today.machines }),
+    cost !== 0 &&
+      format(cost > 0 ? messages.dearer : messages.cheaper, {
+        cost: printNumber(Math.abs(cost)),
+        currency: last.currency,
+      }),
+  ];
+  return parts.filter(Boolean).join(punctuation(language).sentence) || undefined;
 }
 
 function changeText(

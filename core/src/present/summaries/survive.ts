@@ -16,6 +16,7 @@ import type { NextStep } from '../../model/results/next-step';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import type { FailureResult, SurviveResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
+import { isWorse } from '../../model/results/verdict';
 import type { Cell, Summary, Value } from '../summary';
 import { repairCell, serviceCell } from './failure-cells';
 import { commandForSameCluster, leftColumn, type SummaryOptions, summaryOf } from './parts';
@@ -142,7 +143,9 @@ export function worstLosses(result: SurviveResult, language: Language): Compared
     if (level === undefined || example === undefined) return [];
     const { status = 'ok', text } = serviceCell(example, language, classOf(example, result)?.names);
     // A level that is named after a label such as `host` is the same row as the machines of another cluster.
-    return { level: isMachineLevel(level.name) ? 'machine' : level.name, count, status, effect: text };
+    const name = isMachineLevel(level.name) ? 'machine' : level.name;
+    const domains = count === 1 && status === 'failed' ? markedDomains(level, language) : [];
+    return { level: name, count, status, effect: text, ...(domains.length > 0 && { domains }) };
   };
   return [
     ...levels.flatMap((level) => loss(level, 1)),
@@ -153,6 +156,22 @@ export function worstLosses(result: SurviveResult, language: Language): Compared
       ),
     ].flat(),
   ];
+}
+
+/** Returns the mark of each domain of a level that has at most three, such as cities. Empty if all of them fail. */
+function markedDomains({ failures }: Level, language: Language) {
+  const singles = failures.filter(({ domains }) => domains.length === 1);
+  const marked = [...groupBy(singles, ({ domains }) => domains[0] ?? '')].map(([path, ofDomain]) => ({
+    name: path.slice(path.lastIndexOf('=') + 1),
+    status: ofDomain
+      .map((failure) => serviceCell(failure, language).status ?? 'ok')
+      .reduce((worst, status) => (isWorse(status, worst) ? status : worst)),
+  }));
+  // A failure may stand for several equal ones, whose names it does not list.
+  const namesAll = marked.length <= 3 && singles.every(({ count }) => count === 1);
+  return namesAll && marked.some(({ status }) => status !== 'failed')
+    ? marked.sort((a, b) => Number(isWorse(a.status, b.status)) - Number(isWorse(b.status, a.status)))
+    : [];
 }
 
 /** Returns the data class with its own rules that a failure is about, or undefined for the data under the default rules. */

@@ -3,7 +3,7 @@ import { tr } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
-import { addLabels, appendLevel, setLocationLabels } from '../label-edits';
+import { addLabels, appendLevel, hostLabelOf, setLocationLabels } from '../label-edits';
 import { byMachine, type Domain, labelOf } from '../locations';
 import { choiceFix, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
@@ -102,14 +102,11 @@ function checkWithoutMachineLevel(cluster: Cluster, context: RuleContext): Viola
   return hasEnoughDomains ? { ...found, fixes, severity: 'warning' } : { ...found, fixes };
 }
 
-/**
- * Returns edits that add a `host` label to each store that lacks one. The value is the address, which is unique and
- * familiar. Characters that TiKV rejects, such as colons, are replaced.
- */
+/** Returns edits that add a `host` label to each store that lacks one. */
 function hostLabelEdits(stores: readonly Instance[]): Edit[] {
   return stores.flatMap((store) => {
     if (labelOf(store, newLevel) !== undefined) return [];
-    const value = (store.host?.value ?? '').replace(/[^-\w./]/g, '-');
+    const value = hostLabelOf(store.host?.value ?? '');
     return value === '' ? [] : addLabels(store, { [newLevel]: value });
   });
 }

@@ -1,12 +1,17 @@
-import { message, tr, verbatim } from '#core/base';
-import { compare as compareFiles } from '#core/index';
+import { message, render, toEnd, tr, verbatim } from '#core/base';
+import { type Comparison, comparing, filesToWrite } from '#core/commands';
 import { toJson } from '#core/model';
 import { compareSummary, summaryMarkdown } from '#core/present';
+import { comparePage } from '../../report/compare/page';
 import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
+import { pathIn } from '../files/spelling';
 import { readVersions } from '../files/versions';
-import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
+import { writeNewFiles } from '../files/write-new';
+import { writePage } from '../files/write-report';
+import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, htmlFlag, stateFlag } from '../flags';
+import { cliMessages } from '../messages';
 import { inputFlagsOf } from '../output/print-answer';
 import { summaryText } from '../output/summary-text';
 import { printWarnings } from '../output/warnings';
@@ -16,12 +21,20 @@ const needsOperand = tr(
   'compare needs today’s topology and the other options, as in `regionwise compare today/ wanted/`',
 );
 
+const nothingToWrite = tr(
+  '--output writes the files of the last option. Give an --edit, or another option that can be read.',
+);
+
 /** `regionwise compare` puts today's cluster and other options side by side. */
 export const compare: Command = {
   name: 'compare',
   operands: 'TODAY [OTHER…]',
   about: tr('put options side by side: what they survive, how long they last and what they cost'),
   examples: [
+    {
+      line: "regionwise compare topology.yaml --edit 'layout two-cities' --html options.html",
+      about: tr('another shape of today’s cluster, as a page'),
+    },
     {
       line: 'regionwise compare HEAD:topology.yaml topology.yaml',
       about: tr('what you have not committed yet'),
@@ -32,6 +45,23 @@ export const compare: Command = {
     },
   ],
   flags: [
+    {
+      name: 'edit',
+      type: 'text',
+      repeatable: true,
+      placeholder: 'EDIT',
+      about: tr(
+        'change a copy of today’s files: add [N] ROLE [zone=Z], remove DOMAIN, move DOMAIN zone=Z, replicas N, leaders zone=Z, racks N, stores-per-machine N, layout three-zones|three-regions|two-cities, set KEY=VALUE',
+      ),
+    },
+    {
+      name: 'output',
+      short: 'o',
+      type: 'text',
+      placeholder: 'DIR',
+      about: tr('write the files of the last option into this folder; existing files are not overwritten'),
+    },
+    htmlFlag,
     formatFlag('text', 'json', 'markdown'),
     clusterFlag,
     clusterNameFlag,
@@ -52,24 +82,27 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const [today = [], ...others] = versions;
   if (isRefusal(today)) return today;
   const progress = new Progress('compare', terminal);
-  const answer = compareFiles(
+  const steps = comparing(
     today,
     others.flatMap((files) => (isRefusal(files) ? [] : [files])),
     {
       language,
       names: paths.filter((_, index) => !isRefusal(versions[index])),
+      edits: flags.all('edit'),
       today: terminal.today(),
       cluster: flags.text('cluster'),
       clusterName: flags.text('cluster-name'),
-      onStep: () => progress.report(undefined),
       ...versionOption,
     },
   );
+  const answer = toEnd(steps, () => progress.report(undefined));
   if (!answer.ok) return refuse(answer.problem);
-  const { result } = answer;
+  const { result } = answer.result;
+  const written = await writeOutputs(answer.result, call);
+  if (isRefusal(written)) return written;
   printWarnings({ warnings: [...new Set(result.options.flatMap(({ warnings = [] }) => warnings))] }, call);
   const format = flags.text('format');
-  const summary = compareSummary(result, language, inputFlagsOf(flags));
+  const summary = compareSummary(result, language, { flags: inputFlagsOf(flags), written: written.topology });
   if (format === 'json') terminal.out(toJson(result));
   else if (format === 'markdown') terminal.out(`${summaryMarkdown(summary, { language, showsAll: true })}\n`);
   else terminal.out(summaryText(summary, { ...call, all: true }));
@@ -79,4 +112,35 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   ];
   for (const problem of problems) reportSkippedInput(message(verbatim('{problem}'), { problem }));
   return result.outcome.status === 'failed' ? exitCode.findings : exitCode.clean;
+}
+
+/** Writes what `--output` and `--html` ask for. Returns the path of the written topology, if there is one. */
+async function writeOutputs(
+  comparison: Comparison,
+  { flags, language, terminal }: Call,
+): Promise<{ readonly topology?: string | undefined } | Refusal> {
+  const [folder, htmlPath] = [flags.text('output'), flags.text('html')];
+  const { today, versions } = comparison;
+  const last = versions.at(-1)?.opened;
+  if (folder !== undefined && !last?.ok) return refuse(message(nothingToWrite));
+  const files =
+    folder === undefined || !last?.ok
+      ? []
+      : filesToWrite(today.ok ? today.result : undefined, last.result).map(({ path, text }) => ({
+          path: pathIn(folder, path),
+          text,
+        }));
+  const problem =
+    (files.length > 0 ? await writeNewFiles(files, terminal.cwd) : undefined) ??
+    (htmlPath === undefined
+      ? undefined
+      : await writePage(
+          comparePage(comparison, { language, today: terminal.today() }),
+          htmlPath,
+          terminal.cwd,
+        ));
+  if (problem !== undefined) return refuse(problem);
+  for (const path of [...files.map((file) => file.path), ...(htmlPath === undefined ? [] : [htmlPath])])
+    terminal.err(`${render(message(cliMessages.written, { path }), language)}\n`);
+  return { topology: files[0]?.path };
 }

@@ -12,6 +12,7 @@ import { decode, decodeText } from '../../files/decode';
 import { maxBytesOf, toRelatedFile, whyUnreadable } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
 import { errorCodeOrMessage, readText } from '../../files/read-text';
+import { alternativesSuffix } from '../../protocol/what-if';
 import { cliMessages } from '../messages';
 import type { Terminal } from '../terminal';
 import { inputTooLongMessage, readAtMost, readStream } from './bounded';
@@ -226,7 +227,7 @@ async function walk(folder: string, entries: readonly Entry[], expansion: Operan
     const path = join(folder, name);
     if (!isFolder) {
       if (await isCandidateInput(path)) expansion.files.push(path);
-    } else if (name !== 'node_modules' && name !== '.git') {
+    } else if (name !== 'node_modules' && name !== '.git' && !name.endsWith(alternativesSuffix)) {
       try {
         await walk(path, await listFolderEntries(path), expansion);
       } catch (error) {

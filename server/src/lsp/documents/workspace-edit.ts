@@ -4,7 +4,7 @@ import type { CreateFile, TextEdit, WorkspaceEdit } from 'vscode-languageserver'
 
 import { type FileChange, LineIndex } from '#core/base';
 import { toRange } from '../convert';
-import { knownTextAt, planUriAt } from '../requests/new-plan';
+import { knownTextAt, planUriAt, uriBeside } from '../requests/new-plan';
 import type { Session } from '../session';
 
 type Operation = CreateFile | { textDocument: { uri: string; version: number | null }; edits: TextEdit[] };
@@ -16,8 +16,8 @@ function textEditsOf({ before, edits }: FileChange): TextEdit[] {
 }
 
 /**
- * Returns the changes as versioned document edits, with an operation that creates each missing file. Only a plan can
- * be missing. Returns undefined if a file has no URI, such as the plan of an untitled document. `uriOf` supplies the
+ * Returns the changes as versioned document edits, with an operation that creates each missing file.
+ * Returns undefined if a file has no URI, such as the plan of an untitled document. `uriOf` supplies the
  * URIs of files that the session does not know.
  */
 export function documentChangesOf(
@@ -28,7 +28,8 @@ export function documentChangesOf(
   const operations: Operation[] = [];
   for (const change of changes) {
     const { path, before } = change;
-    const uri = uriOf?.(path) ?? session.documents.uriAt(path) ?? planUriAt(session, path);
+    const uri =
+      uriOf?.(path) ?? session.documents.uriAt(path) ?? planUriAt(session, path) ?? uriBeside(session, path);
     if (uri === undefined) return undefined;
     if (before === '' && knownTextAt(session, path) === undefined) operations.push(createFileOperation(uri));
     const version = session.documents.get(uri)?.version ?? null;

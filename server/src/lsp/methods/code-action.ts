@@ -24,6 +24,7 @@ import { CodeActionKind } from '../protocol-values';
 import { languageOf, type Session } from '../session';
 import { planActions } from './plan-actions';
 import { type RemedyReference, remediesAt, remedyChanges } from './remedy-actions';
+import { type EditReference, editChanges, editsAtLine } from './reshape-actions';
 import { ruleAction } from './rule-action';
 
 /** The code action kind that applies all safe fixes of a file. "Fix all on save" requests this kind. */
@@ -45,6 +46,8 @@ interface FixReference {
   readonly offeredAt?: Range;
   /** Set if the action is a remedy for a shortage of capacity, and no fix of a finding. */
   readonly remedy?: RemedyReference;
+  /** Set if the action is an edit of the cluster's shape. */
+  readonly reshape?: EditReference;
 }
 
 /** The maximum number of edits sent with an action. Larger edits are sent only after the user chooses the action. */
@@ -66,7 +69,8 @@ export async function codeActions(session: Session, params: CodeActionParams): P
       ? fixAllAction(session, document)
       : [];
   const planFillingActions = wants(CodeActionKind.Refactor) ? planActions(session, document, params) : [];
-  return [...cursorActions, ...planFillingActions, ...fixAllActions];
+  const refactorings = wants(CodeActionKind.Refactor) ? await reshapeActions(session, document, params) : [];
+  return [...cursorActions, ...refactorings, ...planFillingActions, ...fixAllActions];
 }
 
 /** Returns the actions for the remedies. Their edits take long to compute, so they are deferred if the client allows it. */
@@ -74,11 +78,31 @@ async function remedyActions(session: Session, document: OpenDocument, range: Ra
   const { uri, revision } = document;
   return (await remediesAt(session, document, range)).flatMap(({ title, ...remedy }) => {
     const data: FixReference = { uri, revision, remedy };
-    const action = { title, kind: CodeActionKind.QuickFix, data };
-    if (session.client.resolvesCodeActionEdits) return action;
-    const resolved = resolveCodeAction(session, action);
-    return resolved.edit === undefined ? [] : resolved;
+    return deferred(session, { title, kind: CodeActionKind.QuickFix, data });
   });
+}
+
+/** Returns the refactorings. One that cannot be made is shown with its reason, if the client can show that. */
+async function reshapeActions(
+  session: Session,
+  document: OpenDocument,
+  params: CodeActionParams,
+): Promise<CodeAction[]> {
+  const { uri, revision } = document;
+  return (await editsAtLine(session, document, params)).flatMap(({ title, problem, ...reshape }) => {
+    const action = { title, kind: CodeActionKind.Refactor };
+    if (problem !== null)
+      return session.client.showsDisabledActions ? { ...action, disabled: { reason: problem } } : [];
+    const data: FixReference = { uri, revision, reshape };
+    return deferred(session, { ...action, data });
+  });
+}
+
+/** Returns an action without its edit. A client that cannot ask for the edit later gets it now, or else no action. */
+function deferred(session: Session, action: CodeAction): CodeAction[] {
+  if (session.client.resolvesCodeActionEdits) return [action];
+  const resolved = resolveCodeAction(session, action);
+  return resolved.edit === undefined ? [] : [resolved];
 }
 
 /** Answers `codeAction/resolve` by adding the edit to an action that was sent without one. */
@@ -98,9 +122,10 @@ export function resolveCodeAction(session: Session, action: CodeAction): CodeAct
 function changesOf(
   session: Session,
   document: OpenDocument,
-  { chosen, offeredAt, remedy }: FixReference,
+  { chosen, offeredAt, remedy, reshape }: FixReference,
   title: string,
 ) {
+  if (reshape !== undefined) return editChanges(session, document, reshape);
   if (remedy !== undefined) return remedyChanges(session, document, remedy);
   if (chosen === undefined && offeredAt === undefined) return document.fixAllChanges();
   const { findings } = session.documents.read(document);

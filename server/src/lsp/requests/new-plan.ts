@@ -50,6 +50,15 @@ export function planUriAt({ documents, relatedFiles }: Session, path: string): s
   return topology && planUri(topology);
 }
 
+/** Returns the URI for another new file at `path`, in or below the folder of a file that the session knows. */
+export function uriBeside({ documents, relatedFiles }: Session, path: string): string | undefined {
+  const folderOf = (file: string) => file.slice(0, file.lastIndexOf('/') + 1);
+  const [nearest] = [...documents.all(), ...relatedFiles.all()]
+    .filter((file) => !file.uri.startsWith('untitled:') && path.startsWith(folderOf(file.path)))
+    .sort((a, b) => folderOf(b.path).length - folderOf(a.path).length);
+  return nearest && resolveUri(nearest.uri, path.slice(folderOf(nearest.path).length));
+}
+
 /** Returns the first cluster that can have a plan: one that is whole and can be modelled, unlike an unfilled template. */
 function firstPlannableCluster({ analysis, clusters }: Reading): Cluster | undefined {
   return clusters.find((cluster) => !cluster.fragment && unanswerable(cluster, analysis) === undefined);

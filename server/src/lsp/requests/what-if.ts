@@ -4,9 +4,15 @@ import { type Wanted, whatIfKeys } from '#core/generate';
 import { type Cluster, clusterId } from '#core/input';
 import { remedyKinds } from '#core/model';
 import { filesAbout, planPath, unanswerable } from '#core/workspace';
-import type { WantedValues, WhatIfAnswer, WhatIfParams } from '../../protocol/what-if';
+import {
+  designStages,
+  type WantedValues,
+  type WhatIfAnswer,
+  type WhatIfParams,
+} from '../../protocol/what-if';
+import { type Alternative, readAlternatives } from '../documents/alternatives';
 import { readBoughtVersion } from '../documents/deployed';
-import { fileHasSyntaxError, type Reading } from '../documents/document';
+import { fileHasSyntaxError, type OpenDocument, type Reading } from '../documents/document';
 import { languageOf, type Session } from '../session';
 
 const messages = {
@@ -16,8 +22,10 @@ const messages = {
   noName: tr('`{name}` cannot be changed. Use one of: {names}.'),
 };
 
+const lastAlternatives = new WeakMap<OpenDocument, readonly Alternative[]>();
+
 /**
- * Answers `regionwise/whatIf`: returns the report's *Capacity* tab, computed with the values that the user is trying.
+ * Answers `regionwise/whatIf`: returns the report's tab *Capacity* or *Design*, computed with the values that the user is trying.
  * `form` is the id of the HTML element that holds the controls. `stage` selects a part of the answer, which is faster
  * to compute than the whole. Returns null if the request is cancelled or the document is closed.
  */
@@ -38,16 +46,25 @@ export async function whatIf(
   const validated = validateWhatIf(reading, requestedCluster, values, language);
   if ('problem' in validated) return validated;
   const { cluster, wanted } = validated;
+  const clusterParams = { path: cluster.path, language, cluster: clusterId(cluster) };
+  const designStage = designStages.find((one) => one === stage);
+  if (designStage !== undefined) {
+    // The drawing of an edit must not wait for files, so it uses the alternatives that were read last.
+    const alternatives =
+      (designStage === 'drawing' && lastAlternatives.get(document)) ||
+      (await readAlternatives(session, document, cluster.path));
+    lastAlternatives.set(document, alternatives);
+    const params = { ...clusterParams, wanted, alternatives, form, stage: designStage };
+    return (await session.jobRunner.run({ job: 'designTab', params, document, token })) ?? null;
+  }
   // Only the last stage shows the purchase request.
   const showsRequest = stage === undefined && whatIfKeys.every((key) => !(key in wanted));
   const bought = showsRequest ? await readBoughtVersion(session, document) : undefined;
   const jobParams = {
-    path: cluster.path,
-    language,
-    cluster: clusterId(cluster),
+    ...clusterParams,
     wanted,
     form,
-    stage,
+    stage: stage === 'bars' || stage === 'verdict' ? stage : undefined,
     bought,
   };
   const html = await session.jobRunner.run({ job: 'whatIf', params: jobParams, document, token });
@@ -61,7 +78,7 @@ export async function whatIf(
 export function validateWhatIf(
   { analysis }: Reading,
   cluster: Cluster | undefined,
-  values: WantedValues,
+  { edits: editLines = '', ...values }: WantedValues,
   language: Language,
 ): { readonly cluster: Cluster; readonly wanted: Wanted } | { readonly problem: string } {
   const format = formatIn(language);
@@ -78,8 +95,13 @@ export function validateWhatIf(
   if (cluster === undefined || cluster.fragment) return { problem: format(messages.gone) };
   const refusal = unanswerable(cluster, analysis);
   if (refusal !== undefined) return { problem: render(refusal, language) };
+  const edits = String(editLines)
+    .split('\n')
+    .filter((line) => line.trim() !== '');
+  const withEdits = edits.length > 0 && { edits };
   const remedy = remedyKinds.find((kind) => kind === values.remedy);
-  if (remedy !== undefined && Object.keys(values).length === 1) return { cluster, wanted: { remedy } };
+  if (remedy !== undefined && Object.keys(values).length === 1)
+    return { cluster, wanted: { remedy, ...withEdits } };
   const wanted: Record<string, number> = {};
   for (const [name, rawValue] of Object.entries(values)) {
     if (!whatIfKeys.some((key) => key === name))
@@ -89,5 +111,5 @@ export function validateWhatIf(
       return { problem: format(messages.noNumber, { name }) };
     wanted[name] = value;
   }
-  return { cluster, wanted };
+  return { cluster, wanted: { ...wanted, ...withEdits } };
 }

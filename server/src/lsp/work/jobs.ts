@@ -1,10 +1,11 @@
 import { acceptedOrders } from './accepted-orders';
 import { change, difference } from './change';
 import { costs, design } from './design';
+import { designTab, editProblems } from './design-tab';
 import { failure } from './failure';
 import { lossVerdict } from './loss-verdict';
 import { plan } from './plan';
-import { report } from './report';
+import { report, savedReport } from './report';
 import { survival } from './survival';
 import { takeDowns } from './take-downs';
 import { tree } from './tree';
@@ -33,6 +34,11 @@ export const jobs = {
   tree,
   whatIf,
   remedies,
+  designTab,
+  // A page that is being saved has a job of its own, so that no answer of the tab replaces it.
+  savedComparison: designTab,
+  savedReport,
+  editProblems,
 };
 
 export type JobName = keyof typeof jobs;

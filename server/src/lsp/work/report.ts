@@ -2,7 +2,7 @@
 
 import { firstSyntaxError, type Language, remembered, render, syntaxRefusal, translate } from '#core/base';
 import type { Analysis } from '#core/check';
-import { pendingProposal, reporting } from '#core/commands';
+import { pendingProposal, reporting, report as wholeReport } from '#core/commands';
 import { outcomeLines } from '#core/editor';
 import { type Cluster, clusterId, filesOf } from '#core/input';
 import type { ClusterReport, ReportData, SimulateResult } from '#core/model';
@@ -124,6 +124,15 @@ export function* report(
     html: reportPage({ ...data, clusters }, { ...options, down }, requestedRuns),
     failure: { sentence, ok, lines: instanceOutcomeLines(analysis, cluster, result, language) },
   };
+}
+
+/** Builds the report as a page to save. It has the remedies, and no links to files, because it may be saved anywhere. */
+export function* savedReport(analysis: Analysis, { path, language }: JobParams): Generator<unknown, string> {
+  const title = `${translate(messages.report, language)} · ${path.split('/').at(-1)}`;
+  yield;
+  return reportPage(wholeReport({ ...analysis, language }, { title, madeBy: { version } }), {
+    hrefOf: () => undefined,
+  });
 }
 
 function brokenFile(

@@ -8,7 +8,7 @@ import type { Remedy, SizeResult } from '#core/model';
 import { proposalOf } from '#core/workspace';
 import type { WhatIfStage } from '../../protocol/what-if';
 import { remediesPart } from '../../report/capacity/remedies';
-import { barsPart, whatIfParts } from '../../report/capacity/what-if';
+import { barsPart, editsPart, whatIfParts } from '../../report/capacity/what-if';
 import { type DeployedFiles, deployedVersionOf } from './change';
 import type { JobParams } from './job-params';
 
@@ -61,9 +61,12 @@ export function* whatIf(
   // If `budgets` is set here, it holds a problem, which is shown instead of the comparison.
   const comparison = budgets ?? (yield* trial.comparing(wanted));
   const result = comparison.ok ? comparison.result : render(comparison.problem, language);
-  const partsOf = (shown: typeof result) => whatIfParts(trial.controls(), shown, view).text;
+  const listed = yield* trial.listing(wanted);
+  const edits = editsPart(listed.ok ? listed.result.parts : [], view).text;
+  const partsOf = (shown: typeof result) => whatIfParts(trial.controls(), shown, view).text + edits;
   // The remedies are those of the files, so they stay on the page while other values are tried.
-  if (stage !== undefined || whatIfKeys.some((key) => key in wanted)) return partsOf(result);
+  if (stage !== undefined || wanted.edits !== undefined || whatIfKeys.some((key) => key in wanted))
+    return partsOf(result);
   const deployed = bought && deployedVersionOf(path, bought);
   const pending = cluster.fragment
     ? undefined
@@ -96,7 +99,11 @@ export function* remedies(analysis: Analysis, params: ClusterParams): Generator<
   return trial === undefined ? [] : (yield* trial.remedying()).tried.map(({ remedy }) => remedy);
 }
 
-function trialOf(analysis: Analysis, { path, language, cluster: id }: ClusterParams): Trial | undefined {
+/** Returns the cached `WhatIf` of a cluster, or a new one if the files have changed. */
+export function trialOf(
+  analysis: Analysis,
+  { path, language, cluster: id }: ClusterParams,
+): Trial | undefined {
   const { today, files, clusters } = analysis;
   const cluster = clusters.find((candidate) => candidate.path === path && clusterId(candidate) === id);
   if (cluster === undefined) return undefined;

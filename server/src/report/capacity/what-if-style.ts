@@ -17,6 +17,7 @@ export const whatIfStyle = `${remedyStyle}
 .capacity .verdict { display: block; position: relative; margin: 0; padding: 16px 0 2px 37px; }
 .capacity .verdict .sign { position: absolute; left: 0; }
 .capacity .about { margin-left: 37px; }
+.what-if .buttons:has([data-reset][aria-disabled=true]) { visibility: hidden; }
 .what-if [role=status] > span { display: block; padding-top: 18px; }
 .what-if .apply, .what-if .apply:hover { background: color-mix(in srgb, var(--link) 88%, var(--fg)); color: var(--bg); font-weight: 600; }
 .what-if .act[aria-disabled=true] { border-color: var(--line); background: none; color: var(--faint); cursor: default; }

@@ -6,9 +6,10 @@
 
 import { lacksCapacity } from '#core/answers';
 import { formatIn, type Language, tr, translate } from '#core/base';
-import type { CapacityHeadline, WhatIfResult } from '#core/commands';
+import type { CapacityHeadline, ProposalPart, WhatIfResult } from '#core/commands';
 import type { WhatIfControl } from '#core/generate';
 import type { Budget, QuickSizeResult, SizeResult } from '#core/model';
+import { partChips } from '../compare/tab';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { statusSign, verdictHeading } from '../summary';
@@ -51,7 +52,15 @@ export function capacityFrame(verdict: CapacityHeadline, size: SizeResult, view:
   const controls = lacksCapacity(size.outcome)
     ? html`<details id="${whatIfView.id}-others"><summary>${translate(messages.others, view.language)}</summary>${panel}</details>`
     : panel;
-  return html`<div class="what-if" id="${whatIfView.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(whatIfView)}${status}</header>${remediesPart(undefined, whatIfView)}${controls}${results}</div>`;
+  return html`<div class="what-if" id="${whatIfView.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(whatIfView)}${status}</header>${editsPart([], whatIfView)}${remediesPart(undefined, whatIfView)}${controls}${results}</div>`;
+}
+
+/** Returns the chips of the edits from the tab *Design*, which count here too. */
+export function editsPart(parts: readonly ProposalPart[], { id, language }: View): Markup {
+  return html`<div class="design-edits" id="${id}-edits" data-part="edits">${partChips(
+    parts.filter(({ key }) => typeof key === 'number'),
+    language,
+  )}</div>`;
 }
 
 /** Returns only the bars, which the editor can request before the slower parts are ready. */

@@ -20,7 +20,7 @@ const messages = {
 };
 
 /** The headline of each tab except the overview. */
-export type TabHeadlines = Readonly<Record<Exclude<ReportTab, 'overview'>, Headline>>;
+export type TabHeadlines = Readonly<Record<Exclude<ReportTab, 'overview' | 'design'>, Headline>>;
 
 export interface Lead {
   readonly outcome: Headline;

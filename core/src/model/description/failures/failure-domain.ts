@@ -243,7 +243,7 @@ export interface Step {
  * a segment without `=` is ambiguous. It is joined to the next key if the result is a known kind, and otherwise to the
  * previous value.
  */
-function splitPath(path: string, kinds: readonly string[]): Step[] {
+export function splitPath(path: string, kinds: readonly string[]): Step[] {
   const knownKinds = new Set(kinds.map((kind) => kind.toLowerCase()));
   const steps: Step[] = [];
   let pending = '';

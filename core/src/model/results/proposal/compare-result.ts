@@ -14,6 +14,12 @@ export interface CompareResult {
 
 export interface ComparedOption {
   readonly name: string;
+  /** The edits that lead from today's files to this option, in their order. */
+  readonly edits?: readonly string[];
+  /** What those edits change besides, and what is left to do by hand. */
+  readonly notes?: readonly string[];
+  /** Set in an editor while some figures are still being worked out. They are null or empty until then. */
+  readonly isPending?: true;
   /** The overall verdict, which the first lens of the cluster's file shows too. */
   readonly outcome: Headline;
   /** Why the files cannot be used, with the line. The option then has no figures. */
@@ -21,6 +27,8 @@ export interface ComparedOption {
   /** What the figures leave out, because a part of the files cannot be read. */
   readonly warnings?: readonly string[];
   readonly replicas: number | null;
+  /** The number of machines. A Pod counts as one. */
+  readonly machines: number | null;
   /** `byZone` leaves out the nodes whose zone no file gives. */
   readonly nodes: readonly {
     readonly component: Component;
@@ -38,6 +46,8 @@ export interface ComparedOption {
     readonly count: 1 | 2;
     readonly status: OutcomeStatus;
     readonly effect: string;
+    /** The mark of each domain, if the level has only a few and some of them may fail while others may not. */
+    readonly domains?: readonly { readonly name: string; readonly status: OutcomeStatus }[];
     /** True for the loss that the plan must survive, which `downtimeMs` is about. */
     readonly isPlanned?: true;
   }[];

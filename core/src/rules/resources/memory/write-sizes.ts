@@ -17,6 +17,8 @@ export interface NewSize {
   readonly instance: Instance;
   readonly key: string;
   readonly bytes: number;
+  /** The value to write, for a setting that is no size. */
+  readonly count?: number;
 }
 
 /** The pseudo-key for TiUP's `resource_control.memory_limit`, which is not in the configuration. */
@@ -103,7 +105,8 @@ const [mib, gib] = [2 ** 20, 2 ** 30];
  * Rounds a size down, and formats it for the program that reads it: `16G` for systemd, `16GiB` for TiKV, and bytes
  * for the other components.
  */
-export function textOf({ instance, key, bytes }: NewSize): string | number {
+export function textOf({ instance, key, bytes, count }: NewSize): string | number {
+  if (count !== undefined) return count;
   const step = bytes >= 8 * gib ? gib : 64 * mib;
   // One byte is added so that a floating-point error does not cost a whole step.
   const roundedBytes = Math.floor((bytes + 1) / step) * step;

@@ -14,6 +14,7 @@ import { editsDigest, fixDigest } from '../../../report/acts/fix-digest';
 import { languageOf, type Session } from '../../session';
 import { planFileOf } from '../new-plan';
 import { nextPlanStep, writablePlan } from '../plan-questions';
+import { saveReportAction } from './keep';
 import { type ActionTarget, editAnswer, pageOutdatedText } from './target';
 import { rolloutOf, whatIfAction } from './what-if';
 
@@ -23,7 +24,7 @@ const unknownAction = tr('This button belongs to another version of Regionwise. 
 export function reportAction(
   session: Session,
   { uri, cluster: wantedClusterId, action, answers = {} }: ReportActionParams,
-): ReportActionAnswer {
+): ReportActionAnswer | Promise<ReportActionAnswer> {
   const language = languageOf(session, uri);
   const document = session.documents.get(uri);
   if (document === undefined) return { message: translate(pageOutdatedText, language) };
@@ -45,7 +46,12 @@ export function reportAction(
     case 'ask':
       return askAction(target, action, answers);
     case 'what-if':
+    case 'keep':
+    case 'page':
+    case 'steps':
       return whatIfAction(target, action);
+    case 'report':
+      return saveReportAction(target);
     default:
       return { message: translate(unknownAction, language) };
   }

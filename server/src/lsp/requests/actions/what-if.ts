@@ -1,10 +1,12 @@
 import { type FileChange, render, tr, translate } from '#core/base';
 import { WhatIf } from '#core/commands';
 import { workloadKeys } from '#core/generate';
-import { type Cluster, filesOf } from '#core/input';
-import type { ActionEdit, ReportActionAnswer } from '../../../protocol/report-action';
-import type { EditedFile, WhatIfAction } from '../../../protocol/what-if';
+import type { Cluster } from '#core/input';
+import { isPlanName } from '#core/workspace';
+import type { ReportActionAnswer } from '../../../protocol/report-action';
+import type { EditedFile, Rollout, WhatIfAction } from '../../../protocol/what-if';
 import { validateWhatIf } from '../what-if';
+import { keepAction, pageAction } from './keep';
 import { type ActionTarget, editAnswer } from './target';
 
 const messages = {
@@ -19,24 +21,32 @@ const messages = {
 };
 
 /**
- * Returns the edit for the *Apply* button of *What if*. If the edit changes the topology or the hardware, the answer also has a
+ * Answers a button that acts on the proposal. For *Apply*, it returns the edit.
+ * If the edit changes the topology or the hardware, the answer also has a
  * `rollout` with the old and new file texts. The client uses them to request the deployment steps. Otherwise the answer
  * has a note that nothing needs deploying.
  */
-export function whatIfAction(target: ActionTarget, action: WhatIfAction): ReportActionAnswer {
+export function whatIfAction(
+  target: ActionTarget,
+  action: WhatIfAction,
+): ReportActionAnswer | Promise<ReportActionAnswer> {
   const { reading, language } = target;
   const { analysis } = reading;
   const validated = validateWhatIf(reading, target.cluster, action.wanted ?? {}, language);
   if ('problem' in validated) return { message: validated.problem };
   const { cluster, wanted } = validated;
+  if (action.kind === 'page') return pageAction(target, cluster, wanted);
   const whatIf = new WhatIf(analysis, cluster, { language, today: analysis.today });
   const changes = whatIf.changes(wanted);
   if (!changes.ok) return { message: render(changes.problem, language) };
   if (changes.result.length === 0) return { message: translate(messages.same, language) };
+  if (action.kind === 'keep') return keepAction(target, whatIf, wanted);
+  const { hasExampleAddresses, changesHardware } = whatIf.sideEffects(wanted);
+  if (action.kind === 'steps')
+    return { rollout: editedFilesOf(target, cluster, changes.result, hasExampleAddresses) };
   const answer = editAnswer(target, changes.result);
   if (!('edit' in answer)) return answer;
-  const { hasExampleAddresses, changesHardware } = whatIf.sideEffects(wanted);
-  if (changesHardware || changes.result.some(({ path }) => filesOf(cluster).includes(path)))
+  if (changesHardware || changes.result.some(({ path }) => !isPlanName(path)))
     return { ...answer, rollout: rolloutOf(target, cluster, changes.result, hasExampleAddresses) };
   const changesOnlyWorkload =
     wanted.remedy === 'objective' ||
@@ -52,12 +62,21 @@ export function whatIfAction(target: ActionTarget, action: WhatIfAction): Report
 
 /** Returns what the client needs to request the change plan of an edit. The document keeps its files from before that edit. */
 export function rolloutOf(
-  { reading, language, document }: ActionTarget,
+  target: ActionTarget,
   cluster: Cluster,
   changes: readonly FileChange[],
   addsNodes: boolean,
-): NonNullable<ActionEdit['rollout']> {
-  document.beforeApply ??= document.inputFiles;
+): Rollout {
+  target.document.beforeApply ??= target.document.inputFiles;
+  return editedFilesOf(target, cluster, changes, addsNodes);
+}
+
+function editedFilesOf(
+  { reading, language }: ActionTarget,
+  cluster: Cluster,
+  changes: readonly FileChange[],
+  addsNodes: boolean,
+): Rollout {
   const edited = changes.map(({ path, before, after }): EditedFile => {
     const exists = reading.analysis.files.some((file) => file.path === path);
     return { path, before: exists ? before : null, after };

@@ -1,0 +1,85 @@
+/** Collects what a page shows of each option besides its figures: the drawing, what to buy, and the assumptions. */
+
+import { purchasesOf } from '../../answers/size/prices/purchases';
+import { groupBy } from '../../base/collections/maps';
+import { roleName } from '../../base/facts/roles';
+import { formatIn, type Language, tr } from '../../base/messages/message';
+import { rendered } from '../../base/messages/rendered';
+import { leaderPlacesOf } from '../../generate/reshape/leader-rules';
+import { locationOf, machinesOf, nodesIn, zoneLevelOf } from '../../generate/reshape/locations';
+import { budgetsOf } from '../../model/budgets/budgets';
+import { type Description, describeCluster } from '../../model/description/describe';
+import type { OptionOrder, OptionSheet } from '../../model/results/proposal/option-sheet';
+import type { Purchase } from '../../model/results/remedy';
+import { topologyOf } from '../../model/results/topology';
+import { isMainPartKnown, usedBytesOf } from '../../present/summaries/size-budgets';
+import type { OpenedCluster } from '../../workspace/proposal/proposal';
+import type { ProspectOptions } from '../what-if/prospects';
+import { sizeOf } from './option';
+import type { Version } from './versions';
+
+const messages = {
+  zone: tr('{zone}, with {count} machines'),
+  zoneOfOne: tr('{zone}, with 1 machine'),
+  nodes: tr('{count} {name}'),
+  nodesIn: tr('{count} {name} in {place}'),
+};
+
+/** Returns the drawing of a cluster. If it is a proposal for `today`, its new and removed parts are marked. */
+export function sheetOf(
+  opened: OpenedCluster,
+  today: OpenedCluster | undefined,
+  language: Language,
+): OptionSheet {
+  const described = describeCluster(opened.cluster, opened.plan);
+  const before = today ? describeCluster(today.cluster, today.plan) : described;
+  const oldIds = new Set(before.nodes.map(({ id }) => id));
+  const fills = budgetsOf(described, 0).flatMap((budget) =>
+    budget.resource === 'disk' && budget.totalBytes && isMainPartKnown({ ...budget, count: 1 })
+      ? budget.instances.map(({ id }) => [id, usedBytesOf(budget) / (budget.totalBytes ?? 1)] as const)
+      : [],
+  );
+  return {
+    topology: topologyOf(opened.cluster, new Map()),
+    addedIds: new Set(described.nodes.flatMap(({ id }) => (oldIds.has(id) ? [] : id))),
+    removed: removedParts(before, described, language),
+    fills: new Map(fills),
+    ...leaderPlacesOf(opened),
+  };
+}
+
+/** Names the removed nodes: a zone that is gone as a whole, and the others by their role and zone. */
+function removedParts(before: Description, after: Description, language: Language): string[] {
+  const format = formatIn(language);
+  const ids = new Set(after.nodes.map(({ id }) => id));
+  const level = zoneLevelOf(before) ?? '';
+  const byZone = groupBy(
+    before.nodes.filter(({ id }) => !ids.has(id)),
+    (node) => locationOf(node, [level])[level],
+  );
+  return [...byZone].flatMap(([zone, nodes]) => {
+    const count = machinesOf(nodes).length;
+    if (zone !== undefined && nodesIn(after, { [level]: zone }).length === 0)
+      return format(count === 1 ? messages.zoneOfOne : messages.zone, { zone, count });
+    return [...groupBy(nodes, ({ role }) => role)].map(([role, { length }]) =>
+      format(zone === undefined ? messages.nodes : messages.nodesIn, {
+        count: length,
+        name: roleName(role),
+        place: zone ?? '',
+      }),
+    );
+  });
+}
+
+/** Returns what a version must buy. Its nodes are wanted now, whenever today's cluster would have needed them. */
+export function orderOf(
+  { opened, proposal }: Pick<Version, 'opened'> & Partial<Version>,
+  options: ProspectOptions,
+): OptionOrder {
+  if (!opened.ok) return { purchases: [], assumptions: [] };
+  const { needs, assumptions } = sizeOf(opened.result, options);
+  const purchases = proposal?.ok
+    ? purchasesOf(proposal.result, { today: [], proposed: needs }, () => [], options.today)
+    : [];
+  return { purchases: rendered<readonly Purchase[]>(purchases, options.language), assumptions };
+}

@@ -1,0 +1,140 @@
+/** Opens the versions of a cluster that `compare` puts beside today's: other files, or today's files after some edits. */
+
+import { remembered } from '../../base/collections/remembered';
+import { type Language, type Message, message, render, tr, translate } from '../../base/messages/message';
+import { type Result, refused } from '../../base/result';
+import { leaderFileNames } from '../../generate/new/leader-files';
+import { parseEdit } from '../../generate/reshape/cluster-edit';
+import { editableProposal, withEdit } from '../../generate/reshape/reshape';
+import { abbreviatedList, notesBesideAddresses } from '../../generate/what-if/nodes';
+import { isAboutBothSides } from '../../generate/what-if/without-dumps';
+import { planPath } from '../../input/formats/plan/edit';
+import type { InputFile } from '../../workspace/files';
+import { filesAbout } from '../../workspace/files-about';
+import { folderOf, resolvePath } from '../../workspace/paths';
+import { type OpenedCluster, type Proposal, proposalOf } from '../../workspace/proposal/proposal';
+import type { AnswerOptions } from '../answer';
+import { openAlone, openProposal, proposalFor } from '../open-proposal';
+
+const messages = {
+  proposal: tr('Proposal'),
+  badEdit: tr('The edit `{edit}` cannot be made. {problem}'),
+  examples: tr('The new machines have example addresses: {addresses}. Replace them with yours.'),
+};
+
+/** One column of a comparison. */
+export interface Version {
+  readonly name: string;
+  /** The cluster whose figures the column shows. */
+  readonly opened: Result<OpenedCluster>;
+  /** That cluster as a change of today's, or the reason why it is none. */
+  readonly proposal: Result<Proposal>;
+  /** The edits that were made, and the notes on them. */
+  readonly edits?: readonly string[];
+  readonly notes?: readonly Message[];
+}
+
+/** Opens other files. A different cluster stands on its own. */
+export function otherVersion(
+  todaysFiles: readonly InputFile[],
+  wanted: readonly InputFile[],
+  name: string | undefined,
+  options: AnswerOptions,
+): Version {
+  const proposal = openProposal({ today: todaysFiles, wanted }, options);
+  const opened = proposal.ok ? proposal : openAlone(wanted, options);
+  return {
+    name: name ?? (opened.ok ? opened.result.cluster.path : (wanted[0]?.path ?? '')),
+    opened,
+    proposal,
+  };
+}
+
+/** Makes all edits on today's files, in their order. Refuses if one cannot be read or made. */
+export function withEdits(
+  today: OpenedCluster,
+  edits: readonly string[],
+  language: Language,
+): Result<Proposal> {
+  let proposal = editableProposal({ ...proposalOf(today.workspace, today.cluster), today });
+  for (const text of edits) {
+    if (!proposal.ok) break;
+    const edit = parseEdit(text);
+    proposal = edit.ok ? withEdit(proposal.result, edit.result, language) : edit;
+    if (!proposal.ok) return refused(messages.badEdit, { edit: text, problem: proposal.problem });
+  }
+  return proposal;
+}
+
+/** An edited proposal is compared as any other files would be, so it takes over the same facts of today. */
+const proposalsOf = remembered((edited: Proposal) =>
+  remembered((today: OpenedCluster) => proposalFor(today, edited)),
+);
+
+/** Returns the version for today's files after some edits. */
+export function editedVersion(
+  today: OpenedCluster,
+  edited: Proposal,
+  edits: readonly string[],
+  language: Language,
+): Version {
+  const proposal = proposalsOf(edited)(today);
+  const oldAddresses = new Set(today.cluster.instances.map(({ host }) => host?.value));
+  const addresses = new Set(
+    edited.cluster.instances.flatMap(({ host }) => (host && !oldAddresses.has(host.value) ? host.value : [])),
+  );
+  return {
+    name: translate(messages.proposal, language),
+    opened: proposal.ok ? proposal : { ok: true, result: edited },
+    proposal,
+    edits,
+    notes: [
+      ...(addresses.size > 0
+        ? [message(messages.examples, { addresses: abbreviatedList([...addresses]) })]
+        : []),
+      ...notesBesideAddresses(edited).filter((note) => !isAboutBothSides(note)),
+    ],
+  };
+}
+
+/** Returns the notes of a version in words, each once. */
+export function notesOf({ notes = [] }: Version, language: Language): string[] {
+  return [...new Set(notes.map((note) => render(note, language)))];
+}
+
+/**
+ * Returns the files of a version for a folder of its own, the topology first and without dumps.
+ * The topology and the plan get today's names. A
+ * version without a plan or rules of its own has today's, so it gets those files too.
+ */
+export function filesToWrite(
+  today: OpenedCluster | undefined,
+  version: OpenedCluster,
+): Pick<InputFile, 'path' | 'text'>[] {
+  const { cluster, workspace, plan } = version;
+  const nameOf = (path: string) => path.slice(folderOf(path).length).replace(/^\//, '');
+  // A scale-out file is written beside its base, so both keep their names.
+  const name = nameOf(cluster.base === undefined ? (today ?? version).cluster.path : cluster.path);
+  const textOf = (path: string) =>
+    [...workspace.files, ...(today?.workspace.files ?? [])].find(
+      (file) => file.path === path && file.dump === undefined,
+    )?.parsed.text;
+  const paths = [
+    cluster.path,
+    ...filesAbout(cluster, workspace),
+    ...(cluster.placement?.ruleFiles.map(({ path }) => path) ?? []),
+    ...(cluster.placement?.policies.map(({ at }) => at.block.path) ?? []),
+    resolvePath(cluster.path, leaderFileNames.script),
+  ];
+  const files = paths.flatMap((path) => {
+    const text = textOf(path);
+    const written =
+      path === cluster.path
+        ? name
+        : path === plan?.path && cluster.base === undefined
+          ? planPath(name)
+          : nameOf(path);
+    return text === undefined ? [] : [[written, { path: written, text }] as const];
+  });
+  return [...new Map(files).values()];
+}

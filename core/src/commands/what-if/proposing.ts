@@ -1,0 +1,106 @@
+/**
+ * Makes the one proposal of an editor from its list of parts: a remedy or the values of the controls, and then the edits
+ * of the tab *Design*.
+ */
+
+import { once } from '../../base/collections/remembered';
+import { type Language, localized, type Message, message, tr, verbatim } from '../../base/messages/message';
+import type { Result } from '../../base/result';
+import type { Steps } from '../../base/steps';
+import { editTitle, parseEdit } from '../../generate/reshape/cluster-edit';
+import { editableProposal, withEdit } from '../../generate/reshape/reshape';
+import type { Wanted } from '../../generate/what-if/control-definition';
+import { controlFor } from '../../generate/what-if/control-for';
+import { changedControlValues, withControlValue } from '../../generate/what-if/rewrite';
+import { dumpedKeys, withoutDumps } from '../../generate/what-if/without-dumps';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import type { TriedRemedy } from './remedies';
+
+const valueTitle = tr('{label}: {value}');
+
+/** One entry of the list. The user can take each back alone. */
+export interface ProposalPart {
+  /** The name of a control, `remedy`, or the index of an edit. */
+  readonly key: string | number;
+  readonly title: Message;
+  /** Why an edit does not fit the files. The proposal is then made without it. */
+  readonly problem?: Message;
+}
+
+export interface Proposed {
+  readonly proposal: Proposal;
+  readonly parts: readonly ProposalPart[];
+}
+
+/** Makes the proposals for one version of the files. */
+export class Proposer {
+  /** The results of the last request. The next one usually differs in only one part, and reuses the results before it. */
+  private lastSteps: readonly {
+    readonly from: Proposal;
+    readonly key: string;
+    readonly made: Result<Proposal>;
+  }[] = [];
+
+  constructor(
+    readonly unedited: () => Proposal,
+    private readonly language: Language,
+  ) {}
+
+  /**
+   * Returns the unedited proposal without the dumps of the stores, because they would override some tried values. Their
+   * measurements move into the plan. If the files cannot express what the dumps show, the dumps stay.
+   */
+  readonly withoutDumps = once(() => withoutDumps(this.unedited()) ?? this.unedited());
+
+  /**
+   * Returns the proposal with all parts. If a dump would override one of them, its `today` loses the dumps too, so that
+   * the two differ only in those parts. Fails if a value cannot be written.
+   */
+  *proposing(wanted: Wanted, remedy: TriedRemedy | undefined): Steps<Result<Proposed>> {
+    const { language, lastSteps } = this;
+    const { edits = [] } = wanted;
+    const values = remedy ? [] : changedControlValues(this.withoutDumps(), wanted);
+    const ignoresDumps = edits.length > 0 || values.some(([key]) => dumpedKeys.includes(key));
+    let proposal = remedy?.proposal ?? (ignoresDumps ? this.withoutDumps() : this.unedited());
+    const steps: (typeof lastSteps)[number][] = [];
+    const step = (key: string, make: (from: Proposal) => Result<Proposal>) => {
+      const from = proposal;
+      const made = lastSteps.find((last) => last.from === from && last.key === key)?.made ?? make(from);
+      steps.push({ from, key, made });
+      if (made.ok) proposal = made.result;
+      return made;
+    };
+    const edited = (edit: Parameters<typeof withEdit>[1]) => (from: Proposal) => {
+      const start = editableProposal(from);
+      return start.ok ? withEdit(start.result, edit, language) : start;
+    };
+    const parts: ProposalPart[] = remedy
+      ? [{ key: 'remedy', title: localized(() => remedy.remedy.title) }]
+      : [];
+    for (const [key, value] of values) {
+      const control = controlFor(this.withoutDumps(), key);
+      const made = step(
+        `${key} ${value}`,
+        key === 'replicas'
+          ? edited({ kind: key, count: value })
+          : (from) => withControlValue(from, [key, value]),
+      );
+      if (!made.ok) return made;
+      if (control)
+        parts.push({
+          key,
+          title: message(valueTitle, { label: message(control.label), value: control.print(value) }),
+        });
+      yield;
+    }
+    for (const [key, text] of edits.entries()) {
+      const edit = parseEdit(text);
+      const made = edit.ok ? step(text, edited(edit.result)) : edit;
+      const title = edit.ok ? editTitle(edit.result) : message(verbatim('{text}'), { text });
+      parts.push({ key, title, ...(!made.ok && { problem: made.problem }) });
+      yield;
+    }
+    this.lastSteps = steps;
+    return { ok: true, result: { proposal, parts } };
+  }
+}

@@ -1,0 +1,73 @@
+/** The edit `add [N] ROLE [zone=Z]`: N more machines like the present ones. */
+
+import { advisedShapes } from '../../base/facts/hardware';
+import { tr } from '../../base/messages/message';
+import { type Result, refused } from '../../base/result';
+import { setPath } from '../../base/text/edit/edit';
+import type { Component } from '../../model/results/resource';
+import { componentNames, componentOf, instancesOf } from '../../model/sizing/components';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import { kubernetesSize } from '../what-if/sizes';
+import { type Location, nodesIn, readPlace } from './locations';
+import { adding, times } from './machines';
+import { changed, described } from './steps';
+
+const messages = {
+  needsBucket: tr(
+    'The first {name} needs the settings of an S3 bucket. `regionwise design` writes them, and further nodes can then be added.',
+  ),
+  firstPods: tr('The manifests have no {name} that new Pods could copy. Write its section first.'),
+  podZone: tr('Kubernetes chooses the zones of these Pods. Leave out the zone.'),
+};
+
+export function add(
+  proposal: Proposal,
+  count: number,
+  component: Component,
+  placeText: string | undefined,
+): Result<Proposal> {
+  const { cluster } = proposal;
+  const name = componentNames[component];
+  const isFirst = instancesOf(cluster, component).length === 0;
+  if (isFirst && component.startsWith('tiflash-')) return refused(messages.needsBucket, { name });
+  const place: Result<Location> =
+    placeText === undefined ? { ok: true, result: {} } : readPlace(described(proposal), placeText);
+  if (cluster.kubernetes === undefined)
+    return place.ok ? adding(times(count, component, place.result))(proposal) : place;
+  if (!place.ok) return refused(messages.podZone);
+  const after = isFirst
+    ? withFirstPods(proposal, count, component)
+    : adding(times(count, component, place.result))(proposal);
+  // Pods go to a chosen zone only if a set of Pods is bound to it.
+  const countIn = (one: Proposal) =>
+    nodesIn(described(one), place.result).filter((node) => componentOf(node) === component).length;
+  return !after.ok || countIn(after.result) === countIn(proposal) + count ? after : refused(messages.podZone);
+}
+
+/** Writes the section of a TidbCluster for a component that it lacks. Its Pods request the advised hardware. */
+function withFirstPods(proposal: Proposal, count: number, component: Component): Result<Proposal> {
+  const { cluster } = proposal;
+  const sets = cluster.kubernetes?.podSets ?? [];
+  const emptySet = sets.find(({ role }) => role === component);
+  if (emptySet !== undefined)
+    return changed(proposal, {
+      edits: setPath(cluster.kind === 'operator-v2' ? emptySet.spec : emptySet.pods, ['replicas'], count),
+    });
+  const spec = cluster.kind === 'tidbcluster' ? sets[0]?.spec : undefined;
+  if (spec === undefined || (component !== 'tiflash' && component !== 'ticdc' && component !== 'tidb'))
+    return refused(messages.firstPods, { name: componentNames[component] });
+  const { cpuCores, memoryBytes } = advisedShapes.physical[component];
+  const resources = { cpu: String(cpuCores), memory: kubernetesSize(memoryBytes) };
+  const { shapes } = described(proposal).demand.subject;
+  const storage = kubernetesSize(shapes.tikv.diskBytes ?? advisedShapes.physical.tiflash.diskBytes);
+  return changed(proposal, {
+    edits: setPath(spec, [component], {
+      baseImage: `pingcap/${component}`,
+      replicas: count,
+      requests: resources,
+      limits: resources,
+      ...(component === 'tiflash' && { storageClaims: [{ resources: { requests: { storage } } }] }),
+      config: {},
+    }),
+  });
+}

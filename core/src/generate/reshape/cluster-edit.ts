@@ -1,0 +1,151 @@
+/** Defines the edits of a cluster, such as `add 3 tikv zone=z1`. It reads them from text, and gives each a title. */
+
+import { type Message, message, type Template, tr, verbatim } from '../../base/messages/message';
+import { type Result, refused } from '../../base/result';
+import { partName } from '../../model/results/names';
+import type { Component } from '../../model/results/resource';
+import { componentNames, countedName } from '../../model/sizing/components';
+
+export const layoutNames = ['three-zones', 'three-regions', 'two-cities'] as const;
+export type LayoutName = (typeof layoutNames)[number];
+
+/** `place` is a location such as `zone=z1`, and `domain` is a failure domain as `--fail` names it. */
+export type ClusterEdit =
+  | { readonly kind: 'add'; readonly count: number; readonly component: Component; readonly place?: string }
+  | { readonly kind: 'remove'; readonly domain: string }
+  | { readonly kind: 'move'; readonly domain: string; readonly place: string }
+  | { readonly kind: 'replicas' | 'racks' | 'stores-per-machine'; readonly count: number }
+  | { readonly kind: 'leaders'; readonly place: string }
+  | { readonly kind: 'layout'; readonly name: LayoutName }
+  | { readonly kind: 'set'; readonly assignment: string };
+
+/** The form of each edit, with an example. */
+const forms: Readonly<Record<ClusterEdit['kind'], readonly [form: string, example: string]>> = {
+  add: ['add [N] ROLE [zone=Z]', 'add 3 tikv'],
+  remove: ['remove DOMAIN', 'remove zone=z3'],
+  move: ['move DOMAIN zone=Z', 'move machine=10.0.1.1 zone=z3'],
+  replicas: ['replicas N', 'replicas 5'],
+  leaders: ['leaders zone=Z', 'leaders zone=z1'],
+  racks: ['racks N', 'racks 2'],
+  'stores-per-machine': ['stores-per-machine N', 'stores-per-machine 2'],
+  layout: [`layout ${layoutNames.join('|')}`, 'layout two-cities'],
+  set: ['set KEY=VALUE', 'set workload.data=3TB'],
+};
+
+/** The largest N of each edit. The ports of more than 20 stores on a machine would run into their status ports. */
+const maxCounts = { add: 500, replicas: 9, racks: 100, 'stores-per-machine': 20 } as const;
+
+const messages = {
+  unknown: tr('There is no such edit. Use one of: {forms}.'),
+  form: tr('Write it as `{form}`, such as `{example}`.'),
+  count: tr('N must be a whole number from 1 to {most}.'),
+  role: tr('“{role}” is no component. Use one of: {roles}.'),
+};
+
+export const layoutTitles: Readonly<Record<LayoutName, Template>> = {
+  'three-zones': tr('Three zones'),
+  'three-regions': tr('Three regions'),
+  'two-cities': tr('Two cities'),
+};
+
+const titles = {
+  add: tr('Add {count} {name}'),
+  addIn: tr('Add {count} {name} in {place}'),
+  remove: tr('Remove {domain}'),
+  move: tr('Move {domain} to {place}'),
+  replicas: tr('Replicas: {count}'),
+  leaders: tr('Leaders in {place}'),
+  racks: tr('Racks in each zone: {count}'),
+  'stores-per-machine': tr('{count} TiKV on each machine'),
+};
+
+/** Reads an edit. Refuses with the form that the edit should have. */
+export function parseEdit(text: string): Result<ClusterEdit> {
+  const [word = '', ...words] = text
+    .trim()
+    .replace(/\s*=\s*/g, '=')
+    .split(/\s+/);
+  const kind = (Object.keys(forms) as ClusterEdit['kind'][]).find((one) => one === word.toLowerCase());
+  if (kind === undefined)
+    return refused(messages.unknown, {
+      forms: Object.values(forms)
+        .map(([form]) => form)
+        .join('; '),
+    });
+  const [form, example] = forms[kind];
+  const malformed = refused(messages.form, { form, example });
+  const accepted = (result: ClusterEdit) => ({ ok: true, result }) as const;
+  const [first, second] = words;
+  if (first === undefined) return malformed;
+  switch (kind) {
+    case 'add':
+      return parseAdd(words) ?? malformed;
+    case 'remove':
+      return accepted({ kind, domain: words.join(',') });
+    case 'move':
+      return second !== undefined && words.length === 2
+        ? accepted({ kind, domain: first, place: second })
+        : malformed;
+    case 'leaders':
+      return second === undefined ? accepted({ kind, place: first }) : malformed;
+    case 'layout': {
+      const name = layoutNames.find((one) => one === words.join('-').toLowerCase());
+      return name === undefined ? malformed : accepted({ kind, name });
+    }
+    case 'set':
+      return first.includes('=') ? accepted({ kind, assignment: words.join(' ') }) : malformed;
+    default: {
+      const count = countOf(first, maxCounts[kind]);
+      return second !== undefined ? malformed : count.ok ? accepted({ kind, count: count.result }) : count;
+    }
+  }
+}
+
+function parseAdd(words: readonly string[]): Result<ClusterEdit> | undefined {
+  const [countText = '', role, place, ...rest] = /^[-\d]/.test(words[0] ?? '') ? words : ['1', ...words];
+  if (role === undefined || rest.length > 0) return undefined;
+  const components = Object.keys(componentNames) as Component[];
+  const component = components.find((one) => one === role.toLowerCase());
+  if (component === undefined) return refused(messages.role, { role, roles: components.join(', ') });
+  const count = countOf(countText, maxCounts.add);
+  return count.ok
+    ? { ok: true, result: { kind: 'add', count: count.result, component, ...(place && { place }) } }
+    : count;
+}
+
+function countOf(text: string, most: number): Result<number> {
+  const count = Number(text);
+  return /^\d+$/.test(text) && count >= 1 && count <= most
+    ? { ok: true, result: count }
+    : refused(messages.count, { most });
+}
+
+/** Returns a few words for an edit, such as `Add 1 TiDB in z2`. */
+export function editTitle(edit: ClusterEdit): Message {
+  const lastValue = (path: string) => path.slice(path.lastIndexOf('=') + 1);
+  const domainName = (domain: string) =>
+    domain
+      .split(',')
+      .map((path) => partName(path))
+      .join(', ');
+  switch (edit.kind) {
+    case 'add':
+      return message(edit.place === undefined ? titles.add : titles.addIn, {
+        count: edit.count,
+        name: countedName(edit.component, edit.count),
+        place: lastValue(edit.place ?? ''),
+      });
+    case 'remove':
+      return message(titles.remove, { domain: domainName(edit.domain) });
+    case 'move':
+      return message(titles.move, { domain: domainName(edit.domain), place: lastValue(edit.place) });
+    case 'leaders':
+      return message(titles.leaders, { place: lastValue(edit.place) });
+    case 'layout':
+      return message(layoutTitles[edit.name]);
+    case 'set':
+      return message(verbatim('{assignment}'), { assignment: edit.assignment });
+    default:
+      return message(titles[edit.kind], { count: edit.count });
+  }
+}

@@ -1,0 +1,154 @@
+/** Reads and rewrites `leaders.json`, the placement rules that the edits and `design` write beside a topology. */
+
+import { type Language, message, tr } from '../../base/messages/message';
+import { type Result, refused } from '../../base/result';
+import { changeBetween } from '../../base/text/edit/checked-edits';
+import type { Rule } from '../../engines/placement/model/rule';
+import type { StoreLabel } from '../../engines/placement/model/store';
+import { isForTiflash } from '../../model/description/classes';
+import { describeCluster } from '../../model/description/describe';
+import { nodesByDomain } from '../../model/description/failures/levels';
+import { fittingIsolation } from '../../rules/labels/lower-isolation';
+import { resolvePath } from '../../workspace/paths';
+import { type OpenedCluster, type Proposal, textIn, withChanges } from '../../workspace/proposal/proposal';
+import {
+  type LeaderPlacement,
+  leaderFileNames,
+  leaderRuleIds,
+  leaderRulesText,
+  leaderScriptText,
+} from '../new/leader-files';
+import { nodesIn, storesOf } from './locations';
+import { changed, described, type Step, withNotes } from './steps';
+
+const messages = {
+  ownRules: tr(
+    'Placement rules of your own say where the copies are, and this edit would contradict them. Change those rules by hand.',
+  ),
+  notRead: tr(
+    '{file} would not be read, because its folder has several clusters or placement rules are off.',
+  ),
+  placeInRules: tr('the place that {file} prefers'),
+  run: tr('Run {script} to give PD the rules in {file}, and a higher priority to a PD beside the leaders.'),
+};
+
+/** The places that the rules name. */
+export type LeaderPlaces = Pick<LeaderPlacement, 'leader' | 'far'>;
+
+const rulesPathOf = ({ cluster }: OpenedCluster) => resolvePath(cluster.path, leaderFileNames.rules);
+
+const isGenerated = ({ groupId, id }: Rule) =>
+  groupId === 'pd' && Object.values(leaderRuleIds).some((one) => one === id);
+
+/** Returns the rules of `leaders.json`, or undefined if there is no such file or it has other rules too. */
+function generatedRulesOf(opened: OpenedCluster): readonly Rule[] | undefined {
+  const file = opened.cluster.placement?.ruleFiles.find(({ path }) => path === rulesPathOf(opened));
+  const rules = file?.rules.map(({ rule }) => rule);
+  return rules?.every(isGenerated) ? rules : undefined;
+}
+
+/** Returns the domain in which `leaders.json` keeps the leaders, and the far city that it keeps them out of. */
+export function leaderPlacesOf(opened: OpenedCluster): LeaderPlaces {
+  const placeOf = (id: string): StoreLabel | undefined => {
+    const [constraint] = generatedRulesOf(opened)?.find((rule) => rule.id === id)?.labelConstraints ?? [];
+    return constraint && { key: constraint.key, value: constraint.values[0] ?? '' };
+  };
+  return { leader: placeOf(leaderRuleIds.leader), far: placeOf(leaderRuleIds.far) };
+}
+
+/** Returns true if rules that no edit wrote place the voters of the main data, in a file or in today's dump. */
+export function hasOwnRules(proposal: Proposal): boolean {
+  return [proposal, proposal.today].some((opened) => {
+    const isExplained = generatedRulesOf(opened) !== undefined;
+    const inFiles = opened.cluster.placement?.ruleFiles.flatMap(({ path, isDump, rules }) =>
+      isDump || (isExplained && path === rulesPathOf(opened)) ? [] : rules.map(({ rule }) => rule),
+    );
+    const inForce = describeCluster(opened.cluster, opened.plan).classes[0]?.rules ?? [];
+    const isPlain = (rule: Rule) =>
+      isForTiflash(rule) ||
+      rule.role === 'learner' ||
+      (isGenerated(rule) &&
+        (isExplained || (rule.id === leaderRuleIds.others && rule.labelConstraints.length === 0)));
+    return !inForce.every(isPlain) || inFiles?.some(isGenerated) === true;
+  });
+}
+
+/** The refusal of an edit that would contradict the user's own rules. */
+export const contradictsRules: Result<never> = refused(messages.ownRules);
+
+/** Returns the text of the rules for the cluster as it is now. A place without stores is dropped. */
+function rulesTextOf(proposal: Proposal, places: LeaderPlaces): string {
+  const cluster = described(proposal);
+  const { levels } = cluster;
+  const { maxReplicas, isolationLevel } = proposal.cluster.replication;
+  const copies = maxReplicas.value;
+  const stores = storesOf(cluster);
+  const storesAt = (label: StoreLabel | undefined) =>
+    label ? nodesIn({ nodes: stores }, { [label.key]: label.value }) : [];
+  const ifUsable = (label: StoreLabel | undefined) =>
+    storesAt(label).length > 0 && storesAt(label).length < stores.length ? label : undefined;
+  const far = copies >= 3 ? ifUsable(places.far) : undefined;
+  const leader = ifUsable(places.leader);
+  const farStores = new Set(storesAt(far));
+  const [leaderStore] = storesAt(leader);
+  const survived = proposal.plan?.objectives.survive?.value;
+  const areaKey = levels.find(
+    (level, index) => level === survived && index < levels.indexOf(leader?.key ?? ''),
+  );
+  const areaValue = areaKey && leaderStore?.domains.get(areaKey.toLowerCase());
+  const leaderArea = (areaKey && areaValue && !far && ifUsable({ key: areaKey, value: areaValue })) || leader;
+  // The leader's domain takes further copies until no other domain holds a majority, as far as that can be had.
+  const domainCount = nodesByDomain(
+    levels.slice(0, levels.indexOf(leaderArea?.key ?? '') + 1),
+    stores.filter((store) => !farStores.has(store)),
+  ).length;
+  const nearCopies = copies - Number(far !== undefined);
+  const besideLeader = leader === undefined ? 0 : Math.max(1, Math.floor(nearCopies / domainCount)) - 1;
+  return leaderRulesText({
+    copies,
+    locationLabels: levels,
+    isolationLevel: fittingIsolation(cluster, isolationLevel.value, copies),
+    ...{ leader, leaderArea, far, besideLeader },
+  });
+}
+
+/** Brings `leaders.json` in line with the replicas, the levels and the stores, if the cluster has that file. */
+export const withRenewedRules: Step = (proposal) =>
+  generatedRulesOf(proposal) === undefined
+    ? changed(proposal, {})
+    : withRulesText(proposal, leaderPlacesOf(proposal));
+
+function withRulesText(proposal: Proposal, places: LeaderPlaces): Result<Proposal> {
+  const path = rulesPathOf(proposal);
+  const [before, after] = [textIn(proposal.files, path), rulesTextOf(proposal, places)];
+  const isSame = before.replace(/\s/g, '') === after.replace(/\s/g, '');
+  return isSame ? changed(proposal, {}) : withChanges(proposal, [changeBetween(path, before, after)]);
+}
+
+/** Returns the step that writes the rules for these places. With the first rules comes the script that applies them. */
+export function placingLeaders(places: LeaderPlaces, language: Language): Step {
+  return (proposal) => {
+    const isNew = generatedRulesOf(proposal) === undefined;
+    if (isNew && (places.leader ?? places.far) === undefined) return changed(proposal, {});
+    if (isNew && textIn(proposal.files, rulesPathOf(proposal)) !== '') return contradictsRules;
+    const file = leaderFileNames.rules;
+    const withRules = withRulesText(proposal, places);
+    if (!withRules.ok) return withRules;
+    if (generatedRulesOf(withRules.result) === undefined || described(withRules.result).rules === undefined)
+      return refused(messages.notRead, { file });
+    const noted = withNotes(
+      withRules.result,
+      message(messages.run, { script: leaderFileNames.script, file }),
+    );
+    if (!isNew) return { ok: true, result: noted };
+    const { version, deployedAs } = described(proposal);
+    const script = leaderScriptText(
+      { platform: 'tiup', cluster: deployedAs, version },
+      message(messages.placeInRules, { file }),
+      language,
+    );
+    return withChanges(noted, [
+      changeBetween(resolvePath(proposal.cluster.path, leaderFileNames.script), '', script),
+    ]);
+  };
+}

@@ -1,0 +1,212 @@
+/** Finds the locations in which an edit puts new machines. A location has the label values above the machine. */
+
+import { groupBy } from '../../base/collections/maps';
+import { nextNumberedName } from '../../base/collections/natural';
+import { tr } from '../../base/messages/message';
+import { type Result, refused } from '../../base/result';
+import type { StoreLabel } from '../../engines/placement/model/store';
+import {
+  isMachineLevel,
+  isWithinZone,
+  isZoneLevel,
+  levelNamed,
+  rankOf,
+} from '../../input/cluster/level-names';
+import type { Description } from '../../model/description/describe';
+import { splitPath } from '../../model/description/failures/failure-domain';
+import { atLikelyLocation, domainOf, type Node } from '../../model/description/nodes';
+import { isValidLabelValue, refuseName } from '../plan/zones';
+
+export type Location = Readonly<Record<string, string>>;
+
+const messages = {
+  noLevels: tr(
+    'The stores have no location labels. Give them zones first, with the edit `layout three-zones`.',
+  ),
+  noLevel: tr('“{key}” is not a location label of this cluster. Use one of: {levels}.'),
+};
+
+/** Returns the location labels above the machine, from coarse to fine. */
+export function placeLevelsOf({ levels, nodes }: Pick<Description, 'levels' | 'nodes'>): readonly string[] {
+  const machineIndex = levels.findIndex(isMachineLevel);
+  if (machineIndex >= 0) return levels.slice(0, machineIndex);
+  // A last level with a custom name is that of the machines if each of them has a value of its own.
+  const finest = levels.at(-1) ?? '';
+  const domains = groupBy(storesOf({ nodes }), (store) => domainOf(store, finest));
+  const namesMachines =
+    levels.length > 1 &&
+    rankOf(finest) === undefined &&
+    [...domains.values()].every((stores) => machinesOf(stores).length === 1);
+  return namesMachines ? levels.slice(0, -1) : levels;
+}
+
+/** Returns the level of the zones, or else the coarsest one above the machines. */
+export function zoneLevelOf(cluster: Pick<Description, 'levels' | 'nodes'>): string | undefined {
+  const levels = placeLevelsOf(cluster);
+  return levels.find(isZoneLevel) ?? levels[0];
+}
+
+export function storesOf({ nodes }: Pick<Description, 'nodes'>): Node[] {
+  return nodes.filter(({ role }) => role === 'tikv');
+}
+
+/** Groups nodes by their machine, in the order of the file. */
+export function machinesOf(nodes: readonly Node[]): [Node, ...Node[]][] {
+  return [...groupBy(nodes, ({ machine }) => machine).values()];
+}
+
+/** Returns where a node is. As in the drawing, a machine without a zone is with the stores of its subnet. */
+export function locationOf(node: Node, levels: readonly string[]): Location {
+  return Object.fromEntries(
+    levels.flatMap((level) => {
+      const value = domainOf(atLikelyLocation(node), level);
+      return value === undefined ? [] : [[level, value]];
+    }),
+  );
+}
+
+/** Returns true if a location has all labels of `place`. As in PD, the case of a value is ignored. */
+export function isIn(location: Location, place: Location): boolean {
+  return Object.entries(place).every(([key, value]) => location[key]?.toLowerCase() === value.toLowerCase());
+}
+
+/** Returns the nodes that are in a place. */
+export function nodesIn({ nodes }: Pick<Description, 'nodes'>, place: Location): Node[] {
+  return nodes.filter((node) => isIn(locationOf(node, Object.keys(place)), place));
+}
+
+/** Reads a place such as `zone=z1`, `region=west/zone=z4`, or a zone's bare name. Its keys are spelled as in the cluster. */
+export function readPlace(cluster: Description, text: string): Result<Location> {
+  const levels = placeLevelsOf(cluster);
+  const zoneLevel = zoneLevelOf(cluster);
+  if (zoneLevel === undefined) return refused(messages.noLevels);
+  const place: Record<string, string> = {};
+  for (const { kind, value } of splitPath(text.includes('=') ? text : `${zoneLevel}=${text}`, levels)) {
+    const level = levelNamed(levels, kind);
+    if (level === undefined) return refused(messages.noLevel, { key: kind, levels: levels.join(', ') });
+    if (!isValidLabelValue(value)) return refuseName(value);
+    place[level] = value;
+  }
+  return { ok: true, result: place };
+}
+
+/** Returns the finest label of a place. */
+export function finestLabelOf(place: Location, levels: readonly string[]): StoreLabel {
+  const key = levels.findLast((level) => level in place) ?? '';
+  return { key, value: place[key] ?? '' };
+}
+
+/** Returns a name for a new domain of a level, which continues the names that exist: z4 after z3, or 1d after 1c. */
+export function newDomainName(
+  { nodes }: Pick<Description, 'nodes'>,
+  level: string,
+  taken: readonly string[] = [],
+): string {
+  const names = [...new Set([...nodes.flatMap((node) => domainOf(node, level) ?? []), ...taken])];
+  const last = names.toSorted().at(-1) ?? '';
+  const lettered =
+    /[-_\d][a-y]$/.test(last) &&
+    last.slice(0, -1) + String.fromCharCode(last.charCodeAt(last.length - 1) + 1);
+  const candidates = [
+    lettered || nextNumberedName(names),
+    ...Array.from(
+      { length: names.length + 1 },
+      (_, index) => `${isZoneLevel(level) ? 'z' : level}${names.length + index + 1}`,
+    ),
+  ];
+  return (
+    candidates.find((name) => name && names.every((one) => one.toLowerCase() !== name.toLowerCase())) ?? level
+  );
+}
+
+/**
+ * Returns the locations of TiKV's machines in a place. A place without stores is laid out like the largest one of its
+ * level: it is in the same region unless it names another, and has as many racks.
+ */
+function locationsIn(cluster: Description, place: Location): Location[] {
+  const levels = placeLevelsOf(cluster);
+  const distinct = (locations: readonly Location[]) =>
+    [...groupBy(locations, (one) => JSON.stringify(one)).values()].map(([one]) => one);
+  const ofStores = storesOf(cluster).map((store) => locationOf(store, levels));
+  const complete = ofStores.filter((location) => levels.every((level) => level in location));
+  const inside = (complete.length > 0 ? complete : ofStores).filter((location) => isIn(location, place));
+  if (inside.length > 0) return distinct(inside);
+  const { key, value } = finestLabelOf(place, levels);
+  const [coarser, finer] = [levels.slice(0, levels.indexOf(key)), levels.slice(levels.indexOf(key) + 1)];
+  // The place may already have other nodes, which tell its region and the spelling of its name.
+  const [resident] = nodesIn(cluster, place);
+  const stated = { ...place, ...(resident && locationOf(resident, [...coarser, key])) };
+  const { [key]: _, ...parent } = stated;
+  const siblings = ofStores.filter((location) => isIn(location, parent));
+  const [largest = [{}]] = [
+    ...groupBy(siblings.length > 0 ? siblings : ofStores, (location) =>
+      [...coarser, key].map((level) => location[level]).join(),
+    ).values(),
+  ].sort((a, b) => b.length - a.length);
+  return distinct(
+    largest.map((like: Location) => {
+      const within = finer.map((level) => [
+        level,
+        isWithinZone(level)
+          ? (like[level] ?? '').replace(like[key] ?? value, value)
+          : newDomainName(cluster, level),
+      ]);
+      return { ...like, ...Object.fromEntries(within.filter(([, name]) => name !== '')), ...stated };
+    }),
+  );
+}
+
+/**
+ * Returns a function that gives the location of the next new machine in a place, or anywhere for `{}`. It picks the zone
+ * with the fewest of `peers` and of its earlier picks, and then the rack. Of two cities, each keeps its share of TiKV.
+ */
+export function locationPicker(cluster: Description, peers: readonly Node[]): (place: Location) => Location {
+  const levels = placeLevelsOf(cluster);
+  const zoneIndex = Math.max(0, levels.indexOf(zoneLevelOf(cluster) ?? ''));
+  const pathsOf = (location: Location) =>
+    levels.map((_, depth) =>
+      levels
+        .slice(0, depth + 1)
+        .map((level) => location[level]?.toLowerCase())
+        .join('/'),
+    );
+  const counts = new Map<string, number>();
+  const count = (location: Location) => {
+    for (const path of pathsOf(location)) counts.set(path, (counts.get(path) ?? 0) + 1);
+  };
+  const present = machinesOf(peers).map(([node]) => locationOf(node, levels));
+  present.forEach(count);
+  const cities = groupBy(
+    zoneIndex > 0 && peers[0]?.role === 'tikv' ? present : [],
+    (location) => pathsOf(location)[0],
+  );
+  const weightOf = (location: Location) => {
+    const city = (cities.size === 2 && cities.get(pathsOf(location)[0])) || [];
+    return city.length / new Set(city.map((one) => pathsOf(one)[zoneIndex])).size || 1;
+  };
+  const candidates = new Map<string, readonly { location: Location; paths: string[]; weight: number }[]>();
+  return (place) => {
+    const key = JSON.stringify(place);
+    const choices =
+      candidates.get(key) ??
+      locationsIn(cluster, place).map((location) => ({
+        location,
+        paths: pathsOf(location).slice(zoneIndex),
+        weight: weightOf(location),
+      }));
+    candidates.set(key, choices);
+    const fullness = ({ paths, weight }: (typeof choices)[number]) =>
+      paths.map((path, depth) => ((counts.get(path) ?? 0) + 1) / (depth === 0 ? weight : 1));
+    const [best] = choices.toSorted((a, b) => {
+      const other = fullness(b);
+      return (
+        fullness(a)
+          .map((share, depth) => share - (other[depth] ?? 0))
+          .find((difference) => difference !== 0) ?? 0
+      );
+    });
+    const location = best?.location ?? place;
+    count(location);
+    return location;
+  };
+}

@@ -1,0 +1,110 @@
+/** Adds and removes the machines of an edit. */
+
+import { addMachines } from '../../answers/size/add-nodes';
+import { machineMaker, type NewMachine } from '../../answers/size/new-machines';
+import { cached, groupBy } from '../../base/collections/maps';
+import { tr } from '../../base/messages/message';
+import { type Result, refused } from '../../base/result';
+import type { Instance } from '../../input/cluster/cluster';
+import { asLikely } from '../../model/description/failures/failed-domain';
+import { resolveFailure } from '../../model/description/failures/failure-domain';
+import type { Node } from '../../model/description/nodes';
+import type { Component } from '../../model/results/resource';
+import { componentNames, componentOf, instancesOf, machineOf } from '../../model/sizing/components';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import { removeNodes, withLocations } from '../what-if/nodes';
+import { type Location, locationPicker, nodesIn } from './locations';
+import { changed, described, type Step, unusualStyle } from './steps';
+
+const lastNode = tr('A cluster needs at least one {name}. Add another one first.');
+
+/** A machine to add in a place. It copies the processes `like`, or else a present machine of its component. */
+export interface WantedMachine {
+  readonly component: Component;
+  readonly place: Location;
+  readonly like?: readonly Instance[];
+}
+
+/** Returns the step that adds machines. They get example addresses. */
+export function adding(wanted: readonly WantedMachine[]): Step {
+  return (proposal) => {
+    const cluster = described(proposal);
+    const newMachine = machineMaker(cluster, proposal.usedAddresses);
+    const pickers = new Map<Component, ReturnType<typeof locationPicker>>();
+    const templates = new Map<string, readonly (Instance | undefined)[]>();
+    const machines = wanted.map(({ component, place, like }): NewMachine => {
+      const peers = () => cluster.nodes.filter((node) => componentOf(node) === component);
+      const location = cached(pickers, component, () => locationPicker(cluster, peers()))(place);
+      const typical = () =>
+        cached(templates, JSON.stringify([component, location]), () =>
+          typicalProcesses(proposal, component, location),
+        );
+      return newMachine(component, like ?? typical(), location);
+    });
+    const edits = machines.length === 0 ? [] : addMachines(cluster, machines);
+    if (edits === undefined) return unusualStyle;
+    return changed(proposal, machines.length === 0 ? {} : withLocations(proposal, edits, machines));
+  };
+}
+
+/** Returns `count` machines of a component that are wanted in a place. */
+export function times(count: number, component: Component, place: Location = {}): WantedMachine[] {
+  return Array.from({ length: Math.max(0, count) }, () => ({ component, place }));
+}
+
+/**
+ * Returns the component's processes on the machine that a new one copies. That is the last machine in the same location,
+ * or else in the cluster. Machines whose hardware the plan states separately come last.
+ */
+function typicalProcesses(
+  proposal: Proposal,
+  component: Component,
+  location: Location,
+): readonly (Instance | undefined)[] {
+  const near = new Set(nodesIn(described(proposal), location).map(({ id }) => id));
+  const rankOf = ([first]: readonly [Instance, ...Instance[]]) => {
+    const own = proposal.plan?.hosts.get(machineOf(first));
+    return 2 * Number((own?.cpu ?? own?.memory ?? own?.disks[0]) === undefined) + Number(near.has(first.id));
+  };
+  const machines = [...groupBy(instancesOf(proposal.cluster, component), machineOf).values()];
+  return machines.sort((a, b) => rankOf(a) - rankOf(b)).at(-1) ?? [undefined];
+}
+
+/** Returns machines in a place that are copies of those of `nodes`. Each copy runs only those nodes. */
+export function copiesOf({ cluster }: Proposal, nodes: readonly Node[], place: Location): WantedMachine[] {
+  const ids = new Set(nodes.map(({ id }) => id));
+  const machines = groupBy(
+    cluster.instances.filter(({ id }) => ids.has(id)),
+    machineOf,
+  );
+  return [...machines.values()].map((like) => {
+    const main =
+      like.find(({ role }) => role === 'tikv') ?? like.find(({ role }) => role === 'tiflash') ?? like[0];
+    return { component: componentOf(main) ?? 'monitoring', place, like };
+  });
+}
+
+/** Returns the step that removes nodes. It refuses to remove the last TiKV, PD or TiDB. */
+export function removing(nodes: readonly Node[]): Step {
+  return (proposal) => {
+    const ids = new Set(nodes.map(({ id }) => id));
+    if (ids.size === 0) return changed(proposal, {});
+    const last = (['pd', 'tikv', 'tidb'] as const).find((component) => {
+      const instances = instancesOf(proposal.cluster, component);
+      return instances.length > 0 && instances.every(({ id }) => ids.has(id));
+    });
+    if (last !== undefined) return refused(lastNode, { name: componentNames[last] });
+    const edits = removeNodes(proposal, ids);
+    const after = edits && changed(proposal, { edits });
+    // Whole entries are removed, so the files can only break if others refer to an anchor in them.
+    return after?.ok ? after : unusualStyle;
+  };
+}
+
+/** Returns the nodes of a failure domain. As in the drawing, they include the machines that only their subnet puts there. */
+export function nodesOfDomain(proposal: Proposal, domain: string): Result<Node[]> {
+  const domains = resolveFailure(described(proposal), domain);
+  if (!domains.ok) return domains;
+  const ids = new Set(domains.result.flatMap((one) => asLikely(one).nodes.map(({ id }) => id)));
+  return { ok: true, result: described(proposal).nodes.filter(({ id }) => ids.has(id)) };
+}

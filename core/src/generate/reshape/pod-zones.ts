@@ -1,0 +1,101 @@
+/** The edit `layout three-zones`, for Kubernetes: the Pods are spread over three zones, and PD learns of them. */
+
+import { message, tr } from '../../base/messages/message';
+import type { Result } from '../../base/result';
+import { refused } from '../../base/result';
+import { insertItem, setPath } from '../../base/text/edit/edit';
+import { flowText } from '../../base/text/edit/render';
+import type { Edit, MapNode } from '../../base/text/tree/node';
+import { asSequence, find, itemsAt } from '../../base/text/tree/walk';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import type { PodSet } from '../../input/cluster/pod-set';
+import { scheduledZoneCount, unnamedZones } from '../../input/formats/operator/domains';
+import { isZoneKey, isZoneSpread } from '../../input/formats/operator/scheduling';
+import { instancesOf } from '../../model/sizing/components';
+import { setReplication } from '../../rules/set-replication';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import { hostKey, zoneKey } from '../new/kubernetes-file';
+import { defaultCopies } from '../new/wishes';
+import { withOrderedNodes } from './layout';
+import { adding, times } from './machines';
+import { settingReplicas } from './replicas';
+import { changed, inTurn, type Step } from './steps';
+
+const messages = {
+  bound: tr('The manifests bind the Pods to {count} zones by name. Change those names by hand.'),
+  examples: tr('The zones get example names under `sites` in the plan. Replace them with yours.'),
+  stay: tr('A running Pod stays in the zone of its volume. Only new Pods follow the spread.'),
+};
+
+export function podZones(proposal: Proposal): Result<Proposal> {
+  const { cluster, plan } = proposal;
+  const sets = cluster.kubernetes?.podSets ?? [];
+  const isNamed = sets.some(({ scheduling }) => scheduling.zones !== undefined);
+  const count = isNamed ? scheduledZoneCount(cluster) : 0;
+  if (isNamed && count !== unnamedZones.length) return refused(messages.bound, { count });
+  const named = plan?.sites.map(({ zone, region }) => ({ zone, ...(region && { region }) })) ?? [];
+  const examples = unnamedZones
+    .filter((zone) => named.every((site) => site.zone !== zone))
+    .map((zone) => ({ zone }));
+  const sites = [...named, ...examples].slice(0, unnamedZones.length);
+  const needsSites = !isNamed && named.length !== sites.length;
+  const isSpread = ({ scheduling: { spread, zones } }: PodSet) =>
+    spread.some(isZoneSpread) || zones?.even === true;
+  const unspread = sets.filter((set) => !isSpread(set));
+  const isV2 = cluster.kind === 'operator-v2';
+  // In a TidbCluster, a component's own constraints replace those of the cluster.
+  const maps = new Set(
+    unspread.map(({ pods, spec }) => (!isV2 && itemsAt(pods, constraintsKey).length > 0 ? pods : spec)),
+  );
+  const spreading: Step = (one) =>
+    changed(one, {
+      edits: [...maps].flatMap((map) =>
+        isV2
+          ? policyEdits(
+              map,
+              sites.map(({ zone }) => zone),
+            )
+          : constraintEdits(map),
+      ),
+      entries: needsSites ? [{ path: ['sites'], yaml: flowText(sites) }] : [],
+      notes: [
+        ...(needsSites && named.length < sites.length ? [message(messages.examples)] : []),
+        ...(unspread.length > 0 && !plan?.isUndeployed ? [message(messages.stay)] : []),
+      ],
+    });
+  const copies = Math.max(defaultCopies, cluster.replication.maxReplicas.value);
+  const countOf = (component: 'tikv' | 'pd' | 'tidb') => instancesOf(cluster, component).length;
+  const stores = sites.length * Math.ceil(Math.max(copies, countOf('tikv')) / sites.length);
+  const added = [
+    ...times(stores - countOf('tikv'), 'tikv'),
+    ...times(countOf('pd') && defaultCopies - countOf('pd'), 'pd'),
+    ...times(countOf('tidb') && 2 - countOf('tidb'), 'tidb'),
+  ];
+  return inTurn(spreading, withZoneLevel, settingReplicas(copies), adding(added), withOrderedNodes)(proposal);
+}
+
+const constraintsKey = 'topologySpreadConstraints';
+
+/** Returns the edits that spread the Pods of a TidbCluster or of one of its components by zone. */
+function constraintEdits(map: MapNode): readonly Edit[] {
+  const list = asSequence(find(map, constraintsKey)?.value);
+  return list?.items.length
+    ? insertItem(list, { topologyKey: zoneKey })
+    : setPath(map, [constraintsKey], [{ topologyKey: zoneKey }, { topologyKey: hostKey }]);
+}
+
+/** Returns the edits that spread a group of TiDB Operator v2 over the zones. */
+function policyEdits(spec: MapNode, zones: readonly string[]): readonly Edit[] {
+  const topologies = zones.map((zone) => ({ topology: { [zoneKey]: zone } }));
+  return setPath(spec, ['schedulePolicies'], [{ type: 'EvenlySpread', evenlySpread: { topologies } }]);
+}
+
+/** Adds the zone and the Node to PD's location labels, if they lack a zone. */
+const withZoneLevel: Step = (proposal) => {
+  const { cluster } = proposal;
+  const levels = cluster.replication.locationLabels.value;
+  const wanted = [zoneKey, ...levels, ...(levels.some(isMachineLevel) ? [] : [hostKey])];
+  return changed(proposal, {
+    edits: levels.some(isZoneKey) ? [] : setReplication(cluster, 'location-labels', wanted),
+  });
+};

@@ -1,0 +1,48 @@
+/** The edit `racks N`: the level `rack` is added, and the machines of each zone are dealt out to N racks. */
+
+import { groupBy } from '../../base/collections/maps';
+import { message, tr } from '../../base/messages/message';
+import { type Result, refused } from '../../base/result';
+import { levelNamed } from '../../input/cluster/level-names';
+import type { Node } from '../../model/description/nodes';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import { addingLevel, withHostLevel } from './levels';
+import { locationOf, machinesOf, placeLevelsOf } from './locations';
+import { described, inTurn, withNotes } from './steps';
+
+const messages = {
+  exists: tr(
+    'The cluster has the level {level} already, and a machine never changes its place. Use `move` or `add`.',
+  ),
+  dealt: tr(
+    'The machines are dealt out to the racks in the order of the file. Correct any that stands elsewhere.',
+  ),
+};
+
+/** A machine is dealt out with the others whose first role in this list is the same. */
+const roleOrder = ['tikv', 'pd', 'tiflash', 'tidb'];
+
+export function racks(proposal: Proposal, count: number): Result<Proposal> {
+  const cluster = described(proposal);
+  const level = levelNamed(cluster.levels, 'rack');
+  if (level !== undefined) return refused(messages.exists, { level });
+  const levels = placeLevelsOf(cluster);
+  const mainRoleOf = (nodes: readonly Node[]) =>
+    roleOrder.find((wanted) => nodes.some(({ role }) => role === wanted));
+  // A rack means nothing without its zone, so a machine whose zone no file gives gets none.
+  const located = machinesOf(cluster.nodes).filter(([node]) =>
+    levels.every((key) => node.domains.has(key.toLowerCase())),
+  );
+  const groups = groupBy(located, (nodes) =>
+    JSON.stringify([locationOf(nodes[0], levels), mainRoleOf(nodes)]).toLowerCase(),
+  );
+  const rackByMachine = new Map(
+    [...groups.values()].flatMap((machines) =>
+      machines.map(([{ machine }], index) => [machine, `rack${(index % count) + 1}`] as const),
+    ),
+  );
+  return inTurn(
+    withHostLevel,
+    addingLevel('rack', ([{ machine }]) => rackByMachine.get(machine)),
+  )(withNotes(proposal, message(messages.dealt)));
+}

@@ -1,0 +1,62 @@
+/** The edit `replicas N`: PD keeps N copies of each Region. */
+
+import { recordMeasuredOn } from '../../answers/size/observed';
+import { type Message, message, tr } from '../../base/messages/message';
+import type { Result } from '../../base/result';
+import { setReplication } from '../../rules/set-replication';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import { hasOwnRules } from './leader-rules';
+import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
+import { adding, times } from './machines';
+import { changed, described, inTurn, type Step, unusualStyle } from './steps';
+
+const messages = {
+  setByRules: tr(
+    'Placement rules give the number of replicas, and they outrank max-replicas. Change the rules.',
+  ),
+  noPd: tr('The manifests have no PD, and the number of replicas is a setting of PD.'),
+  ownRulesUnaffected: tr('Data with a placement policy or rules of its own keeps its replicas.'),
+};
+
+/** Returns why the number of replicas cannot be edited, or undefined if it can. */
+export function replicasRefusal(proposal: Proposal): Message | undefined {
+  if (hasOwnRules(proposal)) return message(messages.setByRules);
+  const hasPd = proposal.cluster.kubernetes?.podSets.some(({ role }) => role === 'pd') ?? true;
+  return hasPd ? undefined : message(messages.noPd);
+}
+
+export function replicas(proposal: Proposal, count: number): Result<Proposal> {
+  const problem = replicasRefusal(proposal);
+  return problem ? { ok: false, problem } : inTurn(settingReplicas(count), withMachineForEachCopy)(proposal);
+}
+
+/** Returns the step that writes `max-replicas`. */
+export function settingReplicas(count: number): Step {
+  return (proposal) => {
+    const { cluster } = proposal;
+    if (
+      cluster.replication.maxReplicas.value === count &&
+      described(proposal).standings.replicas !== 'unknown'
+    )
+      return changed(proposal, {});
+    const after = changed(proposal, {
+      edits: [
+        ...setReplication(cluster, 'max-replicas', count),
+        ...recordMeasuredOn(described(proposal), ['replicas']),
+      ],
+      notes: cluster.placement?.attachments.length ? [message(messages.ownRulesUnaffected)] : [],
+    });
+    return !after.ok || after.result.cluster.replication.maxReplicas.value === count ? after : unusualStyle;
+  };
+}
+
+/** Adds TiKV if there are fewer machines than copies. Each zone then gets as many as its share of the copies needs. */
+const withMachineForEachCopy: Step = (proposal) => {
+  const cluster = described(proposal);
+  const copies = proposal.cluster.replication.maxReplicas.value;
+  const machines = machinesOf(storesOf(cluster));
+  const level = zoneLevelOf(cluster) ?? '';
+  const zoneCount = new Set(machines.map(([store]) => locationOf(store, [level])[level])).size;
+  const wanted = machines.length < copies ? zoneCount * Math.ceil(copies / zoneCount) : 0;
+  return adding(times(wanted - machines.length, 'tikv'))(proposal);
+};

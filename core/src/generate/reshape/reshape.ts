@@ -1,0 +1,133 @@
+/** Makes the edits of a cluster on the files of a proposal, and checks that they add no error. */
+
+import { type Language, type Message, message, tr } from '../../base/messages/message';
+import { type Result, refused } from '../../base/result';
+import { quickErrorsOf } from '../../check/analyse';
+import { loweredIsolation } from '../../rules/labels/lower-isolation';
+import { type Proposal, reopened } from '../../workspace/proposal/proposal';
+import { unanswerable } from '../../workspace/unanswerable';
+import { ownedByTiUP } from '../what-if/refusals';
+import { withoutDumps } from '../what-if/without-dumps';
+import { add } from './add';
+import type { ClusterEdit } from './cluster-edit';
+import { layout } from './layout';
+import { withRenewedRules } from './leader-rules';
+import { leaders } from './leaders';
+import { move } from './move';
+import { podZones } from './pod-zones';
+import { racks } from './racks';
+import { remove } from './remove';
+import { replicas } from './replicas';
+import { set } from './set';
+import { changed, described, inTurn, type Step } from './steps';
+import { storesPerMachine } from './stores-per-machine';
+
+const messages = {
+  part: tr('This file describes only a part of a cluster. Edit its whole topology.'),
+  manifest: tr(
+    'A manifest has no single machines, so it takes only `add`, `replicas`, `set` and `layout three-zones`.',
+  ),
+  error: tr('{path} would get an error: {error}'),
+  lowered: tr('isolation-level is lowered to {value}, the highest level with a place for each copy.'),
+  cleared: tr('isolation-level is cleared, because no level has a place for each copy.'),
+};
+
+/**
+ * The errors that only say that a cluster is weaker than its plan asks. An edit may weaken a cluster, so they are no
+ * reason to refuse it. The comparison shows them.
+ */
+export const weaknessCodes: readonly string[] = [
+  'pd/machine-majority',
+  'pd/single-member',
+  'pd/zone-majority',
+  'replicas/too-few-domains',
+  'tidb/one-place',
+];
+
+/**
+ * Returns the proposal from which the edits start. Dumps would override the edited files, so they are left out, and what
+ * they measured goes into the plan. Today's cluster keeps them.
+ */
+export function editableProposal(proposal: Proposal): Result<Proposal> {
+  const { cluster, workspace, today } = proposal;
+  const problem =
+    cluster.fragment || cluster.kind === 'tiup-scale-out'
+      ? message(messages.part)
+      : unanswerable(cluster, workspace);
+  if (problem !== undefined) return { ok: false, problem };
+  if (!proposal.files.some(({ state }) => state)) return { ok: true, result: proposal };
+  const start = withoutDumps(proposal) ?? proposal;
+  const options = {
+    ...start.options,
+    ...(cluster.version.origin === 'state' && { clusterVersion: cluster.version.value }),
+  };
+  const files = start.files.filter(({ state }) => !state);
+  return {
+    ok: true,
+    result: { ...(reopened({ ...start, options }, files, start.workspace.files) ?? start), today },
+  };
+}
+
+/** Returns why the cluster cannot take an edit of this kind at all, or undefined if it may. */
+export function kindRefusal({ cluster }: Pick<Proposal, 'cluster'>, edit: ClusterEdit): Message | undefined {
+  if (edit.kind === 'set') return undefined;
+  const fitsManifest =
+    edit.kind === 'add' ||
+    edit.kind === 'replicas' ||
+    (edit.kind === 'layout' && edit.name === 'three-zones');
+  return cluster.kubernetes && !fitsManifest ? message(messages.manifest) : ownedByTiUP(cluster);
+}
+
+/**
+ * Returns the proposal after an edit, with all that must go with it. `proposal` must come from `editableProposal`.
+ * Refuses if the files cannot take the edit, or would get a new error. `language` is that of the comments in new files.
+ */
+export function withEdit(proposal: Proposal, edit: ClusterEdit, language: Language): Result<Proposal> {
+  const problem = kindRefusal(proposal, edit);
+  if (problem !== undefined) return { ok: false, problem };
+  const after = inTurn((one) => made(one, edit, language), withFittingIsolation, withRenewedRules)(proposal);
+  if (!after.ok) return after;
+  const oldCodes = quickErrorsOf(proposal.cluster, proposal.workspace).map(({ code }) => code);
+  const error = quickErrorsOf(after.result.cluster, after.result.workspace).find(
+    ({ code }) => !oldCodes.includes(code) && !weaknessCodes.includes(code),
+  );
+  if (error !== undefined)
+    return refused(messages.error, {
+      path: error.at.block.path.split('/').at(-1) ?? '',
+      error: error.message,
+    });
+  const unusable = unanswerable(after.result.cluster, after.result.workspace);
+  return unusable === undefined ? after : { ok: false, problem: unusable };
+}
+
+function made(proposal: Proposal, edit: ClusterEdit, language: Language): Result<Proposal> {
+  switch (edit.kind) {
+    case 'add':
+      return add(proposal, edit.count, edit.component, edit.place);
+    case 'remove':
+      return remove(proposal, edit.domain);
+    case 'move':
+      return move(proposal, edit.domain, edit.place);
+    case 'replicas':
+      return replicas(proposal, edit.count);
+    case 'leaders':
+      return leaders(proposal, edit.place, language);
+    case 'racks':
+      return racks(proposal, edit.count);
+    case 'stores-per-machine':
+      return storesPerMachine(proposal, edit.count);
+    case 'layout':
+      return proposal.cluster.kubernetes ? podZones(proposal) : layout(proposal, edit.name, language);
+    case 'set':
+      return set(proposal, edit.assignment);
+  }
+}
+
+/** Lowers `isolation-level` if it now has fewer domains than there are copies. */
+const withFittingIsolation: Step = (proposal) => {
+  if (proposal.cluster.replication.isolationLevel.value === '' || ownedByTiUP(proposal.cluster))
+    return changed(proposal, {});
+  const { level, edits } = loweredIsolation(described(proposal));
+  const note = message(level === '' ? messages.cleared : messages.lowered, { value: level });
+  return changed(proposal, edits.length === 0 ? {} : { edits, notes: [note] });
+};

@@ -1,0 +1,86 @@
+/**
+ * Draws the toolbar and the menus of the tab *Design*. The page's script works them:
+ * - `data-edit` is the edit that a button adds. `{}` in it stands for the part on which its menu was opened.
+ * - `data-menu` is the id of the menu that a button opens, and `data-subject` names its part.
+ */
+
+import { formatIn, render, tr, trAs } from '#core/base';
+import { layoutTitles, type ReshapeChoices } from '#core/generate';
+import { componentName } from '#core/present';
+import type { View } from '../links';
+import { html, type Markup } from '../markup';
+
+const messages = {
+  layout: tr('Layout'),
+  layoutIs: tr('Layout: {name}'),
+  replicas: tr('Replicas'),
+  less: tr('Decrease: {label}'),
+  more: tr('Increase: {label}'),
+  zone: tr('+ Zone'),
+  node: tr('+ Node'),
+  others: trAs('menu', 'More'),
+  move: tr('Move to {zone}'),
+  remove: tr('Remove'),
+  leaders: tr('Keep the leaders here'),
+  removePlace: tr('Remove with all its machines'),
+};
+
+type MenuName = 'layouts' | 'others' | 'add' | 'machine' | 'place';
+
+const replicaSteps = [1, 3, 5, 7];
+
+/** Returns the attributes of a button that opens a menu for the part `subject`. */
+export function opensMenu(name: MenuName, subject: string, { id }: View): Markup {
+  return html`aria-haspopup="menu" data-menu="${id}-${name}" data-subject="${subject}"`;
+}
+
+/** Returns the toolbar and all menus. `today` has the choices of the files, so that going back to them adds no edit. */
+export function toolbar(choices: ReshapeChoices, today: ReshapeChoices, view: View): Markup {
+  const { id, language } = view;
+  const format = formatIn(language);
+  const { layout, layouts, replicas, zones, addZone, components, others } = choices;
+  const item = (edit: string, text: string, attributes?: Markup) =>
+    html`<button type="button" role="menuitem" tabindex="-1" data-edit="${edit}"${attributes}>${text}</button>`;
+  const menu = (name: MenuName, items: readonly Markup[]) =>
+    html`<div class="menu" id="${id}-${name}" role="menu" popover="auto">${items}</div>`;
+  const opener = (name: MenuName, text: string) =>
+    html`<button type="button" class="tool" id="${id}-${name}-button" ${opensMenu(name, '', view)}>${text} ▾</button>`;
+  const undoesIf = (isToday: boolean) => (isToday ? html` data-undoes` : undefined);
+  const step = (direction: 'less' | 'more', count: number | undefined) =>
+    html`<button type="button" id="${id}-replicas-${direction}" aria-label="${format(messages[direction], { label: format(messages.replicas) })}" ${count === undefined ? html`aria-disabled="true"` : html`data-edit="replicas ${count}"${undoesIf(count === today.replicas)}`}>${direction === 'less' ? '−' : '+'}</button>`;
+  const menus = [
+    menu(
+      'layouts',
+      layouts.map((name) =>
+        item(`layout ${name}`, format(layoutTitles[name]), undoesIf(name === today.layout)),
+      ),
+    ),
+    menu(
+      'others',
+      others.map(({ edit, title }) => item(edit, render(title, language))),
+    ),
+    menu(
+      'add',
+      components.map((component) => item(`add 1 ${component} {}`, componentName(component, language))),
+    ),
+    menu('machine', [
+      ...zones.map(({ name, place }) =>
+        item(`move {} ${place}`, format(messages.move, { zone: name }), html` data-to="${place}"`),
+      ),
+      item('remove {}', format(messages.remove)),
+    ]),
+    menu('place', [
+      item('leaders {}', format(messages.leaders)),
+      item('remove {}', format(messages.removePlace)),
+    ]),
+  ];
+  return html`<div class="tools">${opener('layouts', layout ? format(messages.layoutIs, { name: format(layoutTitles[layout]) }) : format(messages.layout))}
+<span class="tool steps">${format(messages.replicas)} ${step(
+    'less',
+    replicaSteps.findLast((count) => count < replicas),
+  )}<b>${replicas}</b>${step(
+    'more',
+    replicaSteps.find((count) => count > replicas),
+  )}</span>
+${addZone && html`<button type="button" class="tool" id="${id}-zone" data-edit="${addZone}">${format(messages.zone)}</button>`}${opener('add', format(messages.node))}${others.length > 0 ? opener('others', format(messages.others)) : undefined}</div>${menus}`;
+}

@@ -1,0 +1,61 @@
+import { tableStyle } from './table';
+
+/**
+ * The styles of the tab *Design*.
+ * - `.tool` is a button of the toolbar, `.plus` adds a node to a zone, and `.edit` is the chip of one edit.
+ * - `.new` marks a node that the proposal adds, and `.misfit` an edit that cannot be made.
+ * - `.dragged` is the machine under the pointer, and `.target` the zone in which it would land.
+ */
+export const designStyle = `${tableStyle}
+.reshape { container-type: inline-size; overflow-anchor: none; }
+.reshape [data-part=status] { display: flow-root; min-height: 84px; }
+.reshape .pending { margin-left: 37px; color: var(--faint); font-weight: 400; }
+.tools { display: flex; flex-wrap: wrap; gap: 6px; margin: 8px 0 10px; font-size: 13px; }
+.tool { padding: 2px 10px; border: 1px solid var(--line); border-radius: 6px; line-height: 22px; white-space: nowrap; }
+button.tool:hover { border-color: var(--link); }
+.tool.steps { display: inline-flex; align-items: center; gap: 2px; margin: 0; padding: 1px 2px 1px 10px; }
+.tool.steps button { width: 24px; height: 24px; color: var(--link); font-size: 15px; }
+.tool.steps [aria-disabled=true] { color: var(--faint); cursor: default; }
+.menu { position: fixed; inset: auto; max-height: 70vh; margin: 0; padding: 4px; border: 1px solid var(--faint); border-radius: 8px; background: var(--raised); color: var(--fg); box-shadow: 0 6px 24px rgb(0 0 0 / .22); font-size: 13px; }
+.menu button { display: block; width: 100%; min-width: 120px; padding: 3px 12px; border-radius: 4px; text-align: left; }
+.menu button:is(:hover, :focus-visible) { background: color-mix(in srgb, var(--link) 16%, var(--raised)); outline-offset: -2px; }
+.shape { user-select: none; }
+.shape figcaption { margin-top: 6px; font-size: 12px; }
+.regions { display: flex; flex-wrap: wrap; gap: 8px; }
+.regions + .cards { margin-top: 8px; }
+.region { flex: 1 1 150px; min-width: 0; padding: 0 6px 6px; border: 1px solid var(--line); border-radius: 10px; background: color-mix(in srgb, var(--fg) 3%, var(--bg)); }
+.region[data-zones="2"] { flex: 2 1 300px; }
+.region[data-zones="3"], .region:has(.many) { flex-basis: 100%; }
+.region > p { padding-left: 6px; }
+.region .cards { gap: 6px; }
+.shape .card { position: relative; padding: 4px 10px 10px; background: var(--bg); }
+.shape .region .card { flex-basis: 130px; }
+.shape .many .card { flex-basis: 100% !important; }
+.shape .card > .name { display: inline-block; width: auto; max-width: calc(100% - 28px); margin-bottom: 4px; }
+.shape .card > button.name:not([data-movable])::after { content: " ▾"; color: var(--faint); font-size: 11px; font-weight: 400; }
+.shape .named .name { display: none; }
+.shape .named > .row { padding: 0; background: none; }
+.shape .named > .row:has([data-node] ~ [data-node]) { padding: 2px; background: color-mix(in srgb, var(--fg) 7%, var(--bg)); }
+.shape .named > .row:has([data-node] ~ [data-node]) .name { display: block; }
+.remark { margin-left: 6px; font-size: 11.5px; white-space: nowrap; }
+.plus { position: absolute; top: 5px; right: 6px; width: 24px; height: 24px; border: 1px dashed var(--link); border-radius: 4px; color: var(--link); line-height: 1; }
+.plus:hover { border-style: solid; }
+.shape :is(.store, .chip).new { border: 2.5px solid var(--green); }
+.shape .chip.new { padding: 0 3.5px; line-height: 19px; }
+.shape [data-movable] { cursor: grab; }
+.shape:has(.dragged), .shape:has(.dragged) * { cursor: grabbing; }
+.shape .dragged { position: relative; z-index: 3; opacity: .75; pointer-events: none; }
+.shape .card:has(.dragged) { z-index: 2; }
+.shape .card.target { outline: 2px dashed var(--link); outline-offset: -2px; }
+.edits { display: flex; flex-wrap: wrap; gap: 6px; margin: 10px 0 0; }
+.design-edits .edits { margin: 0 0 10px; }
+.edit { max-width: 100%; padding: 1px 10px; border: 1px solid transparent; border-radius: 12px; background: color-mix(in srgb, var(--link) 11%, var(--bg)); font-size: 12.5px; line-height: 21px; text-align: left; overflow-wrap: anywhere; }
+.edit::after { content: " ×"; }
+.edit:hover, :is(.vscode-high-contrast, .vscode-high-contrast-light) .edit { border-color: var(--link); }
+.edit.misfit { border: 1px dashed var(--yellow); background: none; text-decoration: line-through; }
+p.misfit { display: flex; gap: 8px; align-items: baseline; margin-top: 8px; font-size: 13px; }
+.reshape > .acts { margin-top: 12px; }
+.reshape > .acts [aria-disabled=true] { display: none; }
+.reshape .notes { color: var(--faint); font-size: 12.5px; }
+@container (max-width: 600px) { .reshape [data-part=status] { min-height: 112px; } .options { font-size: 12.5px; } .options :is(th, td) { padding-right: 8px; } }
+@media (forced-colors: active) { .shape :is(.store, .chip).new { border-color: Highlight; } .edit { border-color: CanvasText; } }`;

@@ -1,0 +1,61 @@
+/** Draws the table of `compare`, for the tab *Design* and for the saved page. What differs from today is bold. */
+
+import type { Language } from '#core/base';
+import { type CompareResult, statusMarks } from '#core/model';
+import { compareTable, pendingFigure, toValue } from '#core/present';
+import { html, type Markup, prose } from '../markup';
+
+export const tableStyle = `
+.options { margin-top: 10px; border-bottom: 1px solid var(--line); font-size: 13.5px; }
+.options tbody :is(th, td) { padding-block: 6px; }
+.options tbody th { color: var(--faint); }
+.options thead th { white-space: normal; }
+.options thead small { display: block; font-size: 11.5px; }
+.options .differs { font-weight: 650; }
+.options .link { min-height: 0; font-size: inherit; line-height: inherit; }
+.scrolls { overflow-x: auto; }`;
+
+export interface TableExtras {
+  /** A line below the title of each option. */
+  readonly subtitles?: readonly (string | undefined)[];
+  /** Turns the cell with the change plan of the last option into a button. */
+  readonly stepsButton?: (text: Markup) => Markup;
+}
+
+export function optionsTable(
+  result: CompareResult,
+  language: Language,
+  { subtitles, stepsButton }: TableExtras = {},
+): Markup {
+  const { columns, rows } = compareTable(result, language);
+  const last = result.options.at(-1);
+  const body = rows.map(([title = '', ...cells], rowIndex) => {
+    const texts = cells.map((cell) => toValue(cell).text);
+    const isChangeRow = rowIndex === rows.length - 1 && result.options.some(({ change }) => change);
+    const drawn = texts.map((text, index) => {
+      const differs =
+        !isChangeRow && text !== texts[0] && text !== pendingFigure && texts[0] !== pendingFigure;
+      const isButton = isChangeRow && index === texts.length - 1 && last?.change && last.edits;
+      const content = withColouredMarks(text);
+      return html`<td${differs ? html` class="differs"` : undefined}>${(isButton && stepsButton?.(content)) || content}</td>`;
+    });
+    return html`<tr><th scope="row">${toValue(title).text}</th>${drawn}</tr>`;
+  });
+  const heads = columns.slice(1).map(({ title }, index) => {
+    const subtitle = subtitles?.[index];
+    return html`<th scope="col">${title}${subtitle && html`<small>${subtitle}</small>`}</th>`;
+  });
+  return html`<div class="scrolls"><table class="options"><thead><tr><td></td>${heads}</tr></thead><tbody>${body}</tbody></table></div>`;
+}
+
+/** Colours each mark of a text, and leaves its words in the colour of the page. */
+export function withColouredMarks(text: string): Markup {
+  // `split` puts the marks at the odd indexes.
+  const parts = text.split(/(?<=^| {2})([✓▲✕?])(?= )/).map((part, index) => {
+    const status = index % 2 === 1 && Object.entries(statusMarks).find(([, mark]) => mark === part)?.[0];
+    return status
+      ? html`<span class="value ${status}">${part}</span>`
+      : prose(part.replace(/ {2}$/, '\u2003'));
+  });
+  return html`${parts}`;
+}
