@@ -128,6 +128,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     ),
     registerForCluster(commands.sizeCluster, (uri, keys, cluster) => form.open(uri, keys, cluster)),
     registerForCluster(whatIfCommand, (uri) => reports.open(uri, { tab: 'capacity' })),
+    registerForCluster('regionwise.openDesign', (uri) => reports.open(uri, { tab: 'design' })),
     registerForCluster(commands.createPlan, (uri) => createPlan(session, uri)),
     registerForCluster(commands.newScenario, (uri) => newScenario(session, uri), 'scenario'),
     register(commands.newTopology, (uri) => newTopology(session, uri)),

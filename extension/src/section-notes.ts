@@ -19,9 +19,10 @@ interface Notes {
  */
 export class SectionNotes implements Disposable {
   private readonly notesByDocument = new Map<TextDocument, Notes>();
+  /** The colours of lists would not do, because the high contrast themes leave them undefined. */
   private readonly decorationTypeByStatus = new Map([
-    ['warning', window.createTextEditorDecorationType(afterLineStyle('list.warningForeground'))],
-    ['failed', window.createTextEditorDecorationType(afterLineStyle('list.errorForeground'))],
+    ['warning', window.createTextEditorDecorationType(afterLineStyle('editorWarning.foreground'))],
+    ['failed', window.createTextEditorDecorationType(afterLineStyle('editorError.foreground'))],
   ]);
   private readonly subscription = Disposable.from(
     ...this.decorationTypeByStatus.values(),

@@ -8,6 +8,8 @@ import type { Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
 import { asMap, asScalar, asSequence, itemsAt, mapAt, scalarAt } from '../base/text/tree/walk';
 import type { Cluster } from '../input/cluster/cluster';
+import type { WrittenLabel } from '../input/cluster/label';
+import { isZoneLevel } from '../input/cluster/level-names';
 import type { LabelWord } from '../input/cluster/placement';
 import { configMapsOf } from '../input/config/maps';
 import { findBelow } from '../input/formats/keys';
@@ -37,6 +39,7 @@ function namesOf(cluster: Cluster, plan: Plan | undefined): NameUse[] {
     ...levelNames(cluster),
     ...storeLabels(cluster),
     ...instanceNames(cluster),
+    ...planLabels(cluster, plan),
     ...labelProperties(cluster),
     ...labelWordsOf(cluster).flatMap(toUse),
   ];
@@ -92,6 +95,24 @@ function planHosts(plan: Plan | undefined): NameUse[] {
   return [...(plan?.hosts ?? [])].map(([name, { key }]) => ({ kind: 'host', name, at: key, defines: true }));
 }
 
+/** Returns the labels in the plan, also those that an instance's own labels hide, and the application's zone. */
+function planLabels({ replication }: Cluster, plan: Plan | undefined): NameUse[] {
+  const [zone, zoneLevel] = [plan?.workload.zone, replication.locationLabels.value.find(isZoneLevel)];
+  return [
+    ...[...(plan?.hosts.values() ?? [])].flatMap(({ labels }) => labels.flatMap(labelUses)),
+    ...(zone?.at && zoneLevel
+      ? [{ kind: 'label-value', name: zone.value, of: zoneLevel, at: zone.at, defines: false } as const]
+      : []),
+  ];
+}
+
+function labelUses({ key, value, keyAt, valueAt }: WrittenLabel): NameUse[] {
+  return [
+    { kind: 'label-key', name: key, at: keyAt, defines: false },
+    { kind: 'label-value', name: value, of: key, at: valueAt, defines: false },
+  ];
+}
+
 function levelNames({ replication }: Cluster): NameUse[] {
   const { locationLabels, locationLabelPlaces, isolationLevel } = replication;
   const keys = locationLabels.value.flatMap((name, index): NameUse[] => {
@@ -138,10 +159,7 @@ function* instanceNames({ instances }: Cluster): Iterable<NameUse> {
     if (name?.at !== undefined && name.origin === 'file') {
       yield { kind: 'pd-member', name: name.value, at: name.at, defines: true };
     }
-    for (const { key, value, keyAt, valueAt } of labels) {
-      yield { kind: 'label-key', name: key, at: keyAt, defines: false };
-      yield { kind: 'label-value', name: value, of: key, at: valueAt, defines: false };
-    }
+    yield* labels.flatMap(labelUses);
   }
 }
 

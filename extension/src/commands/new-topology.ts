@@ -76,7 +76,7 @@ async function showDesigns(session: Session, wish: DesignParams, destination: De
   const topology =
     chosenDesign && (await writeFiles(await renameToFreePaths(chosenDesign.files, destination), destination));
   if (chosenDesign === undefined || topology === undefined) return;
-  await editorCommands.executeCommand(commands.showReport, topology.uri);
+  await editorCommands.executeCommand(commands.showReport, topology.uri, 'design');
   // `next` tells the user what to do next.
   void window.showInformationMessage(chosenDesign.next);
 }

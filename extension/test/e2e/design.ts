@@ -44,10 +44,10 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.screenshot('design-5-prices');
   });
 
-  await tally.step('the chosen design is written, and opens with its report and a next step', async () => {
+  await tally.step('the chosen design is written, and opens in Design with a next step', async () => {
     await workbench.clickUntil(button('Recommended'), workbench.tab('topology.yaml'));
     await workbench.page.locator('.notification-toast', { hasText: 'Next: replace the example' }).waitFor();
-    await workbench.webview().getByRole('tab', { name: 'Capacity' }).waitFor();
+    await workbench.webview().getByRole('tab', { name: 'Design', selected: true }).waitFor();
     await workbench.lenses('Survives any one zone');
     await workbench.screenshot('design-6-written');
     assert.match(

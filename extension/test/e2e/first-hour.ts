@@ -74,7 +74,7 @@ export async function testFirstHour(workbench: Workbench, editor: Editor, tally:
       ['survive', 'See the verdict', 'Show Report'],
       ['simulate', 'Click to fail a zone or a host', 'Simulate Failure…'],
       ['size', 'Size it', 'Size This Cluster…'],
-      ['what-if', 'Try other values', 'Open What If'],
+      ['what-if', 'Try other values', 'Show Capacity and Cost'],
       ['import', 'I have a running cluster', 'Import from Clipboard'],
       ['new', 'I need a new cluster', 'New Topology…'],
     ] as const;

@@ -21,6 +21,7 @@ import { outcomes } from './outcomes';
 import { palette } from './palette';
 import { planning } from './plan';
 import { purchases } from './purchases';
+import { reshape } from './reshape';
 import { scenarios } from './scenarios';
 import { whatIf } from './what-if';
 import { Workbench } from './workbench';
@@ -39,6 +40,7 @@ const walks = {
   lenses,
   whatIf,
   purchases,
+  reshape,
   closedFiles,
   design,
   importClipboard,

@@ -4,6 +4,7 @@
  */
 
 import type { AnswerField } from '#core/generate';
+import { layoutPicture, layoutPictureStyle } from './acts/layout-pictures';
 import { html, type Markup, prose } from './markup';
 
 /** The styles of the controls in every form. `data-inputs` marks a form, and `.buttons` is a group of radio buttons. */
@@ -20,7 +21,7 @@ export const controlStyle = `
 `;
 
 /** The styles of a live page (`.live`), which has the form (`.inputs`) beside the result. A stale result is `inert`. */
-export const formStyle = `${controlStyle}
+export const formStyle = `${controlStyle}${layoutPictureStyle}
 .live { display: grid; grid-template-columns: 190px minmax(0, 1fr); gap: 0 24px; align-items: start; }
 .inputs { display: grid; gap: 7px 14px; align-items: start; margin-top: 24px; font-size: 13px; }
 .inputs h2 { grid-column: 1 / -1; margin: 0; font-size: 13px; }
@@ -67,6 +68,8 @@ export function liveParts({ title, fields, busyText, status, result }: LiveParts
 function labelledField(field: AnswerField): Markup {
   const [id, noteId] = [fieldId(field), `${fieldId(field)}-note`];
   const note = html`<div id="${noteId}" data-part="note">${fieldNotes([field])}</div>`;
+  if (field.kind === 'pictures')
+    return html`<div><label>${field.title}</label>${fieldControl(field, noteId, field.title)}${note}</div>`;
   return field.kind === 'switch'
     ? html`<div><label class="switch">${fieldControl(field, noteId)}${field.title}</label>${note}</div>`
     : html`<div><label for="${id}">${field.title}</label>${fieldControl(field, noteId)}${note}</div>`;
@@ -107,9 +110,9 @@ export function fieldControl(field: AnswerField, noteId: string, name?: string):
   const options = choices.map(({ value: choice, label }, index) =>
     kind === 'choice'
       ? html`<option value="${choice}"${choice === value ? html` selected` : undefined}>${label}</option>`
-      : html`<label><input type="radio" id="${id}-${index}" name="${field.id}" value="${choice}"${choice === value ? html` checked` : undefined}>${label}</label>`,
+      : html`<label><input type="radio" id="${id}-${index}" name="${field.id}" value="${choice}"${choice === value ? html` checked` : undefined}>${kind === 'pictures' ? layoutPicture(choice) : undefined}${label}</label>`,
   );
   return kind === 'choice'
     ? html`<select ${inputAttributes}>${options}</select>`
-    : html`<span class="buttons" role="radiogroup" ${commonAttributes}>${options}</span>`;
+    : html`<span class="${kind}" role="radiogroup" ${commonAttributes}>${options}</span>`;
 }

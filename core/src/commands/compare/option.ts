@@ -33,6 +33,9 @@ import type { ProspectOptions } from '../what-if/prospects';
 
 const unreadable = tr('The files cannot be read');
 
+/** The length of the first simulation of a loss. */
+const shortRunMs = 5 * 60_000;
+
 export type OptionFigures = Omit<ComparedOption, 'name' | 'change' | 'noChange'>;
 
 /** The parts of the figures, from quick to slow. `figures` has all of them. */
@@ -185,8 +188,13 @@ function* downtimeOf(cluster: Description, language: Language): Steps<Interval |
   if (answer === 'unknown' || troubles.some(({ kind }) => kind !== 'overload')) return null;
   let longest: Interval | null = null;
   for (const fail of examples) {
-    const simulated = yield* simulating(cluster, { fail, seed: 1, how: 'crash', language });
-    const recoveredMs = simulated.ok ? simulated.result.client.recoveredMs : null;
+    let recoveredMs: Interval | null = null;
+    // Service usually returns long before the repair, which is slow to simulate.
+    for (const limit of [{ untilMs: shortRunMs }, {}]) {
+      const simulated = yield* simulating(cluster, { fail, seed: 1, how: 'crash', language, ...limit });
+      recoveredMs = simulated.ok ? simulated.result.client.recoveredMs : null;
+      if (recoveredMs !== null) break;
+    }
     if (recoveredMs === null) return null;
     if (longest === null || recoveredMs.mid > longest.mid) longest = recoveredMs;
   }

@@ -5,6 +5,7 @@ import { rememberedOver } from '../../base/collections/remembered';
 import type { Instance } from '../../input/cluster/cluster';
 import type { ServerSection } from '../../input/schemas/tiup/field';
 import { type CursorContext, otherInstances } from '../context/context';
+import { nextHost } from './hosts';
 
 /** The maximum number of values that are offered as choices. */
 const maxValues = 9;
@@ -29,7 +30,15 @@ export function labelValuesFor(
 ): readonly string[] {
   const choices = labelChoicesOf(otherInstances(context), JSON.stringify([key, server.name, isFinest]));
   const valueOnHost = host === undefined ? undefined : choices.byHost.get(host);
-  return valueOnHost === undefined ? choices.forNewHost : [valueOnHost];
+  if (valueOnHost !== undefined) return [valueOnHost];
+  // If all machines of the address's subnet have one value, any other would contradict the address.
+  const subnetOf = (address: string | undefined) => /^(\d+\.\d+\.\d+)\.\d+$/.exec(address ?? '')?.[1];
+  const subnet = subnetOf(host ?? nextHost(context, server));
+  const [usual, other] = new Set(
+    [...choices.byHost].flatMap(([address, value]) => (subnet && subnetOf(address) === subnet ? value : [])),
+  );
+  const isTied = usual !== undefined && other === undefined && choices.forNewHost.includes(usual);
+  return isTied ? [...new Set([usual, ...choices.forNewHost])] : choices.forNewHost;
 }
 
 /**

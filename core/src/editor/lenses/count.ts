@@ -226,7 +226,8 @@ function inServiceFigure(
   return {
     status,
     titles: [format(titles.outOfService, { needs, count }), needs],
-    note: status === inServiceStatus ? format(notes.out, { count }) : figureOfAllNodes.note,
+    // The title and a finding already name the nodes that are out of service.
+    note: status === inServiceStatus ? undefined : figureOfAllNodes.note,
     explain: () => [
       render(needSentence(order, today), language),
       ...(neededReplacement ? [render(neededReplacement.sentence, language)] : []),

@@ -12,6 +12,7 @@ import { parseFile } from '../../base/text/parse';
 import { asMap, asSequence, entries, find } from '../../base/text/tree/walk';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import { unstatedSurvival } from '../../input/cluster/survive-objective';
+import { quantityText } from '../../input/formats/plan/edit';
 import { dataPerByteOf, sizeKinds } from '../../input/formats/plan/other-sizes';
 import type { Plan } from '../../input/formats/plan/plan';
 import { firstPlanError, readPlan } from '../../input/formats/plan/read';
@@ -25,12 +26,17 @@ import { acceptWithEntries, acceptWithKey, type KeyQuestion } from '../plan/ques
 import { amountTable, copiedTables, replicasFor, tiflashReplicas, tiflashWords } from '../plan/tiflash-data';
 import { dataQuestion, platformQuestion } from '../plan/workload';
 import { surviveField, workloadFields } from '../plan/workload-fields';
+import { layoutTitles } from '../reshape/cluster-edit';
 import { changesOf, type PlanChanges, planLines } from './plan-lines';
 
 export interface AnsweredPlan {
   readonly fields: readonly AnswerField[];
   /** The options for the design search, as given by the answers. Undefined if an answer is invalid. */
-  readonly options?: { readonly platform: Platform; readonly changes: PlanChanges };
+  readonly options?: {
+    readonly platform: Platform;
+    readonly changes: PlanChanges;
+    readonly layout?: 'two-cities';
+  };
 }
 
 const messages = {
@@ -41,6 +47,12 @@ const messages = {
   noData: tr('Enter an amount, such as 500 GB.'),
   flashHint: tr('For analytics, such as 500 GB'),
   prices: tr('Prices in USD'),
+  ownPrices: tr('Your own machines count instead'),
+  layout: tr('Layout'),
+  noTwoCities: tr('Two cities need TiUP, and a plan without `sites`.'),
+  machines: tr('Your own machines'),
+  machinesHint: tr('Cores, memory, disk and perhaps a price. Put ; between kinds.'),
+  badMachine: tr('Write each kind as in 32, 128 GiB, 3.84 TB, 900 USD/month.'),
   pricesHint: tr('AWS machines at list prices'),
 };
 
@@ -75,7 +87,14 @@ export function answerPlan(
   });
   const chosenPlatform = readPlatform(answers.platform ?? platform);
   return chosenPlatform.ok && fields.every(({ problem }) => problem === undefined)
-    ? { fields, options: { platform: chosenPlatform.result, changes } }
+    ? {
+        fields,
+        options: {
+          platform: chosenPlatform.result,
+          changes,
+          ...(answers[layoutId] === twoCities && { layout: twoCities }),
+        },
+      }
     : { fields };
 }
 
@@ -89,12 +108,11 @@ function rowsOf(
   const answerTo = (id: string) => answers[id] ?? workloadRows.find((row) => row.id === id)?.suggested ?? '';
   const total = parseQuantity(answerTo(dataQuestion.id), 'bytes');
   const kind = sizeKinds.find((one) => one === answerTo('dataKind')) ?? 'data';
-  const survive = surviveField(plan, ['none', 'host', 'zone', 'region']);
   const prices: FieldDefinition = {
     id: 'prices',
     kind: 'switch',
     title: messages.prices,
-    hint: messages.pricesHint,
+    hint: answers[machinesRow.id]?.trim() ? messages.ownPrices : messages.pricesHint,
     choices: [],
     suggested: plan.catalogueName?.value === 'aws' ? 'on' : '',
     entries: (answer) => acceptWithKey('catalogue', answer && 'aws'),
@@ -110,12 +128,77 @@ function rowsOf(
       suggested: platform,
     },
     ...workloadRows.map((row) => (row.id === dataQuestion.id ? requiringData(row, plan) : row)),
-    { ...survive, suggested: survive.suggested || unstatedSurvival.machines.value },
+    layoutRow(plan, answers.platform ?? platform),
     plan.workload.tables.length > 0
       ? tiflashTablesRow(plan)
       : tiflashAmountRow(total.ok ? total.value.mid * dataPerByteOf(kind) : Infinity),
+    // This row comes after the switch for prices, so its catalogue replaces that of AWS.
+    ...(plan.catalogue.length > 0 ? [] : [machinesRow]),
   ];
 }
+
+const [layoutId, twoCities] = ['objectives.survive', 'two-cities'] as const;
+
+/** Each layout, by the value of `objectives.survive` that leads to it: its name, and what it survives. */
+const layouts = {
+  none: [tr('One copy'), tr('Survives no failure.')],
+  host: [tr('One zone'), tr('Survives any one machine.')],
+  zone: [layoutTitles['three-zones'], tr('Survives any one zone.')],
+  [twoCities]: [layoutTitles[twoCities], tr('Five copies. Survives any one zone, and the far city.')],
+  region: [layoutTitles['three-regions'], tr('Survives any one region.')],
+} as const;
+
+/** Returns the field for the layout, which the form shows as pictures. */
+function layoutRow(plan: Plan, platform: string): FieldDefinition {
+  const survive = surviveField(plan, []);
+  const ownChoices = survive.choices.filter(({ value }) => !Object.hasOwn(layouts, value));
+  return {
+    id: layoutId,
+    title: messages.layout,
+    kind: 'pictures',
+    choices: [
+      ...Object.entries(layouts).map(([value, [label, detail]]) => choice(value, label, detail)),
+      ...ownChoices,
+    ],
+    suggested: survive.suggested || unstatedSurvival.machines.value,
+    entries: (answer) => {
+      if (answer !== twoCities) return survive.entries(answer);
+      return platform === 'tiup' && plan.sites.length === 0
+        ? survive.entries('zone')
+        : refused(messages.noTwoCities);
+    },
+  };
+}
+
+/** The field for the user's own kinds of machine. They become the plan's catalogue. */
+const machinesRow: FieldDefinition = {
+  id: 'machines',
+  title: messages.machines,
+  hint: messages.machinesHint,
+  example: '32, 128 GiB, 3.84 TB',
+  choices: [],
+  suggested: '',
+  entries: (answer) => {
+    const machines = answer
+      .split(/[;；]/)
+      .filter((text) => text.trim() !== '')
+      // A comma between digits belongs to its number, unless a space follows.
+      .map((text) => text.split(/，|,(?!\d{3}(?!\d))/).map((figure) => figure.trim()));
+    if (machines.some(({ length }) => length < 3 || length > 4)) return refused(messages.badMachine);
+    const items = machines.map(([cores = '', memory = '', disk = '', price], index) => {
+      const figures = {
+        cpu: cores.replace(/\s*(?:cores?|v?cpus?|c|核)$/i, ''),
+        memory,
+        disk,
+        ...(price && { price }),
+      };
+      return `{ name: own-${index + 1}, ${Object.entries(figures)
+        .map(([key, text]) => `${key}: ${quantityText(text)}`)
+        .join(', ')} }`;
+    });
+    return items.length === 0 ? acceptWithEntries() : acceptWithKey('catalogue', `[${items.join(', ')}]`);
+  },
+};
 
 /** Returns the field for the data, which may stay empty only if the plan's tables give the size. */
 function requiringData(row: FieldDefinition, plan: Plan): FieldDefinition {

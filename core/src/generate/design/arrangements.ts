@@ -9,6 +9,7 @@ import { atLeast, newestLts } from '../../base/facts/versions';
 import type { PlannedZone } from '../../input/formats/plan/plan';
 import { requestedCompanions } from '../../model/sizing/companions';
 import { hasTiFlashTables } from '../../model/sizing/subject';
+import { exampleRegions } from '../new/layout';
 import { defaultCopies } from '../new/wishes';
 import { exampleZones, sitesInOrder } from './application-zone';
 import type { Role } from './catalogue';
@@ -90,26 +91,44 @@ export function domainsOf(wish: Wish, level: Arrangement['level']): readonly Dom
  */
 export function arrangementsOf(wish: Wish, replicaCounts: readonly number[]): Arrangement[] {
   const level = spreadLevel(wish) ?? 'host';
-  const domains = level === 'rack' ? racksOf(wish) : domainsOf(wish, level).slice(0, maxDomains);
+  const isTwoCities = wish.options.layout === 'two-cities';
+  const domains = isTwoCities
+    ? twoCitiesOf(wish)
+    : level === 'rack'
+      ? racksOf(wish)
+      : domainsOf(wish, level).slice(0, maxDomains);
   const domainCounts = domains
     .map((_, index) => index + 1)
-    .filter((count) => level === 'host' || count >= defaultCopies);
+    .filter((count) => (isTwoCities ? count === domains.length : level === 'host' || count >= defaultCopies));
   const tiflashSetups = tiflashOf(wish).map((tiflash) => ({ tiflash }));
   const variants = [{}, ...(mayShare(wish, 'pd') ? [{ isPdShared: true }] : [])].flatMap((variant) =>
     tiflashSetups.length === 0 ? [variant] : tiflashSetups.map((one) => ({ ...variant, ...one })),
   );
   const companions = requestedCompanions(wish.plan);
-  return replicaCounts.flatMap((replicaCount) =>
-    domainCounts.flatMap((count) =>
-      variants.map((variant) => ({
-        level,
-        domains: domains.slice(0, count),
-        replicas: replicaCount,
-        companions,
-        ...variant,
-      })),
-    ),
-  );
+  return replicaCounts
+    .filter((count) => !isTwoCities || count === domains.length)
+    .flatMap((replicaCount) =>
+      domainCounts.flatMap((count) =>
+        variants.map((variant) => ({
+          level,
+          domains: domains.slice(0, count),
+          replicas: replicaCount,
+          companions,
+          ...(isTwoCities && { isIsolatedByHost: true }),
+          ...variant,
+        })),
+      ),
+    );
+}
+
+/** Returns a domain for each of the five copies of two cities. Each near zone is listed twice, so it gets two shares. */
+function twoCitiesOf(wish: Wish): Domain[] {
+  const [near, far] = exampleRegions;
+  const zones = exampleZones(wish, defaultCopies).map((zone, index) => ({
+    zone,
+    region: index < 2 ? near : far,
+  }));
+  return [...zones, ...zones.slice(0, 2)];
 }
 
 /** Returns three racks in the first zone. */

@@ -26,13 +26,15 @@ const messages = {
 
 /**
  * Returns the placement rules and a script that applies them. The rules put the leader in the application's zone, and
- * voters in the other zones, which can take over after a failure. Returns no files if the plan has no `workload.zone`,
- * or if the cluster has a single zone.
+ * voters in the other zones, which can take over after a failure. Of two cities, they keep leaders out of the far one.
+ * Otherwise returns no files if the plan has no `workload.zone`, or if the cluster has a single zone.
  */
 export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[] {
   // The layout lists the application's zone first.
   const zone = plan.workload.zone && layout.hasZones ? layout.zones[0] : undefined;
-  if (zone === undefined) return [];
+  const farRegion =
+    options.layout && layout.machines.find((one) => one.region !== layout.machines[0]?.region)?.region;
+  if ((zone ?? farRegion) === undefined) return [];
   const { platform, language } = options;
   const labelKeyOf = (level: string) => (platform === 'tiup' ? level : storeLabel(layout, level));
   const region = layout.machines[0]?.region;
@@ -40,7 +42,11 @@ export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[
     copies: layout.copies,
     locationLabels: [...(region === undefined ? [] : ['region']), 'zone', 'host'].map(labelKeyOf),
     isolationLevel: labelKeyOf(layout.isolation),
-    leader: { key: labelKeyOf('zone'), value: zone },
+    ...(zone !== undefined && { leader: { key: labelKeyOf('zone'), value: zone } }),
+    ...(farRegion && {
+      far: { key: labelKeyOf('region'), value: farRegion },
+      besideLeader: Number(zone !== undefined),
+    }),
     // To survive the loss of a cloud region, the other voters must be outside the leader's region, not only its zone.
     ...(region !== undefined &&
       plan.objectives.survive?.value.endsWith('region') && {
@@ -50,7 +56,7 @@ export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[
   const access = { platform, cluster: 'tidb', namespace: 'tidb', version: layout.version };
   return [
     { path: leaderFileNames.rules, text: rules },
-    { path: leaderFileNames.script, text: leaderScriptText(access, zone, language) },
+    { path: leaderFileNames.script, text: leaderScriptText(access, zone ?? region ?? '', language) },
   ];
 }
 
@@ -72,7 +78,8 @@ function p99Of(cluster: Description): number | null {
  * cluster spans cloud regions, returns a note on its latency instead.
  */
 export function leaderNotes({ leaders }: Pick<Design, 'leaders'>, cluster: Description): Message[] {
-  if (!leaders) return widestLevel(cluster.demand.subject) === 'region' ? [crossRegionNote(cluster)] : [];
+  const { subject } = cluster.demand;
+  if (!leaders) return widestLevel(subject) === 'region' ? [crossRegionNote(cluster)] : [];
   const { zone, p99Ms, spreadP99Ms } = leaders;
   return [
     message(messages.runScript, { script: leaderFileNames.script, zone }),

@@ -39,6 +39,8 @@ export interface DesignOptions {
   readonly changes?: PlanChanges;
   /** Default: `tiup`. */
   readonly platform?: Platform | undefined;
+  /** Set to design five copies in two cities, as the edit `layout two-cities` makes them. */
+  readonly layout?: 'two-cities' | undefined;
   /** The file name of a new cluster's topology. Default: `topology.yaml`. */
   readonly name?: string;
   /** The months that the design must last. Default: 12. */

@@ -112,6 +112,9 @@ export function exampleAddress(zoneIndex: number, indexInZone: number): string {
   return `10.${Math.floor(indexInZone / 254)}.${zoneIndex + 1}.${(indexInZone % 254) + 1}`;
 }
 
+/** Example names for the regions of a cluster that has none. */
+export const exampleRegions = ['east', 'west', 'north'] as const;
+
 /** Returns an example name for the zone with this index. */
 export function exampleZone(platform: StarterRequirements['platform'], index: number): string {
   return platform === 'tiup' ? `z${index + 1}` : `zone-${'abcdefghi'.charAt(index)}`;

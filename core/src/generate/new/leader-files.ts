@@ -57,7 +57,8 @@ export function leaderRulesText(placement: LeaderPlacement): string {
     count,
     label_constraints: constraints,
     location_labels: placement.locationLabels,
-    isolation_level: placement.isolationLevel,
+    // PD never adds the first peer of a rule with an isolation level, and a rule of one peer needs none.
+    ...(id === leaderRuleIds.others && { isolation_level: placement.isolationLevel }),
   });
   const [leaders, farCopies] = [Number(leader !== undefined), Number(far !== undefined)];
   const rules = [

@@ -13,8 +13,8 @@ import { acceptWithEntries, type KeyQuestion } from './question';
 
 /** How a field is shown. `Text` is a template before translation, and a string after it. */
 interface Appearance<Text> {
-  /** The kind of input. A switch has the value `on` or is empty. */
-  readonly kind: 'text' | 'choice' | 'buttons' | 'switch';
+  /** The kind of input. A switch has the value `on` or is empty. `pictures` are buttons that each show a layout. */
+  readonly kind: 'text' | 'choice' | 'buttons' | 'pictures' | 'switch';
   /** The placeholder of an empty text field. */
   readonly example?: string | undefined;
   /** The words shown after the field, such as `a year`. */

@@ -14,7 +14,7 @@ import { domainOf, type Node } from '../../model/description/nodes';
 import { componentOf } from '../../model/sizing/components';
 import { setReplication } from '../../rules/set-replication';
 import { type Proposal, proposalBetween } from '../../workspace/proposal/proposal';
-import { evenShare } from '../new/layout';
+import { evenShare, exampleRegions } from '../new/layout';
 import { defaultCopies } from '../new/wishes';
 import { orderEdits } from '../what-if/nodes';
 import type { LayoutName } from './cluster-edit';
@@ -40,9 +40,6 @@ const messages = {
 
 /** The copies and the PD of two cities: two in each near zone, and one in the far city. */
 const twoCityShares = [2, 2, 1] as const;
-
-/** Example names for the regions of a cluster that has none. */
-const exampleRegions = ['east', 'west', 'north'] as const;
 
 /** `size` is asked again after its order, because the new nodes may need others. */
 const maxOrders = 3;

@@ -27,7 +27,7 @@ import { measuredOnOf } from '../sizing/measured/measured-on';
 import { subjectOf } from '../sizing/subject';
 import { tableBytes } from '../sizing/tables/bytes';
 import { logicalData } from '../sizing/workload';
-import { applicationOf } from './application';
+import { applicationOf, commitsInOneRegion } from './application';
 import { classesOf, type DataClass } from './classes';
 import { type ColocatedBytes, colocatedBytesOf, withColocatedBytes } from './colocated';
 import { copiesOf, type Data, dataOf, tiflashCopiesOf } from './data';
@@ -210,7 +210,10 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
       tiflashHeld: tiflashCopiesOf(classes, nodes.filter(({ role }) => role === 'tiflash').length),
     },
     measuredUnder(classes),
-    applicationOf(plan, nodes, classes),
+    {
+      application: applicationOf(plan, nodes, classes),
+      commitsInOneRegion: commitsInOneRegion(nodes, classes),
+    },
   );
   const demand = demandOf(subject);
   const data = dataOf(demand, splitBytes);

@@ -18,6 +18,7 @@ export function roundTripInputs(subject: Subject): [string, GivenValue][] {
     const { low, mid, high } = stated ?? usualRoundTripMs[level];
     return givenValue({ low, mid, high }, stated === undefined ? sources.assumption : sources.plan);
   };
+  const widest = widestLevel(subject);
   return [
     ['host_trip', roundTripOn()],
     [
@@ -26,7 +27,8 @@ export function roundTripInputs(subject: Subject): [string, GivenValue][] {
         ? givenValue(1, sources.topology)
         : givenValue(0, sources.assumption),
     ],
-    ['widest_trip', roundTripOn(widestLevel(subject))],
+    ['widest_trip', roundTripOn(widest)],
+    ['commit_trip', roundTripOn(widest === 'region' && subject.commitsInOneRegion ? 'zone' : widest)],
   ];
 }
 

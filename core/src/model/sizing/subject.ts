@@ -50,6 +50,8 @@ export interface Subject {
   readonly statesRegionSize: boolean;
   readonly workload: WorkloadInputs;
   readonly application: Application | undefined;
+  /** True if each leader has a majority in its own cloud region. */
+  readonly commitsInOneRegion: boolean;
   /** True if the clients use TiKV's own API, as JuiceFS does, so the cluster needs no TiDB. */
   readonly isTikvAlone: boolean;
 }
@@ -78,7 +80,7 @@ export function subjectOf(
   plan: Plan | undefined,
   copies: Copies,
   measuredOn: MeasuredOn,
-  application?: Application,
+  distances: Pick<Subject, 'application' | 'commitsInOneRegion'>,
 ): Subject {
   const shapes = statedShapes(cluster, plan);
   const replicas = Math.max(1, copies.wanted);
@@ -97,7 +99,7 @@ export function subjectOf(
     cluster,
     plan,
     profile: plan?.profile?.value ?? 'physical',
-    application,
+    ...distances,
     isTikvAlone: isTikvAlone(cluster, plan),
     shapes,
     domains,

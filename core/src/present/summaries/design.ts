@@ -88,6 +88,7 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
     contents: format(messages.rejectedContents),
     items: result.rejected.map((rejection) => format(messages.reason, rejection)),
   };
+  const margins = leading && !result.written ? marginNotes(leading, result, format) : [];
   const guesses = result.guesses.map(({ sentence }) => sentence);
   const horizonText = format(messages.horizon, { horizon: result.horizon });
   const objectiveCosts = result.objectiveCosts.map(({ text }) => format(messages.sentence, { text }));
@@ -119,7 +120,7 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             // The doubts are the notes that explain why the verdict is not a tick, so they come early.
             ...result.doubts,
             ...result.instead,
-            ...(result.written ? [] : marginNotes(leading, result, format)),
+            ...margins,
             ...guesses.slice(0, guessNoteCount).map((sentence) => format(messages.guess, { sentence })),
             ...billNotes(leading, language),
             ...result.notes.filter((note) => !result.doubts.includes(note)),
@@ -128,7 +129,7 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             ...durationRemark(leading.durations, language),
             ...(objectiveCosts.length === 0 ? [] : [objectiveCosts.join(punctuation(language).sentence)]),
             ...limitRemark(leading, result, format),
-          ].map((text) => ({ text })),
+          ].map((text) => ({ text, isCaveat: !margins.includes(text) })),
           next: result.designs.some(({ nodes }) => nodes.some(({ added }) => added > 0))
             ? [
                 ...(output === undefined ? sampleSteps(result.guesses, language) : []),

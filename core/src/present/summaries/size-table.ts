@@ -45,7 +45,9 @@ export function roleTable(result: QuickSizeResult, language: Language): Table & 
     );
   const budgetCell = (resource: 'memory' | 'disk', component: Component): Cell => {
     const budget = budgetOf(resource, component);
-    if (budget === undefined) return '';
+    // TiDB keeps no data, so the little room that its logs need is not worth a cell.
+    const isOfLogs = resource === 'disk' && component === 'tidb' && budget?.totalBytes === null;
+    if (budget === undefined || isOfLogs) return '';
     const first = components.find(
       (other) => budget.components.includes(other) && budgetOf(resource, other)?.scope === budget.scope,
     );

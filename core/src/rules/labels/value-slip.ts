@@ -7,7 +7,7 @@ import type { Rule } from '../rule';
 const messages = {
   typo: tr('The {key} {value} occurs nowhere else, and is nearly the same as {meant}. Did you mean {meant}?'),
   subnet: tr(
-    'This machine has the {key} {value}, but the others in {subnet}.x have {meant}. No other subnet is split. Did you mean {meant}?',
+    'This machine has the {key} {value}, but the others in {subnet}.x have {meant}. Did you mean {meant}?',
   ),
   meant: tr('The usual value, {meant}.'),
   rename: tr('Change {value} to {meant}'),

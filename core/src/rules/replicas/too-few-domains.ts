@@ -8,6 +8,7 @@ import { tr } from '../../base/messages/message';
 import { isolationIndex, topPlacementLevel } from '../labels/levels';
 import { type Domain, domainName, domainPlace } from '../locations';
 import { listed, related, relatedForFirstFew } from '../messages';
+import { rulesOfRuleFiles } from '../placement-sets';
 import type { Rule } from '../rule';
 
 export const tooFewDomains: Rule = {
@@ -30,6 +31,11 @@ export const tooFewDomains: Rule = {
     if (isolationIndex(cluster, context) === level.index) return;
     const nameOf = (domain: Domain) => domainName(locations, domain);
     const isRequiredByPlan = cluster.survive?.value.toLowerCase() === level.name.toLowerCase();
+    // Rules that send copies to chosen places have their own counts, which `survive` judges.
+    const isPlacedOnPurpose = rulesOfRuleFiles(cluster).some(
+      ({ rule }) => rule.groupId === 'pd' && rule.id === 'default' && rule.labelConstraints.length > 0,
+    );
+    if (isPlacedOnPurpose && !isRequiredByPlan) return;
     yield {
       at: level.at,
       severity: isRequiredByPlan ? 'error' : 'warning',

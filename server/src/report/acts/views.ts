@@ -1,15 +1,13 @@
 /** Adds a tab's chips and action button to its `View`, the context for drawing the tab. */
 
-import { formatIn, sum, tr } from '#core/base';
+import { formatIn, tr } from '#core/base';
 import { rankChips } from '#core/generate';
 import type { ClusterReport, SimulateResult } from '#core/model';
-import { horizonMonthsOf } from '#core/present';
 import { actionButton, type View } from '../links';
 import { editsDigest } from './fix-digest';
 
 const messages = {
   add: tr('Add to topology'),
-  addAll: tr('Add all {count} nodes for {months} months'),
 };
 
 /**
@@ -28,16 +26,15 @@ export function failuresView({ chips = [], survive }: ClusterReport, view: View,
 export function capacityView({ chips = [], size, order: addNodesEdit }: ClusterReport, view: View): View {
   if (size === undefined) return view;
   const keysToMeasure = size.measureNext.map(({ key }) => key);
-  // The headline names only the nodes that are needed first, but the button also adds those needed in later months. In
-  // that case the label gives the total.
-  const hasSeveralDueMonths = new Set(size.additions.map(({ month }) => month)).size > 1;
-  const label = formatIn(view.language)(hasSeveralDueMonths ? messages.addAll : messages.add, {
-    count: sum(size.additions.map(({ more: addedCount }) => addedCount)),
-    months: horizonMonthsOf(size),
-  });
+  // The headline names only the nodes that are needed first. If more follow later, the remedies list them with their dates.
+  const isDueAtOnce = new Set(size.additions.map(({ month }) => month)).size <= 1;
+  const label = formatIn(view.language)(messages.add);
   return {
     ...view,
     chips: rankChips(chips, size.outcome.conditions, ['capacity'], keysToMeasure),
-    button: addNodesEdit && actionButton({ kind: 'order', digest: editsDigest(addNodesEdit) }, label, view),
+    button:
+      addNodesEdit && isDueAtOnce
+        ? actionButton({ kind: 'order', digest: editsDigest(addNodesEdit) }, label, view)
+        : undefined,
   };
 }

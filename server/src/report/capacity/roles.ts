@@ -9,6 +9,8 @@ import { tableBlock } from '../summary';
 /** The components that have a row only if they have a problem. */
 const hiddenUnlessProblem: readonly string[] = ['pd', 'monitoring'];
 
+const needsColumn = 2;
+
 /** Returns the table, without the components that need no attention. */
 export function rolesTable(size: QuickSizeResult, view: View): Markup {
   const { columns, rows, components } = roleTable(size, view.language);
@@ -17,8 +19,17 @@ export function rolesTable(size: QuickSizeResult, view: View): Markup {
     if (hiddenUnlessProblem.includes(component) && row.every(({ status }) => status === undefined)) return [];
     return [row];
   });
+  // The column *Needs* says nothing while no count is short or in doubt.
+  const showsNeeds =
+    size.unread !== undefined ||
+    size.needs.some(({ short }) => short !== null) ||
+    rows.some((row) => toValue(row[needsColumn] ?? '').status);
+  const isShown = (_: unknown, index: number) => showsNeeds || index !== needsColumn;
   return tableBlock(
-    { columns: columns.map(({ title }) => leftColumn(title)), rows: visibleRows },
+    {
+      columns: columns.filter(isShown).map(({ title }) => leftColumn(title)),
+      rows: visibleRows.map((row) => row.filter(isShown)),
+    },
     view,
     'answer',
   );

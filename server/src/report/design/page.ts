@@ -35,6 +35,7 @@ const messages = {
   costsMore: tr('costs {share} more'),
   costsLess: tr('costs {share} less'),
   order: tr('What to buy: {name}'),
+  notes: tr('Guesses, prices and limits'),
   answers: tr('Your answers'),
   searching: tr('Searching for designs…'),
   searchingMore: tr('Searching for other designs…'),
@@ -162,11 +163,19 @@ function designsBlock(designed: Designed, options: Options, isLive: boolean): Ma
     ...explanations,
     ...(isLive ? [translate(relativeCostsNote, language)] : []),
   ];
+  const otherNotes = summary.notes.filter(({ text }) => !redundantNotes.includes(text));
+  const caveats = otherNotes.filter(({ isCaveat }) => isCaveat);
   const visibleSummary = {
     ...summary,
     // Pad the list, because `summaryBlock` drops its first and last entries.
     subject: ['', ...summary.subject, ''],
-    notes: summary.notes.filter(({ text }) => !redundantNotes.includes(text)),
+    notes: otherNotes.filter(({ isCaveat }) => !isCaveat),
+    sections: [
+      ...(caveats.length > 0
+        ? [{ id: 'notes', title: translate(messages.notes, language), items: caveats }]
+        : []),
+      ...summary.sections,
+    ],
     next: summary.next.filter(({ commands }) => input !== undefined || commands.length === 0),
   };
   const heading = html`<h2 class="unseen">${result.summary}</h2>`;

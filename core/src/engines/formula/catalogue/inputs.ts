@@ -52,6 +52,7 @@ const inputList: readonly Input[] = [
     unit: 'ms',
     title: tr('Longest round trip between stores'),
   },
+  { name: 'commit_trip', unit: 'ms', title: tr('Longest round trip within a majority') },
   {
     name: 'leaders_near',
     unit: 'count',

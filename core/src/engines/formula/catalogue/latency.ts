@@ -64,7 +64,7 @@ export const latencyFormulas: readonly Formula[] = [
   {
     name: 'majority_trip',
     unit: 'ms',
-    expression: 'replicas > 1 ? widest_trip : 0 ms',
+    expression: 'replicas > 1 ? commit_trip : 0 ms',
     title: tr('Round trip from a leader to its majority'),
     explanation: tr('Some leaders have no majority in their own place.'),
     source: assumedSource,

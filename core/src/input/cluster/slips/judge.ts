@@ -91,11 +91,29 @@ export class SlipJudge {
 
   /** Returns the machines that are the only one of their domain in a subnet, while its others are elsewhere. */
   private strays(): Sightings[] {
-    const [mixed = [], secondMixed] = this.mixedSubnets;
-    return [...groupBy(secondMixed ? [] : mixed, domainOf)].flatMap(([domain, machines]) =>
-      machines.length === 1 && this.domains.get(domain)?.length !== 1 ? [machines] : [],
+    return (this.areSubnetsZones() ? this.mixedSubnets : []).flatMap((mixed) =>
+      [...groupBy(mixed, domainOf)].flatMap(([domain, machines]) =>
+        machines.length === 1 && this.domains.get(domain)?.length !== 1 ? [machines] : [],
+      ),
     );
   }
+
+  /**
+   * Returns true if the subnets follow the domains, apart from slips. One split subnet is taken for a slip. Two are only if
+   * each has a single stray machine beside several that agree, and every domain has a subnet where it is the usual one.
+   */
+  private readonly areSubnetsZones = once(() => {
+    if (this.mixedSubnets.length !== 2) return this.mixedSubnets.length < 2;
+    const largestOf = (machines: Sightings) =>
+      [...groupBy(machines, domainOf).values()].reduce((a, b) => (b.length > a.length ? b : a));
+    const usual = new Set([...this.bySubnet.values()].map((machines) => domainOf(largestOf(machines)[0])));
+    return (
+      usual.size === this.domains.size &&
+      this.mixedSubnets.every(
+        (machines) => machines.length > 2 && largestOf(machines).length === machines.length - 1,
+      )
+    );
+  });
 
   private slipOf(suspect: Sightings, common: readonly Sighting[]): LabelSlip | undefined {
     const [{ name, parent, subnet, labels }, ...others] = suspect;
@@ -136,12 +154,15 @@ export class SlipJudge {
     return (machines(name) - machines(other) || looksUsual(name) - looksUsual(other)) > 0;
   }
 
-  /** Returns the points from the subnets. They count only if, without the suspect, each subnet has one domain. */
+  /** Returns the points from the subnets. They count only if, without the slips, each subnet has one domain. */
   private subnetPoints(suspect: Sightings, meant: Sighting): number {
     const inSubnet = this.bySubnet.get(suspect[0].subnet);
     if (inSubnet === undefined || this.bySubnet.size < 2) return 0;
     const neighbours = inSubnet.filter((one) => !suspect.includes(one));
-    if (this.mixedSubnets.some((mixed) => mixed !== inSubnet) || !areInOneDomain(neighbours)) return 0;
+    const isExplained = this.mixedSubnets.includes(inSubnet)
+      ? this.areSubnetsZones()
+      : this.mixedSubnets.length === 0;
+    if (!isExplained || !areInOneDomain(neighbours)) return 0;
     // A subnet of its own speaks for a real domain, if every other domain has exactly one too.
     if (neighbours[0] === undefined) return this.bySubnet.size === this.domains.size ? -2 : 0;
     if (domainOf(neighbours[0]) !== domainOf(meant)) return -2;

@@ -1,0 +1,146 @@
+import { strict as assert } from 'node:assert';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Locator } from 'playwright-core';
+import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
+import type { Workbench } from './workbench';
+
+const zones = [1, 2, 3];
+const perZone = (line: (zone: number) => string) => zones.map(line).join('');
+const store = (zone: number, number: number) =>
+  `  - host: 10.9.${zone}.${number}\n    config:\n      server.labels: { zone: z${zone}, host: h${zone}${number} }\n`;
+
+const topology = `# The order database.
+server_configs:
+  pd:
+    replication.location-labels: [zone, host]
+    replication.isolation-level: zone
+pd_servers:
+${perZone((zone) => `  - host: 10.9.${zone}.8\n`)}tidb_servers:
+${perZone((zone) => `  - host: 10.9.${zone}.9\n`)}tikv_servers:
+${perZone((zone) => store(zone, 1) + store(zone, 2) + store(zone, 3))}`;
+
+const plan = `version: v8.5.0
+workload: { data: 4 TB, qps: 15000, growth: 30 %, zone: z1 }
+objectives: { survive: zone }
+hardware:
+  default: { cpu: 16, memory: 64 GiB, disk: 200 GB }
+  tikv: { cpu: 32, memory: 128 GiB, disk: 2 TB }
+prices: { list: aws }
+hosts:
+${perZone((zone) => [8, 9].map((number) => `  10.9.${zone}.${number}: { labels: { zone: z${zone} } }\n`).join(''))}`;
+
+/** Tests the tab *Design* and *Refactor*. No wish takes more than four gestures, and none takes typing. */
+export async function reshape(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const { page } = workbench;
+  const folder = join(editor.workspace, 'orders');
+  mkdirSync(folder);
+  writeFileSync(join(folder, 'orders.yaml'), topology);
+  writeFileSync(join(folder, 'orders.plan.yaml'), plan);
+  const read = (name: string) => readFileSync(join(folder, name), 'utf8');
+  const tab = () => workbench.webview().locator('.reshape');
+  const button = (name: string | RegExp) => tab().getByRole('button', { name, exact: true });
+  const choose = async (opener: Locator, item: string) => {
+    const entry = tab().getByRole('menuitem', { name: item, exact: true });
+    await workbench.clickUntil(opener, entry);
+    await entry.click();
+  };
+  const row = (title: string, cells: RegExp) =>
+    tab().locator('tr', { hasText: title }).filter({ hasText: cells }).waitFor();
+  const settled = () => tab().locator('.verdict:not(.pending)').waitFor();
+  const discard = () => workbench.clickUntil(button('Discard'), tab().getByText('Reshape the cluster here'));
+
+  await tally.step(
+    'the palette opens Design, which takes five replicas, racks, TiFlash and two TiKV a machine',
+    async () => {
+      await workbench.closeAll();
+      await workbench.openFile('orders/orders.yaml');
+      await workbench.runCommand('Design: Reshape and Compare');
+      await row('TiKV, TiDB, PD', /9, 3, 3/);
+      await settled();
+      await workbench.screenshot('reshape-1-today');
+      await button('Increase: Replicas').click();
+      await row('Replicas', /35/);
+      await tab().getByText('isolation-level is lowered to host').waitFor();
+      await button('Take back: Replicas: 5').click();
+      await choose(button('More ▾'), 'Divide each zone into 3 racks');
+      await row('One rack fails', /✓/);
+      await choose(button('More ▾'), 'Add 2 TiFlash');
+      await row('TiFlash', /02/);
+      await choose(button('More ▾'), 'Run 2 TiKV on each machine');
+      await row('TiKV, TiDB, PD', /18, 3, 3/);
+      await settled();
+      await workbench.screenshot('reshape-2-racks');
+      await discard();
+    },
+  );
+
+  await tally.step('a PD is dragged to another zone, and the table shows what that costs', async () => {
+    await button('PD 10.9.3.8:2379').dragTo(tab().locator('[data-place="zone=z1"] .rows').first(), {
+      steps: 5,
+    });
+    await tab().getByText('Removed: 1 PD in z3.').waitFor();
+    await row('One zone fails', /✓.*✕/);
+    await settled();
+    await workbench.screenshot('reshape-3-moved');
+    await workbench.clickUntil(
+      button('Keep as an alternative'),
+      tab().getByRole('columnheader', { name: 'Alternative 1' }),
+    );
+    assert.match(read('orders.alternatives/1/orders.yaml'), /^# The order database/);
+    assert.equal(read('orders.yaml'), topology);
+  });
+
+  await tally.step(
+    'two cities stand beside today and the alternative, and are saved as one page',
+    async () => {
+      await choose(button('Layout: Three zones ▾'), 'Two cities');
+      await choose(button('zone z1'), 'Keep the leaders here');
+      await tab().getByText('★ leaders').waitFor();
+      await choose(button('Add a node in z2'), 'TiDB');
+      await row('One region fails', /✓ west\s+✕ east/);
+      await button(/steps, about/).waitFor({ timeout: 120_000 });
+      await workbench.screenshot('reshape-4-cities');
+      await button('Save as page…').click();
+      await page
+        .locator('.quick-input-widget', { hasText: 'OK' })
+        .getByRole('button', { name: 'OK' })
+        .click({ timeout: 120_000 });
+      await page.locator('.notification-toast', { hasText: 'Saved' }).waitFor();
+      const saved = await page.context().browser()?.newPage();
+      assert.ok(saved);
+      await saved.goto(pathToFileURL(join(folder, 'orders-options.html')).href);
+      assert.equal(await saved.locator('.drawings svg').count(), 3);
+      await saved.screenshot({ path: 'out/screenshots/reshape-5-page.png', fullPage: true });
+      await saved.close();
+    },
+  );
+
+  await tally.step('typing makes the edits again, and Apply writes them all at once', async () => {
+    await workbench.goTo(1, 2);
+    await workbench.type(' New.');
+    await button('Take back: Two cities').waitFor();
+    await settled();
+    await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
+    await workbench.save();
+    assert.match(
+      read('orders.yaml'),
+      /^# New\. The order database.*\[region, zone, host\].*max-replicas: 5/s,
+    );
+    assert.ok(existsSync(join(folder, 'leaders.json')));
+    await workbench.closeAll();
+  });
+
+  await tally.step('Refactor moves a machine', async () => {
+    await workbench.openFile('orders/orders.yaml');
+    await workbench.goTo(read('orders.yaml').split('\n').indexOf('  - host: 10.9.1.9') + 1, 12);
+    await workbench.quickFix('Move this machine to z2');
+    await workbench.save();
+    assert.doesNotMatch(read('orders.yaml'), /10\.9\.1\.9\n/);
+    assert.doesNotMatch(editor.log(), /\[error\]/i);
+    assert.deepEqual(workbench.policyViolations, []);
+    await workbench.closeAll();
+  });
+}
