@@ -43,6 +43,6 @@ async function readFiles(packed: string): Promise<Opened | undefined> {
 function isFile(value: unknown): value is TextFile {
   const { name, text } = (value ?? {}) as Partial<Record<string, unknown>>;
   return (
-    typeof name === 'string' && /^[\w./-]+\.(?:yaml|json|sql|sh|txt)$/.test(name) && typeof text === 'string'
+    typeof name === 'string' && /^[\w./-]+\.(?:yaml|json|sql|sh)$/.test(name) && typeof text === 'string'
   );
 }

@@ -26,7 +26,6 @@ const languages = {
   json: () => json(),
   sql: () => sql({ dialect: MySQL }),
   sh: () => [],
-  txt: () => [],
 };
 
 /** An address is one word: to select, and to rename. */

@@ -27,7 +27,7 @@ const messages = {
   gainsLevel: tr('{name} also survives the loss of any one {level}'),
   losesPair: tr('{name} no longer survives the loss of two {level}s'),
   gainsPair: tr('{name} also survives the loss of any two {level}s'),
-  gainsDomain: tr('{name} also survives the loss of {domain}'),
+  gainsDomain: tr('{name} also survives the loss of the {level} {domain}'),
   endsShortage: tr('{name} ends the shortage of capacity'),
   lastsLonger: tr('{name} lasts until {until} instead of {before}'),
   lastsUntil: tr('{name} lasts until {until}'),
@@ -69,9 +69,12 @@ function mainDifference(today: ComparedOption, last: ComparedOption): readonly [
   const [domain] = last.losses.flatMap(({ level, domains = [] }) =>
     today.losses.some((loss) => loss.level === level && (loss.domains || loss.status !== 'failed'))
       ? []
-      : domains.filter((one) => one.status !== 'failed' && one.status !== 'unknown'),
+      : domains.flatMap(({ name, status: mark }) =>
+          mark === 'failed' || mark === 'unknown' ? [] : { level, name },
+        ),
   );
-  if (domain !== undefined && gained?.count !== 1) return [messages.gainsDomain, { domain: domain.name }];
+  if (domain !== undefined && gained?.count !== 1)
+    return [messages.gainsDomain, { level: levelWord(domain.level), domain: domain.name }];
   if (gained !== undefined)
     return [
       gained.count === 1 ? messages.gainsLevel : messages.gainsPair,

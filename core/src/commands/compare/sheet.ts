@@ -3,7 +3,7 @@
 import { purchasesOf } from '../../answers/size/prices/purchases';
 import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
-import { formatIn, type Language, tr } from '../../base/messages/message';
+import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import { leaderPlacesOf } from '../../generate/reshape/leader-rules';
 import { locationOf, machinesOf, nodesIn, zoneLevelOf } from '../../generate/reshape/locations';
@@ -78,8 +78,14 @@ export function orderOf(
 ): OptionOrder {
   if (!opened.ok) return { purchases: [], assumptions: [] };
   const { needs, assumptions } = sizeOf(opened.result, options);
+  const ofCluster = describeCluster(opened.result.cluster, opened.result.plan).assumptions.map((one) =>
+    render(one, options.language),
+  );
   const purchases = proposal?.ok
     ? purchasesOf(proposal.result, { today: [], proposed: needs }, () => [], options.today)
     : [];
-  return { purchases: rendered<readonly Purchase[]>(purchases, options.language), assumptions };
+  return {
+    purchases: rendered<readonly Purchase[]>(purchases, options.language),
+    assumptions: [...new Set([...assumptions, ...ofCluster])],
+  };
 }

@@ -27,6 +27,7 @@ const titles = {
   moveNode: tr('Move this {name} to {zone}'),
   addLike: tr('Add a {name} in {zone}'),
   add: tr('Add a {name}'),
+  addEvenly: tr('Add {count} TiKV evenly'),
   addPair: tr('Add 2 {name}'),
   removeMachine: tr('Remove this machine'),
   removeNode: tr('Remove this {name}'),
@@ -80,6 +81,9 @@ export function reshapeChoices(opened: OpenedCluster): ReshapeChoices {
   const tiflash: Component[] = has('tiflash-write') ? ['tiflash-write', 'tiflash-compute'] : ['tiflash'];
   const components: Component[] = ['tikv', 'tidb', 'pd', ...tiflash, 'tiproxy', 'ticdc'];
   const others = [
+    ...(zones.length > 1
+      ? [{ edit: `add ${zones.length} tikv`, title: message(titles.addEvenly, { count: zones.length }) }]
+      : []),
     // TiDB's documentation asks for two of each in production.
     ...components.flatMap((component) =>
       has(component) || (cluster.kubernetes && component === 'tiproxy')

@@ -8,8 +8,8 @@ import { resolveUri } from './neighbours';
 
 const numbers = [1, 2, 3];
 
-/** The file of an alternative that lists its edits in words, one on each line. */
-export const editsFileName = 'edits.txt';
+/** The file of an alternative that lists its edits in words, as one comment each. A client reads only YAML, JSON and SQL. */
+export const editsFileName = 'edits.yaml';
 
 export interface Alternative {
   readonly number: number;
@@ -37,7 +37,7 @@ export async function readAlternatives(
       resolveUri(documents.uriAt(path) ?? uri, `${alternativeFolder(path, number)}/${name}`) ?? '';
     const files = await documents.withDocument(uriOf(fileNameOf(path)), async ({ inputFiles }) => inputFiles);
     if (files === undefined) continue;
-    const edits = (await documents.textOf(uriOf(editsFileName)))?.split(/\r?\n/).filter(Boolean) ?? [];
+    const edits = (await documents.textOf(uriOf(editsFileName)))?.match(/(?<=^# ).+/gm) ?? [];
     alternatives.push({ number, files, edits });
   }
   return alternatives;

@@ -82,5 +82,5 @@ export function toolbar(choices: ReshapeChoices, today: ReshapeChoices, view: Vi
     'more',
     replicaSteps.find((count) => count > replicas),
   )}</span>
-${addZone && html`<button type="button" class="tool" id="${id}-zone" data-edit="${addZone}">${format(messages.zone)}</button>`}${opener('add', format(messages.node))}${others.length > 0 ? opener('others', format(messages.others)) : undefined}</div>${menus}`;
+${addZone && html`<button type="button" class="tool" id="${id}-zone" data-edit="${addZone}">${format(messages.zone)}</button>`}${zones.length === 0 ? opener('add', format(messages.node)) : undefined}${others.length > 0 ? opener('others', format(messages.others)) : undefined}</div>${menus}`;
 }

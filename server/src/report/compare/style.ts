@@ -54,7 +54,8 @@ button.tool:hover { border-color: var(--link); }
 .edit:hover, :is(.vscode-high-contrast, .vscode-high-contrast-light) .edit { border-color: var(--link); }
 .edit.misfit { border: 1px dashed var(--yellow); background: none; text-decoration: line-through; }
 p.misfit { display: flex; gap: 8px; align-items: baseline; margin-top: 8px; font-size: 13px; }
-.reshape > .acts { margin-top: 12px; }
+.reshape > .acts { position: sticky; bottom: 0; margin: 4px 0 0; padding: 8px 0; background: var(--bg); }
+html:has(.panel.open .reshape) { scroll-padding-bottom: 72px; }
 .reshape > .acts [aria-disabled=true] { display: none; }
 .reshape .notes { color: var(--faint); font-size: 12.5px; }
 @container (max-width: 600px) { .reshape [data-part=status] { min-height: 112px; } .options { font-size: 12.5px; } .options :is(th, td) { padding-right: 8px; } }

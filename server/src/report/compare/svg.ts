@@ -14,7 +14,7 @@ const colours = { text: '#1f2328', faint: '#59636e', line: '#c4cbd3', frame: '#f
 const storeColours = { tikv: ['#0969da', '#ddebfb'], tiflash: ['#8250df', '#ede6fb'] } as const;
 
 /** The sizes in pixels. A character of a name is taken to be `character` wide. */
-const px = { width: 520, square: 22, gap: 5, padding: 10, title: 22, character: 7.2, minCard: 120 };
+const px = { width: 440, square: 22, gap: 5, padding: 10, title: 22, character: 7.2, minCard: 120 };
 
 /** A drawn part, with its top left corner at the origin. */
 interface Box {

@@ -6,7 +6,7 @@ import { type Message, message, type Template, tr } from '../../../base/messages
 import { listOf } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { Instance, Resources } from '../../../input/cluster/cluster';
-import { isMachineLevel } from '../../../input/cluster/level-names';
+import { isMachineLevel, isZoneLevel } from '../../../input/cluster/level-names';
 import { followsHardware, measuredRoles, measuresRole } from '../../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../../model/description/describe';
 import { domainOf } from '../../../model/description/nodes';
@@ -35,6 +35,7 @@ const messages = {
   typed: tr('{name} with {machine} ({machineType})'),
   node: tr('{name} with {machine}'),
   name: tr('{name} node'),
+  disk: tr('Disk of {size} for a further TiKV on a present machine'),
   place: tr('{count} in {labels}'),
 };
 
@@ -158,8 +159,9 @@ export function purchasesOf(
     };
   });
   const zoneOf = zoneReader(described);
+  const oldMachines = new Set(proposal.today.cluster.instances.map(machineOf));
   const nodeLines = needs.proposed.flatMap((need) =>
-    newNodesOf(need, ids, subject).flatMap(({ item, nodes }) => {
+    newNodesOf(need, ids, subject, oldMachines).flatMap(({ item, nodes }) => {
       const steps =
         upgrades.length > 0 ? [] : schedule().filter(({ component }) => component === need.component);
       const isScheduled = sum(steps.map(({ more }) => more)) === nodes.length;
@@ -193,11 +195,12 @@ export function purchasesOf(
 /** A line of a request names at most this many locations. */
 const maxPlaces = 9;
 
-/** Returns a function that gives a node's location at the coarsest level above the machines that has several values. */
+/** Returns a function that gives a node's zone, or else its place at the coarsest level that has several values. */
 function zoneReader({ nodes, levels }: Description): (node: Instance) => string {
-  const level = levels.find(
+  const split = levels.filter(
     (key) => !isMachineLevel(key) && new Set(nodes.flatMap((node) => domainOf(node, key) ?? [])).size > 1,
   );
+  const level = split.find(isZoneLevel) ?? split[0];
   const zones = new Map(nodes.map((node) => [node.id, level && domainOf(node, level)]));
   return ({ id }) => zones.get(id) ?? '';
 }
@@ -221,6 +224,7 @@ function newNodesOf(
   { component, each }: Sized,
   ids: ReadonlySet<string>,
   { cluster, plan }: Subject,
+  oldMachines: ReadonlySet<string>,
 ): { readonly item: Message; readonly nodes: readonly [Instance, ...Instance[]] }[] {
   const instances = instancesOf(cluster, component).filter(({ id }) => ids.has(id));
   const [cores, memory] = [coresOf(instances), memoryOf(instances)];
@@ -235,7 +239,14 @@ function newNodesOf(
       },
     ]),
   );
-  return [...groupBy(instances, (node) => JSON.stringify(hardware.get(node))).values()].map((nodes) => {
+  const hasMachine = (node: Instance) => node.host !== undefined && oldMachines.has(machineOf(node));
+  return [
+    ...groupBy(instances, (node) => JSON.stringify([hardware.get(node), hasMachine(node)])).values(),
+  ].map((nodes) => {
+    const { diskBytes } = hardware.get(nodes[0]) ?? each;
+    // A further store on a machine that is there already needs only its disk.
+    if (hasMachine(nodes[0]) && component === 'tikv' && nodes[0].resources.sharedDisk === undefined)
+      return { item: message(messages.disk, { size: printAmount('disk', diskBytes) }), nodes };
     const [machineType] = followsHardware(plan, roleOf(component))
       ? machineTypesOf({ ...cluster, instances: nodes })
       : [];

@@ -31,7 +31,7 @@ export async function keepAction(
   const folder = alternativeFolder(path, number ?? 1);
   if (number === undefined) return { message: format(messages.full, { folder }) };
   const { proposal, parts } = proposed.result;
-  const titles = parts.flatMap(({ title, problem }) => (problem ? [] : `${render(title, language)}\n`));
+  const titles = parts.flatMap(({ title, problem }) => (problem ? [] : `# ${render(title, language)}\n`));
   const files = [...filesToWrite(today, proposal), { path: editsFileName, text: titles.join('') }];
   const answer = editAnswer(
     target,

@@ -1,0 +1,194 @@
+/** The law of the edits, on drawn clusters in every style of YAML, with up to four drawn edits. */
+
+import { strict as assert } from 'node:assert';
+import fc from 'fast-check';
+import { render } from '#core/base/messages/message';
+import { randomStream } from '#core/base/random';
+import { toEnd } from '#core/base/steps';
+import { comparingVersions } from '#core/commands/compare/compare';
+import { editedVersion, withEdits } from '#core/commands/compare/versions';
+import { weaknessCodes } from '#core/generate/reshape/reshape';
+import { check, size, survive } from '#core/index';
+import type { InputFile } from '#core/workspace/files';
+import { runs } from '../../../../tools/mocha/runs';
+import { restyled } from '../../check/styles/restyle';
+import { describedIn, filesOf, opened, type Shape, tryEdits, usualPlan } from './clusters';
+
+const language = 'en';
+
+const shapes: fc.Arbitrary<Shape> = fc
+  .record({
+    tikv: fc.constantFrom([3], [4], [2, 2], [1, 1, 1], [2, 2, 2], [3, 2, 2], [1, 2, 1, 2]),
+    levels: fc.constantFrom<readonly string[]>(
+      [],
+      ['host'],
+      ['zone', 'host'],
+      ['zone', 'host'],
+      ['zone', 'rack', 'host'],
+      ['region', 'zone', 'host'],
+    ),
+    isIsolated: fc.boolean(),
+    storesPerMachine: fc.constantFrom(1, 1, 2),
+    isShared: fc.boolean(),
+    hasTiflash: fc.boolean(),
+    isExplicit: fc.boolean(),
+    plan: fc.constantFrom(
+      undefined,
+      usualPlan,
+      `${usualPlan}prices: { list: aws }\nobserved: { storeUsed: 200 GB, tikvCpu: 10 % }\n`,
+    ),
+  })
+  .map(({ isIsolated, ...shape }) => ({
+    ...shape,
+    isolation: isIsolated && shape.levels.includes('zone') && shape.tikv.length >= 3 ? 'zone' : undefined,
+  }));
+
+const styles = fc.record({
+  anchors: fc.boolean(),
+  merges: fc.boolean(),
+  flow: fc.constantFrom(0, 0, 0.3, 1),
+  comments: fc.boolean(),
+  crlf: fc.boolean(),
+  documents: fc.constant(false),
+  json: fc.constantFrom(false, false, false, false, true),
+});
+
+const zone = fc.integer({ min: 1, max: 4 }).map((number) => `zone=z${number}`);
+const domain = fc.oneof(
+  zone,
+  fc.constantFrom(
+    'machine=10.0.1.1',
+    'machine=10.0.1.101',
+    'machine=10.0.2.111',
+    'store=10.0.2.1:20160',
+    'pd=10.0.1.1:2379',
+  ),
+);
+const edits = fc.oneof(
+  fc
+    .tuple(
+      fc.integer({ min: 1, max: 3 }),
+      fc.constantFrom('tikv', 'tidb', 'pd', 'tiflash', 'tiproxy', 'ticdc'),
+      fc.oneof(zone, fc.constant('')),
+    )
+    .map((words) => `add ${words.join(' ')}`),
+  domain.map((one) => `remove ${one}`),
+  fc.tuple(domain, zone).map((words) => `move ${words.join(' ')}`),
+  fc.constantFrom(1, 3, 5).map((count) => `replicas ${count}`),
+  zone.map((one) => `leaders ${one}`),
+  fc.constantFrom(2, 3).map((count) => `racks ${count}`),
+  fc.constantFrom(1, 2, 3).map((count) => `stores-per-machine ${count}`),
+  fc.constantFrom('three-zones', 'three-regions', 'two-cities').map((name) => `layout ${name}`),
+  fc.constantFrom('workload.data=2TB', 'workload.qps=20k', 'hardware.tikv.cpu=16').map((one) => `set ${one}`),
+);
+
+const draws = fc.record({
+  shape: shapes,
+  style: styles,
+  seed: fc.nat(),
+  edits: fc.array(edits, { minLength: 1, maxLength: 4 }),
+});
+type Drawn = typeof draws extends fc.Arbitrary<infer Value> ? Value : never;
+
+/** The reasons for which a drawn edit may be refused. Any other is a fault. */
+const fairRefusals =
+  /has no |is not a (kind|location)|no location labels|at least one|has the level|no nodes outside|there already|far city|copies of each Region, and/;
+
+/** Returns the files in their style, and those of the drawn edits that can be made one after the other. */
+function prepared({ shape, style, seed, edits: wanted }: Drawn) {
+  const random = randomStream(seed, 'style');
+  const files = filesOf(shape).map(({ path, text }) => ({
+    path,
+    text: restyled(text, style, () => random.unit()),
+  }));
+  const made: string[] = [];
+  let after: InputFile[] = files;
+  for (const edit of wanted) {
+    const result = tryEdits(files, [...made, edit]);
+    if (result.ok) {
+      made.push(edit);
+      after = result.result;
+    } else {
+      const problem = render(result.problem, language);
+      const hasAliases = files.some(({ text }) => /\*a\d/.test(text));
+      assert.ok(fairRefusals.test(problem) || (hasAliases && /anchor|alias/.test(problem)), problem);
+    }
+  }
+  return { files, made, after };
+}
+
+function errorsOf(files: readonly InputFile[]): string[] {
+  const checked = check(files);
+  assert.ok(checked.ok);
+  return checked.result.files.flatMap(({ findings }) =>
+    findings.flatMap(({ severity, code }) => (severity === 'error' ? code : [])),
+  );
+}
+
+function keepsTheFiles(drawn: Drawn): void {
+  const { files, made, after } = prepared(drawn);
+  const known = [...errorsOf(files), ...weaknessCodes];
+  assert.deepEqual(
+    errorsOf(after).filter((code) => !known.includes(code)),
+    [],
+  );
+  // A comment goes only with the node or the machine that it is about.
+  const ids = new Set(describedIn(after).nodes.map(({ id }) => id));
+  const removesNodes =
+    describedIn(files).nodes.some(({ id }) => !ids.has(id)) ||
+    made.some((edit) => /^(remove|move|layout)/.test(edit));
+  for (const { path, text } of files) {
+    const newText = after.find((file) => file.path === path)?.text ?? '';
+    const lost = (text.match(/# at \S*/g) ?? []).filter(
+      (comment) => !newText.includes(comment) && !(removesNodes && /_servers\[|\/hosts\//.test(comment)),
+    );
+    assert.deepEqual(lost, []);
+    assert.equal(/(?<!\r)\n/.test(newText), !text.includes('\r\n'), 'the line ends stay');
+  }
+}
+
+function agreesWithTheCommands(drawn: Drawn): void {
+  const { files, made, after } = prepared(drawn);
+  const today = opened(files);
+  const proposal = withEdits(today, made, language);
+  assert.ok(proposal.ok);
+  const version = editedVersion(today, proposal.result, made, language);
+  const { result } = toEnd(
+    comparingVersions('', { ok: true, result: today }, [version], { language }, 'figures'),
+  );
+  const option = result.options[1];
+  const [survived, sized] = [survive(after), size(after, { skipsFutures: true })];
+  assert.ok(option && survived.ok && sized.ok);
+  const survivesLevel = ({ failures }: (typeof survived.result.levels)[number]) =>
+    failures.every(
+      ({ domains, unavailable, service }) => domains.length > 1 || (unavailable === 0 && service.ok),
+    );
+  for (const level of survived.result.levels) {
+    const status: string | undefined = option.survives.find((one) => one.level === level.level)?.status;
+    if (status !== 'unknown') assert.equal(status === 'ok', survivesLevel(level), level.level);
+  }
+  assert.deepEqual(
+    {
+      replicas: option.replicas,
+      stores: option.nodes.find(({ component }) => component === 'tikv')?.count,
+      cost: option.costPerMonth,
+      writeMs: option.writeMs?.mid,
+      errors: option.errors,
+    },
+    {
+      replicas: survived.result.replicas,
+      stores: sized.result.needs.find(({ component }) => component === 'tikv')?.present,
+      cost: sized.result.costPerMonth,
+      writeMs: sized.result.figures.find(({ name }) => name === 'latency.writeP99')?.value,
+      errors: errorsOf(after).length,
+    },
+  );
+}
+
+describe('edits of a cluster', function () {
+  this.timeout(0);
+  it('add no error, and keep the comments and the line ends', () =>
+    fc.assert(fc.property(draws, keepsTheFiles), runs(300, 25)));
+  it('give a table that equals the answers of the other commands for the written files', () =>
+    fc.assert(fc.property(draws, agreesWithTheCommands), runs(300, 6)));
+});
