@@ -22,6 +22,7 @@ import { measureAnswers, measureKeys, measureOpen, measureStart } from './langua
 import { measureLiveImport } from './live-import';
 import { measurePlacement } from './placement';
 import { measureRaft } from './raft';
+import { measureReshape } from './reshape';
 import { measureRival } from './rival';
 import { measureReturns, measureScenarios, measureWarmFailures, measureZoneFailure } from './simulation';
 import { measureLenses } from './sizing';
@@ -72,6 +73,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'simulation', run: async () => [...measureScenarios(), ...(await measureFirstFrame())] },
     { name: 'clicks', run: measureClicks },
     { name: 'sliders', run: measureSliders },
+    { name: 'reshape', run: measureReshape },
     { name: 'writes', run: async () => measureWrites() },
     { name: 'exactness', run: async () => measureExactness() },
     { name: 'inputs', run: async () => measureInputs() },

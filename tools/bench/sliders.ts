@@ -3,7 +3,9 @@ import { rackedText } from '../../server/test/report/fixture';
 import type { Figure } from './figures';
 import { inPlayground } from './playground';
 
-const planOf = (stores: number) => `workload: { data: ${stores} TB, growth: 30 %/year, qps: ${stores * 1000} }
+export const planOf = (
+  stores: number,
+) => `workload: { data: ${stores} TB, growth: 30 %/year, qps: ${stores * 1000} }
 objectives: { survive: zone }
 hardware: { default: { cpu: 64, memory: 256 GiB, disk: 4 TB } }
 prices: { node: 1 USD/h }

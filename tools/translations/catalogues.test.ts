@@ -12,6 +12,7 @@ const isHan = /\p{Script=Han}/u;
 const readersOfChinese = [
   'core/src/base/units/dimension.ts',
   'core/src/base/units/spelling.ts',
+  'core/src/generate/design/answer-fields.ts',
   'core/src/generate/import/addition.ts',
   'core/src/generate/import/update.ts',
   'core/src/generate/plan/hardware.ts',

@@ -28,6 +28,11 @@ function linesRemoved({ at: { block, from, to }, newText }: Edit): number {
 
 const count = (text: string, part: string) => text.split(part).length - 1;
 
+/** The facts that remain after a rule's fix. Five copies in four zones survive a zone, but two of them share one. */
+const remainingCodes: Readonly<Record<string, readonly string[]>> = {
+  'labels/isolation-domains': ['replicas/more-than-domains'],
+};
+
 describe('the catalogue of rules', () => {
   it('names every rule once, by its folder', () => {
     const all = catalogue.map(({ code }) => code);
@@ -86,7 +91,7 @@ describe('the catalogue of rules', () => {
                 analyse(after, { language: 'en' })
                   .byFile.get(path)
                   ?.map(({ code }) => code),
-                [],
+                remainingCodes[rule.code] ?? [],
                 fixed,
               );
               const linesGone = edits.reduce((sum, edit) => sum + linesRemoved(edit), 0);

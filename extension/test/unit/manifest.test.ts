@@ -45,6 +45,7 @@ describe('the manifest of the extension', () => {
       'regionwise.clusters.goTo',
       'regionwise.clusters.simulate',
       'regionwise.importClipboard',
+      'regionwise.openDesign',
       'regionwise.openSample',
       'regionwise.openWhatIf',
       'regionwise.restartServer',
@@ -53,12 +54,7 @@ describe('the manifest of the extension', () => {
     const registered = [...Object.values(commands), ...extensionCommands].sort();
     assert.deepEqual(contributed, registered);
     const rowCommands = extensionCommands.filter((command) => command.startsWith('regionwise.clusters.'));
-    const offeredElsewhere = [
-      commands.design,
-      commands.createPlan,
-      commands.playScenario,
-      'regionwise.openWhatIf',
-    ];
+    const offeredElsewhere = [commands.design, commands.createPlan, commands.playScenario];
     assert.deepEqual(hiddenFromPalette, [...rowCommands, ...offeredElsewhere].sort());
     for (const { command, category } of contributes.commands)
       if (!hiddenFromPalette.includes(command)) assert.match(category, /TiDB/, command);

@@ -70,7 +70,7 @@ async function savePage({ name, html }: SavedPage, documentUri: string): Promise
   const buttons = uri.scheme === 'file' ? [l10n.t('Open in Browser')] : [];
   void window
     .showInformationMessage(l10n.t('Saved {0}.', path), ...buttons)
-    .then((clicked) => clicked && env.openExternal(uri));
+    .then((clicked) => (clicked ? env.openExternal(uri) : undefined));
 }
 
 /**

@@ -11,6 +11,7 @@ import { brokenDisplay, display } from '../pasted';
 import { acts } from './acts';
 import { audit, everyRule } from './audit';
 import { designs } from './designs';
+import { reshape } from './reshape';
 import { samples } from './samples';
 import { swaps } from './swaps';
 import { whatIf } from './what-if';
@@ -114,6 +115,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
   await acts(page, tally, () => report(page));
   await tally.step('pasted output becomes a cluster, or says why not', () => pasteOutput(page));
   await whatIf(page, tally);
+  await reshape(page, tally);
   await tally.step('a scenario of a sample is played from the menu', async () => {
     await page.locator('#samples').selectOption('scenarios');
     await page.locator('#failures').selectOption({ label: 'maintenance.scenario.yaml' });

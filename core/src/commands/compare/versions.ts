@@ -66,7 +66,7 @@ export function withEdits(
   return proposal;
 }
 
-/** An edited proposal is compared as any other files would be, so it takes over the same facts of today. */
+/** An edited proposal is compared like other files, so it takes over the same facts of today. */
 const proposalsOf = remembered((edited: Proposal) =>
   remembered((today: OpenedCluster) => proposalFor(today, edited)),
 );

@@ -56,8 +56,16 @@ export function withTodaysState(written: Cluster, todays: PlannedCluster): Clust
   const statedDisks = new Map(
     (running?.written.instances ?? instances).map((one) => [one.id, diskBytesOf(one)]),
   );
-  const isResized = (one: Instance) =>
-    (diskBytesOf(one) ?? statedDisks.get(one.id)) !== statedDisks.get(one.id);
+  const isResized = (one: Instance) => {
+    const [bytes, old] = [diskBytesOf(one), stayingById.get(one.id)];
+    // A plan that writes down the size from a dump, to three digits, resizes nothing.
+    const measured = (running && old && diskBytesOf(old)) ?? 0;
+    return (
+      bytes !== undefined &&
+      bytes !== statedDisks.get(one.id) &&
+      Math.abs(bytes - measured) > 0.005 * measured
+    );
+  };
   // Returns true if the change neither adds, removes nor redeploys any instance that matches `isIncluded`.
   const keepsAll = (isIncluded: (one: Instance) => boolean) =>
     [...instances, ...wanted.instances].every((one) => !isIncluded(one) || stayingById.has(one.id));

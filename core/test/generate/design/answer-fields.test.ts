@@ -24,6 +24,7 @@ describe('the answers beside the designs', () => {
         'workload.qpsGrowth=',
         'objectives.survive=rack',
         'tiflash=',
+        'machines=',
       ],
     );
     for (const { kind, suggested: value, choices } of fields)
@@ -34,6 +35,21 @@ describe('the answers beside the designs', () => {
   const taken = [
     [plain, 'prices', 'on', { catalogue: 'aws' }],
     [mysql, 'prices', '', { catalogue: undefined }],
+    [
+      plain,
+      'machines',
+      '32, 128 GiB, 3.84 TB',
+      { catalogue: '[{ name: own-1, cpu: 32, memory: 128 GiB, disk: 3.84 TB }]' },
+    ],
+    [
+      plain,
+      'machines',
+      '16 cores, 64 GiB, 1,920 GB, 900 USD/month; 8核，32 GiB，1 TB，400 USD/month',
+      {
+        catalogue:
+          '[{ name: own-1, cpu: 16, memory: 64 GiB, disk: "1,920 GB", price: 900 USD/month }, { name: own-2, cpu: 8, memory: 32 GiB, disk: 1 TB, price: 400 USD/month }]',
+      },
+    ],
     [plain, 'workload.qps', '', { 'workload.qps': undefined }],
     [plain, 'workload.qpsGrowth', ' 30 ', { 'workload.qpsGrowth': '30 %/year' }],
     [plain, 'objectives.survive', 'zone', { 'objectives.survive': 'zone' }],
@@ -84,6 +100,8 @@ describe('the answers beside the designs', () => {
     [plain, 'workload.qps', 'many'],
     [plain, 'workload.qps', '1\nsites: []'],
     [plain, 'workload.growth', '-5 %'],
+    [plain, 'machines', '32, 128 GiB'],
+    [plain, 'machines', 'many, 128 GiB, 2 TB'],
     [plain, 'tiflash', 'yes'],
     [plain, 'tiflash', '3 TB'],
     [tables, 'tiflash', 'order'],

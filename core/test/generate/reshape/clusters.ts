@@ -109,9 +109,10 @@ export function describedIn(files: readonly InputFile[]): Description {
 
 /** Returns the files that `compare --output` writes for some edits. */
 export function tryEdits(files: readonly InputFile[], edits: readonly string[]): Result<InputFile[]> {
-  const today = opened(files);
-  const proposal = withEdits(today, edits, language);
-  return proposal.ok ? { ok: true, result: filesToWrite(today, proposal.result) } : proposal;
+  const today = openToday(files, { language });
+  if (!today.ok) return today;
+  const proposal = withEdits(today.result, edits, language);
+  return proposal.ok ? { ok: true, result: filesToWrite(today.result, proposal.result) } : proposal;
 }
 
 export function edited(files: readonly InputFile[], ...edits: string[]): InputFile[] {

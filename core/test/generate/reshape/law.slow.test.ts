@@ -12,7 +12,16 @@ import { check, size, survive } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';
 import { restyled } from '../../check/styles/restyle';
-import { describedIn, filesOf, opened, type Shape, tryEdits, usualPlan } from './clusters';
+import {
+  describedIn,
+  edited,
+  filesOf,
+  opened,
+  type Shape,
+  threeZones,
+  tryEdits,
+  usualPlan,
+} from './clusters';
 
 const language = 'en';
 
@@ -187,6 +196,14 @@ function agreesWithTheCommands(drawn: Drawn): void {
 
 describe('edits of a cluster', function () {
   this.timeout(0);
+  it('let a write in two cities commit in the near one, and not in three regions', () => {
+    const writeMs = (edit: string) => {
+      const answer = size(edited(filesOf(threeZones), edit), { skipsFutures: true });
+      const figures = answer.ok ? answer.result.figures : [];
+      return figures.find(({ name }) => name === 'latency.writeP99')?.value ?? Number.NaN;
+    };
+    assert.ok(writeMs('layout two-cities') < writeMs('layout three-regions'));
+  });
   it('add no error, and keep the comments and the line ends', () =>
     fc.assert(fc.property(draws, keepsTheFiles), runs(300, 25)));
   it('give a table that equals the answers of the other commands for the written files', () =>

@@ -75,6 +75,15 @@ describe('language server: names', () => {
     assert.equal((await references('zone, host')).length, 9);
   });
 
+  it('are found in the plan where a store’s own label hides them, and as the application’s zone', async () => {
+    client.edit(beside, '{ cpu: 16 }\n', '{ labels: { zone: z1 } }\nworkload: { zone: z1 }\n');
+    assert.deepEqual((await references('z1')).filter((place) => place.startsWith('plan')).sort(), [
+      'plan 1:30-32',
+      'plan 2:31-33',
+      'plan 3:18-20',
+    ]);
+  });
+
   it('are highlighted in their own file', async () => {
     const position = client.position(uri, 'z1');
     const found = await client.ask<DocumentHighlight[]>('textDocument/documentHighlight', uri, { position });

@@ -161,13 +161,16 @@ function nestedValue(entries: readonly PlanEntry[]): EditValue {
 
 /** Returns the edits that write `subentries` under one key of a map. Their paths are relative to that key. */
 function editsForKey(map: MapNode, key: string, subentries: readonly PlanEntry[]): readonly Edit[] {
-  const oldValue = find(map, key)?.value;
+  const pair = find(map, key);
+  const oldValue = pair?.value;
   const isEmpty =
     oldValue === undefined ||
     (oldValue.kind === 'map' && oldValue.pairs.length === 0) ||
     (oldValue.kind === 'sequence' && oldValue.items.length === 0);
   if (isEmpty || subentries.some(({ path }) => path.length === 0))
     return setPath(map, [key], nestedValue(subentries));
+  // A value that `<<` merges in belongs to another key, which an edit inside it would change too.
+  if (!map.pairs.some((own) => own === pair)) return [];
   if (oldValue.kind !== 'sequence') return editsInMap(oldValue, subentries);
   return byFirstKey(subentries).flatMap(([index, rest]) =>
     typeof index === 'number' ? editsInMap(oldValue.items[index], rest) : [],

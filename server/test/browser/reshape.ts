@@ -1,0 +1,89 @@
+/** The tab *Design* in the playground: by keyboard, in a narrow pane, in high contrast and with 150 stores. */
+import { strict as assert } from 'node:assert';
+import { readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import type { Page } from 'playwright-core';
+import type { Tally } from '../../../tools/ci/tally';
+import { rackedText } from '../report/fixture';
+import { audit, coloursOnly, everyRule } from './audit';
+
+export async function reshape(page: Page, tally: Tally): Promise<void> {
+  const report = page.frameLocator('#frames iframe');
+  const tab = report.locator('.reshape');
+  const button = (name: string) => tab.getByRole('button', { name, exact: true });
+  const counts = (hasText: RegExp) => tab.locator('tr', { hasText }).waitFor();
+  const settled = () => tab.locator('.verdict:not(.pending)').waitFor();
+  const screenshot = (name: string) =>
+    page.screenshot({ path: `out/screenshots/playground-reshape-${name}.png` });
+  const press = async (...keys: string[]) => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  const frame = async () => {
+    const found = await (await page.locator('#frames iframe').elementHandle())?.contentFrame();
+    assert.ok(found);
+    return found;
+  };
+
+  await tally.step('the keyboard adds a node, removes one and takes an edit back', async () => {
+    await page.locator('#samples').selectOption('six-stores');
+    await page.locator('#samples').selectOption('three-zones');
+    await report.getByRole('tab', { name: 'Design' }).click();
+    await counts(/PD9, 3, 3$/);
+    await button('Add a node in z2').press('Enter');
+    await press('Enter');
+    await counts(/9, 3, 310, 3, 3/);
+    assert.equal(await report.locator(':focus').getAttribute('aria-label'), 'Add a node in z2');
+    await tab.getByRole('button', { name: /^TiDB 10\.1\.1\./ }).press('Delete');
+    await counts(/9, 3, 310, 2, 3/);
+    assert.equal(await tab.locator('.shape :focus').count(), 1, 'the focus stays in the drawing');
+    await button('Take back: Add 1 TiKV in z2').press('Enter');
+    await counts(/9, 3, 39, 2, 3/);
+    assert.equal(await tab.locator(':focus').count(), 1, 'the focus stays in the tab');
+    await button('Increase: Replicas').press('Enter');
+    await counts(/Replicas35/);
+    await settled();
+  });
+  await tally.step('Design keeps the rules of accessibility, and fits a narrow pane', async () => {
+    await tab.getByRole('button', { name: /steps?, about/ }).waitFor({ timeout: 120_000 });
+    assert.deepEqual(await audit(await frame(), everyRule), []);
+    await page.emulateMedia({ colorScheme: 'dark' });
+    assert.deepEqual(await audit(await frame(), coloursOnly), []);
+    await page.emulateMedia({ colorScheme: 'dark', forcedColors: 'active' });
+    await screenshot('contrast');
+    await page.emulateMedia({ colorScheme: 'light', forcedColors: 'none' });
+    const wide = page.viewportSize();
+    await page.setViewportSize({ width: 380, height: 1500 });
+    await (await frame()).waitForFunction(() => innerWidth <= 380);
+    await screenshot('narrow');
+    assert.ok(await (await frame()).evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+    if (wide !== null) await page.setViewportSize(wide);
+  });
+  await tally.step('the saved page prints on two sheets, and saves a drawing as an SVG', async () => {
+    const download = page.waitForEvent('download', { timeout: 120_000 });
+    await button('Save as page…').click();
+    const path = 'out/screenshots/options.html';
+    await (await download).saveAs(path);
+    const saved = await page.context().browser()?.newPage();
+    assert.ok(saved);
+    await saved.goto(pathToFileURL(path).href);
+    assert.deepEqual(await audit(saved, everyRule), []);
+    const pdf = await saved.pdf({ path: 'out/screenshots/options.pdf', format: 'A4' });
+    assert.ok((pdf.toString('latin1').match(/\/Type \/Page\b/g) ?? []).length <= 2);
+    const picture = saved.waitForEvent('download');
+    await saved.locator('a[download]').first().click();
+    assert.match(readFileSync(await (await picture).path(), 'utf8'), /<svg xmlns=.*z3/s);
+    await saved.close();
+  });
+  await tally.step('Design reshapes 150 stores', async () => {
+    await page.getByRole('button', { name: 'Paste your own' }).click();
+    await page.locator('#message', { hasText: 'Paste a TiUP topology' }).waitFor();
+    await page.keyboard.insertText(rackedText(5));
+    await report.getByRole('tab', { name: 'Design' }).click();
+    await counts(/PD150, /);
+    await tab.locator('.plus').first().click();
+    await tab.getByRole('menuitem', { name: 'TiKV', exact: true }).click();
+    await counts(/PD150, .*152, /);
+    await settled();
+    await screenshot('large');
+  });
+}

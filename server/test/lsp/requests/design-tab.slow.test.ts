@@ -1,0 +1,97 @@
+import { strict as assert } from 'node:assert';
+import type { CodeAction } from 'vscode-languageserver';
+import type { ReportActionAnswer } from '#server/protocol/report-action';
+import { designStages, type WhatIfAnswer } from '#server/protocol/what-if';
+import { filesOf, threeZones } from '../../../../core/test/generate/reshape/clusters';
+import { textOf } from '../../report/fixture';
+import { LanguageClient } from '../language-client';
+
+describe('language server: the tab Design and Refactor', () => {
+  let client: LanguageClient;
+  before(async () => {
+    client = await LanguageClient.ready();
+  });
+  after(async () => {
+    assert.deepEqual(client.logged, []);
+    assert.equal(await client.stop(), 0);
+  });
+  let opened = 0;
+  /** Opens two TiKV, one TiDB and one PD in each of three zones, and returns the topology's URI. */
+  const open = (folder = `file:///design-${++opened}`) =>
+    filesOf(threeZones)
+      .toReversed()
+      .map(({ path, text }) => client.openAt(`${folder}/${path}`, text))
+      .at(-1) ?? '';
+  const shown = async (uri: string, edits: readonly string[], stage = 'figures') => {
+    const wanted = { edits: edits.join('\n') };
+    const answer = await client.request<WhatIfAnswer>('regionwise/whatIf', { uri, wanted, stage });
+    return 'html' in answer ? textOf(answer.html) : answer.problem;
+  };
+  const act = (uri: string, kind: string, edits = 'add 3 tikv') =>
+    client.request<ReportActionAnswer>('regionwise/reportAction', {
+      uri,
+      action: { kind, wanted: { edits } },
+    });
+
+  it('fills more rows with each stage, and plans the change last', async () => {
+    const uri = open();
+    const rows = ['Replicas 3 3', 'One zone fails', 'Capacity lasts until', 'Getting there'];
+    for (const [index, stage] of designStages.entries()) {
+      const text = await shown(uri, ['add 3 tikv'], stage);
+      assert.match(text, /TiKV, TiDB, PD 6, 3, 3 9, 3, 3/);
+      assert.deepEqual(
+        rows.filter((row) => text.includes(row)),
+        rows.slice(0, index + 1),
+      );
+    }
+  });
+
+  it('makes the edits again on a new text, and marks the one that no longer fits', async () => {
+    const uri = open();
+    const edits = ['remove machine=10.0.1.1', 'add 1 tidb'];
+    assert.match(await shown(uri, edits), /6, 3, 3 5, 4, 3/);
+    client.edit(uri, '10.0.1.1\n', '10.0.1.7\n');
+    assert.match(await shown(uri, edits), /“Remove 10\.0\.1\.1” is left out.*6, 3, 3 6, 4, 3/);
+  });
+
+  it('shows up to three alternatives beside today, and keeps no fourth', async () => {
+    const uri = open();
+    const folder = uri.replace(/\.yaml$/, '.alternatives');
+    assert.match(JSON.stringify(await act(uri, 'keep')), /topology\.alternatives\/1\/topology\.yaml/);
+    for (const number of [1, 2, 3]) open(`${folder}/${number}`);
+    assert.match(
+      await shown(uri, ['add 3 tikv']),
+      /Today Alternative 1 Alternative 2 Alternative 3 Proposal/,
+    );
+    assert.match(JSON.stringify(await act(uri, 'keep')), /three alternatives already/);
+  });
+
+  for (const [kind, name, content] of [
+    ['page', 'topology-options.html', /6, 3, 3 9, 3, 3/],
+    ['report', 'topology-report.html', /Survives the loss of any one zone/],
+  ] as const)
+    it(`returns ${name} to save`, async () => {
+      const answer = await act(open(), kind);
+      assert.ok('page' in answer);
+      assert.equal(answer.page.name, name);
+      assert.match(textOf(answer.page.html), content);
+    });
+
+  const refactorings = [
+    ['10.0.1.1\n', 'Move this machine to z2', 6, /10\.0\.1\.1\n/],
+    ['10.0.1.1\n', 'Remove this machine', 5, /10\.0\.1\.1\n/],
+    ['replication.isolation-level', 'Keep 5 replicas', 6, /isolation-level: zone/],
+  ] as const;
+  for (const [line, title, stores, gone] of refactorings)
+    it(`offers “${title}” on its line`, async () => {
+      const uri = open();
+      const actions = await client.actionsAt(uri, line, ['refactor']);
+      const action = actions.find((one) => one.title === title);
+      assert.ok(action, actions.map((one) => one.title).join(', '));
+      client.apply(
+        (action.edit ? action : await client.request<CodeAction>('codeAction/resolve', action)).edit,
+      );
+      assert.doesNotMatch(client.text(uri), gone);
+      assert.equal(client.text(uri).split('server.labels').length - 1, stores);
+    });
+});

@@ -1,0 +1,64 @@
+import type { Locator } from 'playwright-core';
+import { rackedText } from '../../server/test/report/fixture';
+import type { Figure } from './figures';
+import { inPlayground } from './playground';
+import { planOf } from './sliders';
+
+const stores = 150;
+
+/** From a key that adds a TiKV in the tab *Design* to the new drawing, and to the table without its change plan. */
+export function measureReshape(): Promise<Figure[]> {
+  return inPlayground(async (open) => {
+    const report = await open([
+      { name: 'topology.yaml', text: rackedText(stores / 30) },
+      { name: 'topology.plan.yaml', text: planOf(stores) },
+    ]);
+    await report.getByRole('tab', { name: 'Design' }).click();
+    const tab = report.locator('.reshape');
+    await tab.locator('.verdict:not(.pending)').waitFor();
+    const times: number[][] = [];
+    // The first edit only warms up. Each later one comes while the change of the one before is being planned.
+    for (let added = 1; added <= 6; added += 1) times.push(await addMachine(tab, added));
+    return [
+      { name: 'drawing', aim: 100 },
+      { name: 'table', aim: 1000 },
+    ].map(({ name, aim }, index) => ({
+      name: `an edit in Design at ${stores} stores, to the ${name}`,
+      unit: 'ms',
+      aim,
+      values: times.slice(1).map((one) => one[index] ?? 0),
+    }));
+  });
+}
+
+/** Adds a machine, which has two stores like the others. */
+async function addMachine(tab: Locator, added: number): Promise<number[]> {
+  await tab
+    .locator('.plus')
+    .nth(added % 3)
+    .click();
+  const timer = await tab.evaluateHandle(timeNextKey, stores + 2 * added);
+  await tab.getByRole('menuitem', { name: 'TiKV', exact: true }).press('Enter');
+  return timer.evaluate(({ times }) => times);
+}
+
+/** Runs in the frame. The drawing comes together with the count of the stores in the table. */
+function timeNextKey(tab: Element, count: number): { times: Promise<number[]> } {
+  const elapsed = ['.verdict', '.verdict:not(.pending)'].map(
+    (wanted) =>
+      new Promise<number>((resolve) =>
+        addEventListener(
+          'keydown',
+          ({ timeStamp: fromMs }) =>
+            new MutationObserver((_, observer) => {
+              const counts = tab.querySelector('tbody td:last-child')?.textContent;
+              if (!counts?.startsWith(`${count},`) || tab.querySelector(wanted) === null) return;
+              observer.disconnect();
+              requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - fromMs)));
+            }).observe(tab, { subtree: true, childList: true, characterData: true, attributes: true }),
+          { once: true },
+        ),
+      ),
+  );
+  return { times: Promise.all(elapsed) };
+}
