@@ -73,6 +73,8 @@ export interface SizeOptions {
   readonly today?: string | undefined;
   /** True if the caller reads neither `lasts` nor `safeCount`. Their futures are slow to judge, and are then not drawn. */
   readonly skipsFutures?: boolean | undefined;
+  /** True if the caller does not read `measureNext`, for which each measurement is tried. */
+  readonly skipsMeasureNext?: boolean | undefined;
 }
 
 /** Computes the figures with their assumptions. */
@@ -180,7 +182,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     costPerMonth: bill.length === 0 ? null : totalOf(bill),
     ...priceFacts(described),
     additions,
-    measureNext: problem ? [] : measureNext(described, needs, horizon),
+    measureNext: problem || options.skipsMeasureNext ? [] : measureNext(described, needs, horizon),
     bottleneck: bottleneckOf(uses, needs, today),
     uses,
     latency:

@@ -5,6 +5,7 @@
 
 import { cached } from '../../base/collections/maps';
 import type { Unrendered } from '../../base/messages/rendered';
+import { isMachineLevel } from '../../input/cluster/level-names';
 import { asLikely } from '../../model/description/failures/failed-domain';
 import type { FailureDomain, FailureLevel } from '../../model/description/failures/levels';
 import { allSingleDomains, memberRoles, membersAmong } from '../../model/description/failures/levels';
@@ -21,6 +22,8 @@ export interface MatrixOptions {
   readonly all?: boolean;
   /** The number of worst failures to keep for each level. */
   readonly top?: number;
+  /** True to judge pairs only of machines, which is faster. The cuts and the verdict then lack the other pairs. */
+  readonly pairsOnlyMachines?: boolean;
 }
 
 /** The result for one failure, without its name and the number of equivalent failures. */
@@ -42,15 +45,16 @@ export type Judge = (
  * every few ms. `regionCountKeyOf`, if given, splits the classes further by how many Regions a failure affects.
  */
 export function* judgingLevel(
-  { domains }: FailureLevel,
+  { level, domains, ofPods }: FailureLevel,
   equivalence: Equivalence,
   judge: Judge,
-  { all: listsAll = false }: MatrixOptions,
+  { all: listsAll = false, pairsOnlyMachines }: MatrixOptions,
   regionCountKeyOf?: RegionCountKeyOf,
 ): Generator<void, JudgedClass[]> {
+  const hasPairs = !pairsOnlyMachines || ofPods === true || level === 'machine' || isMachineLevel(level);
   if (regionCountKeyOf !== undefined && domains.length <= maxCountedDomains) {
     return yield* judgingClasses(
-      yield* countedClasses(domains, equivalence, regionCountKeyOf, listsAll),
+      yield* countedClasses(domains, equivalence, regionCountKeyOf, listsAll, hasPairs),
       judge,
     );
   }
@@ -60,7 +64,7 @@ export function* judgingLevel(
   for (const position of positions) singles.put(position.key, position, undefined, 1);
   const pairs = new FailureClasses(listsAll);
   if (listsAll) addEveryPair(positions, equivalence, pairs);
-  else countPairs(positions, equivalence, pairs);
+  else if (hasPairs) countPairs(positions, equivalence, pairs);
   return yield* judgingClasses([...singles.all(), ...pairs.all()], judge);
 }
 
@@ -91,6 +95,7 @@ function* countedClasses(
   equivalence: Equivalence,
   regionCountKeyOf: RegionCountKeyOf,
   listsAll: boolean,
+  hasPairs: boolean,
 ): Generator<void, readonly FailureClass[]> {
   const positions = domains.map((domain) => equivalence.positionOf(domain));
   const keys = new Map<string, number>();
@@ -99,7 +104,7 @@ function* countedClasses(
   const [singles, pairs] = [new FailureClasses(listsAll), new FailureClasses(listsAll)];
   for (const [index, a] of positions.entries()) {
     singles.put(classKeyOf(a.key, regionCountKeyOf([a.domain])), a, undefined, 1);
-    for (const b of positions.slice(index + 1)) {
+    for (const b of hasPairs ? positions.slice(index + 1) : []) {
       pairs.put(classKeyOf(equivalence.pairKey(a, b), regionCountKeyOf([a.domain, b.domain])), a, b, 1);
     }
     yield;

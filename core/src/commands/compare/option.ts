@@ -86,6 +86,7 @@ export function sizeOf(opened: OpenedCluster, options: ProspectOptions): SizeRes
   known.size ??= sizeCluster(describeCluster(opened.cluster, opened.plan), {
     ...options,
     skipsFutures: true,
+    skipsMeasureNext: true,
   });
   return known.size;
 }
@@ -94,7 +95,7 @@ function* survivalFigures(
   described: Description,
   language: Language,
 ): Steps<Pick<OptionFigures, 'replicas' | 'survives' | 'losses'>> {
-  const survival = yield* surviving(described, { language });
+  const survival = yield* surviving(described, { language, pairsOnlyMachines: true });
   const wanted = survivalWanted(described);
   const plannedLevels = wanted.unit === 'machine' ? ['machine', 'Pod'] : [levelName(wanted.value)];
   return {
