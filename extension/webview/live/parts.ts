@@ -25,11 +25,20 @@ export function replacePart(fresh: Element, isLatest: boolean): void {
   const focusedId = part.contains(document.activeElement)
     ? document.activeElement?.closest('[id]')?.id
     : undefined;
+  const focusedIndex = buttonsIn(part).findIndex((button) => button.matches(':focus'));
   // Update the children and keep the element itself, so that a screen reader announces a changed status.
   morphChildren(part, fresh);
   if (focusedId !== undefined && !part.contains(document.activeElement))
     document.getElementById(focusedId)?.focus({ preventScroll: true });
+  // A button may have removed itself. The focus then goes to its neighbour, or else to the first button of the form.
+  if (focusedIndex >= 0 && !part.contains(document.activeElement)) {
+    const buttons = buttonsIn(part);
+    const next = buttons[focusedIndex] ?? buttons.at(-1) ?? buttonsIn(part.parentElement ?? part)[0];
+    next?.focus({ preventScroll: true });
+  }
 }
+
+const buttonsIn = (element: Element) => [...element.querySelectorAll('button')];
 
 /** Marks the parts whose figures are still pending. A busy part fades after a short delay. */
 export function markBusy(form: Element, isBusy: boolean): void {

@@ -76,6 +76,9 @@ export async function designs(
       .getByRole('region', { name: 'Recommended' })
       .getByRole('button', { name: 'Write' })
       .press('Enter');
+    const report = page.frameLocator('#frames iframe');
+    await report.getByRole('button', { name: 'Layout: Three zones' }).waitFor();
+    await report.getByRole('tab', { name: 'Overview' }).click();
     await verdict(/Survives the loss of any one zone.* USD a month Bill/);
     await page.locator('#import', { hasText: 'Next: replace the example addresses' }).waitFor();
     await screenshot('design-written');

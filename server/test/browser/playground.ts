@@ -107,6 +107,8 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await form.getByRole('textbox', { name: 'Data', exact: true }).fill('750 GB');
     await form.locator('#result:not([inert]) .write:enabled').first().click();
     await page.locator('#import', { hasText: 'Next: replace the example addresses' }).waitFor();
+    await report(page).locator('.reshape .verdict:not(.pending)').waitFor();
+    await report(page).getByRole('tab', { name: 'Overview' }).click();
     await verdict(page, /any one zone/);
     await page.goBack();
     await verdict(page, /z3 h7 h8 h9 /);

@@ -44,7 +44,12 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     await settled();
   });
   await tally.step('Design keeps the rules of accessibility, and fits a narrow pane', async () => {
+    await button('Discard').click();
+    await button('Layout: Three zones ▾').click();
+    await tab.getByRole('menuitem', { name: 'Two cities' }).click();
+    await counts(/One region fails/);
     await tab.getByRole('button', { name: /steps?, about/ }).waitFor({ timeout: 120_000 });
+    await screenshot('cities');
     assert.deepEqual(await audit(await frame(), everyRule), []);
     await page.emulateMedia({ colorScheme: 'dark' });
     assert.deepEqual(await audit(await frame(), coloursOnly), []);

@@ -57,11 +57,11 @@ export class Answers implements ReportEditor {
   }
 
   /** Another cluster is open. The report of the one before must not stand beside it. */
-  turn(): void {
+  turn(tab?: 'design'): void {
     this.choices = undefined;
     this.host.discardPage();
     this.frame.clear();
-    void this.host.show(this.editors.mainUri);
+    void this.host.show(this.editors.mainUri, { tab });
   }
 
   /** A text was `edited`, or the language has changed, or the server knows more of the cluster. */

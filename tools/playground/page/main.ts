@@ -23,7 +23,7 @@ import { FailureMenu } from './failure-menu';
 import { findings } from './findings';
 import { FormDialog } from './form-dialog';
 import { translate, type Word, words } from './messages';
-import type { Sample, TextFile } from './sample';
+import type { Sample } from './sample';
 import { startServer } from './server';
 
 /** A question may take as long as it needs: a newer one gives it up. */
@@ -84,9 +84,8 @@ const answers: Answers = new Answers(
   new Actions(actionHost(client, editors, form.open, change, () => say('failed'))),
 );
 
-const openNew = (files: readonly TextFile[]) => turnTo({ name: 'new-cluster', files });
 const designs = new Designs(client, say, dataOf('frame-script'), async ({ files, next }) => {
-  await openNew(files);
+  await turnTo({ name: 'new-cluster', files }, 'design');
   showImport(next, []);
 });
 
@@ -124,12 +123,12 @@ function speak(): void {
 }
 
 /** Opens another cluster; the browser's way back leads to the one before, with its text. */
-async function turnTo(opened: Opened): Promise<void> {
+async function turnTo(opened: Opened, tab?: 'design'): Promise<void> {
   await keep(editors.opened());
   history.pushState(null, '');
   await keep(opened);
   open(opened);
-  answers.turn();
+  answers.turn(tab);
 }
 
 /** Pasted output of a cluster becomes its files. Any other text stays as it is. */

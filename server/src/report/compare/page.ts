@@ -23,9 +23,10 @@ const messages = {
 };
 
 const style = `${pageStyle}
+h2 { font-size: 13px; margin: 20px 0 8px; }
 .drawings { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(330px, 100%), 1fr)); gap: 4px 24px; }
 .drawings svg { display: block; max-width: 100%; height: auto; margin-bottom: 6px; }
-.drawings h3 { display: flex; gap: 12px; align-items: baseline; }
+.drawings h2 { display: flex; gap: 12px; align-items: baseline; }
 .drawings a { font-weight: 400; }
 .assumes { color: var(--faint); font-size: 12px; }
 .notes li { margin: 3px 0; }
@@ -65,13 +66,13 @@ export function comparePage({ result, today, versions }: Comparison, options: Co
         .replace(/^-|-$/g, '')
         .toLowerCase() || index
     }.svg`;
-    return html`<figure><h3>${title} <a class="link" download="${name}" href="${file}">${format(messages.svg)}</a></h3>${clusterSvg(sheet, title, language)}<figcaption>${(index === 0 ? [format(messages.squares)] : changeSentences(sheet, language)).join(' ')}</figcaption></figure>`;
+    return html`<figure><h2>${title} <a class="link" download="${name}" href="${file}">${format(messages.svg)}</a></h2>${clusterSvg(sheet, title, language)}<figcaption>${(index === 0 ? [format(messages.squares)] : changeSentences(sheet, language)).join(' ')}</figcaption></figure>`;
   });
   const orders = columns.map(({ title, purchases, currency }): Markup | undefined => {
     const table = purchaseTableOf(purchases, currency, language);
     return (
       table &&
-      html`<h3>${format(messages.buy, { name: title })}</h3><div class="scrolls">${tableBlock(table, view)}</div>`
+      html`<h2>${format(messages.buy, { name: title })}</h2><div class="scrolls">${tableBlock(table, view)}</div>`
     );
   });
   // An assumption that not all options share names those that make it.
@@ -88,7 +89,7 @@ export function comparePage({ result, today, versions }: Comparison, options: Co
   const about = [title + punctuation(language).stop, compareCost(result, language)].filter(Boolean).join(' ');
   const body = html`<main>${verdictHeading(result.outcome, 1)}<p class="about">${prose(about)}</p>
 <div class="drawings">${drawings}</div>${optionsTable(result, language, { subtitles })}<ul class="notes">${notes}</ul>${orders}
-${assumptions.length > 0 ? html`<h3>${format(messages.assumptions)}</h3><ul class="items assumes">${assumptions}</ul>` : undefined}
+${assumptions.length > 0 ? html`<h2>${format(messages.assumptions)}</h2><ul class="items assumes">${assumptions}</ul>` : undefined}
 <footer>Regionwise ${version}${options.today && ` · ${options.today}`}</footer></main>`;
   return wholePage(title, language, style, body, true);
 }
