@@ -1,7 +1,7 @@
 /** Runs inside the report's page, and turns the gestures of the tab *Design* into edits: buttons, menus and drags. */
 
+import { connectArrowKeys } from '../../../server/src/protocol/arrow-keys';
 import { on } from '../../../server/src/protocol/page-events';
-import { connectArrowKeys } from '../../../server/src/report/browser/arrow-keys';
 
 /** The distance in pixels from which a pressed pointer drags a machine, instead of selecting it. */
 const dragThresholdPx = 6;

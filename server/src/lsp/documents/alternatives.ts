@@ -1,8 +1,8 @@
 /** Reads the alternatives that the tab *Design* keeps beside a topology. Each is a folder with the whole cluster. */
 
-import type { InputFile } from '#core/workspace';
 import { alternativesSuffix } from '../../protocol/what-if';
 import type { Session } from '../session';
+import type { Alternative } from '../work/design-tab';
 import type { OpenDocument } from './document';
 import { resolveUri } from './neighbours';
 
@@ -10,13 +10,6 @@ const numbers = [1, 2, 3];
 
 /** The file of an alternative that lists its edits in words, as one comment each. A client reads only YAML, JSON and SQL. */
 export const editsFileName = 'edits.yaml';
-
-export interface Alternative {
-  readonly number: number;
-  readonly files: readonly InputFile[];
-  /** Its edits in words. Empty if the folder does not list them. */
-  readonly edits: readonly string[];
-}
 
 const fileNameOf = (path: string) => path.slice(path.lastIndexOf('/') + 1);
 

@@ -11,14 +11,21 @@ import {
   type WhatIf,
 } from '#core/commands';
 import { reshapeChoices, type Wanted } from '#core/generate';
+import type { InputFile } from '#core/workspace';
 import type { DesignStage } from '../../protocol/what-if';
 import { comparePage } from '../../report/compare/page';
 import { designParts } from '../../report/compare/tab';
-import type { Alternative } from '../documents/alternatives';
 import type { JobParams } from './job-params';
 import { trialOf } from './what-if';
 
 const alternativeName = tr('Alternative {number}');
+
+export interface Alternative {
+  readonly number: number;
+  readonly files: readonly InputFile[];
+  /** Its edits in words. Empty if the folder does not list them. */
+  readonly edits: readonly string[];
+}
 
 export interface DesignTabParams extends JobParams {
   /** The id of a cluster in the file at `path`. */

@@ -4,8 +4,8 @@
  * `data-answer` (the index of its text in the popup).
  */
 
+import { connectArrowKeys } from '../../protocol/arrow-keys';
 import { on, prepare } from '../../protocol/page-events';
-import { connectArrowKeys } from './arrow-keys';
 
 /** The distance between a part and its popup. */
 const gapPx = 6;

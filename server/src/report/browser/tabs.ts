@@ -1,7 +1,7 @@
 /** This script switches between the tabs of a cluster, and between the clusters of a report. */
 
+import { connectArrowKeys } from '../../protocol/arrow-keys';
 import { on, swapEvent } from '../../protocol/page-events';
-import { connectArrowKeys } from './arrow-keys';
 
 /** The id of the open panel, or of the cluster list. */
 let openId = '';

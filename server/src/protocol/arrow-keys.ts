@@ -1,4 +1,4 @@
-import { on } from '../../protocol/page-events';
+import { on } from './page-events';
 
 /** Makes the arrow keys, Home and End move the focus among the items of each group. Calls `onMove` after a move. */
 export function connectArrowKeys(
