@@ -10,10 +10,11 @@ import {
   type WhatIfAnswer,
   type WhatIfParams,
 } from '../../protocol/what-if';
-import { type Alternative, readAlternatives } from '../documents/alternatives';
+import { readAlternatives } from '../documents/alternatives';
 import { readBoughtVersion } from '../documents/deployed';
 import { fileHasSyntaxError, type OpenDocument, type Reading } from '../documents/document';
 import { languageOf, type Session } from '../session';
+import type { Alternative } from '../work/design-tab';
 
 const messages = {
   gone: tr('The files no longer describe this whole cluster. Your values are kept.'),
