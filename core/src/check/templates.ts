@@ -35,11 +35,11 @@ export function dependsOnTemplate(file: AnalysedFile): (finding: Finding) => boo
 }
 
 /**
- * Returns true if a finding is about a placeholder such as `<ip>`, which is not a real address. The exception is
- * `tiup/blank-address`, which reports the placeholder itself.
+ * Returns true if a finding is about a placeholder such as `<ip>`, which is not a real address. The exceptions are
+ * `tiup/blank-address`, which reports the placeholder itself, and a setting that refuses a wildcard such as `10.0.1.*`.
  */
 function dependsOnPlaceholder({ code, at, message: { args } }: Finding): boolean {
-  if (code === 'tiup/blank-address') return false;
+  if (code === 'tiup/blank-address' || code === 'config/out-of-range') return false;
   if (isAddressPlaceholder(at.block.text.slice(at.from, at.to))) return true;
   return Object.values(args).some(
     (value) => typeof value === 'string' && isAddressPlaceholder(value.replace(/:\d+$/, '')),

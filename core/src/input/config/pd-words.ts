@@ -27,7 +27,7 @@ const validationByKey: ReadonlyMap<string, EnumValidation> = new Map([
 ]);
 
 /** The log levels that go.uber.org/zap accepts up to v1.27.0, in upper or lower case. `warning` is not among them. */
-export const pdLogLevels: readonly string[] = ['debug', 'info', 'warn', 'error', 'dpanic', 'panic', 'fatal'];
+export const zapLogLevels: readonly string[] = ['debug', 'info', 'warn', 'error', 'dpanic', 'panic', 'fatal'];
 
 /**
  * Returns how PD reacts to `word` as the value of an enumerated setting, or undefined if PD accepts it. `allowed`
@@ -41,7 +41,7 @@ export function pdReactionToWord(
 ): 'refuses' | 'crashes' | undefined {
   const validation = validationByKey.get(key);
   if (validation === undefined || (word === '' && !validation.refusesEmpty)) return undefined;
-  const validWords = key === 'log.level' ? pdLogLevels : allowed;
+  const validWords = key === 'log.level' ? zapLogLevels : allowed;
   const ignoresCase = key === 'log.level' || key === 'security.redact-info-log';
   if (validWords.includes(ignoresCase ? word.toLowerCase() : word)) return undefined;
   return validation.since === undefined || atLeast(version, validation.since) ? 'refuses' : 'crashes';

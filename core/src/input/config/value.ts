@@ -12,6 +12,7 @@ import type { ConfigEntry } from '../formats/keys';
 import type { ConfigComponent, ConfigKey } from '../schemas/config/catalogue';
 import type { ConfigMap } from './maps';
 import { faultInPd, isDecodedByPd, isPdSize } from './pd-decoding';
+import { faultInTidb } from './tidb-decoding';
 
 /** Why a value cannot be decoded: it has the wrong type, or it is a size or a duration with an invalid unit. */
 export type ValueFault = 'type' | 'unit';
@@ -34,11 +35,14 @@ export function decodeConfigScalar(scalar: ScalarNode, { deployer }: ConfigMap):
   return resolveScalar(scalar, deployer === 'tiup' ? 'tiup' : 'kubernetes');
 }
 
+const ownRules: Partial<Record<ConfigComponent, typeof faultInPd>> = { pd: faultInPd, tidb: faultInTidb };
+
 /** Returns the fault in a value's type or unit, ignoring its range. Returns undefined if there is none, or if unsure. */
 export function faultOf(entry: ConfigEntry, key: ConfigKey, config: ConfigMap): ValueFault | undefined {
   const { value } = entry;
   if (value === undefined) return undefined;
   if (config.component === 'pd' && !isDecodedByPd(key, config)) return undefined;
+  if (config.component === 'tidb' && key.presence(config.version) === 'not-yet') return undefined;
   if (key.type === 'object') return faultOfTable(value, key, config);
   const isList = key.type.endsWith('[]');
   if (value.kind === 'sequence') return isList ? undefined : 'type';
@@ -52,10 +56,10 @@ export function faultOf(entry: ConfigEntry, key: ConfigKey, config: ConfigMap): 
   if (decoded.type === 'null') return undefined;
   if (isList) return 'type';
   if (config.component === 'tiflash') return faultInTiFlash(decoded, key);
-  const pdFault = config.component === 'pd' ? faultInPd(decoded, key, config) : undefined;
-  // PD has its own rules for some values. `none` means that they accept the value, and undefined that they do not
-  // apply.
-  return pdFault === 'none' ? undefined : (pdFault ?? faultOfScalar(decoded, key, config));
+  // PD and TiDB have their own rules for some values. `none` means that they accept the value, and undefined that they
+  // do not apply.
+  const ownFault = ownRules[config.component]?.(decoded, key, config);
+  return ownFault === 'none' ? undefined : (ownFault ?? faultOfScalar(decoded, key, config));
 }
 
 /**
@@ -67,6 +71,8 @@ function faultOfTable(
   { key }: ConfigKey,
   config: ConfigMap,
 ): ValueFault | undefined {
+  // TiDB's decoder skips a text in the place of a map.
+  if (config.component === 'tidb') return undefined;
   if (value.kind !== 'scalar' || isPlaceholder(value) || !(isRust(config) || key === 'labels'))
     return undefined;
   return decodeConfigScalar(value, config).type === 'null' ? undefined : 'type';
@@ -86,10 +92,7 @@ function faultInTiFlash(decoded: Resolved, { type }: ConfigKey): ValueFault | un
 function faultOfScalar(decoded: Resolved, key: ConfigKey, config: ConfigMap): ValueFault | undefined {
   switch (key.type) {
     case 'bool':
-      // Some of TiDB's boolean settings also accept text, such as "null".
-      return decoded.type === 'boolean' || (config.component === 'tidb' && decoded.type === 'string')
-        ? undefined
-        : 'type';
+      return decoded.type === 'boolean' ? undefined : 'type';
     case 'int':
       return decoded.type === 'integer' ? undefined : 'type';
     case 'float':

@@ -4,6 +4,7 @@ import { replaceScalar } from '../../base/text/edit/edit';
 import type { ScalarNode } from '../../base/text/tree/node';
 import { asScalar, asSequence } from '../../base/text/tree/walk';
 import { pdReactionToWord } from '../../input/config/pd-words';
+import { tidbRefusesWord } from '../../input/config/tidb-decoding';
 import { decodeConfigScalar, faultOf, isPlaceholder, isRust } from '../../input/config/value';
 import { allowedWords } from '../../input/schemas/config/catalogue';
 import { safeFix } from '../messages';
@@ -18,32 +19,37 @@ export const notInEnum: Rule = {
   title: tr('A value that is none of those allowed'),
   check: eachValue(({ entry, key }, config) => {
     const words = allowedWords(key, config.version);
+    const isTidb = config.component === 'tidb';
+    const isRefusedByTidb = ({ text }: ScalarNode) =>
+      isTidb && tidbRefusesWord(key.key, text, words ?? [], config.version);
     const isWrong = (item: ScalarNode | undefined) =>
-      item !== undefined && !isAllowedWord(item.text, key.key, words ?? [], config);
-    // The items of a list are checked only for the Rust programs: TiKV and TiFlash's learner.
-    const items = isRust(config) ? asSequence(entry.value)?.items : undefined;
+      item !== undefined &&
+      (isRefusedByTidb(item) || !isAllowedWord(item.text, key.key, words ?? [], config));
+    // The items of a list are checked only for TiDB and the Rust programs: TiKV and TiFlash's learner.
+    const items = isRust(config) || isTidb ? asSequence(entry.value)?.items : undefined;
     const value = key.type.endsWith('[]') ? items?.map(asScalar).find(isWrong) : entry.value;
     if (words === undefined || value?.kind !== 'scalar' || isPlaceholder(value)) return undefined;
     const isPd = config.component === 'pd';
-    // Other rules report a PD value of the wrong type, and null leaves the key unset.
+    // Other rules report a value of the wrong type in PD and TiDB, and null leaves the key unset.
     if (
-      isPd &&
+      (isPd || isTidb) &&
       (faultOf(entry, key, config) !== undefined || decodeConfigScalar(value, config).type === 'null')
     )
       return undefined;
-    // PD is stricter about some keys: it refuses to start, or crashes later. Undefined if PD accepts the value.
-    const pdReaction = isPd ? pdReactionToWord(key.key, value.text, words, config.version) : undefined;
+    // PD and TiDB are stricter about some keys: they refuse to start, or PD crashes later.
+    const tidbReaction = isRefusedByTidb(value) ? 'refuses' : undefined;
+    const reaction = isPd ? pdReactionToWord(key.key, value.text, words, config.version) : tidbReaction;
     const isAllowed = value.text === '' || !isWrong(value);
-    if (isAllowed && pdReaction === undefined) return undefined;
+    if (isAllowed && reaction === undefined) return undefined;
     const allowed = words.filter((word) => word !== '');
     const meant = allowed.find((word) => word === synonyms.get(value.text)) ?? nearest(value.text, allowed);
     const firstVersionWithValue = key.wordSince(value.text);
-    const severity = isRust(config) || pdReaction !== undefined ? 'error' : 'warning';
+    const severity = isRust(config) || reaction !== undefined ? 'error' : 'warning';
     return {
       at: value,
       template:
-        pdReaction !== undefined && firstVersionWithValue === undefined
-          ? messagesByPdReaction[pdReaction]
+        reaction !== undefined && firstVersionWithValue === undefined
+          ? messagesByReaction[reaction]
           : firstVersionWithValue === undefined
             ? tr('{program} accepts only {allowed} for {key}.')
             : tr('{program} {version} accepts only {allowed} for {key}: {value} came with {since}.'),
@@ -70,7 +76,7 @@ const synonyms = new Map([
   ['warning', 'warn'],
 ]);
 
-const messagesByPdReaction = {
+const messagesByReaction = {
   refuses: tr('{program} accepts only {allowed} for {key}, and refuses to start with “{value}”.'),
   crashes: tr(
     '{program} accepts only {allowed} for {key}. {version} starts with “{value}”, and crashes when it uses it.',

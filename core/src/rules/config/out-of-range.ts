@@ -1,7 +1,12 @@
 import { message, tr } from '../../base/messages/message';
 import { boundsText, isWithinKeyBounds } from '../../input/config/bounds';
-import { amountOf, isRust } from '../../input/config/value';
-import { hasSeparateRangeCheck, isUnsigned, refusesRange } from '../../input/schemas/config/reactions';
+import { amountOf } from '../../input/config/value';
+import {
+  hasSeparateRangeCheck,
+  isUnsigned,
+  refusesRange,
+  takesZeroAsUnset,
+} from '../../input/schemas/config/reactions';
 import type { Rule } from '../rule';
 import { refusalsOf } from './refusals';
 import { eachValue, programName } from './setting-checks';
@@ -26,8 +31,7 @@ const checkCatalogueBounds = eachValue((setting, config) => {
     (key.min !== undefined || key.max !== undefined) && !hasSeparateRangeCheck(config.component, key.key);
   if (entry.value === undefined || !(hasBounds || isUnsigned(key))) return undefined;
   const amount = amountOf(entry, key, config);
-  // Skip a zero for the programs that are written in Go, such as PD and TiDB, because they treat it as "not set".
-  if (amount === undefined || (amount === 0 && !isRust(config))) return undefined;
+  if (amount === undefined || (amount === 0 && takesZeroAsUnset(key))) return undefined;
   const isNegative = amount < 0 && isUnsigned(key);
   const isOutside = hasBounds && !isWithinKeyBounds(amount, key, config);
   if (!isNegative && !isOutside) return undefined;

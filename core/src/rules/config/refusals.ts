@@ -1,5 +1,5 @@
 /**
- * Runs our copy of TiKV's and PD's start-up validation on all instances of a cluster. Here a "refusal" is a reason why
+ * Runs our copy of the start-up validation of TiKV, PD and TiDB on all instances of a cluster. Here a "refusal" is a reason why
  * the server would not start, and each refusal becomes a violation. An instance's own settings override the shared
  * settings of its component. This code runs on every keystroke, so each distinct configuration is validated only once.
  */
@@ -14,6 +14,7 @@ import { type ConfigMap, configContextOf } from '../../input/config/maps';
 import { isBeforeCatalogue } from '../../input/config/setting';
 import type { EffectiveConfig, Machine } from '../../input/config/validation/in-force';
 import { pdChecks } from '../../input/config/validation/pd';
+import { tidbChecks } from '../../input/config/validation/tidb';
 import { tikvChecks } from '../../input/config/validation/tikv/checks';
 import { tlsKeys } from '../../input/config/validation/tikv/security';
 import {
@@ -54,7 +55,7 @@ interface Report {
 
 /** A program whose start-up validation is known. */
 interface Server {
-  readonly component: 'tikv' | 'pd';
+  readonly component: 'tikv' | 'pd' | 'tidb';
   readonly validation: () => Validation;
   readonly relevantEntriesOf: (map: MapNode) => RelevantEntries;
 }
@@ -101,7 +102,11 @@ function textOf(node: YamlNode | undefined): string {
   return `[${value.items.map((item) => (resolve(item)?.kind === 'scalar' ? textOf(item) : '')).join()}]`;
 }
 
-const servers: readonly Server[] = [serverOf('tikv', tikvChecks), serverOf('pd', pdChecks)];
+const servers: readonly Server[] = [
+  serverOf('tikv', tikvChecks),
+  serverOf('pd', pdChecks),
+  serverOf('tidb', tidbChecks),
+];
 
 /** The unit of validation: an instance, or on Kubernetes a set of identical Pods. */
 interface Member {

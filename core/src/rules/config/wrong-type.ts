@@ -6,6 +6,7 @@ import type { Setting } from '../../input/config/setting';
 import { faultOf, isPlaceholder, isRust } from '../../input/config/value';
 import type { ConfigType } from '../../input/schemas/config/catalogue';
 import type { Rule, Violation } from '../rule';
+import { refusalsOf } from './refusals';
 import { eachValue, programName } from './setting-checks';
 import { typeFixes } from './value-fixes';
 
@@ -18,21 +19,23 @@ export const wrongType: Rule = {
   severity: 'error',
   onFragments: true,
   title: tr('A configuration value of another type than its key'),
-  check: eachValue((setting, config) => {
-    const { entry, key } = setting;
-    if (faultOf(entry, key, config) !== 'type')
-      return isRust(config) ? wrongList(setting, config) : undefined;
-    const wanted = needsDecimalPoint(key, config)
-      ? decimalNumberText
-      : describeType(key.type, isRust(config));
-    return {
-      at: entry.value?.kind === 'scalar' && entry.value.to > entry.value.from ? entry.value : entry.pair.key,
-      template: tr('{program} wants {wanted} for {key} and does not start with this value.', { wanted }),
-      args: { program: programName(config.component), key: entry.key },
-      fixes: typeFixes(setting, config),
-    };
-  }),
+  check: (cluster, context) => [
+    ...checkTypes(cluster, context),
+    ...refusalsOf('config/wrong-type', cluster, context),
+  ],
 };
+
+const checkTypes = eachValue((setting, config) => {
+  const { entry, key } = setting;
+  if (faultOf(entry, key, config) !== 'type') return isRust(config) ? wrongList(setting, config) : undefined;
+  const wanted = needsDecimalPoint(key, config) ? decimalNumberText : describeType(key.type, isRust(config));
+  return {
+    at: entry.value?.kind === 'scalar' && entry.value.to > entry.value.from ? entry.value : entry.pair.key,
+    template: tr('{program} wants {wanted} for {key} and does not start with this value.', { wanted }),
+    args: { program: programName(config.component), key: entry.key },
+    fixes: typeFixes(setting, config),
+  };
+});
 
 const decimalNumberText = tr('a number with a decimal point and without quotes');
 

@@ -38,6 +38,8 @@ export const labelsNotAMap: Rule = {
       yield {
         at: first,
         template: firstEdit === undefined ? messages.withoutSuggestion : messages.withSuggestion,
+        // TiDB's decoder skips a value that is no map.
+        ...(role === 'tidb' && { template: messages.ignored, severity: 'warning' }),
         args: {
           key,
           meant: firstEdit?.newText ?? '',
@@ -76,6 +78,7 @@ const messages = {
   withSuggestion: tr(
     '{key} must be a map, and this is {kind}: the server does not start with it. Write {meant}.',
   ),
+  ignored: tr('{key} must be a map, and this is {kind}: TiDB starts without its labels.'),
   kindText: tr('text'),
   kindList: tr('a list'),
   more: tr('This is not a map either.'),

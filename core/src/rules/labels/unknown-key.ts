@@ -21,8 +21,8 @@ export const unknownKey: Rule = {
     const { locations, tikv } = context;
     if (locations.levels.length === 0) return;
     for (const labels of unknownByKey(tikv, locations)) {
-      // A `tiup-meta` file is TiUP's record of a deployed cluster.
-      yield violation(labels, locations.levels, cluster.kind === 'tiup-meta');
+      // A `tiup-meta` file is TiUP's record of a deployed cluster. An imported cluster, which is `shown`, runs too.
+      yield violation(labels, locations.levels, cluster.kind === 'tiup-meta' || cluster.shown !== undefined);
     }
   },
 };

@@ -54,6 +54,15 @@ export function refusesToStart(fault: Template): Template {
   return tr('{fault}: {program} refuses to start.', { fault });
 }
 
+/** Returns a check that fails if `isRefused` holds. The finding is placed on the first key. */
+export function refusedIf(
+  keys: readonly string[],
+  isRefused: (values: EffectiveConfig) => boolean,
+  template: Template,
+): ConfigCheck {
+  return { keys, judge: (values) => (isRefused(values) ? { template } : undefined) };
+}
+
 type Comparison = '<' | '<=' | '>=' | '>';
 
 /**

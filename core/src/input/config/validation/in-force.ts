@@ -2,7 +2,7 @@
 
 import type { ConfigEntry } from '../../formats/keys';
 import { type ConfigKey, configKey } from '../../schemas/config/catalogue';
-import { isUnsigned, refusesRange } from '../../schemas/config/reactions';
+import { isUnsigned, refusesRange, takesZeroAsUnset } from '../../schemas/config/reactions';
 import { isWithinKeyBounds } from '../bounds';
 import type { ConfigMap } from '../maps';
 import { amountOf, amountOfText, decodeConfigScalar, faultOf, isPlaceholder } from '../value';
@@ -37,8 +37,7 @@ export function numberOf({ config, stated: statedEntries }: EffectiveConfig, pat
   if (amount === undefined || (amount < 0 && isUnsigned(key))) return Number.NaN;
   const isRefusedAsOutOfRange =
     refusesRange(config.component, path, config.version) && !isWithinKeyBounds(amount, key, config);
-  // The Go programs (all but TiKV) treat zero as "not set", so they do not refuse a zero that is out of bounds.
-  return isRefusedAsOutOfRange && (amount !== 0 || config.component === 'tikv') ? Number.NaN : amount;
+  return isRefusedAsOutOfRange && (amount !== 0 || !takesZeroAsUnset(key)) ? Number.NaN : amount;
 }
 
 /** Returns the default of a key in this version, or NaN if the default is not a constant. */

@@ -9,23 +9,14 @@
 import { type Template, tr } from '../../../base/messages/message';
 import { asScalar, asSequence } from '../../../base/text/tree/walk';
 import { parseGoDuration } from '../../../base/units/duration';
-import { pdLogLevels } from '../pd-words';
+import { zapLogLevels } from '../pd-words';
 import { decodeConfigScalar } from '../value';
-import { type ConfigCheck, must, refusesToStart } from './check';
+import { type ConfigCheck, must, refusedIf, refusesToStart } from './check';
 import { type EffectiveConfig, flagOf, numberOf, settingTextOf } from './in-force';
 import { constantTerm, formulaTerm, settingTerm, type Term } from './terms';
 
 /** The code of the rule for a single value that PD rejects. */
 export const refusedValueCode = 'pd/refused-value';
-
-/** Returns a check that fails if `isRefused` holds. The finding is placed on the first key. */
-function refusedIf(
-  keys: readonly string[],
-  isRefused: (values: EffectiveConfig) => boolean,
-  template: Template,
-): ConfigCheck {
-  return { keys, judge: (values) => (isRefused(values) ? { template } : undefined) };
-}
 
 /** Makes a check report an invalid value instead of the default finding, a contradiction between settings. */
 function asValueCheck(check: ConfigCheck): ConfigCheck {
@@ -181,7 +172,7 @@ const loggerChecks: readonly ConfigCheck[] = [
       (values) =>
         isSetAndNotEmpty(values, 'log-level') &&
         (!values.stated.has('log.level') || settingTextOf(values, 'log.level') === '') &&
-        !pdLogLevels.includes(settingTextOf(values, 'log-level')?.toLowerCase() ?? ''),
+        !zapLogLevels.includes(settingTextOf(values, 'log-level')?.toLowerCase() ?? ''),
       refusesToStart(tr('log-level must be debug, info, warn, error or fatal')),
     ),
   ),

@@ -15,8 +15,8 @@ const strictlyBoundedKeys: Readonly<Partial<Record<ConfigComponent, RegExp>>> = 
   tikv: /^(?:raftstore\.(?!max-entry-cache-warmup)|server\.(?!heavy-load|grpc-concurrency)|gc\.|pd\.|import\.memory-use-ratio|storage\.scheduler-worker|resource-metering\.|resolved-ts\.|causal-ts\.|log\.file\.max-size|pessimistic-txn\.|log-backup\.(?:max-flush|min-ts|initial-scan)|(?:rocks|raft)db\.\w+\.(?:block-size|format-version)$)/,
   // pd: ScheduleConfig.Validate, PDServerConfig.Validate and pkg/encryption/config.go
   pd: /^(?:schedule\.(?!slow-store-)|pd-server\.flow-round-by-digit$|security\.encryption\.)/,
-  // tidb: Config.Valid
-  tidb: /^(?:max-index-length|index-limit|table-column-count-limit|log\.file\.max-size|instance\.(?:plugin_audit|tidb_memory_usage)|performance\.(?:txn-total|stats-load)|transaction-summary\.|tikv-client\.)/,
+  // tidb: Config.Valid, and setGlobalVars in cmd/tidb-server
+  tidb: /^(?:max-index-length|index-limit|table-column-count-limit|log\.file\.max-size|instance\.(?:plugin_audit|tidb_memory_usage)|performance\.(?:txn-total|txn-entry|stats-load)|transaction-summary\.|tikv-client\.)/,
   // tiproxy: Config.Check
   tiproxy: /./,
 };
@@ -42,9 +42,23 @@ export function hasSeparateRangeCheck(component: ConfigComponent, key: string): 
 const signedKeys =
   /^(?:rocksdb\.|raftdb\.|server\.(?:max-grpc-send-msg-len|grpc-concurrent-stream)$|storage\.block-cache\.num-shard-bits$|pd\.retry-max-count$)/;
 
-/** Returns whether TiKV cannot decode a negative number for the key. */
+/**
+ * Matches TiDB's unsigned integers that it refuses if they are negative: those of 32 bits, and those with an upper bound.
+ * In the others, its decoder turns a negative number into a very large one (BurntSushi/toml, unifyInt).
+ */
+const unsignedKeysOfTidb =
+  /^(?:tidb-max-reuse-|max-server-connections|log\.record-plan-in|instance\.(?:ddl_slow_threshold|tidb_record_plan_in|max_connections)|performance\.txn-(?:total|entry)-size|transaction-summary\.transaction-summary-)/;
+
+/** Returns whether TiKV or TiDB cannot decode a negative number for the key. */
 export function isUnsigned({ component, key, type }: ConfigKey): boolean {
+  if (component === 'tidb') return unsignedKeysOfTidb.test(key);
   return component === 'tikv' && (type === 'size' || (type === 'int' && !signedKeys.test(key)));
+}
+
+/** Returns whether a program takes 0 for "not set", whatever the key's bounds are. Most programs in Go do. */
+export function takesZeroAsUnset({ component, key }: ConfigKey): boolean {
+  if (component === 'tidb') return !refusesRange(component, key) || key === 'log.file.max-size';
+  return component !== 'tikv' && component !== 'tiflash-learner';
 }
 
 /** What a configuration is checked against: the program, its version, and its deployer (`tiup` or `operator`). */
