@@ -4,7 +4,7 @@ import type { Described } from '../../../base/findings/described';
 import { tr } from '../../../base/messages/message';
 
 export const policyCodeDescriptions: readonly Described[] = [
-  { code: 'policies/bad-statement', severity: 'error', title: tr('A statement without a name or options') },
+  { code: 'policies/bad-statement', severity: 'error', title: tr('A placement statement that TiDB refuses') },
   {
     code: 'policies/full-width',
     severity: 'error',

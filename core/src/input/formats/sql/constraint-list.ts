@@ -49,7 +49,8 @@ export function readConstraintText(literal: Literal): ConstraintText {
   if (map === undefined) return { kind: 'neither' };
   const entries = map.pairs.map(({ key, value }): DictionaryEntry => {
     const scalar = asScalar(value);
-    const number = scalar !== undefined && /^[+-]?\d+$/.test(scalar.text) ? Number(scalar.text) : undefined;
+    const number =
+      scalar?.style === 'plain' && /^[+-]?\d+$/.test(scalar.text) ? Number(scalar.text) : undefined;
     return {
       key: placedWordOf(key, literal),
       parts: splitWord(placedWordOf(key, literal), ','),

@@ -10,6 +10,22 @@ import type { Place } from '../../../base/text/tree/node';
 
 export const messages = {
   noName: tr('The name of the policy is missing.'),
+  template: tr('This statement has a placeholder, so it is not checked, and its policy does not count.'),
+  unexpected: tr('TiDB cannot parse “{text}” here, and refuses the statement.'),
+  reservedWord: tr('{name} is a reserved word, so TiDB takes it as a name only in backquotes.'),
+  wrongCondition: tr('TiDB refuses {condition} after {verb}.'),
+  noPolicyWord: tr('The word POLICY is missing after PLACEMENT, so TiDB refuses the statement.'),
+  directOption: tr(
+    'TiDB takes {option} only in a policy. Create one, and attach it with PLACEMENT POLICY=NAME.',
+  ),
+  setBefore: tr('TiDB refuses SET before PLACEMENT POLICY.'),
+  createdLater: tr(
+    'The policy {name} is created further down, so TiDB does not know it here. Create it first.',
+  ),
+  inUse: tr('{user} still uses {name}, so TiDB refuses to drop it. Give it PLACEMENT POLICY=DEFAULT first.'),
+  ignoredOption: tr(
+    'TiDB accepts {option}, but ignores it. Use FOLLOWERS, which does not count the leader, and CONSTRAINTS.',
+  ),
   noOptions: tr('A policy needs at least one option, such as FOLLOWERS=2: TiDB refuses it without.'),
   reserved: tr(
     'A policy cannot be called “default”: PLACEMENT POLICY=DEFAULT takes a policy away from a table.',

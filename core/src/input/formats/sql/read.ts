@@ -26,6 +26,7 @@ import { labelWords, tiflashWords } from './label-words';
 import { asAscii, lookAlikeFindings } from './look-alikes';
 import { messages, policyFinding, replaceTextFix } from './messages';
 import { type OptionName, optionNames } from './options';
+import { orderFindings } from './order';
 import { type PolicySettings, readPolicySettings } from './settings';
 import { type PolicyStatement, placementStatements } from './statements';
 import { readTiflash } from './tiflash';
@@ -55,7 +56,7 @@ export function readSql(originalBlock: Block): SqlReadResult {
   // Characters that only look like ASCII punctuation are replaced first, and reported below.
   const { block, replaced } = asAscii(originalBlock);
   const tokens = [...tokensOf(block.text)];
-  const { policies: statements, attachments } = placementStatements(block, tokens);
+  const { policies: statements, attachments, findings } = placementStatements(block, tokens);
   const tiflash = readTiflash(block, tokens);
   const hasPolicies = statements.length > 0 || attachments.length > 0;
   const policyResult = readPolicies(statements);
@@ -77,13 +78,16 @@ export function readSql(originalBlock: Block): SqlReadResult {
     },
     findings: [
       ...lookAlikeFindings(originalBlock, block, replaced, statements, tiflash.clauses),
+      ...findings,
       ...policyResult.findings,
+      ...orderFindings(statements, attachments),
       ...tiflash.findings,
       ...attachments.flatMap(({ policy }) =>
         policy === undefined ? [] : checkAttachment(policy, createdNames),
       ),
     ],
-    hasPlacementStatements: hasPolicies || tiflash.clauses.length > 0,
+    hasPlacementStatements:
+      hasPolicies || tiflash.clauses.length > 0 || findings.some(({ severity }) => severity === 'error'),
   };
 }
 
@@ -112,7 +116,8 @@ function readPolicies(statements: readonly PolicyStatement[]): {
   for (const statement of statements) {
     const { name, kind, head } = statement;
     if (name === undefined) {
-      findings.push(policyFinding(['bad-statement', 'error'], head, messages.noName));
+      if (!statement.isMalformed)
+        findings.push(policyFinding(['bad-statement', 'error'], head, messages.noName));
       continue;
     }
     const key = name.text.toLowerCase();
@@ -157,7 +162,7 @@ interface ParsedPolicy {
 function readPolicy(statement: PolicyStatement, name: PlacedWord): ParsedPolicy {
   const settings = readPolicySettings(statement);
   // `strays` are unexpected tokens among the options, and have their own findings.
-  const isEmpty = statement.options.length === 0 && statement.strays.length === 0;
+  const isEmpty = statement.options.length === 0 && statement.strays.length === 0 && !statement.isMalformed;
   const emptyFindings = isEmpty
     ? [policyFinding(['bad-statement', 'error'], name.at, messages.noOptions)]
     : [];
@@ -166,7 +171,7 @@ function readPolicy(statement: PolicyStatement, name: PlacedWord): ParsedPolicy 
     ? translateConstraintOptions(settings, name.at)
     : translateRegionOptions(settings, name.at);
   const allFindings = [...emptyFindings, ...settings.findings, ...findings, ...preferences.findings];
-  const isRefused = allFindings.some(({ severity }) => severity === 'error');
+  const isRefused = statement.isMalformed || allFindings.some(({ severity }) => severity === 'error');
   const rules = isRefused
     ? []
     : mergeDraftRules(drafts).map((draft, index) => toRule(draft, index, preferences.labels));

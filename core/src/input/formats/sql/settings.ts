@@ -50,7 +50,7 @@ export function readPolicySettings(statement: PolicyStatement): PolicySettings {
   for (const option of statement.options) {
     const name = optionNames.find((known) => known === option.name.text.toUpperCase());
     if (name === undefined) {
-      findings.push(unknownOptionError(option.name));
+      findings.push(ignoredOptionWarning(option) ?? unknownOptionError(option.name));
       continue;
     }
     const earlier = seen.get(name);
@@ -83,6 +83,15 @@ function unknownOptionError(word: PlacedWord): Finding {
   return policyFinding(['unknown-option', 'error'], word.at, messages.unknownOptionNear, { args, fixes });
 }
 
+/** TiDB parses and stores these two options, but makes no rule from them. Source: pkg/ddl/placement/bundle.go. */
+function ignoredOptionWarning({ name, value, fullPlace }: WrittenOption): Finding | undefined {
+  if (!/^VOTER(?:S|_CONSTRAINTS)$/i.test(name.text)) return undefined;
+  const voters = value !== undefined && 'count' in value ? Number(value.count.text) : 0;
+  const fixes = voters > 1 ? [replaceTextFix(fullPlace, `FOLLOWERS=${voters - 1}`)] : [];
+  const args = { option: name.text };
+  return policyFinding(['unknown-option', 'warning'], name.at, messages.ignoredOption, { args, fixes });
+}
+
 function repeatedOptionWarning(option: OptionName, again: PlacedWord, first: PlacedWord): Finding {
   const related = [{ at: first.at, message: message(messages.first) }];
   return policyFinding(['option-twice', 'warning'], again.at, messages.twice, { args: { option }, related });
@@ -100,7 +109,8 @@ function wrongValueError({ name: { at }, value }: WrittenOption, name: OptionNam
   // place, including the quotes).
   if (wantsText) {
     const word = 'count' in value ? value.count : 'other' in value ? value.other : undefined;
-    const fixes = word === undefined ? [] : [replaceTextFix(word.at, `"${word.text}"`)];
+    const quote = word?.text.includes('"') ? "'" : '"';
+    const fixes = word === undefined ? [] : [replaceTextFix(word.at, quote + word.text + quote)];
     return policyFinding(['bad-value', 'error'], word?.at ?? at, messages.needsText, { args, fixes });
   }
   const isQuotedNumber = 'whole' in value && /^\d+$/.test(value.text);
