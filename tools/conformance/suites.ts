@@ -13,6 +13,7 @@ import { raftQuorum } from './raft/quorum';
 import { raftTables } from './raft/tables/suite';
 import { rows } from './rows';
 import type { Suite } from './suite';
+import { tidb } from './tidb';
 import { tiflash } from './tiflash';
 import { tikvConfig } from './tikv-config';
 import { tikvFailover } from './tikv-failover';
@@ -25,6 +26,7 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['pd-states', pdStates],
   ['pd-verdicts', pdVerdicts],
   ['tikv-config', tikvConfig],
+  ['tidb', tidb],
   ['tiup', tiup],
   ['operator', operator],
   ['corpus', corpus],

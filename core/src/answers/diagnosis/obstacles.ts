@@ -46,6 +46,9 @@ const messages = {
   noRegionWeight: tr('{store} has a Region weight of 0: PD moves its Regions away, and balances none to it.'),
   slow: tr('{store} is slow (score {score}): its leaders may be taken away.'),
   slowEvicted: tr('{store} is slow (score {score}): evict-slow-store takes its leaders away.'),
+  wasSlow: tr(
+    '{store} was slow, so evict-slow-store likely keeps leaders away until its slow score, now {score}, has been 1 for a while.',
+  ),
   noStore: tr('No store fits {rule} ({constraints}): what it asks for is never placed.'),
   tooFew: tr('{rule} needs {count} stores ({constraints}); {found} of {all} fit.'),
   fewStores: tr('{rule} needs {count} stores; the cluster has {all}.'),
@@ -178,7 +181,8 @@ function storeObstacles(
       ];
       const [lowSpaceRefusal] = allRefusals(view, [storageThresholdFilter], 'target', store);
       const isEvicted = store.evictedAsSlow;
-      const slowTemplate = isEvicted ? messages.slowEvicted : messages.slow;
+      const evictedTemplate = isSlow(store) ? messages.slowEvicted : messages.wasSlow;
+      const slowTemplate = isEvicted ? evictedTemplate : messages.slow;
       const slowObstacles =
         isEvicted || isSlow(store)
           ? [storeObstacle('store-slow', slowTemplate, { score: store.slowScore })]

@@ -30,6 +30,7 @@ import { planFile } from './plan';
 import { namePods } from './pods';
 import { policiesFiles } from './policies-file';
 import { withoutPasswords } from './secrets';
+import { sizeWarnings } from './table-sizes';
 import { tiupFile } from './tiup-file';
 import { hotKeyWarnings } from './workload';
 
@@ -57,6 +58,9 @@ const messages = {
     '{path} is a plan, and needs no import. Put it beside its topology, or run `regionwise design {path}`.',
   ),
 };
+
+/** Matches the file `metadata` of every export of Dumpling or mydumper, which says nothing about the tables. */
+const dumplingMetadata = /^(?:# )?Started dump at: /;
 
 export interface ImportOptions {
   readonly language: Language;
@@ -95,7 +99,9 @@ export function importFiles(
     ...files.map(({ path, text, excerpts }) => ({
       path,
       read:
-        readPasted(text) ?? readOtherSql(path, text) ?? (excerpts.length > 0 ? importedResult() : undefined),
+        readPasted(text) ??
+        readOtherSql(path, text) ??
+        (excerpts.length > 0 || dumplingMetadata.test(text) ? importedResult() : undefined),
     })),
     ...(options.earlier ? [{ path: '', read: { ok: true, result: options.earlier } as const }] : []),
   ];
@@ -184,6 +190,7 @@ function warningsOf(parts: readonly Inventory[], { nodes, tables, schema }: Merg
           }),
         ]),
     ...schema.warnings,
+    ...sizeWarnings(tables),
     ...hotKeyWarnings(tables),
   ];
 }
@@ -227,7 +234,7 @@ function resultOf(
       ...(Object.keys(labels).length > 0 && { labels }),
       ...(state !== undefined && { state }),
     })),
-    tables: tables.map(({ countedBy: _, ...table }) => table),
+    tables: tables.map(({ countedBy: _, typicalRow: __, ...table }) => table),
     measured: measured.map(({ key, value, source }) => ({ key, value, source: render(source, language) })),
     missing: missingIn(merged).map(({ what, how, command }) => ({
       what: translate(what, language),

@@ -67,6 +67,11 @@ const factsToReport = {
     how: tr('Set workload.qps and workload.growth in the plan.'),
     command: 'regionwise import --prometheus http://PROMETHEUS:9090 --output . --update',
   },
+  settings: {
+    what: tr('TiKV’s settings, such as the size of its block cache'),
+    how: tr('Copy those that you have changed into the topology.'),
+    command: "SHOW CONFIG WHERE type = 'tikv'",
+  },
 } satisfies Record<string, Missing>;
 
 /** Returns the missing facts, most important first. */
@@ -98,6 +103,7 @@ export function missingIn(merged: MergedImport): Missing[] {
     sizes: tables.length > 0 && tables.every(({ rows, dataBytes }) => (rows ?? dataBytes) === undefined),
     keys: tables.length > 0 && tables.every(({ indexes }) => indexes === undefined),
     queries: !isMeasured(/qps$/),
+    settings: hasRole('tikv'),
   };
   const missingKeys = new Set(
     Object.entries(isMissingByFact).flatMap(([key, isMissing]) => (isMissing ? key : [])),

@@ -2,33 +2,92 @@
 
 import { sum } from '../../base/collections/sum';
 import { compressedShare } from '../../base/facts/compression';
+import { type Message, message, tr } from '../../base/messages/message';
+import { printBytes } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
 import { otherSizes, regionBytesPerInnodbByte } from '../../input/formats/plan/other-sizes';
 import type { ImportedTable } from '../../input/import/inventory';
+import { abbreviatedList } from '../../input/import/schema/schema';
 import { scaled, sumIntervals, times } from '../../model/sizing/intervals';
 import { indexEntryBytes, indexPayloadBytes } from '../../model/sizing/tables/bytes';
 
 /**
- * The bytes that TiKV adds to a row or an index entry: 19 for the key and 8 for the version. The low and high ends
- * are assumptions: TiDB's statistics may already count a part of these bytes, and long rows have a second entry.
+ * The bytes that Regions count for a row or an index entry beyond TiDB's statistics, if the schema is unknown. These are
+ * the least, the median and the most of the tables measured on TiDB v8.5.0.
  */
-const keyBytes: Interval = { low: 0, mid: 27, high: 60 };
+const keyBytes: Interval = { low: 17, mid: 60, high: 220 };
+
+/**
+ * Every entry has 48 bytes that are nearly the same in all: the prefix of its key, its padding and two timestamps. On
+ * disk they take this much, from a bulk load to rows that were rewritten at random times.
+ */
+const frame = { bytes: 48, diskBytes: { low: 2, mid: 13, high: 20 } } as const;
+
+const messages = {
+  untypical: tr(
+    'The sample of {table} gives {sampled}, but its statistics give {reported}. The larger size is used. Check whether the sampled rows are typical: the oldest rows may lack columns that were filled later.',
+  ),
+  lacksColumns: tr(
+    'The statistics of {tables} count no texts, so their lengths are assumed. Run `ANALYZE TABLE {first} ALL COLUMNS` and read the sizes again, or give a sample of rows.',
+  ),
+};
 
 /** The real rows for each row of TABLE_ROWS, which erred by −6 to +42 % on the tables measured in MariaDB. */
 const rowCountError: Interval = { low: 1 / 1.42, mid: 1, high: 1 / 0.94 };
 
 /** Returns the size of one copy of a table with its indexes, before compression. */
 export function logicalBytes(table: ImportedTable): Interval | undefined {
-  const { rows, sample } = table;
+  const { sampled, reported, larger } = sizesOf(table);
+  if (larger === undefined || !sampled || !reported) return sampled ?? reported;
+  return { low: Math.min(sampled.low, reported.low), mid: larger.mid, high: larger.high };
+}
+
+/** Returns a table's size by its sample and by its statistics. `larger` is set if their ranges do not meet. */
+function sizesOf(
+  table: ImportedTable,
+): Partial<Record<'sampled' | 'reported' | 'larger', Interval | undefined>> {
+  const { rows, sample, typicalRow } = table;
   const reported = fromStatistics(
     table,
     sample ? regionBytesPerInnodbByte : otherSizes.innodbSize.factor,
     indexEntryBytes,
   );
-  if (sample === undefined || !rows) return reported;
-  const { low, mid, high } = scaled(rowCountError, rows * (sample.rowBytes + sample.indexBytes));
-  // If the statistics contradict the sample, its rows may be untypical, so the range reaches to theirs.
-  return { low: Math.min(low, reported?.high || low), mid, high: Math.max(high, reported?.low ?? 0) };
+  const sampled =
+    sample && rows ? scaled(rowCountError, rows * (sample.rowBytes + sample.indexBytes)) : undefined;
+  // Empty or incomplete statistics contradict nothing.
+  if (!sampled || !reported?.high || typicalRow?.lacksColumns) return { sampled, reported };
+  const larger = reported.low > sampled.high ? reported : sampled.low > reported.high ? sampled : undefined;
+  return { sampled, reported, larger };
+}
+
+/** Returns a table's sample, unless its statistics show that the sampled rows are far too small. */
+export function typicalSampleOf(table: ImportedTable): ImportedTable['sample'] {
+  const { larger, reported } = sizesOf(table);
+  return larger !== undefined && larger === reported ? undefined : table.sample;
+}
+
+/** Returns the warnings about samples that contradict the statistics, and about statistics that lack columns. */
+export function sizeWarnings(tables: readonly ImportedTable[]): Message[] {
+  const incomplete = tables.flatMap(({ name, typicalRow, sample }) =>
+    typicalRow?.lacksColumns && !sample ? name : [],
+  );
+  const [first] = incomplete;
+  const quoted = (name: string) => (/^[\w.]+$/.test(name) ? name : 'NAME');
+  return [
+    ...tables.flatMap((table) => {
+      const { sampled, reported, larger } = sizesOf(table);
+      return larger && sampled && reported
+        ? message(messages.untypical, {
+            table: table.name,
+            sampled: printBytes(sampled.mid),
+            reported: printBytes(reported.mid),
+          })
+        : [];
+    }),
+    ...(first === undefined
+      ? []
+      : [message(messages.lacksColumns, { tables: abbreviatedList(incomplete), first: quoted(first) })]),
+  ];
 }
 
 /** Returns the size of all tables after compression, as a fraction of `logicalBytes`. Without sizes, all weigh the same. */
@@ -37,10 +96,21 @@ export function compressionOf(tables: readonly ImportedTable[]): Interval {
   const total = sum(sizes);
   return sumIntervals(
     tables.map((table, index) => {
-      const { sample, diskPerRow } = table;
+      const [sample, { diskPerRow, rows, indexes = 0, typicalRow, countedBy }] = [
+        typicalSampleOf(table),
+        table,
+      ];
       const bytes = sizes[index] ?? 0;
       const weight = total > 0 ? bytes / total : 1 / tables.length;
       if (sample && diskPerRow) return scaled(diskPerRow, weight / (sample.rowBytes + sample.indexBytes));
+      if (countedBy === 'tidb' && rows && bytes > 0) {
+        const entries = rows * (typicalRow?.entries ?? 1 + indexes);
+        const frameShare = Math.min(1, (entries * frame.bytes) / bytes);
+        return sumIntervals([
+          scaled(compressedShare, weight * (1 - frameShare)),
+          scaled(frame.diskBytes, (weight * frameShare) / frame.bytes),
+        ]);
+      }
       const payload = fromStatistics(table, otherSizes.innodbSize.factor, exactly(indexPayloadBytes))?.mid;
       return scaled(compressedShare, weight * (payload ? payload / bytes : 1));
     }),
@@ -49,10 +119,11 @@ export function compressionOf(tables: readonly ImportedTable[]): Interval {
 
 /** Returns the size that follows from information_schema.TABLES. */
 function fromStatistics(
-  { rows, rowBytes, dataBytes, indexes, countedBy }: ImportedTable,
+  { rows, rowBytes, dataBytes, indexes, countedBy, typicalRow }: ImportedTable,
   perInnodbByte: Interval,
   entryBytes: Interval,
 ): Interval | undefined {
+  if (typicalRow && rows) return scaled(typicalRow.bytes, rows);
   const allRowBytes = rows === undefined || rowBytes === undefined ? undefined : rows * rowBytes;
   const reportedBytes = dataBytes ?? allRowBytes;
   if (reportedBytes === undefined) return undefined;

@@ -19,13 +19,13 @@ import type { ImportedTable } from '../../input/import/inventory';
 import { sumIntervals } from '../../model/sizing/intervals';
 import { isClustered, type TableKey } from '../../model/sizing/tables/bytes';
 import { shardsOf } from '../../model/sizing/tables/hot-table';
-import { compressionOf, logicalBytes } from './table-sizes';
+import { compressionOf, logicalBytes, typicalSampleOf } from './table-sizes';
 
 const messages = {
   innodb: tr(
     'DATA_LENGTH + INDEX_LENGTH of all tables. InnoDB’s pages are partly empty, so the answers give a range.',
   ),
-  estimated: tr('Estimated from information_schema.TABLES, with an assumed size of the keys in TiKV.'),
+  estimated: tr('Estimated from information_schema.TABLES, plus the keys and versions that TiKV adds.'),
   sampled: tr('Rows of {sampled} of {count} tables were sampled. The range allows for estimated row counts.'),
   compression: tr('The size on disk as a share of workload.data. It does not fit innodbSize or exportSize.'),
   unsized: tr('Tables without a size are not in this sum: {count}.'),
@@ -112,7 +112,7 @@ const largestFirst = remembered((tables: readonly ImportedTable[]): readonly Imp
 function tableLine(table: ImportedTable): string {
   const { name, rows, rowBytes, primary, clustered, indexes, partitions, tiflash, countedBy } = table;
   const row =
-    table.sample?.rowBytes ??
+    typicalSampleOf(table)?.rowBytes ??
     Math.round((rowBytes ?? 0) * (countedBy === 'innodb' ? otherSizes.innodbSize.factor.mid : 1));
   // The caps are the largest values that a plan accepts. Defaults are left out.
   const values = {

@@ -110,8 +110,19 @@ export interface ImportedTable {
    * row.
    */
   readonly diskPerRow?: Interval;
+  /** The middle of `diskPerRow` right after a bulk load, in which all rows get one timestamp. */
+  readonly diskPerLoadedRow?: number;
   /** The number of sampled rows, and the bytes that Regions count for one of them and for all its index entries. */
   readonly sample?: { readonly rows: number; readonly rowBytes: number; readonly indexBytes: number };
+  /**
+   * The bytes that Regions count for a row and its `entries` − 1 index entries, from TiDB's statistics and the schema.
+   * `lacksColumns` is true if the statistics count no text although the table has some, so that its length is assumed.
+   */
+  readonly typicalRow?: {
+    readonly bytes: Interval;
+    readonly entries: number;
+    readonly lacksColumns: boolean;
+  };
   /** The source of the byte counts. InnoDB counts pages, and TiDB's statistics count values. */
   readonly countedBy?: 'innodb' | 'tidb';
 }

@@ -24,7 +24,7 @@ export interface ImportResult extends Warned {
      */
     readonly state?: string;
   }[];
-  readonly tables: readonly Omit<ImportedTable, 'countedBy'>[];
+  readonly tables: readonly Omit<ImportedTable, 'countedBy' | 'typicalRow'>[];
   /** The measured values, with their keys in the plan. */
   readonly measured: readonly { readonly key: string; readonly value: string; readonly source: string }[];
   /**

@@ -22,6 +22,7 @@ const messages = {
   rows: tr('Rows'),
   size: tr('Size'),
   diskPerRow: tr('A row on TiKV'),
+  loaded: tr('After a bulk load'),
   key: tr('Key'),
   nodes: tr('Nodes'),
   allNodes: tr('all nodes'),
@@ -49,18 +50,23 @@ export function importSummary(result: ImportResult, language: Language, isWritte
       leftColumn(format(messages.table)),
       rightColumn(format(messages.rows)),
       rightColumn(format(messages.size)),
-      ...(hasSamples ? [rightColumn(format(messages.diskPerRow))] : []),
+      ...(hasSamples ? [rightColumn(format(messages.diskPerRow)), rightColumn(format(messages.loaded))] : []),
       leftColumn(format(messages.key)),
     ],
-    rows: listedTables.map(({ name, rows, dataBytes, diskPerRow: disk, primary = '' }) => [
-      name,
-      rows === undefined ? '' : printNumber(rows),
-      dataBytes === undefined ? '' : printBytes(dataBytes),
-      ...(hasSamples
-        ? [disk ? `${printBytes(disk.mid)} (${printBytes(disk.low)}–${printBytes(disk.high)})` : '']
-        : []),
-      primary,
-    ]),
+    rows: listedTables.map(
+      ({ name, rows, dataBytes, diskPerRow: disk, diskPerLoadedRow: loaded, primary = '' }) => [
+        name,
+        rows === undefined ? '' : printNumber(rows),
+        dataBytes === undefined ? '' : printBytes(dataBytes),
+        ...(hasSamples
+          ? [
+              disk ? `${printBytes(disk.mid)} (${printBytes(disk.low)}–${printBytes(disk.high)})` : '',
+              loaded ? printBytes(loaded) : '',
+            ]
+          : []),
+        primary,
+      ],
+    ),
   });
   const componentTable = {
     columns: [

@@ -27,8 +27,9 @@ const tidb = { ...innodb, name: 'b', indexes: 1, countedBy: 'tidb' } as const;
 describe('workloadLines', () => {
   for (const [name, tables, expected] of [
     ['InnoDB', [innodb], [50, 85, 130]],
-    ['TiDB, with two keys a row', [tidb], [100, 154, 220]],
-    ['both', [innodb, tidb], [150, 239, 350]],
+    // Without a schema, each of the 2e9 keys adds 17, 60 or 220 bytes to the 100 GB.
+    ['TiDB, with two keys a row', [tidb], [134, 220, 540]],
+    ['both', [innodb, tidb], [184, 305, 670]],
     ['a table without a size beside one with', [innodb, { name: 'c' }], [50, 85, 130]],
     ['no sizes', [{ name: 'c' }], undefined],
     [

@@ -27,14 +27,14 @@ const latin1Of = (bytes: Uint8Array) =>
 const bytesOf = (latin1: string) => Buffer.from(latin1, 'latin1');
 
 /**
- * Returns the file, or the limit in bytes that its text exceeds. `fileBytes` is 0 for a pipe. `share` is this file's
- * fraction of the memory for rows. Throws on I/O errors and on a damaged gzip.
+ * Returns the file, or the limit in bytes that its text exceeds. `fileBytes` is 0 for a pipe. `maxRowBytes` is this
+ * file's part of the memory for rows. Throws on I/O errors and on a damaged gzip.
  */
 export async function sampleStream(
   path: string,
   source: Chunks,
   fileBytes: number,
-  share: number,
+  maxRowBytes: number,
 ): Promise<SplitFile | number> {
   let { head, chunks } = await peek(source);
   const isGzip = head[0] === 0x1f && head[1] === 0x8b;
@@ -44,7 +44,6 @@ export async function sampleStream(
       pipeline(Readable.from(chunks), createGunzip({ chunkSize: headBytes }), () => {}),
     ));
   const maxBytes = isGzip ? maxUnpackedTextBytes : maxTextBytes;
-  const maxRowBytes = Math.ceil(excerptLimits.all * share);
   const texts = byteStrings(chunks, utf16Of(head));
   if (isDelimitedRows(path, decode(head.subarray(0, headBytes)))) {
     const maxLength = Math.min(excerptLimits.table, maxRowBytes);

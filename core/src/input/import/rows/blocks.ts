@@ -1,5 +1,6 @@
 /** Stores entries as TiKV does in RocksDB's last level. Source: TiKV v8.5.0, components/txn_types and its default settings. */
 
+import { sum } from '../../../base/collections/sum';
 import { byte, compressedLength, littleEndian, padded, varint } from './bytes';
 import type { KeyValue } from './entries';
 
@@ -18,30 +19,44 @@ const [timestampInKey, timestampInValue] = [
 /** The type and the sequence number that RocksDB adds to a key. */
 const keyTrailer = '\x01\0\0\0\0\0\0\0';
 
+/** Returns an entry's key in RocksDB, its value in the write column family, and any value in the default one. */
+function versioned([ownKey, value]: KeyValue): readonly [key: string, write: string, longValue?: string] {
+  const [key, write] = [`z${padded(ownKey)}${timestampInKey}`, `P${timestampInValue}`];
+  return value.length <= maxShortValueBytes
+    ? [key, `${write}v${byte(value.length)}${value}`]
+    : [key, write, value];
+}
+
+/** Returns the bytes that Regions count for the entries. */
+export function countedBytes(entries: readonly KeyValue[]): number {
+  return sum(
+    entries
+      .map(versioned)
+      .map(([key, write, long]) => key.length + write.length + (long ? key.length + long.length : 0)),
+  );
+}
+
 /** Returns the bytes that Regions count for the entries, and their bytes on disk if all have one timestamp. */
 export function storedBytes(entries: readonly KeyValue[]): { counted: number; disk: number } {
   const [writes, longValues] = [new ColumnFamily(), new ColumnFamily()];
   for (const [ownKey, value] of entries.toSorted((a, b) => (a[0] < b[0] ? -1 : 1))) {
-    const key = `z${padded(ownKey)}${timestampInKey}`;
-    const isShort = value.length <= maxShortValueBytes;
-    writes.add(key, `P${timestampInValue}${isShort ? `v${byte(value.length)}${value}` : ''}`);
-    if (!isShort) longValues.add(key, value);
+    const [key, write, longValue] = versioned([ownKey, value]);
+    writes.add(key, write);
+    if (longValue !== undefined) longValues.add(key, longValue);
   }
   return {
-    counted: writes.countedBytes + longValues.countedBytes,
+    counted: countedBytes(entries),
     disk: writes.diskBytes() + longValues.diskBytes() + filterBytesPerKey * entries.length,
   };
 }
 
 /** Packs sorted entries into blocks, and keeps only the sizes of the full ones. */
 class ColumnFamily {
-  countedBytes = 0;
   private readonly full = { rawBytes: 0, diskBytes: 0 };
   private block = { entries: '', restarts: '', lastKey: '', count: 0 };
 
   add(key: string, value: string): void {
     const { block, full } = this;
-    this.countedBytes += key.length + value.length;
     let shared = 0;
     if (block.count++ % restartInterval === 0) block.restarts += littleEndian(block.entries.length, 4);
     else while (shared < key.length && key.charCodeAt(shared) === block.lastKey.charCodeAt(shared)) shared++;

@@ -21,6 +21,7 @@ const messages = {
   order: tr('{where}: After ALTER TABLE, an INSERT must name its columns. Dump with --complete-insert.'),
   type: tr('The type {type} of the column {column} is not supported.'),
   expression: tr('An index on an expression is not supported.'),
+  noRoom: tr('Too few of its rows were kept, because the memory for samples goes to the largest files.'),
   few: tr('The sample has too few rows. Give at least {count}.'),
 };
 
@@ -36,6 +37,9 @@ export const minSample = { rows: 200, bytes: 256 * 1024 };
 const timestampBytes: Interval = { low: 0, mid: 11, high: 18 };
 /** The first rows of most measured tables were within 15 % of the whole table. */
 const sampleError: Interval = { low: 0.85, mid: 1, high: 1.15 };
+
+/** A row with a value that does not fit its column is left out. If more rows have one, the file was misread. */
+const maxUnfitShare = 0.05;
 
 /** Why a sample cannot be used. `isDamaged` means that the file is wrong, and not only beyond this reader. */
 interface Unusable {
@@ -58,7 +62,7 @@ interface Sample {
 export function measureTable(
   definition: Definition,
   excerpts: readonly TableExcerpt[],
-): Required<Pick<ImportedTable, 'diskPerRow' | 'sample'>> | Unusable {
+): Required<Pick<ImportedTable, 'diskPerRow' | 'diskPerLoadedRow' | 'sample'>> | Unusable {
   const columns = columnsOf(definition);
   if ('reason' in columns) return columns;
   let sample: Sample = { rows: [], bytes: 0 };
@@ -75,7 +79,11 @@ export function measureTable(
   }
   const { rows, bytes } = sample;
   if (rows.length < minSample.rows / (bytes < minSample.bytes ? 1 : 10))
-    return { reason: message(messages.few, { count: minSample.rows }) };
+    return {
+      reason: message(excerpts.some(({ excerpt }) => excerpt.isCut) ? messages.noRoom : messages.few, {
+        count: minSample.rows,
+      }),
+    };
   const parts = (rows[0] ?? []).map((_, at) => storedBytes(rows.map((row) => row[at] ?? ['', ''])));
   const diskBytes = sum(parts.map(({ disk }) => disk)) / rows.length;
   const diskAt = (end: keyof Interval) =>
@@ -83,6 +91,7 @@ export function measureTable(
   const [rowBytes = 0, ...indexBytes] = parts.map(({ counted }) => Math.round(counted / rows.length));
   return {
     diskPerRow: { low: diskAt('low'), mid: diskAt('mid'), high: diskAt('high') },
+    diskPerLoadedRow: Math.round(10 * diskBytes) / 10,
     sample: { rows: rows.length, rowBytes, indexBytes: sum(indexBytes) },
   };
 }
@@ -125,6 +134,7 @@ function withRows(
   const isDelimited = excerpt.name === undefined;
   const rows = [...sample.rows];
   let { bytes } = sample;
+  let [firstUnfit, unfitCount]: [Unusable | undefined, number] = [undefined, 0];
   let [lastNames, positions]: [unknown, number[]] = [undefined, []];
   for (const { line, columns: names = ownNames, values } of records) {
     const fault = (template: Template, isDamaged: boolean, args: Message['args'] = {}, at = line) => ({
@@ -147,16 +157,24 @@ function withRows(
     if (rows.length >= maxSample.rows || (bytes >= maxSample.bytes && rows.length >= minSample.rows / 10))
       continue;
     const cells = [];
+    let unfit: SampledColumn | undefined;
     for (const column of columns) {
       const value =
         values[positions[column.position] ?? -1] ?? (column.isNumbered ? `${rows.length + 1}` : null);
       const cell = value === null ? undefined : column.encode(value);
       // Some tools write NULL as an empty cell.
-      if (value && cell === undefined) return fault(messages.value, false, { column: column.name });
-      bytes += cell?.inRow.length ?? 0;
+      if (value && cell === undefined) unfit ??= column;
       cells.push(cell);
     }
+    if (unfit !== undefined) {
+      firstUnfit ??= fault(messages.value, false, { column: unfit.name });
+      unfitCount++;
+      continue;
+    }
+    bytes += sum(cells.map((cell) => cell?.inRow.length ?? 0));
     rows.push(encode(cells, rows.length + 1));
   }
-  return { rows, bytes };
+  return firstUnfit && unfitCount > maxUnfitShare * (rows.length - sample.rows.length)
+    ? firstUnfit
+    : { rows, bytes };
 }

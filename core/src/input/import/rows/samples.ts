@@ -1,4 +1,4 @@
-/** Finds the table of each sample of rows, and adds what the samples measure to the schema. */
+/** Adds the size of a row to the tables of a schema: from TiDB's statistics, and from each table's sample of rows. */
 
 import { cached, groupBy } from '../../../base/collections/maps';
 import { type Message, message, render, tr } from '../../../base/messages/message';
@@ -10,6 +10,7 @@ import { textOf } from './bytes';
 import type { SplitFile } from './excerpts';
 import { measureTable, minSample, type TableExcerpt } from './measure';
 import { headerOf } from './records';
+import { typicalRowOf } from './typical-row';
 
 const messages = {
   noTable: tr(
@@ -41,9 +42,12 @@ export function withSamples(schema: Schema, files: readonly SplitFile[]): Result
   const unused: { name: string; reason: Message }[] = [];
   for (const [index, entry] of [...schema.catalogue.entries].entries()) {
     const [table, excerpts] = [tables[index], excerptsByTable.get(entry)];
-    if (!table || !excerpts || !entry.definition) continue;
+    if (!table || !entry.definition) continue;
+    const typicalRow = typicalRowOf(entry.definition, table);
+    if (typicalRow) tables[index] = { ...table, typicalRow };
+    if (!excerpts) continue;
     const measured = measureTable(entry.definition, excerpts);
-    if ('sample' in measured) tables[index] = { ...table, ...measured };
+    if ('sample' in measured) tables[index] = { ...table, ...tables[index], ...measured };
     else if (measured.isDamaged) return { ok: false, problem: measured.reason };
     // A table that is smaller than a sample does not matter for the disks.
     else if ((table.rows ?? Infinity) >= minSample.rows)

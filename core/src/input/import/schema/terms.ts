@@ -21,7 +21,7 @@ export interface ParsedStatement {
 
 /** Matches a line that cannot continue a statement: another statement, or the output of a client or a shell. */
 export const foreignLineStart =
-  /(?:(?:CREATE|ALTER|DROP|RENAME) +TABLE\b|CREATE +(?:UNIQUE +)?INDEX\b|DROP +INDEX +\S+ +ON\b|DELIMITER +\S+\s*$|(?:mysql|mariadb|tidb)(?: ?\[.{0,80}\])?> |\d+ rows? in set|Query OK|ERROR \d|\*{3}|\+--|\| |\x60{3}|Create Table:|GO\s*$)/imy;
+  /(?:(?:CREATE|ALTER|DROP|RENAME) +TABLE\b|[^\t\n]{1,64}\tCREATE |CREATE +(?:UNIQUE +)?INDEX\b|DROP +INDEX +\S+ +ON\b|DELIMITER +\S+\s*$|(?:mysql|mariadb|tidb)(?: ?\[.{0,80}\])?> |\d+ rows? in set|Query OK|ERROR \d|\*{3}|\+--|\| |\x60{3}|Create Table:|GO\s*$)/imy;
 
 /**
  * Matches the words that can start a table option, after the column list of CREATE TABLE. A line that starts with any

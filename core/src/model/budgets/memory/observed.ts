@@ -5,6 +5,7 @@ import { roleName } from '../../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
 import { printBytes } from '../../../base/units/print';
+import { sharedConfig } from '../../../input/config/component-maps';
 import { type MemoryRole, memoryRoles } from '../../../input/formats/plan/plan';
 import type { Description } from '../../description/describe';
 import type { MemoryUse } from '../../results/budget';
@@ -104,7 +105,10 @@ export const observedMemory = remembered((cluster: Description): readonly Observ
     const availableBytes = memorySizes.every((bytes) => bytes !== undefined)
       ? Math.max(...memorySizes)
       : undefined;
-    const advice = settingToLower(role, needs, observedBytes);
+    // An import does not see the settings of TiKV, so its caches may have any size.
+    const files = cluster.demand.subject.cluster;
+    const isUnseen = role === 'tikv' && files.shown !== undefined && sharedConfig(files, role) === undefined;
+    const advice = isUnseen ? undefined : settingToLower(role, needs, observedBytes);
     return {
       role,
       observedBytes,

@@ -96,7 +96,8 @@ function idOf(node: YamlNode | undefined): readonly number[] {
 
 /**
  * Returns the stores that evict-slow-store keeps free of leaders: the stores in its dump, or else the store that it
- * would choose now.
+ * would choose now. PD's replies may not name the store, and an eviction lasts until its score is back at 1. So a store
+ * that has a higher score and copies, but no leader, counts as evicted too.
  */
 export function evictedAsSlow(
   stores: readonly Store[],
@@ -107,5 +108,9 @@ export function evictedAsSlow(
   if (scheduler === undefined) return new Set();
   if (scheduler.storeIds.length > 0) return new Set(scheduler.storeIds);
   const { evicted } = captureSlowStore(initialEvictSlowStoreState, { stores, nowMs }).state;
-  return new Set(evicted === null ? [] : [evicted]);
+  const recovering = stores.find(
+    ({ slowScore, leaderCount, regionCount }) => slowScore > 1 && leaderCount === 0 && regionCount > 0,
+  );
+  const id = evicted ?? recovering?.id;
+  return new Set(id === undefined ? [] : [id]);
 }

@@ -1,0 +1,54 @@
+import { strict as assert } from 'node:assert';
+import { Desk } from '../command';
+
+const schemaOf = (name: string) =>
+  `CREATE TABLE \`${name}\` (\n  id bigint NOT NULL,\n  note varchar(200),\n  PRIMARY KEY (id)\n) ENGINE=InnoDB`;
+
+/** Rows of about 100 bytes. `bad` is the index of a row whose id is no number. */
+function rowsOf(name: string, count: number, bad = -1): string {
+  const rows = Array.from(
+    { length: count },
+    (_, id) => `(${id === bad ? "'x'" : id},'${`${id} `.repeat(24)}')`,
+  );
+  return `INSERT INTO \`${name}\` VALUES\n${rows.join(',\n')};\n`;
+}
+
+describe('import of what people have', () => {
+  let desk: Desk;
+  beforeEach(() => {
+    desk = new Desk();
+  });
+  afterEach(() => desk.clear());
+  const imported = (path: string): { tables: { name: string; diskPerRow?: object }[]; warnings: string[] } =>
+    JSON.parse(desk.run(['import', path, '--format', 'json']).out);
+
+  it('measures the largest of 200 tables in a Dumpling folder, and names the others', () => {
+    desk.write({ 'export/metadata': 'Started dump at: 2026-11-01 02:00:10\n' });
+    for (let number = 0; number < 200; number++)
+      desk.write({
+        [`export/shop.t${number}-schema.sql`]: `${schemaOf(`t${number}`)};\n`,
+        [`export/shop.t${number}.000000000.sql`]: rowsOf(`t${number}`, 300 + number),
+      });
+    const { tables, warnings } = imported('export');
+    const isMeasured = (name: string) => tables.some((table) => table.name === name && table.diskPerRow);
+    assert.deepEqual(
+      [tables.length, isMeasured('t199'), isMeasured('t150'), isMeasured('t0')],
+      [200, true, true, false],
+    );
+    assert.match(warnings.join('\n'), /t0, .*goes to the largest files/);
+  });
+
+  it('leaves out the row of one bad cell', () => {
+    desk.write({ 'dump.sql': `${schemaOf('t')};\n${rowsOf('t', 300, 7)}` });
+    assert.ok(imported('dump.sql').tables[0]?.diskPerRow);
+  });
+
+  it('reads every table that mysql -BN --raw prints', () => {
+    const names = ['a', 'comment', 'c'];
+    desk.write({ 'raw.txt': names.map((name) => `${name}\t${schemaOf(name)}\n`).join('') });
+    assert.deepEqual(
+      imported('raw.txt').tables.map(({ name }) => name),
+      names,
+    );
+  });
+});
