@@ -67,7 +67,7 @@ describe('samples of rows', () => {
     [{ 't.csv': '1,2,MARKED\n2,3,MARKED\n' }, /^refused: t.csv:1: .* needs a header/],
     [{ 'u.sql': 'CREATE TABLE u LIKE t;', 'x.csv': csv }, /^refused: x.csv .* no single table/],
     [{ 't.csv': 'id,k,note\n1,2,MARKED\n' }, /wide range. The sample has too few rows/],
-    [{ 't.csv': `${csv}1,MARKED,x\n` }, /wide range. t.csv:602: .* the column k/],
+    [{ 't.csv': csv + '1,MARKED,x\n'.repeat(30) }, /wide range. t.csv:602: .* the column k/],
     [{ 't.csv': 'id,note\n1,MARKED\n' }, /wide range. t.csv:1: The rows lack the column k/],
     [{ 's.sql': schema.replace('varchar(99)', 'point'), 't.csv': csv }, /wide range. The type POINT/],
     [{ 's.sql': schema.replace('varchar(99)', 'json'), 't.csv': csv }, /wide range. t.csv:2: .* note/],
