@@ -123,7 +123,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
     await open(plain, threeZones);
     await page.emulateMedia({ media: 'print' });
     for (const one of [plain, page]) {
-      assert.deepEqual([await one.getByRole('tabpanel').count(), await one.getByRole('tab').count()], [4, 0]);
+      assert.deepEqual([await one.getByRole('tabpanel').count(), await one.getByRole('tab').count()], [5, 0]);
       assert.equal(await one.locator('.cards .store[data-state=failed]').count(), 3);
     }
     await page.emulateMedia({ media: 'screen' });
