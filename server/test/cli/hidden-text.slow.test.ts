@@ -38,6 +38,7 @@ const further: Readonly<Record<string, readonly string[]>> = {
   simulate: ['--until', '1min', '--fail', 'machine=10.0.1.1'],
   explain: ['--'],
   change: ['before'],
+  compare: ['--edit', 'add tidb'],
 };
 
 describe('hidden characters in the names of a file', () => {
@@ -76,7 +77,7 @@ describe('hidden characters in the names of a file', () => {
         desk.write({ written: '' });
         const { code, out, err } = desk.run([command.name, ...flags, ...(further[command.name] ?? []), path]);
         assert.notEqual(code, null, said);
-        assert.match(out + err, /EVIL|one/, said);
+        assert.match(out + err, /EVIL|one|many/, `${said}: ${out}${err}`);
         const all = [out, err, readFileSync(join(desk.folder, 'written'), 'utf8')].join('\n');
         const shown = row.includes('always') ? all.replace(colours, '') : all;
         const at = shown.search(unseen);

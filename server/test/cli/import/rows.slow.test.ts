@@ -1,10 +1,11 @@
 import { strict as assert } from 'node:assert';
 import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
+import { excerptLimits } from '#core/input';
 import { sampleStream } from '../../../src/cli/files/sample-stream';
 
 const read = (chunks: Iterable<Uint8Array>, share = 1) =>
-  sampleStream('rows', Readable.from(chunks), 0, share);
+  sampleStream('rows', Readable.from(chunks), 0, share * excerptLimits.all);
 
 describe('streams of rows', () => {
   for (const text of ['id,note\n1,中文\n', "INSERT INTO t VALUES (1,'中文');\n"])

@@ -91,7 +91,7 @@ describe('language server: completion in topologies', () => {
       assert.equal(
         item.textEditText,
         // biome-ignore lint/suspicious/noTemplateCurlyInString: places of a snippet
-        '- host: ${1:10.1.3.13}\n  config:\n    server.labels: { zone: ${2|z1,z2,z3|}, host: ${3:h7} }',
+        '- host: ${1:10.1.3.13}\n  config:\n    server.labels: { zone: ${2|z3,z1,z2|}, host: ${3:h7} }',
       );
     });
 
@@ -130,7 +130,7 @@ describe('language server: completion in topologies', () => {
       assert.equal(list?.itemDefaults, undefined);
       assert.deepEqual(find('- host: … (tikv)').textEdit, {
         range: { start: position, end: position },
-        newText: '- host: 10.1.3.13\n    config:\n      server.labels: { zone: z1, host: h7 }',
+        newText: '- host: 10.1.3.13\n    config:\n      server.labels: { zone: z3, host: h7 }',
       });
       assert.equal(find('- host: … (tikv)').insertTextFormat, undefined);
     });

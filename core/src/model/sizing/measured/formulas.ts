@@ -3,6 +3,7 @@
  * that formula as text.
  */
 
+import { compressedShare } from '../../../base/facts/compression';
 import type { Interval } from '../../../base/units/quantity';
 import type { Profile } from '../../../engines/formula/catalogue';
 import { constantExpression } from '../../../engines/formula/formula';
@@ -114,7 +115,10 @@ function growingCopies({ plan, measured, measuredOn, workload }: Subject): strin
     Math.max(0.01 * (measuredOn.diskBytes ?? 0), 2 ** 30 * measuredOn.tikv.count),
   );
   // The placeholders are only estimated, so a small remainder says little about the data. It yields to the model.
-  const leastBytes = 'min(stored_copies, data * replicas * compression_ratio * space_amplification)';
+  // A larger one counts, but data seldom shrinks below the low end of the range.
+  const isSmall = usedBytes.value.mid < 1.25 * placeholders;
+  const leastShare = isSmall ? 'compression_ratio * space_amplification' : compressedShare.low;
+  const leastBytes = `min(stored_copies, data * replicas * ${leastShare})`;
   // The disks have no placeholders if they hold less than those.
   const withoutPlaceholders =
     usedBytes.value.mid > placeholders
