@@ -3,7 +3,7 @@ import type { Rule } from '../rule';
 import { refusalsOf } from './refusals';
 
 /**
- * Reports combinations of settings that TiKV or PD refuses at start-up. `refusalsOf` models the start-up checks, and
+ * Reports combinations of settings that TiKV, PD or TiDB refuses at start-up. `refusalsOf` models the start-up checks, and
  * returns the failures that belong to this rule.
  */
 export const contradiction: Rule = {

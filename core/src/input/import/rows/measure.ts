@@ -4,7 +4,7 @@ import { sum } from '../../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import type { Interval } from '../../../base/units/quantity';
 import type { ImportedTable } from '../inventory';
-import { unpackColumns } from '../schema/columns';
+import { isVirtualType, unpackColumns } from '../schema/columns';
 import type { Definition } from '../schema/definition';
 import { storedBytes } from './blocks';
 import { codecOf } from './cells';
@@ -111,10 +111,7 @@ function columnsOf(definition: Definition): SampledColumn[] | Unusable {
     const codec = codecOf(type, definition.collation);
     if (codec === undefined)
       return { reason: message(messages.type, { type: type.split(/\s/)[0] ?? '', column: name }) };
-    const [isVirtual, isNumbered] = [
-      /^.* AS\b(?!.* (?:STORED|PERSISTENT))/.test(type),
-      pattern === 'auto_increment',
-    ];
+    const [isVirtual, isNumbered] = [isVirtualType(type), pattern === 'auto_increment'];
     const isNeeded = !isNumbered && (!isVirtual || indexed.includes(name));
     columns.push({ name, position: columns.length, isVirtual, isNumbered, isNeeded, ...codec });
   }

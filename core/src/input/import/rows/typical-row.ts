@@ -7,7 +7,7 @@
 import { sum } from '../../../base/collections/sum';
 import type { Interval } from '../../../base/units/quantity';
 import type { ImportedTable } from '../inventory';
-import { unpackColumns } from '../schema/columns';
+import { isVirtualType, unpackColumns } from '../schema/columns';
 import { type Definition, summarizeKeys } from '../schema/definition';
 import { countedBytes } from './blocks';
 import { type Cell, codecOf } from './cells';
@@ -113,7 +113,7 @@ function columnsOf(definition: Definition): TypicalColumn[] | undefined {
       ...{
         name,
         position: columns.length,
-        isVirtual: / AS\b(?!.* (?:STORED|PERSISTENT))/.test(type),
+        isVirtual: isVirtualType(type),
         cellOf,
       },
       ...{ fixedBytes: isVariable ? undefined : fixedBytes, maxLength: Number(size) || uncountedLength.high },

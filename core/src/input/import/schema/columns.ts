@@ -28,6 +28,11 @@ export interface Column {
   readonly type: string;
 }
 
+/** Returns true if a `Column.type` is that of a generated column whose values are not stored. */
+export function isVirtualType(type: string): boolean {
+  return /^.* AS\b(?!.* (?:STORED|PERSISTENT))/.test(type);
+}
+
 export function packColumns(columns: readonly Column[]): Columns {
   return {
     names: columns.map(({ name }) => name).join('\0'),
