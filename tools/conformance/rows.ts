@@ -2,11 +2,17 @@
 
 import { importFiles } from '#core/generate/import/import';
 import { quantile } from '../calibrate/errors';
-import type { Suite } from './suite';
+import type { CaseFile, Suite } from './suite';
 
 interface Truth {
   readonly table: string;
+  readonly rows: number;
   readonly diskPerRow: Readonly<Record<'bulk' | 'inserted' | 'rewritten', number>>;
+}
+
+/** Returns statistics that give only the number of a table's rows. */
+export function rowCountFile(table: string, count: number): CaseFile {
+  return { path: 'sizes.tsv', text: `TABLE_NAME\tTABLE_ROWS\n${table}\t${count}\n` };
 }
 
 export const rows: Suite = {
@@ -17,9 +23,9 @@ export const rows: Suite = {
     const tables = files
       .filter(({ path }) => path.endsWith('truth.json'))
       .map((truth) => {
-        const { table, diskPerRow: measured } = JSON.parse(truth.text) as Truth;
+        const { table, rows: count, diskPerRow: measured } = JSON.parse(truth.text) as Truth;
         const own = files.filter((file) => file !== truth && folderOf(file.path) === folderOf(truth.path));
-        const answer = importFiles(own, { language: 'en' });
+        const answer = importFiles([...own, rowCountFile(table, count)], { language: 'en' });
         // A table without an estimate counts as an error of 100 %.
         const {
           low = 0,

@@ -1,3 +1,4 @@
+import { cluster } from './cluster';
 import { corpus } from './corpus';
 import { lsm } from './lsm';
 import { memory } from './memory';
@@ -27,6 +28,7 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['pd-verdicts', pdVerdicts],
   ['tikv-config', tikvConfig],
   ['tidb', tidb],
+  ['cluster', cluster],
   ['tiup', tiup],
   ['operator', operator],
   ['corpus', corpus],

@@ -108,6 +108,7 @@ export { rpoNotKept } from './plan/rpo-not-kept';
 export { tooFewNodes } from './plan/too-few-nodes';
 export { followerBesideLeader } from './policies/follower-beside-leader';
 export { policyIsolationLost } from './policies/isolation-lost';
+export { metaRange } from './policies/meta-range';
 export { preferencesNotYet } from './policies/preferences-not-yet';
 export { policyRulesOff } from './policies/rules-off';
 export { policyTooFewStores } from './policies/too-few-stores';

@@ -103,7 +103,7 @@ describe('completion', () => {
     assert.ok(first !== undefined);
     assert.equal(text.slice(first.from, first.to), '500 G');
     assert.equal(first.newText, '500 GB');
-    assert.match(first.documentation, /数据量/);
+    assert.match(first.documentation, /键值大小/);
   });
 });
 
@@ -116,7 +116,7 @@ describe('hover', () => {
   it('explains a key, and gives a size in decimal and binary units', () => {
     assert.deepEqual(hover('workload:\n  da|ta: 500 GB\n'), [
       '**data** = 500 GB = 466 GiB',
-      'Data with its indexes: logical, one copy, before compression.',
+      'Keys and values of rows and indexes, as PD counts them: one copy, before compression.',
       'Example: 500 GB',
     ]);
     assert.equal(hover('hosts: {10.0.1.5: {memory: 64 G|iB}}\n')?.[0], '**memory** = 64 GiB = 68.7 GB');

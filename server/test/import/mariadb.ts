@@ -205,7 +205,7 @@ describe('import from a real MariaDB', () => {
       return out;
     };
 
-    for (const tables of ['[]', '[{ name: big.订单 1 }]'])
+    for (const tables of ['[]', '[{ name: big.订单 1, primary: auto_increment }]'])
       it(`runs the commands that design prints for the tables ${tables}`, () => {
         desk.write({ 'a.plan.yaml': `workload: { innodbSize: 20 TB, growth: 0 %/year, tables: ${tables} }` });
         const { guesses } = JSON.parse(shell('regionwise design a.plan.yaml --format json')) as DesignResult;

@@ -95,6 +95,8 @@ describe('import --prometheus', () => {
       'observed.qps': '12000',
       'observed.tidbCpu': '50 %',
       'observed.tikvCpu': '25 %',
+      'observed.cpuSkew.tidb': '1.00',
+      'observed.cpuSkew.tikv': '1.00',
       'observed.tikvMemory': '38 GiB',
       'observed.tidbMemory': '2 GiB',
       'hardware.tidb.cpu': '8',
@@ -108,7 +110,7 @@ describe('import --prometheus', () => {
       nodes.filter(({ component }) => component === 'tidb').map(({ address }) => address),
       ['10.0.1.5:4000', '10.0.2.5:4000'],
     );
-    assert.equal(plan().match(/ # Prometheus, \d{4}-\d\d-\d\d: /g)?.length, 19);
+    assert.equal(plan().match(/ # Prometheus, \d{4}-\d\d-\d\d: /g)?.length, 21);
     const check = await run(desk, ['check', 'prod/topology.yaml', '--format', 'json']);
     const { summary } = JSON.parse(check.out);
     // Two TiDB servers at 50 % CPU have no reserve for the loss of one.

@@ -1,4 +1,4 @@
-/** Writes the shell commands that sample the rows of a MySQL and import them. */
+/** Writes the shell commands that sample the rows of a MySQL or a TiDB, and import them. */
 
 import { groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
@@ -12,16 +12,32 @@ export const sampleAdvice = tr('Measure the compression from a sample of rows in
 
 const maxSampledTables = 10;
 
+/** The dump takes no lock. `--single-transaction` would fail on TiDB with error 1305, at its second savepoint. */
+const dump = 'mysqldump --skip-lock-tables';
+
+/**
+ * With these primary keys, the first rows are the oldest, and may lack columns that were filled later. The key is
+ * normally the first column, so the newest rows can be read from the end of its index.
+ */
+const risingKeys = ['auto_increment', 'sequential'];
+
 /** Returns the commands for the plan's largest tables, or for all tables if it names none. */
 export function sampleCommands(plan: Plan | undefined): string[] {
   // The client would read a name that starts with a dash as an option.
   const names = (plan?.workload.tables ?? [])
     .toSorted((a, b) => (tableBytes(b)?.mid ?? 0) - (tableBytes(a)?.mid ?? 0))
-    .flatMap(({ name }) => (name && !/(?:^|\.)-/.test(name.value) ? splitTableName(name.value) : []));
+    .flatMap(({ name, primary }) =>
+      name && !/(?:^|\.)-/.test(name.value)
+        ? { ...splitTableName(name.value), isRising: risingKeys.includes(primary?.value ?? '') }
+        : [],
+    );
   const wordOf = (database?: string) => wordOrVariable('DATABASE', database);
-  const largest = [...groupBy(names.slice(0, maxSampledTables), ({ database }) => wordOf(database))].map(
-    ([database, tables]) => [database, ...tables.map(({ table }) => shellWord(table))].join(' '),
-  );
+  const byDatabase = (tables: typeof names) =>
+    [...groupBy(tables, ({ database }) => wordOf(database))].map(([database, own]) =>
+      [database, ...own.map(({ table }) => shellWord(table))].join(' '),
+    );
+  const largest = byDatabase(names.slice(0, maxSampledTables));
+  const rising = byDatabase(names.slice(0, maxSampledTables).filter(({ isRising }) => isRising));
   const databases = [...new Set(names.map(({ database }) => wordOf(database)))];
   if (names.length === 0) for (const list of [databases, largest]) list.push(wordOf());
   const into = (index: number) => (index === 0 ? '>' : '>>');
@@ -30,12 +46,15 @@ export function sampleCommands(plan: Plan | undefined): string[] {
       (database, index) =>
         `mysql -Be 'SELECT * FROM information_schema.tables WHERE table_schema=schema()' ${database} ${into(index)} sample.tsv`,
     ),
-    `mysqldump --single-transaction --no-data --databases ${databases.join(' ')} > sample.sql`,
+    `${dump} --no-data --databases ${databases.join(' ')} > sample.sql`,
     ...largest.map(
-      (tables) =>
-        `mysqldump --single-transaction -t --hex-blob -w '1 LIMIT ${maxSample.rows}' ${tables} >> sample.sql`,
+      (tables) => `${dump} -t --hex-blob -w '1 LIMIT ${maxSample.rows}' ${tables} >> sample.sql`,
     ),
-    'regionwise import sample.sql sample.tsv --output sampled',
+    ...rising.map(
+      (tables, index) =>
+        `${dump} -t --hex-blob -w '1 ORDER BY 1 DESC LIMIT ${maxSample.rows}' ${tables} ${into(index)} newest.sql`,
+    ),
+    `regionwise import sample.sql sample.tsv ${rising.length > 0 ? 'newest.sql ' : ''}--output sampled`,
   ];
 }
 

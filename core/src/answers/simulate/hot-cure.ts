@@ -14,7 +14,7 @@ import type { Ending } from './ending';
 const messages = {
   autoRandom: tr('Change the key of {table} to AUTO_RANDOM.'),
   autoRandomUnless: tr(
-    'The key must be one BIGINT column that TiDB fills in. Write UNSIGNED too if it has that. Pause the inserts until the command ends: before AUTO_RANDOM_BASE is set, new ids can repeat old ones. The ids no longer rise, and this cannot be undone.',
+    'The key must be one column of this type that TiDB fills in. Otherwise set the table’s keyType in the plan. Pause the inserts until the command ends: before AUTO_RANDOM_BASE is set, new ids can repeat old ones. The ids no longer rise, and this cannot be undone.',
   ),
   shard: tr('Shard the row IDs of {table}.'),
   shardUnless: tr('An index on a rising column stays hot.'),
@@ -83,8 +83,13 @@ export function hotTableCureOf({ stage, script }: Ending): HotTableCure | undefi
   // Every unique key includes the columns that partition its table. So the key of a partitioned table has several
   // columns, or is the partitioning column. TiDB refuses to change either to AUTO_RANDOM.
   if (part.partitions > 1) return undefined;
-  if (table.primary?.value === 'auto_increment')
-    return cure('autoRandom', autoRandomStatements(tableInSql), withShards(32));
+  const keyType = table.keyType?.value ?? 'bigint';
+  if (table.primary?.value === 'auto_increment' && keyType !== 'other')
+    return cure(
+      'autoRandom',
+      autoRandomStatements(tableInSql, keyType.replace('_', ' ').toUpperCase()),
+      withShards(32),
+    );
   if (!atLeast(script.start.version, repartitionsSince)) return undefined;
   return cure(
     'partition',
@@ -98,12 +103,12 @@ export function hotTableCureOf({ stage, script }: Ending): HotTableCure | undefi
  * 1, and inserts fail with duplicate keys (measured on v8.5.0). So the base is set above the largest id. That statement is
  * prepared first, so that a mistake in it stops the command before the change that cannot be undone.
  */
-function autoRandomStatements(table: string): string {
+function autoRandomStatements(table: string, type: string): string {
   return [
     `SET @rebase = (SELECT CONCAT('ALTER TABLE ${table} AUTO_RANDOM_BASE = ', IFNULL(MAX(\${KEY_COLUMN}), 0) + ${idMargin}) FROM ${table})`,
     'PREPARE rebase FROM @rebase',
     'SET tidb_allow_remove_auto_inc = 1',
-    `ALTER TABLE ${table} MODIFY COLUMN \${KEY_COLUMN} BIGINT AUTO_RANDOM(5)`,
+    `ALTER TABLE ${table} MODIFY COLUMN \${KEY_COLUMN} ${type} AUTO_RANDOM(5)`,
     'EXECUTE rebase',
   ].join('; ');
 }

@@ -15,6 +15,7 @@ import { roleOf } from '../../model/sizing/components';
 import { type Demand, demandOf } from '../../model/sizing/demand';
 import type { End } from '../../model/sizing/growing';
 import { lazyInterval } from '../../model/sizing/intervals';
+import { wasNearlyIdle } from '../../model/sizing/measured/nearly-idle';
 import { withData, withQps } from '../../model/sizing/scaled';
 import type { Subject } from '../../model/sizing/subject';
 import { unreadForCounts } from '../conditions/unread';
@@ -32,8 +33,9 @@ export const headroomOf = remembered((cluster: Description): Headroom => {
   if (unreadForCounts(plan) !== undefined) return { data: null, qps: null };
   const knowsDisks = shapes.tikv.count > 0 && !componentsWithUnknownDisks(subject).includes('tikv');
   const canScaleData = knowsDisks && (plan !== undefined || workload.knowsData);
-  // A measured CPU use can be scaled only if the load at which it was measured is known and above zero.
-  const hasMeasuredLoad = Boolean((plan?.observed.qps ?? plan?.workload.qps)?.value.mid);
+  // A measured CPU use can be scaled only if the load at which it was measured is known, and explains that use.
+  const hasMeasuredLoad =
+    Boolean((plan?.observed.qps ?? plan?.workload.qps)?.value.mid) && !wasNearlyIdle(plan);
   const knowsCpu = (role: 'tidb' | 'tikv') =>
     plan?.observed[`${role}Cpu`] === undefined ? shapes[role].cpuCores !== undefined : hasMeasuredLoad;
   const canScaleQps = plan !== undefined && knowsCpu('tikv') && (subject.isTikvAlone || knowsCpu('tidb'));

@@ -1,5 +1,6 @@
-/** Says on which nodes the plan's measurements are taken to have been made, where that decides an answer of `size`. */
+/** Says under which conditions the plan's measurements were made, where that decides an answer of `size`. */
 
+import { roleName } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
 import { undeployedStores } from '../../input/cluster/as-running';
 import { type MeasuredRole, measuredRoles, measuresRole } from '../../input/formats/plan/plan';
@@ -7,6 +8,7 @@ import type { Description } from '../../model/description/describe';
 import { roleOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';
 import { countedRoles, measurableNodes } from '../../model/sizing/measured/measured-on';
+import { wasNearlyIdle } from '../../model/sizing/measured/nearly-idle';
 import type { Order } from './order';
 
 const messages = {
@@ -16,6 +18,12 @@ const messages = {
   shared: tr('The measurements were made on {nodes}. If you measure again, correct observed.nodes.'),
   firstNodes: tr(
     'The nodes differ in cores, and the first {nodes} in the files count as the measured ones. Otherwise give observed.cores.',
+  ),
+  nearlyIdle: tr(
+    'The CPU was measured at nearly no load, when background jobs take most of it. It gives no limit of QPS, and overstates what more queries need. Measure again under load.',
+  ),
+  skewed: tr(
+    'The busiest {name} uses {skew} times the mean CPU, and the count assumes that this stays so. If one table or client causes that, spread its load instead.',
   ),
   undeployed: tr(
     'The files have {count} stores that the dumps lack, and they are not counted. If they are still to be deployed, write the number that runs in observed.nodes.',
@@ -49,6 +57,11 @@ export function measuredNodesNotes({ demand }: Description, orders: readonly Ord
     ),
     ...note(messages.shared, outdated),
     ...note(messages.firstNodes, outdated.filter(hasUnequalCores)),
+    ...(wasNearlyIdle(plan) ? [message(messages.nearlyIdle)] : []),
+    ...measuredRoles.flatMap((role) => {
+      const skew = plan?.observed.cpuSkew?.[role]?.value.mid ?? 1;
+      return skew > 1.2 && isOrdered(role) ? message(messages.skewed, { name: roleName(role), skew }) : [];
+    }),
     ...(undeployed.length === 0 ? [] : [message(messages.undeployed, { count: undeployed.length })]),
   ];
 }

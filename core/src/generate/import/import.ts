@@ -234,7 +234,7 @@ function resultOf(
       ...(Object.keys(labels).length > 0 && { labels }),
       ...(state !== undefined && { state }),
     })),
-    tables: tables.map(({ countedBy: _, typicalRow: __, ...table }) => table),
+    tables: tables.map(({ countedBy: _, typicalRow: __, keyType: ___, ...table }) => table),
     measured: measured.map(({ key, value, source }) => ({ key, value, source: render(source, language) })),
     missing: missingIn(merged).map(({ what, how, command }) => ({
       what: translate(what, language),

@@ -110,7 +110,8 @@ const largestFirst = remembered((tables: readonly ImportedTable[]): readonly Imp
 );
 
 function tableLine(table: ImportedTable): string {
-  const { name, rows, rowBytes, primary, clustered, indexes, partitions, tiflash, countedBy } = table;
+  const { name, rows, rowBytes, primary, keyType, clustered, indexes, partitions, tiflash, countedBy } =
+    table;
   const row =
     typicalSampleOf(table)?.rowBytes ??
     Math.round((rowBytes ?? 0) * (countedBy === 'innodb' ? otherSizes.innodbSize.factor.mid : 1));
@@ -120,6 +121,7 @@ function tableLine(table: ImportedTable): string {
     rows: rows === undefined ? undefined : Math.min(rows, 1e15),
     row: row > 0 || rows === 0 ? `${Math.min(row, 120 * 2 ** 20)} B` : undefined,
     primary,
+    keyType: clustered === false ? undefined : keyType,
     clustered: clustered === false && primary !== 'shard_row_id' ? false : undefined,
     indexes: indexes ? Math.min(indexes, 512) : undefined,
     partitions: partitions ? Math.min(partitions, 8192) : undefined,

@@ -36,22 +36,21 @@ const messages = {
 const hints = {
   sizeOnDisk: tr('Grafana: TiKV-Details › Cluster › Store size, the sum of all stores.'),
   innodbSize: tr('Data and indexes of all tables in MySQL.'),
-  data: tr('Data and indexes before compression, as TiDB’s statistics have them.'),
+  data: tr('Keys and values of rows and indexes before compression, as PD counts the size of Regions.'),
   exportSize: tr('The size of an export as uncompressed SQL or CSV.'),
   qps: tr('Grafana: TiDB › Query Summary › QPS, at the busiest hour.'),
   growth: tr('Such as 30 % a year, 3 %/month, or 5 GB/day ({kind}).'),
   qpsGrowth: tr('If this is empty, only the data grows.'),
 };
 
-const tablesSql =
-  "SELECT CONCAT(CEIL(SUM(data_length + index_length) / 1e9), ' GB') FROM information_schema.tables WHERE table_type = 'BASE TABLE';";
-
 const sizeSql: Readonly<Record<string, string>> = {
   // An old TiKV does not report `used`. Before v5.4.1, TiDB Dashboard reads the size of the engines instead.
   sizeOnDisk:
     "SELECT CONCAT(CEIL(COALESCE(SUM(value), (SELECT SUM(value) FROM metrics_schema.tikv_engine_size WHERE time = NOW())) / 1e9), ' GB') FROM metrics_schema.tikv_store_size WHERE type = 'used' AND time = NOW();",
-  innodbSize: tablesSql,
-  data: tablesSql,
+  innodbSize:
+    "SELECT CONCAT(CEIL(SUM(data_length + index_length) / 1e9), ' GB') FROM information_schema.tables WHERE table_type = 'BASE TABLE';",
+  // Each Region has one leader, and PD counts in MiB. TiDB's statistics would lack the keys.
+  data: "SELECT CONCAT(CEIL(SUM(leader_size) / 1024), ' GiB') FROM information_schema.tikv_store_status;",
 };
 
 const kindName = (kind: SizeKind) => messages[kind === 'data' ? 'raw' : kind];

@@ -100,6 +100,8 @@ export interface ImportedTable {
   /** How the primary key is generated, such as `auto_increment`. It is a value of the plan's `workload.tables[].primary`. */
   readonly primary?: string;
   readonly clustered?: boolean;
+  /** The type of an AUTO_INCREMENT key that is not one signed BIGINT column. */
+  readonly keyType?: 'bigint_unsigned' | 'other';
   readonly partitions?: number;
   /** The number of TiFlash replicas, if the table has any. */
   readonly tiflash?: number;

@@ -206,6 +206,7 @@ function divideLoad(
     typicalCapacity,
     clientLocation,
     costFactorOn,
+    skew,
   } = work;
   // Memory load is divided evenly: connections do not depend on a server's memory, or on whether that is known.
   const isEven = resource === 'memory';
@@ -256,7 +257,17 @@ function divideLoad(
   };
   let total = 0;
   for (const { share, count } of users) total += count * amountOf(share);
-  return { work, rows, amountOf, mean: total / capacity, growth };
+  const skewedAmountOf = (share: Share) => {
+    const evenShare = (sizes[share.serial]?.size ?? 0) / capacity;
+    return Math.max(amountOf(share), total * Math.min(1, (skew ?? 1) * evenShare));
+  };
+  return {
+    work,
+    rows,
+    amountOf: (skew ?? 1) > 1 ? skewedAmountOf : amountOf,
+    mean: total / capacity,
+    growth,
+  };
 }
 
 /** The use of each row of a divided load. `use` is the highest of them, and `worst` is its row. */

@@ -176,6 +176,7 @@ function cpuWorks(source: WorkSource): Work[] {
     limit: cpuLimit ?? busyShare,
     typicalCapacity: mid(`${role}_node_cores`),
     isCapacityAssumed: measured === undefined,
+    skew: role === 'tidb' || role === 'tikv' ? plan?.observed.cpuSkew?.[role]?.value.mid : undefined,
     costFactorOn:
       cpuLimit === undefined || measured !== undefined
         ? undefined

@@ -38,6 +38,11 @@ export interface Work {
    * one of them is up.
    */
   readonly clientLocation?: ReadonlyMap<string, string> | undefined;
+  /**
+   * The measured use of the busiest node, divided by the mean use. Any node may be that one, so each needs room for this
+   * multiple of an even share, unless the placement gives it even more.
+   */
+  readonly skew?: number | undefined;
   /** Returns the cost of a load on a node of this capacity, relative to its cost on a node of `typicalCapacity`. */
   readonly costFactorOn?: ((capacity: number) => number) | undefined;
   /**
@@ -90,6 +95,7 @@ export function work(
       limit: options.limit ?? busyShare,
       typicalCapacity: options.typicalCapacity,
       clientLocation: component === 'tidb' ? subject.application?.location : undefined,
+      skew: options.skew,
       costFactorOn: options.costFactorOn,
       growth: options.growth,
       isDeadline: options.isDeadline,

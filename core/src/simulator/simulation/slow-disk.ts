@@ -2,6 +2,8 @@
  * Simulates a slow disk. TiKV reports a slow score from 1 (healthy) to 100, and PD's evict-slow-store scheduler
  * reacts by evicting the store's leaders.
  */
+
+import { atLeast } from '../../base/facts/versions';
 import { slowScoreRisesMs } from '../../engines/elections/hang';
 import {
   defaultEvictSlowStore,
@@ -36,9 +38,14 @@ export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: nu
   const evictedStore = () => world.now.stores.find(({ evictedAsSlow }) => evictedAsSlow);
   // The process of an earlier failure may already have evicted this store. That process will also end the eviction.
   const isAlreadyEvicted = () => world.storeIndex(evictedStore()?.id ?? 0) === storeIndex;
+  const config = {
+    ...defaultEvictSlowStore,
+    ...(!atLeast(pd.cluster.version, 'v8.5.3') && { recoveryMs: 600_000 }),
+  };
   let state = initialEvictSlowStoreState;
   // The clock of PD's view stands still, so the scheduler is given the simulation's time.
-  const nextState = () => stepEvictSlowStore(state, { ...world.now, nowMs: Math.round(stage.nowMs) }).state;
+  const nextState = () =>
+    stepEvictSlowStore(state, { ...world.now, nowMs: Math.round(stage.nowMs) }, config).state;
   // Returns true if the scheduler's next step would choose this store for eviction.
   const wouldBeEvicted = () =>
     pd.isWorking &&
@@ -72,7 +79,7 @@ export function* slowDisk(stage: Stage, fault: Fault, node: Node, storeIndex: nu
     yield { ...stage.after(slowScoreFallsMs), until: isSlow };
     if (isSlow()) continue;
     reportScore(1);
-    yield { ...stage.after(defaultEvictSlowStore.recoveryMs), until: isSlow };
+    yield { ...stage.after(config.recoveryMs), until: isSlow };
     // The recovery time has passed, so this report makes the scheduler release the store.
     if (isFast()) reportScore(1);
   }

@@ -66,6 +66,12 @@ describe('the plan of a change of policies', () => {
   ] as const;
   for (const [sql, expected] of rows)
     it(sql, () => assert.match(outcome(today, today, [created, created + sql]), expected));
+
+  it('names the tables that keep the dropped policy of their database', () => {
+    const inUse = 'CREATE PLACEMENT POLICY p FOLLOWERS = 4;\nALTER DATABASE d PLACEMENT POLICY = p;\n';
+    const dropped = `${inUse}ALTER DATABASE d PLACEMENT POLICY = DEFAULT;\nDROP PLACEMENT POLICY p;\n`;
+    assert.match(outcome(today, today, [inUse, dropped]), /DROP PLACEMENT.*keep its old policy/);
+  });
 });
 
 describe('a change that leaves enough stores', () => {

@@ -67,6 +67,7 @@ const gauges = {
   'simulate.load': ({ simulate }, name) =>
     simulate().load.find(({ scope, resource }) => `${scope}/${resource}` === name)?.peak ?? 0,
   'simulate.written': ({ writes }) => writes().writes?.acceptedBytes ?? 0,
+  'simulate.autoRandom': ({ writes }) => Number(JSON.stringify(writes().verdict).includes('AUTO_RANDOM(5)')),
   'simulate.hottest': ({ writes }) => writes().series?.at(-1)?.hottest ?? 0,
   /** A refused change has no time, which must not pass for a longer one. */
   'change.time': ({ change }) => change().minutes?.mid ?? NaN,

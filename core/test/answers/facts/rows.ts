@@ -94,6 +94,7 @@ const workload: Rows = {
   'tables[].size': { to: '40 TB', beside: table, up: moreData },
   'tables[].indexes': { to: 40, beside: table, up: moreData },
   'tables[].primary': { to: 'auto_increment', beside: table, up: ['size.figure:table.hotShare', 'simulate.hottest'] },
+  'tables[].keyType': { to: 'other', beside: { ...table, 'workload.tables[].primary': 'auto_increment' }, down: ['simulate.autoRandom'] },
   'tables[].clustered': { to: false, beside: { ...table, 'workload.tables[].primary': 'random' }, up: ['size.figure:storage.logical', 'simulate.hottest', ...copying] },
   'tables[].partitions': { to: 8192, beside: table, up: ['size.figure:regions.count', ...copying] },
   'tables[].tiflash': { to: 8, beside: inTiflash, up: ['size.nodes:tiflash', 'design.cost', ...shortage] },
@@ -118,6 +119,8 @@ const observed: Rows = {
   tiflashDiskBandwidth: { to: '100 %', beside: inTiflash, up: ['size.nodes:tiflash', ...overload] },
   tiflashNetwork: { to: '100 %', beside: inTiflash, up: ['size.nodes:tiflash', ...overload] },
   // The same mean on more nodes or cores is a larger total. With fewer copies, the same bytes are more data.
+  'cpuSkew.tikv': { from: 1, to: 6, beside: { 'observed.tikvCpu': '20 %' }, up: ['size.nodes:tikv', ...overload] },
+  'cpuSkew.tidb': { from: 1, to: 3, beside: { 'observed.tidbCpu': '40 %' }, up: ['size.nodes:tidb', ...overload] },
   'nodes.tikv': { from: 6, to: 30, beside: { 'observed.storeUsed': '400 GB' }, up: ['size.nodes:tikv', ...overload] },
   'nodes.tidb': { from: 3, to: 30, beside: { 'observed.tidbCpu': '20 %' }, up: ['size.nodes:tidb', ...overload] },
   'nodes.tiflash': { from: 3, to: 30, beside: { ...inTiflash, 'observed.tiflashCpu': '20 %' }, up: ['size.nodes:tiflash', ...overload] },

@@ -34,7 +34,22 @@ describe('the most data and QPS of an empty or idle cluster', () => {
     });
   }
 
-  it('is unknown if the CPUs were measured without queries', () => {
-    assert.equal(limitOf('qps', 'qps: 0', 'tidbCpu: 2 %, tikvCpu: 3 %'), null);
-  });
+  for (const [qps, use, isKnown] of [
+    [0, 3, false],
+    [1, 11, false],
+    [99, 24, false],
+    [100, 11, true],
+    [5, 60, true],
+  ] as const)
+    it(`is ${isKnown ? 'known' : 'unknown'} if the CPUs were ${use} % busy at ${qps} QPS`, () => {
+      assert.equal(limitOf('qps', `qps: ${qps}`, `tidbCpu: 2 %, tikvCpu: ${use} %`) !== null, isKnown);
+    });
+});
+
+describe('the most QPS of unevenly busy stores', () => {
+  const mostAt = (skew: number) =>
+    limitOf('qps', 'qps: 10000', `tidbCpu: 1 %, tikvCpu: 30 %, cpuSkew: { tikv: ${skew} }`)?.most ?? 0;
+  for (const skew of [1.5, 2])
+    it(`is ${skew} times lower with a skew of ${skew}`, () =>
+      assert.ok(Math.abs(mostAt(1) / mostAt(skew) - skew) < 0.01, `${mostAt(1)}, ${mostAt(skew)}`));
 });

@@ -79,6 +79,44 @@ describe('samples of rows', () => {
       assert.equal(table?.diskPerRow, undefined);
     });
 
+  for (const [key, keyType] of [
+    ['id bigint AUTO_INCREMENT PRIMARY KEY', undefined],
+    ['id bigint(20) unsigned AUTO_INCREMENT PRIMARY KEY', 'bigint_unsigned'],
+    ['id int AUTO_INCREMENT PRIMARY KEY', 'other'],
+    ['id bigint AUTO_INCREMENT, k int, PRIMARY KEY (id, k)', 'other'],
+  ] as const)
+    it(`writes the keyType ${keyType} for ${key}`, () => {
+      const { plan } = imported({ 's.sql': `CREATE TABLE t (${key});` });
+      assert.equal(/keyType: (\w+)/.exec(plan)?.[1], keyType);
+    });
+
+  it('names a row that it leaves out', () => {
+    assert.match(
+      imported({ 't.csv': `${csv}1,MARKED,x\n` }).says,
+      /left out of the sample: 1. t.csv:602: .* column k/,
+    );
+  });
+
+  it('takes half of the sample from the oldest rows, and half from the newest', () => {
+    const file = (text: string) =>
+      `id,k,note\n${Array.from({ length: 5000 }, (_, at) => `${at},1000,${text}`).join('\n')}\n`;
+    const rowBytes = (first: string, last: string) =>
+      imported({ 't.0000.csv': file(first), 't.0009.csv': file(last) }).table?.sample?.rowBytes ?? 0;
+    assert.equal(rowBytes('a', 'a'.repeat(41)), rowBytes('a', 'a') + 20);
+  });
+
+  for (const [what, keyOf, shrinks] of [
+    ['comes back throughout the table', (at: number) => (at * 7919) % 1900, true],
+    ['repeats only among neighbours', (at: number) => at >> 1, false],
+    ['never repeats', (at: number) => at, false],
+  ] as const)
+    it(`${shrinks ? 'shrinks' : 'keeps'} the index of a large table whose key ${what}`, () => {
+      const rows = Array.from({ length: 2000 }, (_, at) => `${at},${(keyOf(at) * 104_729) % 2 ** 30},a`);
+      const loaded = (more: Record<string, string>) =>
+        imported({ 't.csv': `id,k,note\n${rows.join('\n')}\n`, ...more }).table?.diskPerLoadedRow ?? 0;
+      assert.equal(loaded({ 'sizes.csv': sizes }) < loaded({}), shrinks);
+    });
+
   it('splits SQL in the same way wherever its chunks end', () => {
     const text = (schema + inserts).repeat(4);
     const splitter = new InsertSplitter('a');

@@ -298,6 +298,17 @@ describe('a disk', () => {
       assert.deepEqual(minutesOf(play(events), 'can take leaders again'), back);
     });
   }
+
+  // The disk is slow for 10 min, and the score falls within 5 min.
+  for (const [version, recovery] of [
+    ['v8.5.2', 10],
+    ['v8.5.3', 30],
+  ] as const)
+    it(`waits ${recovery} min for its leaders in ${version}`, () => {
+      const events = [`0 min, fail: ${store}, how: slowDisk`, `10 min, heal: ${store}`];
+      const played = play(events, '', `# regionwise: version=${version}\n${zoned(3, 3)}`);
+      assert.deepEqual(minutesOf(played, 'can take leaders again'), [15 + recovery]);
+    });
 });
 
 describe('the curve', () => {

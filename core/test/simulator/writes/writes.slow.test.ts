@@ -18,6 +18,12 @@ describe('where inserts go on 8 stores', () => {
     },
     // TiDB refuses AUTO_RANDOM for the key of a partitioned table.
     { keys: 'primary: auto_increment, partitions: 2', hottest: [0.5, 0.5], cure: /^$/ },
+    {
+      keys: 'primary: auto_increment, keyType: bigint_unsigned',
+      hottest: [1, 1],
+      cure: /BIGINT UNSIGNED AUTO_RANDOM/,
+    },
+    { keys: 'primary: auto_increment, keyType: other', hottest: [1, 1], cure: /PARTITION BY KEY/ },
     { keys: 'primary: sequential', hottest: [1, 1], cure: /PARTITION BY KEY/ },
     // The rows are 1,000 of 1,117 bytes, and the same store leads up to an eighth of the primary index.
     { keys: 'primary: random, clustered: false', hottest: [0.89, 0.92], cure: /SHARD_ROW_ID_BITS/ },

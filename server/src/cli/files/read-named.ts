@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { type Message, message, tr } from '#core/base';
+import { groupBy, type Message, message, sum, tr } from '#core/base';
 import { excerptLimits, type SplitFile } from '#core/input';
 import { errorCodeOrMessage } from '../../files/read-text';
 import { type Refusal, refuse } from '../command';
@@ -43,11 +43,10 @@ export async function readNamedFiles(
 
 /**
  * Returns the files to read, each with the bytes of rows that it may stand for. Of a table that Dumpling has written to
- * several files, only the first is read.
+ * several files, only the first and the last are read, which hold its oldest and its newest rows.
  */
 async function sizesOf(paths: readonly string[], cwd: string): Promise<Map<string, number>> {
   const sizes = new Map<string, number>();
-  const firstFiles = new Map<string, string>();
   for (const named of new Set(paths)) {
     const entries = await readdir(resolve(cwd, named), { withFileTypes: true }).catch(() => []);
     const names = entries.flatMap((entry) =>
@@ -59,11 +58,14 @@ async function sizesOf(paths: readonly string[], cwd: string): Promise<Map<strin
       // The size of a pipe or a gzip says nothing about its rows.
       const bytes =
         stats?.isFile() && !path.endsWith('.gz') ? stats.size : (stats?.size ?? 0) + excerptLimits.all;
-      const table = dumplingRows.exec(path)?.[1];
-      const first = table === undefined ? path : (firstFiles.get(table) ?? path);
-      if (table !== undefined) firstFiles.set(table, first);
-      sizes.set(first, (sizes.get(first) ?? 0) + (/-schema[\w-]*\.sql(?:\.gz)?$/.test(path) ? 0 : bytes));
+      sizes.set(path, /-schema[\w-]*\.sql(?:\.gz)?$/.test(path) ? 0 : bytes);
     }
+  }
+  for (const chunks of groupBy([...sizes], ([path]) => dumplingRows.exec(path)?.[1] ?? path).values()) {
+    const tableBytes = sum(chunks.map(([, bytes]) => bytes));
+    for (const [index, [path]] of chunks.entries())
+      if (index === 0 || index === chunks.length - 1) sizes.set(path, tableBytes);
+      else sizes.delete(path);
   }
   return sizes;
 }

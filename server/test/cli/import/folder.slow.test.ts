@@ -19,7 +19,9 @@ describe('import of what people have', () => {
     desk = new Desk();
   });
   afterEach(() => desk.clear());
-  const imported = (path: string): { tables: { name: string; diskPerRow?: object }[]; warnings: string[] } =>
+  const imported = (
+    path: string,
+  ): { tables: { name: string; diskPerRow?: object; sample?: { rows: number } }[]; warnings: string[] } =>
     JSON.parse(desk.run(['import', path, '--format', 'json']).out);
 
   it('measures the largest of 200 tables in a Dumpling folder, and names the others', () => {
@@ -36,6 +38,14 @@ describe('import of what people have', () => {
       [200, true, true, false],
     );
     assert.match(warnings.join('\n'), /t0, .*goes to the largest files/);
+  });
+
+  it('samples the first and the last file of a table, and none between them', () => {
+    const chunks = [rowsOf('t', 150), 'INSERT INTO `t` VALUES (1);', rowsOf('t', 250)];
+    desk.write({ 'export/shop.t-schema.sql': `${schemaOf('t')};\n` });
+    for (const [number, text] of chunks.entries())
+      desk.write({ [`export/shop.t.00000000${number}.sql`]: text });
+    assert.equal(imported('export').tables[0]?.sample?.rows, 400);
   });
 
   it('leaves out the row of one bad cell', () => {

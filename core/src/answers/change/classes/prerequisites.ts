@@ -17,6 +17,10 @@ const templateByNeed: Readonly<Record<RestartPrerequisite, Template>> = {
   ),
 };
 
+const secureSession = tr(
+  'The mysql client connects with TLS, and so does every application. Over a plain connection, TiDB refuses this statement.',
+);
+
 /** The prerequisites of TLS for SQL clients, by the version of TiDB Operator. */
 const secrets = {
   v1: tr(
@@ -56,7 +60,10 @@ export function prerequisites(
         message(template, { name: change.manifest.name, role: change.sets[0]?.role ?? 'tidb' }),
       ),
   );
-  return [...fileConditions, ...secretConditions];
+  const requiresTls = settings.some(
+    ({ key, after }) => key === 'security.require-secure-transport' && after?.toLowerCase() === 'true',
+  );
+  return [...fileConditions, ...secretConditions, ...(requiresTls ? [message(secureSession)] : [])];
 }
 
 /**

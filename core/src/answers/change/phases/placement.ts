@@ -62,6 +62,9 @@ const risks = {
     'This plan removes today’s placement rules or policies, because their file is missing beside {path}. To keep them, copy the file there.',
   ),
   database: tr('The policy of the database {name} applies only to tables that are created later.'),
+  inherited: tr(
+    'Tables that were created in {name} keep its old policy, and TiDB does not drop a policy that is in use. Find them with SHOW PLACEMENT, and give each another policy or DEFAULT first.',
+  ),
   unsized: tr(
     'It is not known how much of {name} moves with its policy. The time and the fill of the disks may be far off.',
   ),
@@ -204,7 +207,9 @@ function changeRules(runbook: Runbook, waits: boolean): void {
   )
     runbook.risks.push(message(risks.missingFile, { path }));
   for (const { kind, name, partition } of attached.map(({ target }) => target)) {
-    if (kind === 'DATABASE') runbook.risks.push(message(risks.database, { name }));
+    const dropsPolicy = runbook.difference.placement.droppedPolicies.length > 0;
+    if (kind === 'DATABASE')
+      runbook.risks.push(message(dropsPolicy ? risks.inherited : risks.database, { name }));
     else if (kind === 'RANGE' || partition !== undefined)
       runbook.risks.push(message(risks.unsized, { name }));
   }

@@ -16,8 +16,8 @@ const recoverScore = 1;
 
 export interface EvictSlowStoreConfig {
   /**
-   * How long the store must stay fast before it may lead again. In 2025 PD raised the default from 10 to 30 minutes.
-   * The oldest versions of PD do not wait at all.
+   * How long the store must stay fast before it may lead again. The default was 10 minutes up to v8.5.2
+   * (tikv/pd#9328).
    */
   readonly recoveryMs: number;
   /** The number of leader transfers in one round. */

@@ -3,6 +3,7 @@
  * the catalogue of known keys. Sources: pingcap/tidb, Config.Valid; blacktear23/go-proxyprotocol, NewLazyListener.
  */
 import { tr } from '../../../base/messages/message';
+import { isCidr } from '../../../base/text/ip-addresses';
 import { asScalar, asSequence } from '../../../base/text/tree/walk';
 import { decodeConfigScalar, isPlaceholder } from '../value';
 import { type ConfigCheck, must, refusedIf, refusesToStart } from './check';
@@ -32,17 +33,8 @@ const labelsAreTexts: ConfigCheck = {
   },
 };
 
-/** Returns true for an IP address with an optional length of its prefix. An IPv6 address is only roughly checked. */
-function isNetwork(text: string): boolean {
-  const [, address = '', bits = '0'] = /^([^/]+)(?:\/(\d+))?$/.exec(text) ?? [];
-  if (address.includes(':')) return /^[\da-f:.]+$/i.test(address) && Number(bits) <= 128;
-  const parts = address.split('.');
-  return (
-    parts.length === 4 &&
-    parts.every((part) => /^\d+$/.test(part) && Number(part) <= 255) &&
-    Number(bits) <= 32
-  );
-}
+/** Returns true for an IP address with an optional length of its prefix. */
+const isNetwork = (text: string) => isCidr(text) || isCidr(`${text}/0`);
 
 const networksKey = 'proxy-protocol.networks';
 

@@ -132,6 +132,8 @@ export interface Table {
   readonly row?: Planned<'bytes'>;
   /** How primary keys are generated, such as `auto_random`. */
   readonly primary?: Sourced<string>;
+  /** `bigint`, `bigint_unsigned`, or `other` for any other type and for a key of several columns. */
+  readonly keyType?: Sourced<string>;
   readonly clustered?: Sourced<boolean>;
   readonly indexes?: Sourced<number>;
   readonly partitions?: Sourced<number>;
@@ -177,6 +179,8 @@ export interface Observed extends ObservedMemory {
   /** The CPU use as a share of all cores of the component. */
   readonly tidbCpu?: Planned<'share'>;
   readonly tikvCpu?: Planned<'share'>;
+  /** The CPU use of the busiest node, divided by the mean use. */
+  readonly cpuSkew?: Partial<Record<MeasuredRole, Planned<'count'>>>;
   /** The utilisation of the TiFlash nodes that run queries, as a share of their capacity. */
   readonly tiflashCpu?: Planned<'share'>;
   readonly tiflashDiskBandwidth?: Planned<'share'>;

@@ -21,7 +21,7 @@ const step = 300;
 const partSeconds = 3 * daySeconds;
 
 /** Measures `qps`, `reads` and `connections` of the workload, and the CPU use at the peak. */
-export function* measureLoad(survey: Survey, { cores, counts }: Machines): QuerySteps<void> {
+export function* measureLoad(survey: Survey, { cores, coresByInstance, counts }: Machines): QuerySteps<void> {
   const ratesOf = (metric: string) => survey.deduplicated(`rate(${survey.select(metric)}[${step}s])`);
   const rates = ratesOf(statementsMetric);
   const history: TimeSample[] = [];
@@ -83,7 +83,31 @@ export function* measureLoad(survey: Survey, { cores, counts }: Machines): Query
         args,
       );
     else survey.warn(messages.noMetric, { metric, key });
+    const busiest = busiestOf(usedCoresByInstance, coresByInstance);
+    if (busiest !== undefined)
+      survey.add(`observed.cpuSkew.${role}`, busiest.skew.toFixed(2), messages.busiestAtPeak, {
+        instance: busiest.instance,
+        use: printShare(busiest.use),
+      });
   }
+}
+
+/**
+ * Returns the instance that uses the largest share of its cores, and that share divided by the mean. Instances that have
+ * been removed since do not count. Returns undefined unless several instances have used their CPU.
+ */
+export function busiestOf(
+  usedCoresByInstance: ReadonlyMap<string, number>,
+  coresByInstance: ReadonlyMap<string, number>,
+): { instance: string; use: number; skew: number } | undefined {
+  const instances = [...usedCoresByInstance].flatMap(([instance, used]) => {
+    const cores = coresByInstance.get(instance);
+    return cores && used > 0 ? { instance, used, cores, use: used / cores } : [];
+  });
+  const [busiest, second] = instances.toSorted((a, b) => b.use - a.use);
+  if (busiest === undefined || second === undefined) return undefined;
+  const meanUse = sum(instances.map(({ used }) => used)) / sum(instances.map(({ cores }) => cores));
+  return { instance: busiest.instance, use: busiest.use, skew: busiest.use / meanUse };
 }
 
 /**

@@ -27,6 +27,8 @@ export interface Machines {
    * plan, which describes the smallest machine.
    */
   readonly cores: ReadonlyMap<MeasuredRole, number>;
+  /** The cores that each instance of TiDB and TiKV may use. */
+  readonly coresByInstance: ReadonlyMap<string, number>;
   /** The number of instances of each role, including those that are down. */
   readonly counts: ReadonlyMap<MeasuredRole, number>;
   /** The TiDB instances, as `HOST:STATUS_PORT` or as Pod names. */
@@ -60,6 +62,7 @@ export function* measureMachines(survey: Survey): QuerySteps<Machines> {
   const memoryQuotas = byHost(yield* byInstance('tikv_server_memory_quota_bytes'));
   const cores = new Map<MeasuredRole, number>();
   const counts = new Map<MeasuredRole, number>();
+  const coresByInstance = new Map<string, number>();
   const down = new Set<string>();
   let tidbInstances: string[] = [];
   for (const role of measuredRoles) {
@@ -68,6 +71,7 @@ export function* measureMachines(survey: Survey): QuerySteps<Machines> {
     for (const [instance] of stopped) down.add(instance);
     const instances = new Map([...running, ...stopped]);
     counts.set(role, instances.size);
+    for (const [instance, quota] of instances) coresByInstance.set(instance, quota);
     if (role === 'tidb') tidbInstances = [...instances.keys()].sort();
     const coreQuotas = byHost(instances);
     const hosts = [...coreQuotas.keys()];
@@ -87,7 +91,7 @@ export function* measureMachines(survey: Survey): QuerySteps<Machines> {
   if (disks.every(({ length }) => length === 1))
     addSmallest(survey, 'hardware.tikv.disk', disks.flat(), 'tikv_store_size_bytes', printBinary);
   if (down.size > 0) survey.warn(messages.down, { instances: [...down].sort().join(', ') });
-  return { cores, counts, tidbInstances, down };
+  return { cores, coresByInstance, counts, tidbInstances, down };
 }
 
 /**

@@ -10,6 +10,7 @@ export const messages = {
   peak: tr('the busiest 5 minutes since {since}, at {time}'),
   atPeak: tr('at the peak, {time}'),
   cpuAtPeak: tr('{used} cores in use at the peak, of {cores} today'),
+  busiestAtPeak: tr('{instance} used {use} of its cores at the peak'),
   dailyMaximum: tr('the most that one process has used in the last day'),
   metric: tr('from {metric}'),
   smallestMachine: tr('the smallest of the machines ({count})'),

@@ -22,6 +22,18 @@ export type Row = readonly (Cell | undefined)[];
 
 const tablePrefix = `t${sortable(100n)}`;
 
+function clusteredKeyOf(definition: Definition): Index | undefined {
+  return summarizeKeys(definition).clustered === false
+    ? undefined
+    : definition.indexes.find(({ kind }) => kind === 'primary');
+}
+
+/** Returns the indexes that have entries of their own. TiKV holds no full-text, spatial or vector index. */
+export function storedIndexesOf(definition: Definition): Index[] {
+  const clusteredKey = clusteredKeyOf(definition);
+  return definition.indexes.filter((index) => index !== clusteredKey && index.kind !== 'search');
+}
+
 /** Returns a function that gives the entry of a row, followed by one entry for each index. */
 export function entryEncoder(
   definition: Definition,
@@ -31,31 +43,25 @@ export function entryEncoder(
     index?.parts.flatMap(({ column, prefix }) =>
       columns.filter(({ name }) => name === column).map((one) => ({ prefix, ...one })),
     ) ?? [];
-  const clusteredKey =
-    summarizeKeys(definition).clustered === false
-      ? undefined
-      : definition.indexes.find(({ kind }) => kind === 'primary');
+  const clusteredKey = clusteredKeyOf(definition);
   const handleParts = partsOf(clusteredKey);
   const isCommon = handleParts.length > 1 || handleParts.some(({ isInteger }) => !isInteger);
   const stored = columns.filter(
     ({ name, isVirtual, loses }) =>
       !isVirtual && (loses || !handleParts.some((part) => part.name === name && part.prefix === 0)),
   );
-  // TiKV holds no full-text, spatial or vector index.
-  const indexes = definition.indexes
-    .filter((index) => index !== clusteredKey && index.kind !== 'search')
-    .map((index, at) => {
-      const parts = partsOf(index);
-      const lossy = columns.filter(
-        ({ name, loses }) => loses && [...parts, ...handleParts].some((part) => part.name === name),
-      );
-      return {
-        start: `${tablePrefix}_i${sortable(BigInt(at + 1))}`,
-        parts,
-        isUnique: index.kind === 'unique' || index.kind === 'primary',
-        restored: isCommon || lossy.length === 0 ? lossy : parts,
-      };
-    });
+  const indexes = storedIndexesOf(definition).map((index, at) => {
+    const parts = partsOf(index);
+    const lossy = columns.filter(
+      ({ name, loses }) => loses && [...parts, ...handleParts].some((part) => part.name === name),
+    );
+    return {
+      start: `${tablePrefix}_i${sortable(BigInt(at + 1))}`,
+      parts,
+      isUnique: index.kind === 'unique' || index.kind === 'primary',
+      restored: isCommon || lossy.length === 0 ? lossy : parts,
+    };
+  });
   return (row, rowId) => {
     const keyOf = (parts: typeof handleParts) =>
       parts.map(({ position, prefix }) => row[position]?.inKey(prefix) ?? '\0').join('');

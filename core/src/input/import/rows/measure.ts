@@ -8,9 +8,10 @@ import { isVirtualType, unpackColumns } from '../schema/columns';
 import type { Definition } from '../schema/definition';
 import { storedBytes } from './blocks';
 import { codecOf } from './cells';
-import { type EncodedColumn, entryEncoder, type KeyValue } from './entries';
+import { type EncodedColumn, entryEncoder, type Row, storedIndexesOf } from './entries';
 import type { Excerpt } from './excerpts';
 import { type RowRecord, readingsOf } from './records';
+import { withTablesRepeats } from './repeats';
 
 const messages = {
   width: tr('{where}: The row has {count} columns, but {expected} are expected.'),
@@ -54,37 +55,54 @@ export interface TableExcerpt {
 }
 
 interface Sample {
-  /** For each row, its own entry and those of the indexes. */
-  readonly rows: readonly (readonly KeyValue[])[];
+  readonly rows: readonly Row[];
   readonly bytes: number;
+  /** The rows that were left out, and why the first of them was. */
+  readonly unfit?: UnfitRows | undefined;
 }
 
+interface UnfitRows {
+  readonly count: number;
+  readonly reason: Message;
+}
+
+type Measurement = Required<Pick<ImportedTable, 'diskPerRow' | 'diskPerLoadedRow' | 'sample'>>;
+
+/** Measures a table. Each excerpt gets an equal part of the sample, so that old and new rows both count. */
 export function measureTable(
   definition: Definition,
   excerpts: readonly TableExcerpt[],
-): Required<Pick<ImportedTable, 'diskPerRow' | 'diskPerLoadedRow' | 'sample'>> | Unusable {
+  tableRows = 0,
+): (Measurement & Pick<Sample, 'unfit'>) | Unusable {
   const columns = columnsOf(definition);
   if ('reason' in columns) return columns;
   let sample: Sample = { rows: [], bytes: 0 };
-  for (const { path, excerpt } of excerpts) {
+  for (const [index, { path, excerpt }] of excerpts.entries()) {
     // The first reading without a fault counts. If all have one, the reading that came furthest names it.
     let best: Sample | Unusable | undefined;
     for (const records of readingsOf(excerpt)) {
       if (best && 'rows' in best) break;
-      const read = withRows(sample, records, { path, excerpt }, definition, columns);
+      const read = withRows(
+        sample,
+        records,
+        { path, excerpt },
+        definition,
+        columns,
+        (index + 1) / excerpts.length,
+      );
       if ('rows' in read || (read.line ?? 0) > (best?.line ?? 0)) best = read;
     }
     if (best && 'reason' in best) return best;
     sample = best ?? sample;
   }
-  const { rows, bytes } = sample;
+  const { rows, bytes, unfit } = sample;
   if (rows.length < minSample.rows / (bytes < minSample.bytes ? 1 : 10))
     return {
       reason: message(excerpts.some(({ excerpt }) => excerpt.isCut) ? messages.noRoom : messages.few, {
         count: minSample.rows,
       }),
     };
-  const parts = (rows[0] ?? []).map((_, at) => storedBytes(rows.map((row) => row[at] ?? ['', ''])));
+  const parts = partsOf(definition, columns, rows, tableRows);
   const diskBytes = sum(parts.map(({ disk }) => disk)) / rows.length;
   const diskAt = (end: keyof Interval) =>
     Math.round(10 * (diskBytes + parts.length * timestampBytes[end]) * sampleError[end]) / 10;
@@ -93,7 +111,25 @@ export function measureTable(
     diskPerRow: { low: diskAt('low'), mid: diskAt('mid'), high: diskAt('high') },
     diskPerLoadedRow: Math.round(10 * diskBytes) / 10,
     sample: { rows: rows.length, rowBytes, indexBytes: sum(indexBytes) },
+    unfit,
   };
+}
+
+/** Returns the sizes of the sample's rows, followed by those of each index. */
+function partsOf(
+  definition: Definition,
+  columns: readonly SampledColumn[],
+  rows: readonly Row[],
+  tableRows: number,
+): ReturnType<typeof storedBytes>[] {
+  const encode = entryEncoder(definition, columns);
+  const entriesOf = (some: readonly Row[]) => some.map((row, index) => encode(row, index + 1));
+  const entries = entriesOf(rows);
+  return [undefined, ...storedIndexesOf(definition)].map((index, at) => {
+    const first = columns.find(({ name }) => name === index?.parts[0]?.column);
+    const repeated = first && withTablesRepeats(rows, first.position, tableRows);
+    return storedBytes((repeated ? entriesOf(repeated) : entries).map((ofRow) => ofRow[at] ?? ['', '']));
+  });
 }
 
 interface SampledColumn extends EncodedColumn {
@@ -118,15 +154,15 @@ function columnsOf(definition: Definition): SampledColumn[] | Unusable {
   return columns;
 }
 
-/** Returns the sample with further rows, until it is full. */
+/** Returns the sample with further rows, until it has `share` of its full size. */
 function withRows(
   sample: Sample,
   records: Iterable<RowRecord>,
   { path, excerpt }: TableExcerpt,
   definition: Definition,
   columns: readonly SampledColumn[],
+  share: number,
 ): Sample | Unusable {
-  const encode = entryEncoder(definition, columns);
   const ownNames = columns.map(({ name }) => name);
   const isDelimited = excerpt.name === undefined;
   const rows = [...sample.rows];
@@ -151,8 +187,8 @@ function withRows(
       if (lacking) return fault(messages.lacks, false, { column: lacking.name }, namesLine);
       [lastNames, positions] = [names, ownNames.map((name) => names.indexOf(name))];
     }
-    if (rows.length >= maxSample.rows || (bytes >= maxSample.bytes && rows.length >= minSample.rows / 10))
-      continue;
+    const hasEnoughBytes = bytes >= share * maxSample.bytes && rows.length >= (share * minSample.rows) / 10;
+    if (rows.length >= share * maxSample.rows || hasEnoughBytes) continue;
     const cells = [];
     let unfit: SampledColumn | undefined;
     for (const column of columns) {
@@ -169,9 +205,10 @@ function withRows(
       continue;
     }
     bytes += sum(cells.map((cell) => cell?.inRow.length ?? 0));
-    rows.push(encode(cells, rows.length + 1));
+    rows.push(cells);
   }
-  return firstUnfit && unfitCount > maxUnfitShare * (rows.length - sample.rows.length)
-    ? firstUnfit
-    : { rows, bytes };
+  if (firstUnfit === undefined) return { ...sample, rows, bytes };
+  if (unfitCount > maxUnfitShare * (rows.length - sample.rows.length)) return firstUnfit;
+  const { count = 0, reason = firstUnfit.reason } = sample.unfit ?? {};
+  return { rows, bytes, unfit: { count: count + unfitCount, reason } };
 }

@@ -18,6 +18,7 @@ const messages = {
   ),
   unmatched: tr('Some rows in {path} are not measured, because their CREATE TABLE is missing.'),
   unused: tr('The size of {tables} keeps its wide range. {reason}'),
+  leftOut: tr('Rows of {table} that were left out of the sample: {count}. {reason}'),
   unread: tr(
     '{path} is not read from line {line} on, because it is too long or a quote is not closed. Tables after that line are missing.',
   ),
@@ -46,9 +47,12 @@ export function withSamples(schema: Schema, files: readonly SplitFile[]): Result
     const typicalRow = typicalRowOf(entry.definition, table);
     if (typicalRow) tables[index] = { ...table, typicalRow };
     if (!excerpts) continue;
-    const measured = measureTable(entry.definition, excerpts);
-    if ('sample' in measured) tables[index] = { ...table, ...tables[index], ...measured };
-    else if (measured.isDamaged) return { ok: false, problem: measured.reason };
+    const measured = measureTable(entry.definition, excerpts, table.rows);
+    if ('sample' in measured) {
+      const { unfit, ...sizes } = measured;
+      tables[index] = { ...table, ...tables[index], ...sizes };
+      if (unfit) warnings.push(message(messages.leftOut, { table: table.name, ...unfit }));
+    } else if (measured.isDamaged) return { ok: false, problem: measured.reason };
     // A table that is smaller than a sample does not matter for the disks.
     else if ((table.rows ?? Infinity) >= minSample.rows)
       unused.push({ name: table.name, reason: measured.reason });

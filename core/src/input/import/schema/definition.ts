@@ -244,8 +244,16 @@ export function summarizeKeys({
   return {
     indexes: indexes.length - (primaryKey === undefined ? 0 : 1),
     ...(keyPattern === undefined ? {} : { primary: keyPattern }),
+    ...(keyPattern === 'auto_increment' && primaryKey && keyTypeOf(columns, primaryKey)),
     ...(clustered === undefined ? {} : { clustered }),
     ...(partitions === undefined ? {} : { partitions: partitions.length }),
     ...(policy === undefined ? {} : { policy }),
   };
+}
+
+/** TiDB changes a key to AUTO_RANDOM only if it is one BIGINT column, and only with the same sign. */
+function keyTypeOf(columns: Definition['columns'], { parts }: Index): Pick<ImportedTable, 'keyType'> {
+  const { type = '' } = unpackColumns(columns).get(parts[0]?.column ?? '') ?? {};
+  if (parts.length > 1 || !/^(?:BIGINT|INT8|SERIAL)\b/.test(type)) return { keyType: 'other' };
+  return /UNSIGNED|SERIAL/.test(type) ? { keyType: 'bigint_unsigned' } : {};
 }

@@ -14,7 +14,7 @@ function partOf(text: string) {
 const header = '-- MySQL dump 10.13\n--\n-- Host: db    Database: shop\n';
 
 describe('readDdl', () => {
-  const rising = { primary: 'auto_increment' };
+  const rising = { primary: 'auto_increment', keyType: 'other' };
   for (const [definition, expected] of [
     ['(id int AUTO_INCREMENT, PRIMARY KEY (ID))', rising],
     ['(id int auto_increment primary key)', rising],

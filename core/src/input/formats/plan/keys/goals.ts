@@ -49,6 +49,17 @@ const utilizationKeys: readonly KeySpec[] = [
     example: '60 %',
   },
   {
+    path: 'observed.cpuSkew',
+    type: { kind: 'map' },
+    description: tr('CPU use of the busiest node, divided by the mean.'),
+  },
+  ...(['tikv', 'tidb'] as const).map((role) => ({
+    path: `observed.cpuSkew.${role}`,
+    type: { ...countUpTo('1000'), min: '1', interval: false },
+    description: tr('For {name}.', { name: roleName(role) }),
+    example: '1.5',
+  })),
+  {
     path: 'observed.tiflashCpu',
     type: shareType,
     description: tr('CPU use of TiFlash: a share of all its cores. With S3, of the Compute Nodes.'),

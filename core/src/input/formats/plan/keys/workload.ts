@@ -14,7 +14,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
   {
     path: 'workload.data',
     type: bytesUpTo(),
-    description: tr('Data with its indexes: logical, one copy, before compression.'),
+    description: tr('Keys and values of rows and indexes, as PD counts them: one copy, before compression.'),
     example: '500 GB',
   },
   {
@@ -209,6 +209,13 @@ const tableKeys: readonly KeySpec[] = [
     type: { kind: 'word', words: ['auto_random', 'auto_increment', 'random', 'sequential', 'shard_row_id'] },
     description: tr('How primary keys are generated, which determines where inserts go.'),
     example: 'auto_random',
+  },
+  {
+    path: 'workload.tables[].keyType',
+    type: { kind: 'word', words: ['bigint', 'bigint_unsigned', 'other'] },
+    description: tr('The type of the primary key. `other` cannot become AUTO_RANDOM.'),
+    fallback: 'bigint',
+    example: 'other',
   },
   {
     path: 'workload.tables[].clustered',
