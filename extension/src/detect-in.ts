@@ -1,8 +1,16 @@
 import { type Position, Range, type TextDocument } from 'vscode';
-import { type Detected, detect, detectPolicies, detectRules, ruleScanLength } from './detect';
+import {
+  type Detected,
+  detect,
+  detectPolicies,
+  detectRules,
+  detectServerConfig,
+  ruleScanLength,
+} from './detect';
 
 /** Guesses the kind of an open document. Only the beginning of JSON is examined, because such files can be very long. */
 export function detectIn(document: TextDocument): Detected {
+  if (document.uri.path.endsWith('.toml')) return detectServerConfig(document.uri.path);
   switch (document.languageId) {
     case 'json':
     case 'jsonc':

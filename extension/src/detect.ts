@@ -54,7 +54,21 @@ export const ruleScanLength = 16_384;
 
 const policyWords = /\b(?:placement\s+policy|set\s+tiflash\s+replica)\b/i;
 
-export type Detected = 'empty' | 'tiup' | 'operator' | 'plan' | 'scenario' | 'rules' | 'policies' | 'none';
+export type Detected =
+  | 'empty'
+  | 'tiup'
+  | 'operator'
+  | 'plan'
+  | 'scenario'
+  | 'rules'
+  | 'policies'
+  | 'config'
+  | 'none';
+
+/** Guesses by its name whether a TOML file configures a server, as `tikv.toml` does. */
+export function detectServerConfig(path: string): Detected {
+  return /(?:pd|tikv|tidb|tiflash)[^/]*\.toml$/i.test(path) ? 'config' : 'none';
+}
 
 /** Guesses the kind of a YAML text, in time linear in its length. */
 export function detect(text: string, path = ''): Detected {

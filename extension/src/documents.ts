@@ -10,13 +10,16 @@ const schemes = ['file', 'untitled', 'vscode-vfs', 'vscode-userdata'];
 const languages = ['yaml', 'json', 'jsonc', 'sql'];
 
 /** The documents that may be sent to the language server. */
-export const documentSelector = schemes.flatMap((scheme) =>
-  languages.map((language) => ({ language, scheme })),
-);
+export const documentSelector = schemes.flatMap((scheme) => [
+  ...languages.map((language) => ({ language, scheme })),
+  // VS Code has no language for TOML unless another extension brings one.
+  { pattern: '**/*.toml', scheme },
+]);
 
 /** Returns true if a document has a supported language and URI scheme. */
 export function isSupportedDocument(document: TextDocument): boolean {
-  return languages.includes(document.languageId) && schemes.includes(document.uri.scheme);
+  const isToml = document.uri.path.endsWith('.toml');
+  return (isToml || languages.includes(document.languageId)) && schemes.includes(document.uri.scheme);
 }
 
 /**

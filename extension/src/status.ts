@@ -29,7 +29,7 @@ const kindNames: Readonly<Record<string, () => string>> = {
 };
 
 /** The kinds of file that contain no cluster, and therefore have no verdict and no report. */
-const kindsWithoutCluster = ['none', 'plan', 'scenario', 'pd-json', 'sql'];
+const kindsWithoutCluster = ['none', 'plan', 'scenario', 'pd-json', 'sql', 'server-config'];
 
 /**
  * Manages the items in VS Code's language status. They show the kind of the active file, its plan and its verdict,

@@ -1,7 +1,8 @@
 /** This module reads the files of an earlier revision of a repository by running `git`. */
 
 import { execFile } from 'node:child_process';
-import { posix } from 'node:path';
+import { existsSync } from 'node:fs';
+import { posix, win32 } from 'node:path';
 import { promisify } from 'node:util';
 
 /** The maximum size of the output of one git command. */
@@ -9,6 +10,27 @@ const maxOutputBytes = 64 * 1024 ** 2;
 
 /** The mode by which git marks a symbolic link. */
 const linkMode = '120000';
+
+/**
+ * Returns the program to run. Windows looks for a bare name in the current folder first, which may be the workspace. So
+ * there only the absolute folders of PATH are searched. Throws if none of them has git.
+ */
+export function gitProgram(
+  platform: string,
+  env: NodeJS.ProcessEnv,
+  exists: (path: string) => boolean = existsSync,
+): string {
+  if (platform !== 'win32') return 'git';
+  const folders =
+    Object.entries(env)
+      .find(([name]) => name.toUpperCase() === 'PATH')?.[1]
+      ?.split(';') ?? [];
+  const program = folders
+    .map((folder) => win32.join(folder.replaceAll('"', ''), 'git.exe'))
+    .find((path) => /^(?:[a-z]:\\|\\\\)/i.test(path) && exists(path));
+  if (program === undefined) throw new Error('spawn git ENOENT');
+  return program;
+}
 
 /** A file or a folder in a revision. Paths are relative to the repository root. */
 export interface GitEntry {
@@ -81,7 +103,11 @@ export class Git {
     const env = { ...process.env, ...(this.isOffline ? { GIT_ALLOW_PROTOCOL: 'none' } : {}) };
     try {
       const options = { env, encoding: 'buffer', maxBuffer: maxOutputBytes, windowsHide: true } as const;
-      const running = promisify(execFile)('git', ['-C', this.folder, ...args], options);
+      const running = promisify(execFile)(
+        gitProgram(process.platform, env),
+        ['-C', this.folder, ...args],
+        options,
+      );
       // Ignore write errors: if git exits before it reads its input, its exit code reports the cause.
       running.child.stdin?.on('error', () => undefined).end(input);
       return (await running).stdout;

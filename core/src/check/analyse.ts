@@ -37,6 +37,7 @@ import { crossClusterFindings } from './cross-cluster';
 import { withHabitsJoined } from './habits';
 import { joinedFindings } from './proposals';
 import { scenarioFindings } from './scenarios';
+import { serverConfigFindings } from './server-configs';
 import { settingsFindings } from './settings-findings';
 import { dependsOnTemplate } from './templates';
 import { trialOf } from './trial';
@@ -93,6 +94,7 @@ export function analyse(files: readonly InputFile[], options: AnalysisOptions): 
       : stopwatch.time(cluster.path, () => clusterFindings(cluster, workspace, rules));
   const byCluster = new Map(workspace.clusters.map((cluster) => [cluster, findingsOf(cluster)]));
   allFindings.push(...joinedFindings(byCluster, workspace));
+  if (!options.withoutRules) allFindings.push(...serverConfigFindings(workspace, options, rules));
   allFindings.push(...crossClusterFindings(workspace.clusters));
   const lines = new Map(workspace.files.map((file) => [file.path, lineIndexOf(file, options.previous)]));
   const reported = reportedByFile(

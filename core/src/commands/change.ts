@@ -59,11 +59,12 @@ const invalidWantedFile: RefusalKind = {
  * Matches the codes of the rules about survival and capacity. The planner judges both itself, so a new error from these
  * rules is a risk, not a refusal.
  */
-const codesJudgedByPlanner = /^(?:labels|pd|replicas|resources|plan|k8s|state|tidb|tikv)\//;
+const codesJudgedByPlanner =
+  /^(?:labels|pd|replicas|resources|plan|k8s|state|tidb|tikv)\/|^tiflash\/tidb-switch$/;
 
 /**
- * Matches the codes of the rules about settings. A new warning from these rules is a risk, because a step may not have
- * the intended effect.
+ * Matches the codes of the rules about settings. A new node repeats the other warnings of its neighbours, which says
+ * nothing new. One more warning about a setting does.
  */
 const settingCodes = /^(?:config|tikv|policies|placement-rules)\//;
 
@@ -206,7 +207,7 @@ function renamedPod({ instances, kubernetes }: Cluster, other: Cluster): string 
 }
 
 /**
- * Returns a function that adds each new error of the wanted files to the runbook, as a refusal or a risk. It also
+ * Returns a function that adds each new error or warning of the wanted files to the runbook, as a refusal or a risk. It also
  * adds drift in settings and labels as a risk.
  */
 function newErrorReporter(today: OpenedCluster, wanted: OpenedCluster, sides: Sides): Phase {
@@ -218,9 +219,7 @@ function newErrorReporter(today: OpenedCluster, wanted: OpenedCluster, sides: Si
         .flatMap(({ read }) => read.findings),
       ...runRulesOn(cluster, { clusters: [cluster], plan: undefined }),
     ]
-      .filter(
-        ({ severity, code }) => severity === 'error' || (severity === 'warning' && settingCodes.test(code)),
-      )
+      .filter(({ severity }) => severity === 'error' || severity === 'warning')
       .map((finding) =>
         workspace.files.reduce((masked, { parsed }) => withoutSecrets(masked, parsed), finding),
       );
@@ -236,9 +235,14 @@ function newErrorReporter(today: OpenedCluster, wanted: OpenedCluster, sides: Si
     const countOf = (findings: typeof wantedFindings, code: string) =>
       findings.filter((finding) => finding.code === code).length;
     // A finding counts as new if the wanted files have more findings of its code than today's files.
-    for (const { code, severity, message: problem, at } of wantedFindings.filter(
-      (finding) => countOf(wantedFindings, finding.code) > countOf(todaysFindings, finding.code),
-    )) {
+    const isNew = ({ code, severity }: (typeof wantedFindings)[number]) => {
+      const mayRepeat =
+        severity === 'warning' && !settingCodes.test(code) && runbook.difference.added.length > 0;
+      return mayRepeat
+        ? countOf(todaysFindings, code) === 0
+        : countOf(wantedFindings, code) > countOf(todaysFindings, code);
+    };
+    for (const { code, severity, message: problem, at } of wantedFindings.filter(isNew)) {
       if (severity === 'warning' || codesJudgedByPlanner.test(code)) runbook.risks.push(problem);
       else runbook.refuse(invalidWantedFile, code, { problem }, at);
     }

@@ -59,6 +59,7 @@ function ruleOf({ code, severity, title, why, helpUri }: SarifRule): object {
     id: code,
     shortDescription: { text: title },
     fullDescription: { text: why },
+    help: { text: why },
     defaultConfiguration: { level: sarifLevels[severity] },
     ...(helpUri === undefined ? {} : { helpUri }),
   };

@@ -27,6 +27,7 @@ export { failoverCannotSchedule } from './k8s/failover-cannot-schedule';
 export { hostNetwork } from './k8s/host-network';
 export { latestTag } from './k8s/latest-tag';
 export { localVolume } from './k8s/local-volume';
+export { noConfig } from './k8s/no-config';
 export { noMemoryLimit } from './k8s/no-memory-limit';
 export { noSpread } from './k8s/no-spread';
 export { oneNode } from './k8s/one-node';

@@ -10,12 +10,12 @@ import { listed } from './messages';
 
 const trialCluster: Described = {
   code: 'replicas/trial-cluster',
-  severity: 'information',
+  severity: 'hint',
   title: tr('A trial cluster'),
 };
 const notStated: Described = {
   code: 'versions/not-stated',
-  severity: 'information',
+  severity: 'hint',
   title: tr('No file states the version'),
 };
 
@@ -71,6 +71,8 @@ export function withSummaries(
     origin === 'default'
       ? findings.filter(({ code, severity }) => outdatedCodes.includes(code) && severity === 'information')
       : [];
+  // A deprecated setting still works in every release, so it alone is not worth a question.
+  const isAnyRemoved = outdated.some(({ code }) => code !== 'config/deprecated');
   const keys = listed([
     ...new Set(
       outdated.map(({ message: { args }, at }) => `${args?.key ?? at.block.text.slice(at.from, at.to)}`),
@@ -79,10 +81,12 @@ export function withSummaries(
   return [
     ...findings.filter((finding) => !forProduction.includes(finding) && !outdated.includes(finding)),
     ...noteOn(forProduction, trialCluster, message(messages.trial)).map((note) => ({ ...note, related: [] })),
-    ...noteOn(outdated, notStated, message(messages.version, { version, keys })).map((note) => ({
-      ...note,
-      fixes: outdated.length === 1 ? outdated.flatMap(({ fixes }) => fixes) : [],
-    })),
+    ...noteOn(isAnyRemoved ? outdated : [], notStated, message(messages.version, { version, keys })).map(
+      (note) => ({
+        ...note,
+        fixes: outdated.length === 1 ? outdated.flatMap(({ fixes }) => fixes) : [],
+      }),
+    ),
   ];
 }
 

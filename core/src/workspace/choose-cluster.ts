@@ -1,7 +1,7 @@
 /** Chooses the cluster that a command is about, or explains why there is none. */
 
 import { emptyRefusal, syntaxRefusal } from '../base/findings/broken-text';
-import { tr } from '../base/messages/message';
+import { message, tr } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { refused } from '../base/result';
 import { asDeployed } from '../input/cluster/as-running';
@@ -15,6 +15,9 @@ import { unreadTopologyProblem } from './unread';
 import type { Workspace } from './workspace';
 
 const messages = {
+  serverConfig: tr(
+    '{path} has the settings of one server, and lists no nodes. Only `regionwise check` reads such a file. Give the topology or the manifests here.',
+  ),
   none: tr('None of the files describes a TiDB cluster.'),
   fragment: tr(
     '{path} describes only a part of a cluster ({missing} is missing). Add the file of the whole cluster.',
@@ -70,6 +73,9 @@ export function chooseCluster(
     const problem =
       unreadTopologyProblem(workspace) ??
       wrongFileAdvice ??
+      requestedFiles.flatMap(({ path, read }) =>
+        read.server ? message(messages.serverConfig, { path }) : [],
+      )[0] ??
       syntaxRefusal(requestedFiles) ??
       emptyRefusal(requestedFiles);
     return problem === undefined ? refused(messages.none) : { ok: false, problem };

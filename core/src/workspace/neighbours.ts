@@ -6,12 +6,13 @@
  * *directive*, the comment `# regionwise: base=FILE`.
  */
 
+import { isToml } from '../base/text/toml/toml-file';
 import type { Directive } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import { hasPrometheusOf } from '../input/formats/operator/monitors';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { isSettings } from '../input/formats/settings/read';
-import { mayBeManifest, mayBeOurs } from '../input/formats/sniff';
+import { mayBeManifest, mayBeOurs, serverOfFile } from '../input/formats/sniff';
 import { baseDirective, type InputFile } from './files';
 import type { ReadFile } from './join';
 import { isKustomization } from './overlays';
@@ -76,6 +77,8 @@ export function neighboursOf(path: string, directives: readonly Directive[]): re
   const implied = (names: readonly string[]) => names.map((name) => ({ name, named: false }));
   if (isPlanName(fileName))
     return implied([...['.yaml', '.yml'].map((end) => fileName.replace(planName, end)), ...dumpNames]);
+  // PD's file says which labels a store needs.
+  if (isToml(fileName)) return serverOfFile(fileName) === 'tikv' ? implied(['pd.toml']) : [];
   const baseNames = basesOf(directives);
   const bases = [...baseNames.map((name) => ({ name, named: true })), ...implied(baseNames.map(planPath))];
   const hasBaseDirective = directives.some(({ name }) => name === 'base');

@@ -143,22 +143,11 @@ export function openWorkspace(
       read.settings === undefined ? [] : [[path, read.settings] as const],
     ),
   );
-  const settingsFilesByPath = new Map(analysed.map((file) => [file.path, file.governed]));
   const parsedFiles = analysed.map(({ parsed }) => parsed);
   const withMonitoring = joined.clusters.map((cluster) => withPrometheus(cluster, parsedFiles));
-  const versioned = withMonitoring.map((cluster) => {
-    const versionInSettings = nearestSetting(
-      settingsFilesByPath.get(cluster.path) ?? [],
-      settings,
-      (fileSettings) => fileSettings.clusterVersion,
-    );
-    return withVersion(
-      withShownStates(
-        options.clusterName === undefined ? cluster : { ...cluster, tiupName: options.clusterName },
-        files,
-      ),
-      versionInSettings === undefined ? options : { ...options, defaultVersion: versionInSettings },
-    );
+  const withVersions = withMonitoring.map((cluster) => {
+    const named = options.clusterName === undefined ? cluster : { ...cluster, tiupName: options.clusterName };
+    return versioned(withShownStates(named, files), { files: analysed, settings }, options);
   });
   const dumps = analysed.flatMap(({ dump }) => (dump === undefined ? [] : [dump]));
   // A folder may have several dumps of the placement rules, of which only the best is used.
@@ -167,7 +156,7 @@ export function openWorkspace(
   );
   const scenarios = analysed.flatMap(({ read }) => read.scenario ?? []);
   const withPlacement = applyPlacement(
-    versioned,
+    withVersions,
     analysed.filter(({ dump }) => dump === undefined || !supersededDumps.has(dump)),
   );
   // Apply the plans, then the load of other clusters on the same machines (tenants), and then the dumps.
@@ -187,8 +176,16 @@ export function openWorkspace(
   };
 }
 
-function withVersion(cluster: Cluster, options: VersionOptions): Cluster {
-  const { clusterVersion, defaultVersion } = options;
+/** Returns the cluster with the version that a flag or the nearest settings give it. */
+export function versioned(
+  cluster: Cluster,
+  { files, settings }: Pick<Workspace, 'files' | 'settings'>,
+  options: VersionOptions,
+): Cluster {
+  const { clusterVersion } = options;
+  const governing = files.find(({ path }) => path === cluster.path)?.governed ?? [];
+  const defaultVersion =
+    nearestSetting(governing, settings, (one) => one.clusterVersion) ?? options.defaultVersion;
   if (clusterVersion !== undefined) {
     return { ...cluster, version: { value: clusterVersion, origin: 'setting' } };
   }

@@ -58,6 +58,7 @@ describe('the SARIF of a check', () => {
                   id: 'labels/value-slip',
                   shortDescription: { text: 'A slip' },
                   fullDescription: { text: 'Because.' },
+                  help: { text: 'Because.' },
                   defaultConfiguration: { level: 'warning' },
                 },
               ],

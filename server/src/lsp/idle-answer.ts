@@ -13,7 +13,7 @@ import type { JobAnswerOf, JobParamsOf } from './work/jobs';
 const pauseMs = 150;
 
 /** The jobs that the editor requests automatically, without a command from the user. */
-type AutomaticJob = 'takeDowns' | 'verdict' | 'survival' | 'plan' | 'costs' | 'acceptedOrders';
+type AutomaticJob = 'takeDowns' | 'verdict' | 'survival' | 'plan' | 'costs' | 'acceptedOrders' | 'remedies';
 
 /** The parameters of a job, without the path and the language, which come from the document. */
 type SpecificParams<W extends AutomaticJob> = Omit<JobParamsOf<W>, 'path' | 'language'>;
@@ -81,7 +81,7 @@ export function lastAnswer<W extends AutomaticJob>(
 }
 
 /** Asks the worker once per reading. The job has no cancellation token, because several requests may share the answer. */
-function askOnce<W extends AutomaticJob>(
+export function askOnce<W extends AutomaticJob>(
   session: Session,
   document: OpenDocument,
   job: W,

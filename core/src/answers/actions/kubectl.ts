@@ -268,3 +268,8 @@ export function deleteClaims(pods: PodWorkload): Action {
     undo: () => ({ destroys: message(messages.claims, { name: statefulSetName(pods) }), isData: true }),
   };
 }
+
+/** Returns an action that lists the volumes of these Pods, which outlast their claims if they are retained. */
+export function showVolumes(pods: PodWorkload): Action {
+  return workloadAction(pods, (access) => kubectl(access, 'get', `pv -l ${selector(pods)}`));
+}

@@ -3,7 +3,7 @@
 import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
 import { message, type Template, tr } from '../../base/messages/message';
-import { asObject } from '../../base/text/json/value';
+import { asObject, type Json, sameJson } from '../../base/text/json/value';
 import { asMap, asSequence, mapAt, textAt } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet, Zones } from '../../input/cluster/pod-set';
@@ -87,6 +87,9 @@ const risks = {
   ),
   bound: tr(
     'Volumes do not move with their Pods. A Pod of {subject} stays Pending if the new {key} rules out the Node or zone of its volume.',
+  ),
+  scheduling: tr(
+    '{key} decides on which Nodes the Pods of {subject} may run, and no file shows the Nodes. A restarted Pod may stay Pending, or land beside other Pods. Compare it with the labels and taints of the Nodes first.',
   ),
   storageClass: tr('A new storageClassName applies to new volumes. The data is not moved to other storage.'),
 };
@@ -207,22 +210,40 @@ function allowedZones({ pods, scheduling }: PodSet, kind: string): Zones | undef
   return selectedZone(pod) ?? requiredZones(asMap(findPath(pod, 'affinity')?.value), false);
 }
 
+/** Matches the fields that decide on which Nodes a Pod may run. */
+const schedulingFields =
+  /\b(?:nodeSelector|nodeName|affinity|topologySpreadConstraints|tolerations|schedulerName|schedulingGates|priorityClassName|runtimeClassName)\b/;
+
+/** Returns true if the new list has every item of the old one. */
+function keepsItems(old: Json | undefined, value: Json): boolean {
+  const items = (list: Json | undefined): readonly Json[] => (Array.isArray(list) ? list : []);
+  return items(old).every((item) => items(value).some((other) => sameJson(item, other)));
+}
+
 /** Checks changes to Pod scheduling. A volume is bound to its zone, and a local volume to its Node. */
 const checkPodScheduling: Phase = (runbook) => {
   const { before, after, kept, manifests: changes } = runbook.difference;
   const oldPods = podSetsWith(before, kept);
   for (const { object, set } of podSetsWith(after, kept)) {
     const oldSet = oldPods.find((one) => one.object.name === object.name && one.set.name === set.name)?.set;
-    if (oldSet === undefined || !['pd', 'tikv', 'tiflash', 'pump'].includes(set.role)) continue;
-    const [schedulingChange] = changes
+    if (oldSet === undefined) continue;
+    const schedulingChanges = changes
       .filter(({ what, sets }) => what === 'pods' && sets.includes(set))
-      .flatMap(({ path, value, at }) => {
-        const key = /\b(?:nodeSelector|affinity|topologySpreadConstraints)\b/.exec(
-          JSON.stringify([path, value]),
-        )?.[0];
-        return key === undefined || value === null ? [] : [{ key, at }];
+      .flatMap(({ path, old, value, at }) => {
+        const key = schedulingFields.exec(JSON.stringify([path, old, value]))?.[0];
+        // Another toleration only allows more Nodes.
+        const isWidened = path.at(-1) === 'tolerations' && keepsItems(old, value);
+        return key === undefined || isWidened ? [] : [{ key, at, isRemoved: value === null }];
       });
+    const schedulingChange = schedulingChanges.find(({ isRemoved }) => !isRemoved) ?? schedulingChanges[0];
     if (schedulingChange === undefined) continue;
+    const subject = roleName(set.role);
+    const { key, isRemoved } = schedulingChange;
+    const hasVolume = ['pd', 'tikv', 'tiflash', 'pump'].includes(set.role);
+    if (!hasVolume || isRemoved || !/^(?:nodeSelector|affinity|topologySpread)/.test(key)) {
+      runbook.risks.push(message(risks.scheduling, { subject, key }));
+      continue;
+    }
     const zones = allowedZones(set, object.kind)?.values.map(({ name }) => name);
     const { zones: oldZones, spread } = oldSet.scheduling;
     // A Pod is stranded if its zone is no longer allowed. If the old manifest names no zones, the Pods' zones are
@@ -232,10 +253,9 @@ const checkPodScheduling: Phase = (runbook) => {
       oldZones === undefined
         ? zones?.length === 1 && spread.some(isZoneSpread) && oldSet.instances.length > 1
         : oldZones.values.some(({ name }) => zones?.includes(name) === false);
-    const subject = roleName(set.role);
     if (strandsPods)
       runbook.refuse(refusals.zones, subject, { zones: zones?.join(', ') ?? '' }, schedulingChange.at);
-    else runbook.risks.push(message(risks.bound, { subject, key: schedulingChange.key }));
+    else runbook.risks.push(message(risks.bound, { subject, key }));
   }
 };
 

@@ -8,6 +8,7 @@ import { message, type Template, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import type { Description } from '../../model/description/describe';
 import { ordersOf } from '../size/verdict/accepted-orders';
+import { throttleNotes } from '../size/verdict/throttle-notes';
 import { type Fault, worsening } from '../size/worsened';
 import type { Runbook } from './runbook';
 
@@ -24,6 +25,8 @@ export const moreSpaceAdvice = tr(
 );
 
 const moreNodes = tr('Keep more nodes or cores, or add larger nodes first.');
+
+const otherLimit = tr('{throttle} Choose another value.');
 
 const otherObjective = tr('Leave this part of the change out, or change the objective.');
 
@@ -62,10 +65,14 @@ export function* judgingEnd(runbook: Runbook): Steps<void> {
     fatal.filter(({ what, level }) => !what.startsWith('objectives.') && (level === undefined) === isAllUp),
   );
   const reported = [faultsWithAllUp, faultsAfterLoss, fatal].find((group) => group.length > 0) ?? [];
+  const oldThrottles = throttleNotes(today.description).map(({ args }) => JSON.stringify(args));
+  const throttle = throttleNotes(end).find(({ args }) => !oldThrottles.includes(JSON.stringify(args)));
   for (const { what, level, resource, why } of onePerCondition(reported)) {
-    const instead = alternatives[resource ?? what] ?? (resource === undefined ? otherObjective : moreNodes);
+    const usual = alternatives[resource ?? what] ?? (resource === undefined ? otherObjective : moreNodes);
+    const instead = throttle && resource !== undefined ? otherLimit : usual;
     const args = {
       why,
+      throttle: throttle ?? '',
       level: level ?? 'machine',
       stores: instead === moreSpaceAdvice ? storesNeeded(runbook) : 0,
     };

@@ -10,6 +10,7 @@ import { outageWords } from '../judge/outage-first';
 import { outageNow } from '../judge/outage-now';
 import { operatorChecks } from './by-operator';
 import { nameHazards } from './classes/hazards';
+import { nameFarMoves } from './classes/limits';
 import { refuseByClass } from './classes/refusals';
 import { isTlsSwitch } from './phases/tls';
 import { refuseManualCertificates } from './procedures/certificates';
@@ -158,6 +159,7 @@ export const impossibilityChecks: readonly Phase[] = [
   checkFixedValues,
   refuseByClass,
   nameHazards,
+  nameFarMoves,
   refuseManualCertificates,
   checkBucketMove,
   ...operatorChecks,

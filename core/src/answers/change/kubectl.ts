@@ -24,6 +24,7 @@ import {
   patchObject,
   scalePods,
   showPods,
+  showVolumes,
   waitUntilGone,
 } from '../actions/kubectl';
 import type { Deployer } from './deployer';
@@ -186,7 +187,7 @@ function cleanUpActions(
     ...(isObjectDeleted ? [] : writeActions(changes)),
     ...(isStatefulSetObsolete && !isObjectDeleted ? [deleteStatefulSet(pods, 'gone')] : []),
     // Delete TiFlash's volume claims. A later TiFlash would find the old store id on the volumes and refuse to start.
-    ...(isStatefulSetObsolete && set.role === 'tiflash' ? [deleteClaims(pods)] : []),
+    ...(isStatefulSetObsolete && set.role === 'tiflash' ? [deleteClaims(pods), showVolumes(pods)] : []),
     ...(isObjectDeleted && hasNoPodsLeft ? [deleteObject(object)] : []),
   ];
 }

@@ -68,6 +68,7 @@ function lastingFaultObstacles({ stage, cluster }: Ending): TroubleObstacle[] {
     if (how.kind === 'fullDisk')
       return [{ reason: 'disk-full', stores }, ...lowSpaceObstacles(cluster, stores)];
     if (cut !== undefined) return [{ reason: 'line-cut', stores }];
+    if (how.kind === 'partition') return [{ reason: 'cut-off', stores: [...nodes].map(({ id }) => id) }];
     if (how.kind === 'hang' && stores.length > 0) return [{ reason: 'hanging', stores }];
     if (how.kind !== 'slowDisk') return [];
     return [
@@ -114,6 +115,6 @@ function hindsightOf({
   const away = { forMs: stage.faults.longestMs, downMs: repairDelayMs(cluster) };
   return {
     together: worstPeriod.noQuorum > 0 ? stores : [],
-    ...(stage.ledger.repairs.length > 0 ? { away } : {}),
+    ...(stage.ledger.repairs.length > 0 ? { away: { ...away, stores } } : {}),
   };
 }

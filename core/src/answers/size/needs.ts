@@ -96,6 +96,11 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
     search.lacks(siteCounts, demand, { month, end: 'mid' }).filter((lack) => lack.component === component);
   const isShort = count.mid > present;
   const reason = isShort || knowsLoad(demand, component) ? reasonFor(counter, demand, horizon) : null;
+  // The Compute Nodes that a schedule starts at some hours are not missing at the others.
+  const scheduled = (demand.subject.plan?.computeNodes ?? []).map(({ replicas }) => replicas);
+  const isScheduled = component === 'tiflash-compute' && isShort && scheduled.includes(count.mid);
+  if (isScheduled && !lacksIn(search.today, horizon).some((lack) => 'resource' in lack))
+    return fixedOrder(cluster, demand, component, exactly(present));
   // The reason `failures` means that only fault tolerance needs this many nodes, so further nodes are spare. But if the
   // disk sizes are unknown, every store may be needed for its space. The reason is then `disk-space`.
   const because =

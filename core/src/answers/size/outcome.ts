@@ -29,6 +29,7 @@ import { withUnknownLoad } from '../conditions/unknown-load';
 import { unknownIfGuessed } from '../objectives/capacity';
 import type { Judgement } from '../objectives/judgement';
 import { goalNames, type NamedObjectiveJudgement } from '../objectives/objectives';
+import { isLikelySurvival } from '../survive/outcome';
 import { countersOf } from './count-nodes';
 import { memoryCheck } from './memory-check';
 import { isEnough, type Order } from './order';
@@ -67,6 +68,7 @@ const messages = {
   measurement: tr('Cannot tell whether it is fast enough: measure the latency'),
   enough: tr('The nodes are enough for {months} months'),
   enoughToday: tr('The nodes are enough for today’s workload'),
+  ifSpread: tr('{verdict}, if the nodes are spread out'),
   probably: tr('The nodes are probably enough for {months} months'),
   probablyToday: tr('The nodes are probably enough for today’s workload'),
 };
@@ -84,21 +86,21 @@ export function sizeOutcome(
       ? [messages.probably, messages.probablyToday]
       : [messages.enough, messages.enoughToday];
   const enoughHeadline = months === undefined ? message(enoughToday) : message(enough, { months });
-  const holdsByGuessedZones = (check: Check) => check.trouble?.likelyHolds === true;
   const outcome = withUnknownLoad(verdictOf(checks, [enoughHeadline]), cluster);
-  if (outcome.status !== 'unknown' || !checks.some(holdsByGuessedZones)) return outcome;
-  // Some conditions hold only if the zones were guessed correctly from the subnets, so the mark stays unknown. Take the
-  // headline from the other conditions.
-  const {
-    status,
-    headline,
-    short = headline,
-  } = verdictOf(
-    checks.filter((check) => !holdsByGuessedZones(check)),
-    [enoughHeadline],
-  );
+  const isLikely = ({ trouble }: Check) => trouble?.likelyHolds ?? trouble?.headlines.some(isLikelySurvival);
+  if (outcome.status !== 'unknown' || !checks.some(isLikely)) return outcome;
+  // Some conditions hold only if the nodes are where they probably are, so the mark stays unknown. Take the headline from
+  // the other conditions. The objective `survive` is open for the same reason.
+  const isOpenByPlaces = ({ what, trouble }: Check) =>
+    what === 'objectives.survive' && trouble?.headlines[0]?.template === messages.places;
+  const others = checks.filter((check) => !isLikely(check) && !isOpenByPlaces(check));
+  const { status, headline, short = headline } = verdictOf(others, [enoughHeadline]);
   if (status === 'unknown') return { ...outcome, headline, short };
-  return { ...outcome, ...headlineOf('unknown', ...[headline, short].map(ifBySubnet)) };
+  const isBySubnet = !cluster.hasUnnamedZones && checks.some(({ trouble }) => trouble?.likelyHolds);
+  const ifSo = isBySubnet
+    ? ifBySubnet
+    : (verdict: typeof headline) => message(messages.ifSpread, { verdict });
+  return { ...outcome, ...headlineOf('unknown', ...[headline, short].map(ifSo)) };
 }
 
 /** Returns true if the high end of an estimate needs more nodes than there are. */

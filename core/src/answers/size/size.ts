@@ -62,6 +62,7 @@ import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verd
 import { sizeLossChecks } from './verdict/losses';
 import type { Step } from './verdict/order-headline';
 import { ownDisksQuestion } from './verdict/own-disks';
+import { throttleNotes } from './verdict/throttle-notes';
 import { fasterGrowthText, workloadText } from './workload-text';
 
 export interface SizeOptions {
@@ -154,7 +155,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     ...unknownDiskNotes(described, horizon),
     ...speedNotes(described, diskSpeedMonths(needs, horizon)),
   ];
-  const measuredNotes = measuredNodesNotes(described, needs);
+  const measuredNotes = [...throttleNotes(described), ...measuredNodesNotes(described, needs)];
   const lostQuorum = lostQuorumOf(described, horizon);
   const bill = billOf(described, horizon);
   const unread = unreadForCounts(subject.plan);

@@ -237,6 +237,11 @@ function doubtHeadlines(
     : [survivesIf(pdCondition)];
 }
 
+/** Returns true for a headline which says that the cluster survives if its nodes are where they should be. */
+export function isLikelySurvival({ template }: Message): boolean {
+  return template === messages.likely;
+}
+
 function cannotTell(level: string): Trouble {
   return trouble('unknown', message(messages.unknown, { level: levelName(level) }));
 }

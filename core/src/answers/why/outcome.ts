@@ -30,6 +30,7 @@ const messages = {
   room: tr('Cannot tell whether the repair fits: the data or the disks are unknown'),
   rules: tr('Cannot tell: PD’s placement rules are unknown'),
   rulesRefused: tr('PD would refuse some rules, and goes on without them'),
+  empty: tr('PD keeps {store} empty'),
   nothingBlocks: tr('Nothing blocks PD’s scheduling'),
   unseen: {
     ...tr('Nothing in the files blocks PD, but the running cluster was not seen'),
@@ -97,7 +98,7 @@ export function whyOutcome(
       troubleIf(service.pd === 'unknown', 'unknown', messages.unknown),
     rests: [...locationAssumptions, ...pdAssumptions(cluster)],
   };
-  const isUnseen = overall !== undefined && domains.length === 0 && cluster.dumps.length === 0;
+  const isUnseen = domains.length === 0 && cluster.dumps.length === 0;
   const scheduling: Check = {
     what: 'scheduling',
     trouble:
@@ -110,6 +111,9 @@ export function whyOutcome(
       ) ??
       troubleIf(store !== undefined && dependsOnUnknownRules(cluster, store), 'unknown', messages.rules) ??
       troubleIf(cluster.refusedRules.length > 0, 'warning', messages.rulesRefused) ??
+      (store?.share?.isEmpty
+        ? trouble('warning', message(messages.empty, { store: store.address }))
+        : undefined) ??
       troubleIf(isUnseen, 'unknown', messages.unseen),
     rests: [
       ...locationAssumptions,

@@ -27,6 +27,7 @@ import { dumpSteps, leaderlessOn } from './dump-steps';
 import { Hypothesis } from './hypothesis';
 import { whyOutcome } from './outcome';
 import { answerOverall } from './overall';
+import { storeShareOf } from './store-share';
 import { withPdMajorityChecked } from './verdict';
 
 export interface WhyRequest {
@@ -105,6 +106,7 @@ class Question {
     const index = this.index();
     const { why, obstacles, ...verdict } = whyStore(this.explainer, storeLookup.result, circumstances, index);
     const question = message(messages.store, { store: why.address });
+    const share = this.hypothesis.domains.length === 0 ? storeShareOf(this.hypothesis, why) : undefined;
     // Whether a leaving store can be emptied depends on where its Regions can go, so examine the Regions too.
     const leavingFacts =
       storeLookup.result.state === 'Offline' && storeLookup.result.node.role === 'tikv'
@@ -113,7 +115,7 @@ class Question {
     return this.result(
       question,
       withPdMajorityChecked(this.hypothesis, verdict),
-      { store: why },
+      { store: { ...why, ...(share && { share }) } },
       {
         noQuorumShare: 0,
         noCopyShare: 0,

@@ -5,6 +5,7 @@
 
 import { concat } from '../collections/concat';
 import { parseJson } from './json/json';
+import { isToml, parseTomlFile } from './toml/toml-file';
 import { limits } from './tree/limits';
 import type { Block, ParsedFile, SyntaxProblem, YamlDocument } from './tree/node';
 import { absolute } from './tree/place';
@@ -23,7 +24,7 @@ interface FileInBlocks extends ParsedFile {
 }
 
 /**
- * Parses a file and never throws. The file name decides the format: JSON, SQL (not parsed) or otherwise YAML. The
+ * Parses a file and never throws. The file name decides the format: JSON, TOML, SQL (not parsed) or otherwise YAML. The
  * result has the readable content in `documents`, and the errors in `problems`. Pass the last result for the same file
  * as `previous` to reuse its unchanged blocks and their nodes, so that caches keyed by those nodes stay valid. This
  * mutates the blocks' offsets, so the places in `previous` no longer match its text.
@@ -35,6 +36,7 @@ export function parseFile(path: string, text: string, previous?: ParsedFile): Pa
     return { path, text, documents: [], problems: [fatalProblem], directives: [] };
   if (isSql(path))
     return { path, text, documents: [], problems: [], directives: findDirectives(fileBlock, []) };
+  if (isToml(path)) return parseTomlFile(fileBlock);
   // Text that was copied from a web page may still have Markdown's code fences around it.
   const unfenced = withoutFences(fileBlock);
   if (/\.jsonc?$/i.test(path)) {

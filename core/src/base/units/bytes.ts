@@ -32,6 +32,12 @@ export function parseSystemdSize(text: string): number | undefined {
     : Math.round(scaleExactly(match[1], prefixFactor(1024n, match[2]), 1n));
 }
 
+/** Parses systemd's `IOWriteBandwidthMax=`, a device and a rate, into bytes a second. Its units are powers of 1000. */
+export function parseSystemdBandwidth(text: string): number | undefined {
+  const match = /^\s*\/\S*\s+(\d+)([KMGT])?\s*$/.exec(text);
+  return match?.[1] === undefined ? undefined : scaleExactly(match[1], prefixFactor(1000n, match[2]), 1n);
+}
+
 /** Parses systemd's `CPUQuota=` into cores: 200% is two cores. */
 export function parseCpuQuota(text: string): number | undefined {
   const match = /^\s*([0-9]+(?:\.[0-9]+)?)\s*%\s*$/.exec(text);

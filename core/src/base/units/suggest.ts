@@ -17,9 +17,29 @@ export function suggest(
   if (number === undefined) return [];
   const candidates = unit.startsWith(',')
     ? [`${number.replace('.', '')}.${unit.slice(1)}`, text.replaceAll(',', '').replace(/^0+/, '')]
-    : likelyUnits(unit, dimension, context).map((candidate) => `${number} ${candidate}`);
+    : [
+        ...asGrowth(Number(number), unit, dimension),
+        ...likelyUnits(unit, dimension, context).map((candidate) => `${number} ${candidate}`),
+      ];
   return [...new Set(candidates.flatMap((candidate) => validSpelling(candidate) ?? []))].slice(0, 3);
 }
+
+/** Returns the growth that a fraction such as `0.3`, or a factor such as `2x/year`, stands for. */
+function asGrowth(number: number, unit: string, dimension: DimensionName): string[] {
+  const [isFactor, period = '/year'] = /^[x×](\/.+)?$/i.exec(unit) ?? [];
+  const share = isFactor ? number - 1 : unit === '' && number < 1 ? number : 0;
+  return dimension === 'growth' && share > 0 ? [`${Number((100 * share).toPrecision(12))} %${period}`] : [];
+}
+
+/** The currencies whose signs are no units here. */
+const currencyBySign: Readonly<Record<string, string>> = {
+  zł: 'PLN',
+  kč: 'CZK',
+  ft: 'HUF',
+  '₽': 'RUB',
+  '₺': 'TRY',
+  '₴': 'UAH',
+};
 
 /** Returns the units that a wrong or missing unit may stand for. */
 function likelyUnits(
@@ -34,7 +54,10 @@ function likelyUnits(
   }
   // A unit such as `Gb`, `gig` or `mbps` may mean bytes or bits.
   const [, letter, period = ''] = /^([kmgt])(?:b|bit|ig)?(\/.*|ps)?$/i.exec(unit) ?? [];
-  const sizes = ['B', 'bit', 'iB'].map(
+  const [sign = '', ...per] = unit.split('/');
+  const currency = currencyBySign[sign.toLowerCase()];
+  if (currency !== undefined) return [[currency, ...(per.length > 0 ? per : ['month'])].join('/')];
+  const sizes = (/bit/i.test(unit) ? ['bit', 'B', 'iB'] : ['B', 'bit', 'iB']).map(
     (end) => `${letter?.toUpperCase()}${end}${period.replace('ps', '/s')}`,
   );
   // The unit may lack only its period, as in `900 EUR` for `900 EUR/month`.

@@ -129,6 +129,7 @@ function resourcesOf(instance: Instance, host: PlannedHost, stores: readonly Ins
   return present<Resources>({
     cpuCores: smaller(limits.cpuCores, cpuCores),
     memoryBytes: smaller(limits.memoryBytes, memoryBytes),
+    throttles: limits.throttles,
     requestedCores: limits.requestedCores,
     requestedMemoryBytes: limits.requestedMemoryBytes,
     machineCores: cpuCores,

@@ -26,12 +26,22 @@ export type DocumentKind =
   | 'settings'
   | 'pd-json'
   | 'sql'
+  | 'server-config'
   | 'none';
 
 export type { Label, Role };
 
 /** The hardware that the topology or the plan states, in bytes and cores. A field is undefined if neither states it. */
+/** A limit that a setting puts on a process. `key` names that setting. */
+export interface Throttle extends Sourced<number> {
+  readonly key: string;
+}
+
+/** The limits on a process that are no hardware: the cores that its threads use, and its disk's bytes a second. */
+export type Throttles = Partial<Readonly<Record<'cores' | 'read' | 'write', Throttle>>>;
+
 export interface Resources {
+  readonly throttles?: Throttles;
   readonly cpuCores?: Sourced<number>;
   readonly memoryBytes?: Sourced<number>;
   /** The cores and the memory that a Pod requests. Its Kubernetes Node has at least this much, and the Pod may use more. */

@@ -17,6 +17,8 @@ import { faultInTidb } from './tidb-decoding';
 /** Why a value cannot be decoded: it has the wrong type, or it is a size or a duration with an invalid unit. */
 export type ValueFault = 'type' | 'unit';
 
+type OfComponent = Pick<ConfigMap, 'component'>;
+
 const rustComponents: readonly ConfigComponent[] = ['tikv', 'tiflash-learner'];
 
 /**
@@ -141,7 +143,7 @@ function faultOfDuration(decoded: Resolved, config: ConfigMap): ValueFault | und
 }
 
 /** Parses a size into bytes. TiKV's units are case-sensitive, and PD's are not. */
-export function sizeBytes(text: string, config: ConfigMap): number | undefined {
+export function sizeBytes(text: string, config: OfComponent): number | undefined {
   if (config.component === 'pd')
     return isPdSize(text) ? parseReadableSize(text.replace(/ib?$/i, '')) : undefined;
   const hasTiKVSyntax = /^\s*[0-9.]+(?:[eE][-+]?[0-9]+)?\s*(?:B|[KMGTPE](?:i?B)?)?\s*$/.test(text);
@@ -152,7 +154,7 @@ export function sizeBytes(text: string, config: ConfigMap): number | undefined {
  * Parses a duration into milliseconds. TiKV accepts days and needs units in descending order. The other programs use
  * Go's format.
  */
-export function durationMs(text: string, config: ConfigMap): number | undefined {
+export function durationMs(text: string, config: OfComponent): number | undefined {
   if (!isRust(config)) return parseGoDuration(text);
   const match =
     /^\s*(?:([0-9.]+)d)?(?:([0-9.]+)h)?(?:([0-9.]+)m)?(?:([0-9.]+)s)?(?:([0-9.]+)ms)?(?:([0-9.]+)us)?\s*$/.exec(
@@ -174,7 +176,7 @@ export function amountOf(entry: ConfigEntry, key: ConfigKey, config: ConfigMap):
 }
 
 /** Parses a text, such as a default or a bound in the catalogue, into bytes, milliseconds or a plain number. */
-export function amountOfText(text: string, key: ConfigKey, config: ConfigMap): number | undefined {
+export function amountOfText(text: string, key: ConfigKey, config: OfComponent): number | undefined {
   if (key.type === 'size') return sizeBytes(text, config);
   if (key.type === 'duration') return durationMs(text, config);
   return /^-?[0-9.]+$/.test(text) ? Number(text) : undefined;

@@ -2,10 +2,11 @@
 
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFinding } from '../../base/findings/syntax';
+import { isToml } from '../../base/text/toml/toml-file';
 import type { ParsedFile, ScalarNode, YamlNode } from '../../base/text/tree/node';
 import { isSql } from '../../base/text/yaml/directives';
 import { hasTemplateControlFlow, mayHaveTemplate } from '../../base/text/yaml/templates';
-import type { Cluster, DocumentKind } from '../cluster/cluster';
+import type { Cluster, DocumentKind, Instance } from '../cluster/cluster';
 import type { RuleFile } from '../cluster/placement';
 import { checkAutoscalers } from './operator/autoscalers';
 import { detectTidbClusters } from './operator/detect';
@@ -22,6 +23,7 @@ import type { Plan } from './plan/plan';
 import { readPlan } from './plan/read';
 import { isScenario, readScenario } from './scenario/read';
 import type { Scenario } from './scenario/scenario';
+import { readServerConfig } from './server-config';
 import { isSettings, readSettings } from './settings/read';
 import type { Settings } from './settings/settings';
 import { withImportDirectives } from './shown';
@@ -45,10 +47,12 @@ export interface ReadResult {
   readonly rules?: RuleFile;
   /** Only for the kind `sql`. */
   readonly sql?: SqlFile;
+  /** The server that the file configures. Only for the kind `server-config`. */
+  readonly server?: Instance;
 }
 
 /**
- * Reads a parsed file. Settings and SQL files are recognised by their path, and all others by their content. An
+ * Reads a parsed file. Settings, SQL and TOML files are recognised by their path, and all others by their content. An
  * unrelated file has the kind `none`.
  */
 export function readParsed(parsed: ParsedFile): ReadResult {
@@ -91,6 +95,10 @@ function readByFormat(parsed: ParsedFile): ReadResult {
       findings,
       ...(hasPlacementStatements ? { sql: file } : {}),
     };
+  }
+  if (isToml(parsed.path)) {
+    const read = readServerConfig(parsed);
+    return { kind: read ? 'server-config' : 'none', clusters: [], findings: [], ...read };
   }
   for (const document of parsed.documents) {
     const detected = detectTopology(document.root, parsed);

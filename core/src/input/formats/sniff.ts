@@ -5,7 +5,19 @@
 export function mayBeOurs(path: string, text: string): boolean {
   if (/\.jsonc?$/i.test(path)) return jsonKeywords.test(text);
   if (/\.sql$/i.test(path)) return sqlKeywords.test(text);
+  if (/\.toml$/i.test(path)) return serverOfFile(path) !== undefined;
   return ownFileNames.test(path) || yamlKeywords.test(text) || jsonKeywords.test(text);
+}
+
+/**
+ * Returns the server that a TOML file configures, by names such as `tikv.toml`, `pd-1.toml` or `prod_tidb.toml`. The tools
+ * around TiDB, such as `tidb-lightning.toml`, have other settings.
+ */
+export function serverOfFile(path: string) {
+  const name = /(?:^|[/\\_.-])(pd|tikv|tidb|tiflash)(?:[_.-]?(?:\d+|server|conf|config))*\.toml$/i.exec(
+    path,
+  )?.[1];
+  return (['pd', 'tikv', 'tidb', 'tiflash'] as const).find((role) => role === name?.toLowerCase());
 }
 
 /** Returns whether a text may hold objects of TiDB Operator. If it returns false, the text certainly has none. */

@@ -13,6 +13,7 @@ import { storeDisks } from '../description/store-disks';
 import { componentOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
 import type { Outlook } from '../sizing/work';
+import { writableShare } from './disk-fill';
 import { diskOf, foreignBytesOf, groupsWith } from './fleet';
 import { fleetWithOtherBytes } from './other-bytes';
 import { crowdedCopies, placedCopies, type StoreWithCopies } from './placed-copies';
@@ -125,13 +126,15 @@ export function roomAfter(
       ),
     ),
   };
-  const [highestFill, stopFill] = [highestTargetFill(placedAfter), lowSpaceRatio - stopMargin];
+  // With a raised reserve, TiKV may refuse writes before PD stops the repair.
+  const fullAt = Math.min(lowSpaceRatio, component === 'tikv' ? writableShare(cluster.demand) : 1);
+  const [highestFill, stopFill] = [highestTargetFill(placedAfter), fullAt - stopMargin];
   if (!isBeyond(highestFill, stopFill))
-    return { ...figures, state: highestFill < lowSpaceRatio - imbalance ? 'ample' : 'tight' };
+    return { ...figures, state: highestFill < fullAt - imbalance ? 'ample' : 'tight' };
   // A disk fills up, so place the copies again with `crowdedCopies`, which keeps them apart only as far as
   // `isolation-level` demands. This test omits `stopMargin`: the last copies may still fit within that margin, and
   // the node counts of the `size` command rely on that.
-  const isShort = isBeyond(highestTargetFill(crowdedCopies(remainingGroups, rules)), lowSpaceRatio);
+  const isShort = isBeyond(highestTargetFill(crowdedCopies(remainingGroups, rules)), fullAt);
   return { ...figures, state: isShort ? 'short' : 'fills' };
 }
 

@@ -16,6 +16,7 @@ import { busiestFirst } from '../results/overload';
 import { roleOf } from '../sizing/components';
 import type { Outlook, Work } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
+import { writableShare } from './disk-fill';
 import { fleetOf, groupsWith, nodeCount } from './fleet';
 import { delaysQueries, hardLimits, isHardLimit } from './hard-limits';
 import { exceedsAnyLimit } from './judge';
@@ -125,7 +126,12 @@ export function loadAfter(
 export function overfullDisks(cluster: Description): Usage[] {
   return cluster.dumps.includes('store')
     ? []
-    : usagesWithAllNodes(cluster).filter(({ resource, use }) => resource === 'disk-space' && use > 1);
+    : usagesWithAllNodes(cluster).flatMap((usage) => {
+        const use = usage.use / (usage.component === 'tikv' ? writableShare(cluster.demand) : 1);
+        return usage.resource === 'disk-space' && use > 1
+          ? { ...usage, use, mean: (usage.mean * use) / usage.use }
+          : [];
+      });
 }
 
 /**

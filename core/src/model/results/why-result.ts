@@ -123,6 +123,8 @@ export interface StoreWhy extends StoreName {
   readonly availableBytes: number;
   readonly leaders: number;
   readonly peers: number;
+  /** What PD gives a TiKV store that is up. Absent for other stores, and after a failure. */
+  readonly share?: StoreShare;
   /** The reasons why the store cannot take peers, or an empty list if it can. The next three fields work the same way. */
   readonly takesPeers: readonly RefusalResult[];
   readonly takesLeaders: readonly RefusalResult[];
@@ -134,6 +136,20 @@ export interface StoreWhy extends StoreName {
   readonly schedulers: readonly SchedulerWhy[];
   /** All stores that hold Regions, including this one, sorted by region score. */
   readonly scores: readonly StoreScores[];
+}
+
+/** A store's part of TiKV's copies and leaders. Each figure is a share of all of them, from 0 to 1. */
+export interface StoreShare {
+  readonly copies: number;
+  readonly leaders: number;
+  /** What each store would have if all had the same. */
+  readonly even: number;
+  /** True if the figures are from a dump. Otherwise they are where the rules and the balancing lead. */
+  readonly isMeasured: boolean;
+  /** True if the store gets next to no copies, and that will not change. */
+  readonly isEmpty: boolean;
+  /** Why the shares differ from `even`. Absent if they hardly do. */
+  readonly cause?: Words;
 }
 
 export interface RuleOfStore {

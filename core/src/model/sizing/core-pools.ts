@@ -1,12 +1,16 @@
-/** Determines the cores that a process may run on. */
+/** Determines the cores that a process may run on, and the memory that is bound to those cores. */
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
+import { advisedShapes } from '../../base/facts/hardware';
 import type { YamlNode } from '../../base/text/tree/node';
 import { asMap, asScalar, find } from '../../base/text/tree/walk';
 import type { Instance } from '../../input/cluster/cluster';
 import { machineOf } from './components';
+
+/** The cores of a machine that no file describes. */
+export const assumedCores = advisedShapes.physical.tidb.cpuCores;
 
 /** A set of cores to which a process is limited. On one machine, pools with the same key are one shared pool. */
 export interface CorePool {
@@ -17,10 +21,10 @@ export interface CorePool {
 
 /**
  * Returns all pools that limit a process: the machine's cores, the cores to which `numa_node` or `numa_cores` pins
- * it, and its own quota. Without any of them, a Pod has the cores that it requests. Otherwise the list is empty.
+ * it, its own quota, and a limit on its threads. Without any of them, a Pod has the cores that it requests. Otherwise the list is empty.
  */
 export const corePools = remembered((instance: Instance): readonly CorePool[] => {
-  const { cpuCores, machineCores, requestedCores } = instance.resources;
+  const { cpuCores, machineCores, requestedCores, throttles } = instance.resources;
   const pinned = pinnedCores(instance);
   const pools: CorePool[] = pinned === undefined ? [] : [pinned];
   if (machineCores !== undefined) pools.push({ key: 'machine', cores: machineCores.value });
@@ -30,6 +34,10 @@ export const corePools = remembered((instance: Instance): readonly CorePool[] =>
   // Only its request is sure to be left for a Pod. A fraction of a core is a placeholder that says nothing about the Node.
   if (pools.length === 0 && requestedCores !== undefined && requestedCores.value >= 1)
     pools.push({ key: undefined, cores: requestedCores.value });
+  // A limit on the threads does not show that the machine has as many cores. It counts only below what is known or assumed.
+  const otherCores = pools.length === 0 ? assumedCores : Math.min(...pools.map(({ cores }) => cores));
+  if (throttles?.cores && throttles.cores.value < otherCores)
+    pools.push({ key: undefined, cores: throttles.cores.value });
   return pools.filter(({ cores }) => cores > 0);
 });
 
@@ -55,6 +63,20 @@ function pinnedCores({
   if (coreList !== '') return { key: `cores ${coreList}`, cores: listLength(coreList) };
   const share = Math.min(1, listLength(numaNodeList) / (numaNodes?.value ?? defaultNumaNodes));
   return { key: `numa ${numaNodeList}`, cores: machineCores.value * share };
+}
+
+/**
+ * Returns the memory of the NUMA nodes to which TiUP binds a process, or undefined unless the plan gives the machine's
+ * memory and its NUMA nodes. TiUP starts the process with `numactl --membind`, so it can use no other memory.
+ */
+export function numaMemoryOf({
+  node,
+  resources: { machineMemoryBytes, numaNodes },
+}: Instance): { nodes: string; bytes: number } | undefined {
+  if (!machineMemoryBytes || !numaNodes || node === undefined) return undefined;
+  const [nodes = ''] = pinningOf(node);
+  const share = nodes === '' ? 1 : listLength(nodes) / numaNodes.value;
+  return share < 1 ? { nodes, bytes: machineMemoryBytes.value * share } : undefined;
 }
 
 /** Counts the entries in a numactl list, such as `0-3,8`. Returns NaN for other text. */

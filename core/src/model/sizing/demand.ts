@@ -24,6 +24,7 @@ import { memoryLoadsByComponent } from './memory/loads';
 import { type FilledSheet, fillSheet } from './sheet';
 import { storageInputs } from './storage-inputs';
 import type { Subject } from './subject';
+import { blockBytes, diskThrottleOf } from './throttled-disks';
 import { tiflashWorks } from './tiflash/works';
 import { diskSpaceOptions, type Work, type WorkOptions, type WorkSource, work, workOfParts } from './work';
 
@@ -239,8 +240,21 @@ function trafficWorks(source: WorkSource): Work[] {
     ...workIfLimited('tidb', 'network', 'tidb_traffic', 'machine_bandwidth'),
     ...workIfLimited('tidb', 'connections', 'connections', 'tidb_connection_limit'),
     ...workIfLimited('tikv', 'network', 'tikv_traffic', 'machine_bandwidth'),
-    ...speedWorks(source, sheet.value('tikv_disk_iops')?.mid, sheet.value('tikv_disk_bandwidth')?.mid),
+    ...throttledSpeedWorks(source),
   ];
+}
+
+/** Returns the works for the speed of the disks. Under a throttle, the same traffic takes more of a disk. */
+function throttledSpeedWorks(source: WorkSource): Work[] {
+  const { sheet, subject } = source;
+  const ofDisk = sheet.value('tikv_disk_bandwidth')?.mid;
+  const throttled = diskThrottleOf(subject.cluster, sheet)?.bandwidth;
+  const factor = ofDisk && throttled ? ofDisk / throttled : 1;
+  return speedWorks(source, sheet.value('tikv_disk_iops')?.mid, ofDisk ?? throttled).map((one) =>
+    one.resource === 'disk-bandwidth' && factor > 1
+      ? { ...one, amount: (outlook, stores) => factor * one.amount(outlook, stores) }
+      : one,
+  );
 }
 
 /** Returns the works that the load would put on disks with this speed. */
@@ -266,9 +280,6 @@ function speedWorks(source: WorkSource, iops: number | undefined, bandwidth: num
     ...onDisks('disk-bandwidth', 'disk_traffic', bandwidth, blockBytes),
   ];
 }
-
-/** The bytes that RocksDB reads from the disk for one block. */
-const blockBytes = 32 * 1024;
 
 /**
  * Caches how the disk load changes with the number of stores: formula → number of stores → factor. All futures share

@@ -9,6 +9,7 @@ import { instancesOf } from './components';
 import { computeCacheBytes } from './compute-cache';
 import { engineOf } from './engine';
 import { givenValue, type Inputs } from './given';
+import { minReserveShare, raisedReserveShare } from './reserve';
 import { diskSpeed } from './store-speeds';
 import type { Subject } from './subject';
 
@@ -31,6 +32,11 @@ export function storageInputs(subject: Subject): Inputs {
     ['block_caches', subject.blockCacheBytes, sources.topology],
     ['tikv_disk_iops', diskIops, sources.plan],
     ['tikv_disk_bandwidth', diskBytesPerSecond, sources.plan],
+    [
+      'reserve_share',
+      raisedReserveShare(cluster, subject.shapes.tikv.diskBytes) ?? minReserveShare,
+      messages.settings,
+    ],
     ['log_work', engine.logBytes, messages.settings],
     ['flush_work', engine.flushBytes, messages.model],
     ['random_compaction_work', engine.compactionBytes, messages.model],

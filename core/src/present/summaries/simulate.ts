@@ -54,6 +54,7 @@ const messages = {
   notStarted: tr('not started'),
   within: tr('within the {time} simulated'),
   running: tr('not done'),
+  together: tr('{share} of the Regions then have two copies on one machine'),
   doneAfter: tr('done after {time}'),
   copied: tr('copies {bytes}, starting after {time}'),
   operations: tr('Operations'),
@@ -299,7 +300,10 @@ function repairValue(result: SimulateResult, language: Language): Value | undefi
   return {
     text: format(messages.doneAfter, time(repair.endsMs)),
     status,
-    note: format(messages.copied, { bytes: printBytes(repair.bytes), ...time(repair.startsMs) }),
+    note:
+      repair.together > 0
+        ? format(messages.together, { share: printShare(repair.together) })
+        : format(messages.copied, { bytes: printBytes(repair.bytes), ...time(repair.startsMs) }),
   };
 }
 

@@ -3,9 +3,9 @@
  * cluster), `store` and `region`, depending on the question.
  */
 
-import { formatIn, type Language, tr } from '../../base/messages/message';
+import { formatIn, type Language, tr, trAs } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
-import { naturalByteFamily, printBytes } from '../../base/units/print';
+import { naturalByteFamily, printBytes, printShare } from '../../base/units/print';
 import { partName } from '../../model/results/names';
 import type { OverallWhy, RegionWhy, StoreWhy, WhyResult } from '../../model/results/why-result';
 import type { Summary, SummaryFigure, Table } from '../summary';
@@ -20,6 +20,9 @@ const messages = {
   stuck: tr('Stuck'),
   ofRegions: tr('of the Regions'),
   ofCount: tr('of {count} Regions'),
+  share: trAs('of a store', 'Share'),
+  shares: tr('{copies} of the copies, {leaders} of the leaders'),
+  even: tr('an even share is {share}'),
   takesPeers: tr('Takes peers'),
   takesLeaders: tr('Takes leaders'),
   givesPeers: tr('Gives peers'),
@@ -56,7 +59,7 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
     figures:
       overall && !isUnseen ? regionFigures(overall, language) : store ? storeFigures(store, language) : [],
     ...(region && { table: peerTable(region, language) }),
-    notes: [{ text: verdict.sentence }],
+    notes: [...(store?.share?.cause ? [{ text: store.share.cause }] : []), { text: verdict.sentence }],
     next: isUnseen ? [collect] : next,
     isUrgent: true,
     sections: whySections(result, language),
@@ -85,12 +88,13 @@ function storeFacts({ address, id, state, capacityBytes, availableBytes }: Store
 }
 
 /**
- * Returns whether PD may move peers and leaders to and from a store. A member such as `store.takesPeers` lists the
+ * Returns a store's shares, and whether PD may move peers and leaders to and from a store. A member such as `store.takesPeers` lists the
  * reasons against that move, so an empty list means yes.
  */
 function storeFigures(store: StoreWhy, language: Language): SummaryFigure[] {
   const format = formatIn(language);
-  return (['takesPeers', 'takesLeaders', 'givesPeers', 'givesLeaders'] as const).map((name) => {
+  const { share } = store;
+  const moves = (['takesPeers', 'takesLeaders', 'givesPeers', 'givesLeaders'] as const).map((name) => {
     const reasons = store[name].map(({ sentence }) => sentence).join(punctuation(language).semicolon);
     const value =
       reasons === ''
@@ -98,6 +102,14 @@ function storeFigures(store: StoreWhy, language: Language): SummaryFigure[] {
         : markedValue('failed', format(messages.no), reasons);
     return { label: format(messages[name]), ...value };
   });
+  if (share === undefined) return moves;
+  const shareFigure = {
+    label: format(messages.share),
+    text: format(messages.shares, { copies: printShare(share.copies), leaders: printShare(share.leaders) }),
+    note: format(messages.even, { share: printShare(share.even) }),
+  };
+  // A summary has at most four figures, so what the store gives away is shown only if it is refused.
+  return [shareFigure, ...moves.filter(({ status }, index) => index < 2 || status !== 'ok')].slice(0, 4);
 }
 
 function peerTable({ peers }: RegionWhy, language: Language): Table {

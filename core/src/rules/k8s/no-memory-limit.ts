@@ -1,7 +1,10 @@
 import { tr } from '../../base/messages/message';
 import { asScalar, find } from '../../base/text/tree/walk';
+import type { Cluster } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
+import { instanceSettings } from '../../input/config/instance-settings';
 import { findPath } from '../../input/formats/keys';
+import { statedCache } from '../../model/sizing/memory/cache-bytes';
 import { defaultCacheShareOf } from '../resources/memory/settings';
 import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
@@ -15,7 +18,7 @@ export const noMemoryLimit: Rule = {
   facts: ['podSpec'],
   check: function* (cluster) {
     for (const set of podSetsOf(cluster, 'tikv')) {
-      if (set.instances.length === 0 || hasLimitOrCacheSize(set)) continue;
+      if (set.instances.length === 0 || hasLimitOrCacheSize(cluster, set)) continue;
       yield {
         at: set.head,
         template: tr(
@@ -42,10 +45,13 @@ export const noMemoryLimit: Rule = {
  * Returns true if a memory limit or the size of the block cache is set. TiKV's `memory-usage-limit` does not count,
  * because it does not make the cache smaller.
  */
-function hasLimitOrCacheSize(set: PodSet): boolean {
+function hasLimitOrCacheSize(cluster: Cluster, set: PodSet): boolean {
   return (
     set.container.limits.memory !== undefined ||
-    findPath(set.config, 'storage.block-cache.capacity') !== undefined
+    findPath(set.config, 'storage.block-cache.capacity') !== undefined ||
+    statedCache(
+      instanceSettings(cluster, 'tikv')(cluster.instances.find(({ id }) => id === set.instances[0])),
+    ) !== undefined
   );
 }
 

@@ -17,9 +17,6 @@ const messages = {
   ownNodes: tr(
     'PD has no `replication.location-labels`: TiDB Operator labels none of the {count} stores, and PD may put two copies of a Region in one zone.',
   ),
-  fewStores: tr(
-    'PD has no `replication.location-labels`. With {count} stores for {replicas} replicas each store holds a copy anyway. Set them now if the cluster will grow, because PD reads them from the file only at its first start.',
-  ),
   constraint: tr('The spread constraint.'),
   stores: tr('The number of stores.'),
 };
@@ -27,18 +24,17 @@ const messages = {
 /** Returns the violation for a TidbCluster without location labels, or undefined. */
 export function missingOnKubernetes(cluster: Cluster, context: RuleContext): Violation | undefined {
   const storeCount = context.tikv.length;
-  if (cluster.replication.locationLabels.value.length > 0 || storeCount < 2) return undefined;
+  const replicas = cluster.replication.maxReplicas.value;
+  // With no more stores than replicas, each store holds a copy, and labels do not affect placement.
+  if (cluster.replication.locationLabels.value.length > 0 || storeCount <= replicas) return undefined;
   // A setting that is present but empty is not reported as missing.
   if (findSetting(cluster, context, 'pd', 'replication.location-labels').length > 0) return undefined;
-  const replicas = cluster.replication.maxReplicas.value;
   const [pd] = podSetsOf(cluster, 'pd');
   const at = pd === undefined ? sectionKey(cluster, 'pd') : configPlace(pd);
   const topic = 'labels/missing-location-labels';
   const spread = podSetsOf(cluster, 'tikv').flatMap(({ scheduling }) => scheduling.spread);
   const [firstConstraint] = spread;
-  // Warn only if there are more stores than replicas. Otherwise each store holds a copy, and labels do not affect
-  // placement.
-  if (firstConstraint !== undefined && storeCount > replicas) {
+  if (firstConstraint !== undefined) {
     return {
       at,
       severity: 'warning',
@@ -53,8 +49,8 @@ export function missingOnKubernetes(cluster: Cluster, context: RuleContext): Vio
     stores?.scheduling.mustBeApart && !secondSet ? messages.ownNodes : messages.moreStoresThanReplicas;
   return {
     at,
-    severity: storeCount > replicas ? 'warning' : 'information',
-    template: storeCount > replicas ? ifMoreStores : messages.fewStores,
+    severity: 'warning',
+    template: ifMoreStores,
     args: { count: storeCount, replicas },
     related: [related(countPlace(cluster, 'tikv'), messages.stores)],
     topic,

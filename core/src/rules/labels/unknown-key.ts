@@ -17,7 +17,7 @@ export const unknownKey: Rule = {
   severity: 'error',
   title: tr('A TiKV label that location-labels does not list'),
   check: function* (cluster, context) {
-    if (cluster.kind !== 'tiup' && cluster.kind !== 'tiup-meta') return;
+    if (!['tiup', 'tiup-meta', 'server-config'].includes(cluster.kind)) return;
     const { locations, tikv } = context;
     if (locations.levels.length === 0) return;
     for (const labels of unknownByKey(tikv, locations)) {

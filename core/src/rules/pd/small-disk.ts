@@ -3,6 +3,7 @@ import { tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import type { Rule } from '../rule';
 
+// TiDB Operator's examples give PD 10Gi, which holds etcd's largest database of 8 GiB. So only less than that is reported.
 export const smallDisk: Rule = {
   code: 'pd/small-disk',
   severity: 'information',
@@ -10,7 +11,7 @@ export const smallDisk: Rule = {
   check: function* (_, context) {
     const pdWithSmallDisk = context
       .ofRole('pd')
-      .find(({ resources: { diskBytes } }) => diskBytes?.at && diskBytes.value < advisedPdBytes);
+      .find(({ resources: { diskBytes } }) => diskBytes?.at && diskBytes.value < advisedPdBytes / 2);
     const disk = pdWithSmallDisk?.resources.diskBytes;
     // Skip a trial cluster, which has fewer than three PD or TiKV, because small disks are expected there.
     if (

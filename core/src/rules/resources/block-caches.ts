@@ -27,10 +27,11 @@ export const blockCaches: Rule = {
     yield* defaultCacheViolations(cluster, context);
     for (const shortages of memoryShortages(cluster, context.plan, 'caches')) {
       // These shortages have the same cause, and the first is the worst.
-      const [{ budget, mainConsumer, settingAt, bytes: cacheBytes, availableBytes }] = shortages;
+      const [{ budget, mainConsumer, settingAt, bytes: cacheBytes, availableBytes, capped }] = shortages;
       const stores = budget.instances.filter(({ role }) => role === 'tikv');
       const storesOfOtherClusters = budget.tenants?.stores ?? 0;
-      const storeCount = stores.length + storesOfOtherClusters;
+      // On a NUMA node, the figures are those of one store.
+      const storeCount = capped ? 1 : stores.length + storesOfOtherClusters;
       yield {
         at: settingAt ?? mainConsumer.instance.head,
         severity: cacheBytes > availableBytes ? 'error' : 'warning',

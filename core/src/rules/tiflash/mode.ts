@@ -4,7 +4,7 @@ import { replaceWord } from '../label-edits';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { scalarSetting } from '../settings';
-import { tiflashModeByName } from './disaggregation';
+import { disaggregatedNodes, tiflashModeByName } from './disaggregation';
 
 export const unknownTiflashMode: Rule = {
   code: 'tiflash/mode',
@@ -15,6 +15,18 @@ export const unknownTiflashMode: Rule = {
     const checkedValues = new Set<unknown>();
     for (const instance of context.ofRole('tiflash')) {
       const scalar = scalarSetting(cluster, instance, 'flash.disaggregated_mode');
+      const bucket = scalar?.text ? undefined : scalarSetting(cluster, instance, 'storage.s3.bucket');
+      // A part of a cluster may get its mode from the shared settings of the whole. Beside nodes that have a mode,
+      // `tiflash/mixed-architectures` reports the node.
+      if (
+        bucket?.text &&
+        !cluster.fragment &&
+        disaggregatedNodes(cluster, context).length === 0 &&
+        !checkedValues.has(bucket)
+      ) {
+        checkedValues.add(bucket);
+        yield { at: bucket, template: messages.missing, args: { id: instance.id } };
+      }
       if (scalar === undefined || scalar.text === '' || scalar.template || checkedValues.has(scalar))
         continue;
       checkedValues.add(scalar);
@@ -37,5 +49,8 @@ export const unknownTiflashMode: Rule = {
 const messages = {
   unknown: tr('{mode} is not a TiFlash mode: the node does not start. Use tiflash_write or tiflash_compute.'),
   misspelt: tr('{mode} is not a TiFlash mode: the node does not start. Did you mean {meant}?'),
+  missing: tr(
+    '{id} has a bucket in S3 but no flash.disaggregated_mode, so it does not start. Set tiflash_write or tiflash_compute, or remove the bucket.',
+  ),
   rename: tr('Change it to {meant}'),
 };

@@ -30,6 +30,13 @@ export const tidbSwitch: Rule = {
     if (nodes.length === 0 || isMisplaced(cluster)) return;
     if (disaggregatedNode === undefined) yield* switchedOnViolations(cluster, context);
     else if (nodes.every(({ mode }) => mode !== 'coupled')) {
+      // A scale-out file cannot change TiDB's settings, and TiDB's documentation sets the switch after the scale-out.
+      const added = nodes.filter(({ instance }) => instance.head.block.path === cluster.path);
+      if (cluster.kind === 'tiup-scale-out' && added.length === nodes.length) {
+        if (!switchedOffViolations(cluster, context).next().done)
+          yield { at: disaggregatedNode.instance.head, severity: 'warning', template: messages.afterwards };
+        return;
+      }
       for (const violation of switchedOffViolations(cluster, context)) {
         yield {
           ...violation,
@@ -49,6 +56,9 @@ const messages = {
   ),
   on: tr(
     '`disaggregated-tiflash` is true, but all TiFlash nodes are coupled ones: queries that need TiFlash fail. Remove it, or set it to false.',
+  ),
+  afterwards: tr(
+    'After this scale-out, set `disaggregated-tiflash: true` under `server_configs.tidb` and reload TiDB. Until then, queries that need TiFlash fail.',
   ),
   node: tr('A disaggregated node.'),
   set: tr('Set disaggregated-tiflash: true'),

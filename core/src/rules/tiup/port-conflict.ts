@@ -33,6 +33,9 @@ const messages = {
   twice: tr(
     '{owner} is listed twice. TiUP refuses the file. Correct the address, or give a second instance on this machine its own ports.',
   ),
+  deployed: tr(
+    '{owner} is in the cluster already, so TiUP refuses the file. Take it out of this file. For a second instance on that machine, give it its own ports.',
+  ),
   ngPort: tr(
     'ng_port counts as {port} for both Prometheus of {host}: TiUP compares it like any port, even where it is not set or off, and refuses the file. Give each an “ng_port” of its own.',
   ),
@@ -124,6 +127,10 @@ function duplicateEntryViolation({ later, first }: Clash, clashes: readonly Clas
   const hasOtherLocation = laterLabels?.some(({ key, value }) =>
     firstLabels?.some((label) => label.key === key && label.value !== value && isLocationKey(key)),
   );
+  // A scale-out file lists only new nodes, so the entry is more likely left over from an earlier scale-out.
+  const pathOf = ({ node }: EffectiveInstance) => node.block.path;
+  if (pathOf(later.instance) !== pathOf(first.instance))
+    return { ...conflictViolation(later, first), template: messages.deployed };
   const edits = clashes.flatMap(({ fixes }) => fixes[0]?.edits ?? []);
   const canFix = !hasOtherLocation && clashes.every(({ fixes }) => fixes.length > 0);
   const fixes = canFix ? choiceFix(messages.ownPorts, {}, edits) : [];

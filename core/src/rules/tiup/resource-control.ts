@@ -3,7 +3,7 @@
 import { tr } from '../../base/messages/message';
 import type { MapNode } from '../../base/text/tree/node';
 import { mapAt } from '../../base/text/tree/walk';
-import { parseCpuQuota, parseSystemdSize } from '../../base/units/bytes';
+import { parseCpuQuota, parseSystemdBandwidth, parseSystemdSize } from '../../base/units/bytes';
 import { valueFix } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { cachedInstanceCheck, instancesOf, topologySectionOf, writtenScalarAt } from './instances';
@@ -21,7 +21,7 @@ interface Form {
 const isPercentage = (text: string) => parseCpuQuota(text) !== undefined;
 const isSize = (text: string) => parseSystemdSize(text) !== undefined;
 /** Returns true for a device with a bandwidth, such as `/dev/sda 100M`. */
-const isBandwidth = (text: string) => /^\s*\/\S*\s+\d+[KMGT]?\s*$/.test(text);
+const isBandwidth = (text: string) => parseSystemdBandwidth(text) !== undefined;
 
 /** The accepted form of each limit. Source: `systemd.resource-control(5)`. */
 const forms: readonly Form[] = [

@@ -94,7 +94,7 @@ describe('the commands for manifests', () => {
     ],
     [v1, tc({ affinity: inZones('a') }), tc({ affinity: inZones('a', 'c') }), /^kubectl patch/],
     [v1, {}, tc({ tikv: { nodeSelector: { disk: 'nvme' } } }), /RISK Volumes do not move/],
-    [v1, {}, tc({ tidb: { nodeSelector: { [zone]: 'a' } } }), /^kubectl patch(?!.*RISK)/],
+    [v1, {}, tc({ tidb: { nodeSelector: { [zone]: 'a' } } }), /^kubectl patch.*RISK nodeSelector decides/],
     [v2, {}, 'setting without a reload', /; [^;]*\{template: \{metadata: \{annotations: /],
     [v2, {}, 'policies', /^kubectl patch -n shop cluster (?!.*restartedAt)/],
     [v2, {}, 'more PD', /^kubectl patch[^;]*"replicas":5/],

@@ -76,6 +76,27 @@ describe('a simulation gives the state at its end', () => {
     });
 });
 
+describe('the next step after a simulation', () => {
+  for (const [what, events, expected] of [
+    ['a crash', ['at: 0 s, fail: machine=10.0.3.1'], /tiup cluster start/],
+    [
+      'a cut network',
+      ['at: 0 s, fail: machine=10.0.3.1, how: partition'],
+      /^(?!.*cluster start).*Restore the network/,
+    ],
+    [
+      'work that outlasts max-store-down-time',
+      [
+        'at: 0 s, do: scaleOut, topology: more.yaml',
+        'at: 3 h, fail: machine=10.0.3.1',
+        'at: 5 h, heal: machine=10.0.3.1',
+      ],
+      /max-store-down-time.*evict-leader-scheduler/,
+    ],
+  ] as const)
+    it(`fits ${what}`, () => assert.match(JSON.stringify(simulated(events).verdict.next), expected));
+});
+
 describe('the name of an event and its verb', () => {
   const rows = [
     ['machine=10.0.3.1', 'crash', '10.0.3.1 fails, 10.0.3.1 is back'],

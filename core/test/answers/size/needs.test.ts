@@ -39,6 +39,30 @@ const machines =
 /** Data that fills so many disks of 1 TB up to the headroom of 20 %, all copies together. */
 const used = (share: number, more = '') => `observed: { storeUsed: ${share * 1000} GB${more} }\n${machines}`;
 
+describe('the verdict of size for Pods that are spread over zones without names', () => {
+  it('gives the likely answer, and no tick', () => {
+    const manifest = `apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata: { name: db }
+spec:
+  version: v8.5.0
+  topologySpreadConstraints: [{ topologyKey: topology.kubernetes.io/zone }]
+  pd: { replicas: 3, requests: { storage: 20Gi }, config: { replication: { location-labels: [zone, host] } } }
+  tikv: { replicas: 6, requests: { storage: 1Ti }, config: {} }
+  tidb: { replicas: 3, config: {} }
+`;
+    const plan = `objectives: { survive: zone }\nworkload: { data: 100 GB, qps: 1000 }\n${machines}`;
+    const files = [
+      { path: 'a.yaml', text: manifest },
+      { path: 'a.plan.yaml', text: plan },
+    ];
+    const answer = size(files, { language: 'en' });
+    assert.ok(answer.ok);
+    assert.equal(answer.result.outcome.status, 'unknown');
+    assert.match(answer.result.outcome.headline, /enough .*, if the nodes are spread out$/);
+  });
+});
+
 describe('TiKV stores needed', () => {
   const rows: readonly (readonly [why: string, shape: Shape, plan: string, count: number])[] = [
     // Three copies on three stores: nothing is rebuilt.
@@ -185,6 +209,17 @@ describe('the cost of the needed nodes', () => {
         `  - { host: 10.0.4.${from + index}, config: { flash.disaggregated_mode: tiflash_${mode} } }\n`,
     ).join('');
   const flash = `tiflash_servers:\n${nodes('write', 2, 1)}${nodes('compute', 4, 10)}`;
+  it('does not miss the Compute Nodes that a schedule starts at night', () => {
+    const plan = `${s3}schedule: { computeNodes: [{ hours: 22-4, replicas: 9 }] }\n`;
+    const files = [
+      { path: 'a.yaml', text: topology(tikv) + flash },
+      { path: 'a.plan.yaml', text: plan },
+    ];
+    const answer = size(files, { language: 'en' });
+    assert.ok(answer.ok);
+    const need = answer.result.needs.find(({ component }) => component === 'tiflash-compute');
+    assert.deepEqual([need?.present, need?.count?.mid], [4, 4]);
+  });
   const rows: readonly (readonly [why: string, more: string, plan: string, usd: number])[] = [
     ['eight machines', '', `workload: { data: 100 GB }\nprices: { node: 1 USD/h }\n`, 8 * 730],
     // Two Write Nodes all day, four Compute Nodes for six hours of it.

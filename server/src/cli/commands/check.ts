@@ -8,6 +8,7 @@ import { type ExitCode, exitCode } from '../exit';
 import { readWithState } from '../files/input';
 import type { InputSet } from '../files/read';
 import {
+  allFlag,
   baselineFlag,
   clusterVersionFlag,
   dryRunFlag,
@@ -66,6 +67,7 @@ export const check: Command = {
   flags: [
     formatFlag(...checkFormats),
     outputFlag,
+    allFlag,
     failOnFlag,
     baselineFlag,
     writeBaselineFlag,
@@ -118,18 +120,23 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   }
   const result = withoutAccepted(baseline, fullResult, input, call);
   if (flags.text('format') !== 'json') printWarnings(result, { ...call, language });
+  const fails = (some: CheckResult) => reachesFailThreshold(some, input, settings, flags.text('fail-on'));
+  const notes = result.files.map((file) => ({
+    ...file,
+    findings: file.findings.filter(({ severity }) => !atLeast(severity, 'warning')),
+  }));
+  // A note that fails the run is always shown.
+  const countsNotes = !flags.has('all') && !fails({ ...result, files: notes });
   const writeErrors = await deliver(result, outputDestinations, {
     texts: new Map(input.files.map(({ path, text }) => [path, text])),
-    print: { style: call.style, language },
+    print: { style: call.style, language, countsNotes },
     terminal,
     write: fixOutcome?.usesStandardOutput === true ? terminal.err : terminal.out,
   });
   for (const stale of staleEntryMessages(result, call)) printToStderr(stale);
   for (const error of [...readErrors, ...writeErrors]) printToStderr(error);
   if (readErrors.length + writeErrors.length > 0) return exitCode.unusable;
-  return reachesFailThreshold(result, input, settings, flags.text('fail-on'))
-    ? exitCode.findings
-    : exitCode.clean;
+  return fails(result) ? exitCode.findings : exitCode.clean;
 }
 
 function refuseMisusedArguments(call: Call): Refusal | undefined {

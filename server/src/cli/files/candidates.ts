@@ -8,11 +8,12 @@ import { decode } from '../../files/decode';
 const headBytes = 4096;
 
 /**
- * Returns true for any YAML file. Returns true for a JSON or SQL file if it is within the size limit and may be in a
+ * Returns true for any YAML file, and for a server's TOML file. Returns true for a JSON or SQL file if it is within the size limit and may be in a
  * format that Regionwise reads.
  */
 export async function isCandidateInput(absolutePath: string): Promise<boolean> {
   if (/\.ya?ml$/i.test(absolutePath)) return true;
+  if (/\.toml$/i.test(absolutePath)) return mayBeOurs(absolutePath, '');
   const isJson = /\.json$/i.test(absolutePath);
   if (!isJson && !/\.sql$/i.test(absolutePath)) return false;
   try {

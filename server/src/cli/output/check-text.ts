@@ -14,6 +14,7 @@ import {
 import { severityName } from '#core/check';
 import { adviceForUnreadableFile } from '#core/input';
 import {
+  atLeast,
   type CheckResult,
   type CheckSummary,
   type FindingResult,
@@ -29,6 +30,8 @@ import { repeatsLine } from './repeats';
 export interface PrintOptions {
   readonly style: Style;
   readonly language: Language;
+  /** True if notes and hints are only counted. */
+  readonly countsNotes?: boolean;
 }
 
 /**
@@ -49,8 +52,9 @@ export function checkText(
   const paragraphs = result.fixed === undefined ? [] : fixedLines(result.fixed, print);
   const outageParagraphs: string[] = [];
   for (const file of result.files) {
-    const lines = file.findings.length === 0 ? [] : sourceLines(file.path, texts.get(file.path) ?? '');
-    for (const finding of file.findings) {
+    const shown = file.findings.filter(({ severity }) => !print.countsNotes || atLeast(severity, 'warning'));
+    const lines = shown.length === 0 ? [] : sourceLines(file.path, texts.get(file.path) ?? '');
+    for (const finding of shown) {
       const paragraphLines = findingLines(file.path, finding, lines, print);
       (finding.code === outageCode ? outageParagraphs : paragraphs).push(paragraphLines.join('\n'));
     }
@@ -176,7 +180,7 @@ export function findingLines(
 }
 
 /** Returns the closing lines, which count the findings of each severity and the files. */
-export function summaryLines(result: CheckResult, { style, language }: PrintOptions): string[] {
+export function summaryLines(result: CheckResult, { style, language, countsNotes }: PrintOptions): string[] {
   const { notUnderstood = [] } = result;
   if (result.files.every(({ kind, findings }) => kind === 'none' && findings.length === 0))
     return [
@@ -214,9 +218,14 @@ export function summaryLines(result: CheckResult, { style, language }: PrintOpti
   const parts = (result.fragments ?? [])
     .slice(0, maxListedItems)
     .map((path) => render(message(outputMessages.fragment, { path: sanitizeLine(path) }), language));
-  return counts.length === 0
-    ? [sentence, ...parts]
-    : [sentence, ...parts, style.faint(translate(outputMessages.explain, language))];
+  const { errors, warnings, information, hints } = result.summary;
+  const hasUnshown = countsNotes === true && information + hints > 0;
+  const hasShown = errors + warnings > 0 || (counts.length > 0 && !hasUnshown);
+  const footer = [
+    ...(hasUnshown ? [outputMessages.allNotes] : []),
+    ...(hasShown ? [outputMessages.explain] : []),
+  ];
+  return [sentence, ...parts, ...footer.map((line) => style.faint(translate(line, language)))];
 }
 
 export function findingCountOf(summary: CheckSummary, severity: Severity): number {

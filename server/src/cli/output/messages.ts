@@ -21,10 +21,11 @@ export const outputMessages = {
   notUnderstood: tr('{path} was not understood.'),
   moreNotUnderstood: tr('Other files that were not understood: {count}.'),
   supportedFormats: tr(
-    'Regionwise reads TiUP topologies, TiDB Operator manifests, plans, scenarios and placement rules.\nWithout a topology, it also reads schemas and the output of tiup cluster display, pd-ctl,\nkubectl get and information_schema.',
+    'Regionwise reads TiUP topologies, TiDB Operator manifests, plans, scenarios, placement rules,\nand pd.toml, tikv.toml, tidb.toml and tiflash.toml. Without a topology, it also reads schemas\nand the output of tiup cluster display, pd-ctl, kubectl get and information_schema.',
   ),
   files: tr('in {files}'),
   foreignFiles: tr('{files} not of a TiDB cluster'),
+  allNotes: tr('--all shows the notes and hints.'),
   explain: tr('`regionwise explain CODE` says why, with its sources.'),
   warning: tr('warning: '),
 };

@@ -2,7 +2,8 @@ import { type Finding, sanitizeLine, translate } from '#core/base';
 import { whyNoTopology } from '#core/editor';
 import { type StatusParams, statusNotification } from '../../protocol/requests';
 import type { OpenDocument } from '../documents/document';
-import { lastAnswer } from '../idle-answer';
+import { answerWhenIdle, lastAnswer } from '../idle-answer';
+import { CancellationTokenSource } from '../protocol-values';
 import { languageOf, type Session } from '../session';
 
 /** Sends the client a document's kind, finding counts and verdict, unless they are unchanged. */
@@ -14,7 +15,8 @@ export function sendStatus(session: Session, document: OpenDocument): void {
   if (kind === 'none' && whyUnrecognised === undefined && !session.statusSent.has(uri)) return;
   const [planPath] = clusters.flatMap((cluster) => analysis.plans.get(cluster)?.path ?? []);
   // This is the last verdict that was computed for the document's first cluster, if there is one.
-  const survival = lastAnswer(document, 'survival', { cluster: 0 });
+  const survival = clusters.length === 0 ? undefined : lastAnswer(document, 'survival', { cluster: 0 });
+  if (survival !== undefined) renewVerdict(session, document);
   const status: StatusParams = {
     uri,
     kind,
@@ -37,6 +39,19 @@ export function sendStatus(session: Session, document: OpenDocument): void {
   if (session.statusSent.get(uri) === statusJson) return;
   session.statusSent.set(uri, statusJson);
   void session.connection.sendNotification(statusNotification, status);
+}
+
+/** The readings whose verdict has been requested for the status. */
+const renewedReadings = new WeakSet<object>();
+
+/** Sends the status again with the verdict of the present text. The lenses ask for it too, but they may be switched off. */
+function renewVerdict(session: Session, document: OpenDocument): void {
+  const reading = session.documents.read(document);
+  if (renewedReadings.has(reading)) return;
+  renewedReadings.add(reading);
+  answerWhenIdle(session, document, 'survival', { cluster: 0 }, new CancellationTokenSource().token)
+    .then((verdict) => verdict && session.documents.has(document) && sendStatus(session, document))
+    .catch((error: unknown) => session.log.report('survival', error));
 }
 
 function countBySeverity(findings: readonly Finding[], severity: Finding['severity']): number {

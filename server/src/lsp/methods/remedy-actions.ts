@@ -8,6 +8,7 @@ import type { RemedyKind } from '#core/model';
 import { arePriced, remedyCost } from '#core/present';
 import { toRange, touches } from '../convert';
 import type { OpenDocument } from '../documents/document';
+import { askOnce } from '../idle-answer';
 import { sectionFigures } from '../lenses/sizing';
 import { languageOf, type Session } from '../session';
 
@@ -46,8 +47,8 @@ export async function remediesAt(
     return hasNote || (isAtFinding && clusters.length === 1);
   });
   if (cluster === undefined) return [];
-  const params = { path: cluster.path, language, cluster: clusterId(cluster) };
-  const remedies = (await session.jobRunner.run({ job: 'remedies', params, document })) ?? [];
+  const params = { path: cluster.path, cluster: clusterId(cluster) };
+  const remedies = (await askOnce(session, document, 'remedies', params)) ?? [];
   const { comma, remark } = punctuation(language);
   return remedies.map((remedy) => {
     const cost = arePriced(remedies) && remedyCost(remedy, currencyOf(analysis.plans.get(cluster)), language);

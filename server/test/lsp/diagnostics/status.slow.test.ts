@@ -15,6 +15,33 @@ describe('language server: status', () => {
     assert.equal(await client.stop(), 0);
   });
 
+  it('renews the verdict after an edit, although no lens is requested', async () => {
+    const client = await LanguageClient.ready();
+    const uri = client.open(healthy);
+    const [verdictLens = {}] = await client.ask<object[]>('textDocument/codeLens', uri);
+    await client.request('codeLens/resolve', verdictLens);
+    const before = await client.until(() => client.status.find(({ sentence }) => sentence !== ''));
+    client.edit(uri, '  - host: 10.1.2.1\n  - host: 10.1.3.1\n', '');
+    const after = await client.until(() =>
+      client.status.find(({ sentence }) => /PD/.test(sentence) && sentence !== before.sentence),
+    );
+    assert.notEqual(after.headline, before.headline);
+    assert.equal(await client.stop(), 0);
+  });
+
+  it('names a server’s TOML file, which is checked with PD’s file beside it', async () => {
+    const pd = '[replication]\nlocation-labels = ["zone", "host"]\n';
+    const client = await LanguageClient.ready({ files: new Map([['file:///conf/pd.toml', pd]]) });
+    const uri = client.openAt('file:///conf/tikv.toml', '[server]\nlabels = { zone = "z1", hots = "h1" }\n');
+    const { kind } = await client.until(() =>
+      client.status.find(({ errors, warnings }) => errors + warnings > 0),
+    );
+    const [fix] = await client.actionsAt(uri, 'hots', ['quickfix']);
+    client.apply(fix?.edit);
+    assert.deepEqual([kind, client.text(uri).includes('host = "h1"')], ['server-config', true]);
+    assert.equal(await client.stop(), 0);
+  });
+
   const unread: readonly (readonly [text: string, name: string, why: RegExp | undefined])[] = [
     ['tikv_servers:\n', 'db.yaml', /no section lists/],
     ['tikv_servers:\n  hosts:\n    a: 1\n', 'inventory.yaml', /no section lists/],

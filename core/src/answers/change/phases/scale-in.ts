@@ -70,6 +70,10 @@ const cleanUpStep: StepKind = {
   minutes: 2,
 };
 
+const claimsOptional = tr(
+  'Deleting the volume claims is optional, but a later TiFlash does not start on them. With pvReclaimPolicy: Retain, the default, the volumes and their data stay until you delete those that the last command lists.',
+);
+
 const waveTitle = tr('Remove {nodes} (wave {wave} of {waves})');
 
 const othersUp = tr('All other stores are Up.');
@@ -136,7 +140,13 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
   }
   if (waves.length > 0) runbook.hasPendingMoves = false;
   const commands = deployer.cleanUp(instances);
-  if (commands.length > 0) runbook.add({ kind: cleanUpStep, args: argsOf(instances), commands, at });
+  const leavesClaims =
+    cluster.isKubernetes &&
+    first.role === 'tiflash' &&
+    difference.after.kind === 'tidbcluster' &&
+    difference.after.sections.every(({ role }) => role !== 'tiflash');
+  const before = leavesClaims ? [message(claimsOptional)] : [];
+  if (commands.length > 0) runbook.add({ kind: cleanUpStep, args: argsOf(instances), commands, before, at });
 }
 
 function kindOf(instance: Instance, { isKubernetes, version }: Description): StepKind {

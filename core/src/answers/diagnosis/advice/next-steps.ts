@@ -1,6 +1,6 @@
 /** Combines the advice for all kinds of trouble into one ordered list of next steps. */
 
-import { render } from '../../../base/messages/message';
+import { message, render, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { NextStep } from '../../../model/results/next-step';
 import { type ClusterAccess, type Command, commandLines } from '../../actions/action';
@@ -54,6 +54,8 @@ const advisers: readonly Adviser[] = [
   adviseReplacingNodes,
 ];
 
+const restoreNetwork = tr('Restore the network to {nodes}. They still run, and rejoin by themselves.');
+
 /** The maximum number of nodes that a step names. The rest are counted. */
 const maxNamedNodes = 3;
 
@@ -69,7 +71,21 @@ export function adviceFor(trouble: ClusterTrouble): readonly Advice[] {
   const advice = (isAllLost(trouble) ? [adviseAfterTotalLoss] : advisers).flatMap((adviser) =>
     adviser(context),
   );
-  return withDomainRestartsMerged(advice, trouble);
+  return withDomainRestartsMerged(withNetworkRestored(advice, trouble), trouble);
+}
+
+/** Replaces the steps that start nodes which still run, and are only cut off, by one that restores the network. */
+function withNetworkRestored(advice: readonly Advice[], { obstacles }: ClusterTrouble): readonly Advice[] {
+  const cutOff = obstacles.flatMap(({ reason, stores }) => (reason === 'cut-off' ? stores : []));
+  const needless = advice.filter(
+    ({ bringsBack = [] }) => bringsBack.length > 0 && bringsBack.every((id) => cutOff.includes(id)),
+  );
+  const nodes = abbreviatedList(
+    [...new Set(needless.flatMap(({ bringsBack = [] }) => bringsBack))],
+    maxNamedNodes,
+  );
+  const restore = { title: message(restoreNetwork, { nodes }), commands: [] };
+  return advice.flatMap((step) => (step === needless[0] ? restore : needless.includes(step) ? [] : step));
 }
 
 /** Returns the advice as text and commands. */

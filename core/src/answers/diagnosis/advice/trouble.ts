@@ -43,7 +43,7 @@ export interface ClusterTrouble extends ClusterAccess {
    * Set if stores come back, but only after PD has begun to replace their copies. `forMs` is how long they are away,
    * and `downMs` is `max-store-down-time`.
    */
-  readonly away?: { readonly forMs: number; readonly downMs: number };
+  readonly away?: { readonly forMs: number; readonly downMs: number; readonly stores?: readonly string[] };
   /** The stores whose temporary outages overlap, so that some Regions lose their quorum. */
   readonly together?: readonly string[];
   /** The obstacles that keep PD from creating the missing copies. */
@@ -107,6 +107,7 @@ export type ObstacleReason =
   | 'hanging'
   // The network between two parts of the cluster is cut.
   | 'line-cut'
+  | 'cut-off'
   | 'weight-zero'
   // No Kubernetes Node has room for TiDB Operator's failover Pod.
   | 'failover-room'

@@ -302,7 +302,7 @@ export function nextLineStart(text: string, to: number): number {
   return Math.min(text.length, lineEnd(text, to) + 1);
 }
 
-function columnOf({ block, from }: Place): number {
+export function columnOf({ block, from }: Place): number {
   return from - lineStartAfterBom(block.text, from);
 }
 

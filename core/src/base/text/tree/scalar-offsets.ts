@@ -25,6 +25,8 @@ function align(text: string, source: string, style: ScalarNode['style']): number
       return alignLines(text, source, 1, source.length - 1, 0, style);
     case 'literal':
     case 'folded': {
+      // A whole file has no header line and no indentation.
+      if (text === source) return Array.from({ length: text.length + 1 }, (_, offset) => offset);
       const bodyStart = source.search(/\n/) + 1;
       return alignLines(text, source, bodyStart, source.length, indentOf(text, source, bodyStart));
     }

@@ -38,6 +38,7 @@ const inputList: readonly Input[] = [
     unit: 'share',
     title: tr('Fill at which PD places nothing more'),
   },
+  { name: 'reserve_share', unit: 'share', title: tr('Free space at which TiKV refuses writes') },
   { name: 'region_size', unit: 'B', title: tr('Region size') },
   {
     name: 'table_regions',

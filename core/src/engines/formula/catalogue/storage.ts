@@ -247,9 +247,9 @@ export const physicalStorageFormulas: readonly Formula[] = [
   {
     name: 'placeholder_share',
     unit: 'share',
-    expression: '1 %',
+    expression: 'reserve_share / 5',
     title: tr('Placeholder file'),
-    explanation: tr('TiKV puts a fifth of storage.reserve-space (5 % of the disk) aside as a file.'),
+    explanation: tr('TiKV puts a fifth of its reserve aside as a file.'),
     source: 'TiKV: storage.reserve-space',
   },
   {
@@ -263,7 +263,7 @@ export const physicalStorageFormulas: readonly Formula[] = [
   {
     name: 'fill_limit',
     unit: 'share',
-    expression: 'min(1 - headroom, low_space_ratio)',
+    expression: 'min(1 - headroom, low_space_ratio, 1 - reserve_share)',
     title: tr('Fill to plan for'),
     explanation: tr('The plan’s headroom, and never beyond the fill at which PD stops to place replicas.'),
     source: 'PD: schedule.low-space-ratio',

@@ -34,7 +34,7 @@ export function judgeManifest(root: MapNode, isFragment: boolean): Finding[] {
   );
   return [
     ...errors.filter(({ code }) => !isExcerpt || code !== 'operator/storage-request'),
-    ...webhookErrors.map(asWarning),
+    ...mergedByHabit(webhookErrors).map(asWarning),
   ];
 }
 
@@ -64,6 +64,11 @@ export function judgeUpdate(root: MapNode, old: MapNode): Finding[] {
   }
   const errors = checkGroup(root, old).filter(({ code }) => code === 'operator/update');
   return [...errors, ...compareGroups(root, old), ...compareVersions(root, old)];
+}
+
+/** Images in place of `baseImage` and `version` are one habit, so the first finding stands for the others. */
+function mergedByHabit([first, ...others]: readonly Finding[]): Finding[] {
+  return first ? [{ ...first, related: others.map(({ at, message }) => ({ at, message })) }] : [];
 }
 
 function asWarning(finding: Finding): Finding {

@@ -76,7 +76,7 @@ export const replicas = {
 } as const satisfies Templates;
 
 export const configSyntax = tr(
-  'This line is not valid TOML ({detail}), so TiDB Operator cannot read the configuration of {where}. The lines around it are still checked.',
+  'This line is not valid TOML ({detail}), so the configuration of {where} cannot be read. The lines around it are still checked.',
 );
 
 export const required = tr('{where} has no “{name}”, which the API server requires. Add it.');

@@ -14,7 +14,7 @@ import { configTree } from './config/config';
 import { keptConfig } from './config/dropped';
 import { decodeReplicas } from './decode';
 import { podNames } from './pod-names';
-import { componentContainer, componentDisk, podResources } from './resources';
+import { componentContainer, componentDisk, podResources, podThrottles } from './resources';
 
 /**
  * The properties shared by a set of Pods: one component of a TidbCluster, one group of TiDB Operator v2, or one
@@ -85,6 +85,7 @@ export function readPods(source: PodSource): Instance[] {
     resources: podResources(
       componentContainer(component, suffix),
       componentDisk(component, role, source.spec),
+      podThrottles(component, role, suffix, configs.config),
     ),
     place: pair,
     head: replicas ?? pair.key,

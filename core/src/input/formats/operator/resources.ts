@@ -6,14 +6,15 @@
 
 import { present } from '../../../base/collections/present';
 import type { Role } from '../../../base/facts/roles';
-import type { MapNode, ScalarNode } from '../../../base/text/tree/node';
+import type { MapNode, ScalarNode, YamlNode } from '../../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find, mapAt, scalarAt } from '../../../base/text/tree/walk';
 import { parseKubernetesQuantity } from '../../../base/units/bytes';
 import { isUnder } from '../../cluster/apply-plan';
-import type { Resources } from '../../cluster/cluster';
+import type { Resources, Throttles } from '../../cluster/cluster';
 import type { Container } from '../../cluster/pod-set';
 import { fromFile, type Sourced } from '../../cluster/source';
 import { findPath } from '../keys';
+import { readThrottles, throttleOf } from '../throttles';
 import { configTree } from './config/config';
 import { itemsOf, textOf } from './validate/component';
 
@@ -56,6 +57,7 @@ function containerOf(requests: MapNode | undefined, limits: MapNode | undefined,
 export function podResources(
   { requests, limits }: Container,
   diskBytes: Sourced<number> | undefined,
+  throttles?: Throttles,
 ): Resources {
   const nonZeroQuantity = (scalar: ScalarNode | undefined) => {
     const quantity = quantityOf(scalar);
@@ -67,7 +69,25 @@ export function podResources(
     requestedCores: nonZeroQuantity(requests.cpu),
     requestedMemoryBytes: nonZeroQuantity(requests.memory),
     diskBytes,
+    throttles,
   });
+}
+
+/**
+ * Returns the throttles of a Pod. `spec` is a component of a TidbCluster, or the template of a group. The variable
+ * GOMAXPROCS limits the servers that are written in Go.
+ */
+export function podThrottles(
+  spec: MapNode | undefined,
+  role: Role,
+  containerName: string,
+  config: YamlNode | undefined,
+): Throttles | undefined {
+  const overlay = findItemByName(mapAt(spec, 'overlay', 'pod', 'spec'), 'containers', containerName);
+  const variable = scalarAt(findItemByName(overlay ?? spec, 'env', 'GOMAXPROCS'), 'value');
+  const isGo = role !== 'tikv' && role !== 'tiflash';
+  const cores = isGo ? throttleOf('GOMAXPROCS', variable, Number(variable?.text)) : undefined;
+  return readThrottles(role, [asMap(config)], { cores });
 }
 
 /**

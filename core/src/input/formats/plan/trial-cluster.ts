@@ -5,14 +5,19 @@ import { spansKubernetesClusters } from '../../cluster/across-kubernetes';
 import { type Cluster, isTiKV } from '../../cluster/cluster';
 import type { Plan } from './plan';
 
-/** Returns true for a cluster on one machine or with at most two TiKV Pods, unless its plan asks for more. */
+/** Returns true for a cluster on one machine or with at most two Pods each of TiKV and PD, unless its plan asks for more. */
 export function isTrialCluster(cluster: Cluster, plan: Plan | undefined): boolean {
   const { fragment, running, survive, kubernetes, instances } = cluster;
   const hasObjective = survive ? survive.unit !== 'nothing' : Object.keys(plan?.objectives ?? {}).length > 0;
   if (fragment || running || hasObjective || plan?.environment?.value === 'production') return false;
   const stores = instances.filter(isTiKV);
   if (kubernetes !== undefined)
-    return stores.length > 0 && stores.length <= 2 && !spansKubernetesClusters(cluster);
+    return (
+      stores.length > 0 &&
+      stores.length <= 2 &&
+      instances.filter(({ role }) => role === 'pd').length < 3 &&
+      !spansKubernetesClusters(cluster)
+    );
   const machine = stores[0]?.host?.value;
   return (
     !!machine &&

@@ -5,13 +5,20 @@
 
 import { present } from '../../../base/collections/present';
 import { remembered, rememberedPair } from '../../../base/collections/remembered';
+import type { Role } from '../../../base/facts/roles';
 import type { MapNode, YamlNode } from '../../../base/text/tree/node';
 import { asScalar, find, firstToken, mapAt, scalarAt } from '../../../base/text/tree/walk';
-import { parseCpuQuota, parseReadableSize, parseSystemdSize } from '../../../base/units/bytes';
+import {
+  parseCpuQuota,
+  parseReadableSize,
+  parseSystemdBandwidth,
+  parseSystemdSize,
+} from '../../../base/units/bytes';
 import type { Instance, Resources } from '../../cluster/cluster';
 import { byDefault, fromFile, type Origin, type Sourced } from '../../cluster/source';
 import type { ServerSection } from '../../schemas/tiup/field';
 import { findPath } from '../keys';
+import { readThrottles, throttleOf } from '../throttles';
 import { tiflashModeIn } from '../tiflash-mode';
 import { decodeIntLeniently, isNull } from './decode';
 import { mergeLabels, readLabels } from './labels';
@@ -83,7 +90,8 @@ function makeInstance(inherited: InheritedValues, ownValues: OwnValues): Instanc
       mapAt(item, 'resource_control'),
       inherited.globalResources,
       ownValues.config,
-      section.role === 'tikv' ? mapAt(inherited.serverConfigs, 'tikv') : undefined,
+      mapAt(inherited.serverConfigs, section.role),
+      section.role,
     ),
     place: item,
     // The token to underline in a finding about the whole instance.
@@ -130,13 +138,23 @@ function readResources(
   globalLimits: MapNode | undefined,
   config: MapNode | undefined,
   sharedConfig: MapNode | undefined,
+  role: Role,
 ): Resources {
   const limit = (key: string, parse: (text: string) => number | undefined) =>
     limitOf(ownLimits, key, parse, 'file') ?? limitOf(globalLimits, key, parse, 'global');
+  const bandwidth = (key: string) => {
+    const scalar = scalarAt(ownLimits, key) ?? scalarAt(globalLimits, key);
+    return throttleOf(key, scalar, scalar && parseSystemdBandwidth(scalar.text));
+  };
   return present<Resources>({
+    throttles: readThrottles(role, [config, sharedConfig], {
+      read: bandwidth('io_read_bandwidth_max'),
+      write: bandwidth('io_write_bandwidth_max'),
+    }),
     cpuCores: limit('cpu_quota', parseCpuQuota),
     memoryBytes: limit('memory_limit', parseSystemdSize),
-    diskBytes: readCapacity(config) ?? (sharedConfig && sharedCapacity(sharedConfig)),
+    diskBytes:
+      readCapacity(config) ?? (role === 'tikv' ? sharedConfig && sharedCapacity(sharedConfig) : undefined),
   });
 }
 

@@ -97,15 +97,18 @@ function endOfRow(lines: readonly Line[], from: number, columns: readonly string
 }
 
 function isWholeRow(text: string, columns: readonly string[]): boolean {
-  return text.startsWith('| ') && text.endsWith(' |') && splitAtBars(text).length >= columns.length;
+  return text.startsWith('| ') && text.endsWith('|') && splitAtBars(text, columns).length >= columns.length;
 }
 
 function columnNamesOf(header: string): string[] {
   return splitAtBars(header).map((name) => name.trim().toLowerCase());
 }
 
-function splitAtBars(row: string): string[] {
-  return row.slice(1, -1).split(/(?<= )\|(?= )/, maxRowParts);
+function splitAtBars(row: string, columns: readonly string[] = []): string[] {
+  const parts = row.slice(1, -1).split(/(?<= )\|(?= )/, maxRowParts);
+  // Someone who replaces an address by hand may lose the blank beside a bar.
+  const atEveryBar = parts.length < columns.length ? row.slice(1, -1).split('|', maxRowParts) : parts;
+  return atEveryBar.length === columns.length ? atEveryBar : parts;
 }
 
 /**
@@ -113,9 +116,9 @@ function splitAtBars(row: string): string[] {
  * undefined if the row does not fit the columns.
  */
 function cellsOf(row: string, columns: readonly string[], border: string): string[] | undefined {
-  const parts = splitAtBars(row);
+  const parts = splitAtBars(row, columns);
   const extraBars = parts.length - columns.length;
-  if (!row.endsWith(' |') || extraBars < 0) return undefined;
+  if (!row.endsWith('|') || extraBars < 0) return undefined;
   if (extraBars === 0) return parts.map((part) => part.trim());
   const corners = [...border.matchAll(/\+/g)].map(({ index }) => index);
   if (corners.every((corner) => row[corner] === '|')) {

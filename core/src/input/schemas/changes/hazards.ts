@@ -1,11 +1,12 @@
 /**
  * Lists the settings and fields whose change can do harm even if it is applied correctly. The files do not show the
- * clients or the stored data, so such a change gets no tick. Sources: the configuration reference of each component.
+ * clients or the stored data, so such a change gets no tick. Limits that are set for the first time or move
+ * tenfold need no row: `answers/change/classes/limits.ts` names them. Sources: the configuration reference of each component.
  */
 
 import { type ConfigComponent, configKey } from '../config/catalogue';
 import { type ChangeRows, findChangeClass } from './change-class';
-import { amountOf, type ChangedValues, matchesDirection } from './settings';
+import { type ChangedValues, matchesDirection } from './settings';
 
 /** What a value decides. */
 export type Hazard =
@@ -33,9 +34,6 @@ const cleared = ({ after }: ChangedValues) => !after;
 const switchedOn = ({ after }: ChangedValues) => after?.toLowerCase() === 'true';
 const switchedOff = (values: ChangedValues) => !switchedOn(values);
 const openedToAll = ({ after = '0.0.0.0' }: ChangedValues) => after === '0.0.0.0';
-/** For a limit where 0 or less means no limit. */
-const loosened = ({ before = '0', after = '0' }: ChangedValues) =>
-  amountOf(after) <= 0 || (amountOf(before) > 0 && raised({ before, after }));
 
 const pdRows = (): ChangeRows<Entry> => [
   // etcd accepts no more writes once its database exceeds the quota.
@@ -66,7 +64,6 @@ const tidbRows = (): ChangeRows<Entry> => [
   ['security.ssl-*', ['login', stillSet]],
   // Drivers choose their protocol and their SQL by the version.
   ['security.cluster-verify-cn server-version tidb-release-version', ['login', cleared]],
-  ['max-server-connections instance.max_connections', ['login', loosened]],
   [
     'run-ddl instance.tidb_enable_ddl performance.cross-join experimental.allow-expression-index oom-use-tmp-storage',
     ['requests', switchedOn],
@@ -76,7 +73,6 @@ const tidbRows = (): ChangeRows<Entry> => [
     token-limit performance.max-txn-ttl status.grpc-max-send-msg-size`,
     ['requests', raised],
   ],
-  ['tmp-storage-quota tikv-client.store-limit', ['requests', loosened]],
   ['repair-mode', ['requests', switchedOff]],
   [
     `repair-table-list isolation-read.engines alter-primary-key enable-table-lock enable-enum-length-limit
@@ -100,7 +96,6 @@ const tikvRows = (): ChangeRows<Entry> => [
     'raftstore.raft-entry-max-size server.max-grpc-send-msg-len server.end-point-recursion-limit',
     ['requests', raised],
   ],
-  ['quota.foreground-*', ['requests', loosened]],
   // Stale reads need the resolved timestamp, and a point-in-time recovery needs the log backup.
   ['resolved-ts.enable log-backup.enable', ['requests', switchedOn]],
   ['storage.max-ts.max-drift storage.max-ts.action-on-invalid-update coprocessor-v2.*', ['requests']],
@@ -129,10 +124,6 @@ const tiflashRows = (): ChangeRows<Entry> => [
     profiles.default.disagg_blocklist_wn_store_id profiles.default.memory_tracker_fault_probability profiles.default.*_overflow_mode`,
     ['requests'],
   ],
-  [
-    'profiles.default.max_*_to_* profiles.default.max_result_* profiles.default.max_execution_time',
-    ['requests', loosened],
-  ],
   ['profiles.default.dt_read_*_only profiles.default.remote_gc_min_age_seconds', ['data']],
   // Another file for the proxy may have other directories or keys. With the autoscaler, a node does not register in PD.
   ['flash.proxy.config flash.use_autoscaler cluster.cluster_id', ['unknown']],
@@ -148,7 +139,6 @@ const tiproxyRows = (): ChangeRows<Entry> => [
   ],
   // Connections fail unless TiDB expects the header of the PROXY protocol, or has a certificate.
   ['proxy.proxy-protocol *.require-backend-tls', ['unknown']],
-  ['proxy.max-connections', ['login', loosened]],
   ['security.*.min-tls-version security.*.cert-allowed-cn security.*.skip-ca', ['login']],
   ['security.*.auto-certs', ['login', switchedOn]],
   ['security.server*.cert security.server*.key', ['login', stillSet]],

@@ -16,7 +16,7 @@ export interface SmallStore {
 }
 
 /** The fraction of the advised size that counts as enough. It is below 1 because a Pod never gets a whole machine. */
-const sufficientShare = 0.85;
+export const sufficientShare = 0.85;
 
 /** Returns the TiKV stores below the minimum for production. Those below the minimum for a test cluster come first. */
 export function smallStoresOf(cluster: Cluster): SmallStore[] {

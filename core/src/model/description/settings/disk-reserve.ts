@@ -1,14 +1,8 @@
 /** Models TiKV's reserve of disk space. TiKV refuses writes once the free space falls to that reserve. */
 
 import { atLeast } from '../../../base/facts/versions';
-import { asScalar } from '../../../base/text/tree/walk';
-import { parseReadableSize } from '../../../base/units/bytes';
 import type { Cluster } from '../../../input/cluster/cluster';
-import { componentMaps } from '../../../input/config/component-maps';
-import { findPath } from '../../../input/formats/keys';
-
-const defaultReserveBytes = 5 * 1024 ** 3;
-const minReserveShare = 0.05;
+import { minReserveShare, reserveSettingOf } from '../../sizing/reserve';
 
 /**
  * The first version that refuses writes on a nearly full disk. Older versions write until the disk is full, and then
@@ -35,10 +29,7 @@ export type DiskReserve = (disk: {
  * check_normal_proposal_with_disk_full_opt of components/raftstore.
  */
 export function diskReserveOf(cluster: Cluster): DiskReserve {
-  const setting = componentMaps(cluster, 'tikv')
-    .map((map) => parseReadableSize(asScalar(findPath(map, 'storage.reserve-space')?.value)?.text ?? ''))
-    .find((bytes) => bytes !== undefined);
-  const settingBytes = setting ?? defaultReserveBytes;
+  const settingBytes = reserveSettingOf(cluster);
   if (settingBytes === 0 || !atLeast(cluster.version.value, firstRefusingVersion)) return () => undefined;
   return ({ capacityBytes, availableBytes }) => {
     const reserveBytes = Math.max(settingBytes, capacityBytes * minReserveShare);

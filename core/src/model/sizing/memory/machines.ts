@@ -8,9 +8,10 @@ import { cached, groupBy } from '../../../base/collections/maps';
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import { exactly } from '../../../base/units/quantity';
-import type { Cluster, Instance, Tenants } from '../../../input/cluster/cluster';
+import { type Cluster, type Instance, isTiKV, type Tenants } from '../../../input/cluster/cluster';
 import type { Plan } from '../../../input/formats/plan/plan';
 import type { BudgetPart } from '../../results/budget';
+import { numaMemoryOf } from '../core-pools';
 import { componentsOf, neededOf, type SingleBudget } from '../own-budget';
 import {
   idleNeeds,
@@ -27,6 +28,8 @@ export interface BudgetedProcess {
   readonly needs: ProcessNeeds;
   /** The process's cap: its `resource_control.memory_limit` or its Pod's limit, if that is less than the machine has. */
   readonly capBytes: number | undefined;
+  /** The value of `numa_node`, if the cap is a TiKV's part of those NUMA nodes. TiKV's defaults ignore that cap. */
+  readonly numaNodes?: string;
 }
 
 /** An amount of needed or allowed memory that exceeds the machine, or the cap of one process. */
@@ -111,6 +114,7 @@ export function machineBudgets(
       instance: entry[0],
       needs: needsUnderLoad(entry[0], entry[1]),
       capBytes: capOf(entry[0]),
+      ...numaCapOf(entry[0], residents),
     }));
     const loneProcess = processes.length === 1 && tenants === undefined ? processes[0] : undefined;
     const copy = loneProcess && copyFor(loneBudgetCache.get(loneProcess.needs), scope, loneProcess);
@@ -139,7 +143,11 @@ function copyFor(
 ): MemoryBudget | undefined {
   const { instance } = loneProcess;
   const machineBytesOf = (other: Instance | undefined) => other?.resources.machineMemoryBytes?.value;
-  if (template === undefined || machineBytesOf(template.instances[0]) !== machineBytesOf(instance))
+  if (
+    template === undefined ||
+    template.processes[0]?.capBytes !== loneProcess.capBytes ||
+    machineBytesOf(template.instances[0]) !== machineBytesOf(instance)
+  )
     return undefined;
   return {
     ...template,
@@ -157,6 +165,18 @@ function copyFor(
 function capOf(instance: Instance): number | undefined {
   const memory = instance.resources.memoryBytes;
   return memory?.origin === 'plan' ? undefined : memory?.value;
+}
+
+/** Returns a TiKV's part of its NUMA nodes, if that is less than its other cap. The stores on them get equal parts. */
+function numaCapOf(
+  instance: Instance,
+  residents: readonly (readonly [Instance, ProcessNeeds])[],
+): Pick<BudgetedProcess, 'capBytes' | 'numaNodes'> | undefined {
+  const bound = isTiKV(instance) ? numaMemoryOf(instance) : undefined;
+  if (bound === undefined) return undefined;
+  const stores = residents.filter(([other]) => isTiKV(other) && numaMemoryOf(other)?.nodes === bound.nodes);
+  const capBytes = bound.bytes / stores.length;
+  return capBytes < (capOf(instance) ?? Infinity) ? { capBytes, numaNodes: bound.nodes } : undefined;
 }
 
 /**

@@ -129,8 +129,9 @@ function sizesForMachine(
   );
   const bytesToDivide =
     share * (totalBytes ?? Number.POSITIVE_INFINITY) - unlimitedBytes - (tenants?.memoryLimitBytes ?? 0);
-  const claims = limitedProcesses.map(({ instance, needs }) => {
-    const visibleBytes = instance.resources.memoryBytes?.value ?? totalBytes ?? Number.POSITIVE_INFINITY;
+  const claims = limitedProcesses.map(({ instance, needs, capBytes }) => {
+    const visibleBytes =
+      capBytes ?? instance.resources.memoryBytes?.value ?? totalBytes ?? Number.POSITIVE_INFINITY;
     const defaultLimit =
       Math.min(share, defaultLimitShares[instance.role === 'tikv' ? 'tikv' : 'others']) * visibleBytes;
     return {

@@ -53,7 +53,8 @@ function shortageOf(cluster: Cluster, budget: MemoryBudget, excess: MemoryExcess
     cause === 'caches' ? cacheBytesOf(one) : (one.needs.limitBytes ?? one.needs.bytes);
   const mainConsumer = capped ?? budget.processes.reduce((a, b) => (bytesOf(b) > bytesOf(a) ? b : a));
   const exceedsProcessLimit =
-    capped !== undefined || (budget.processes.length === 1 && mainConsumer.capBytes === availableBytes);
+    capped?.numaNodes === undefined &&
+    (capped !== undefined || (budget.processes.length === 1 && mainConsumer.capBytes === availableBytes));
   const cacheSetting = scalarSetting(cluster, mainConsumer.instance, cacheKey);
   return cause === 'processes' || (exceedsProcessLimit && cacheSetting === undefined)
     ? {
@@ -77,11 +78,17 @@ function shortageOf(cluster: Cluster, budget: MemoryBudget, excess: MemoryExcess
  * Returns the place of the first setting that determines the process's memory. Falls back to the place of the memory
  * limit on the process or Pod.
  */
-function decidingSettingAt(cluster: Cluster, { instance, capBytes }: BudgetedProcess): Place | undefined {
+function decidingSettingAt(
+  cluster: Cluster,
+  { instance, capBytes, numaNodes }: BudgetedProcess,
+): Place | undefined {
   const settings = [inMemoryKey, blobCacheKey, limitKeys[instance.role], cacheKey].map(
     (key) => key && scalarSetting(cluster, instance, key),
   );
-  return settings.find(Boolean) || (capBytes === undefined ? undefined : instance.resources.memoryBytes?.at);
+  return (
+    settings.find(Boolean) ||
+    (capBytes === undefined || numaNodes ? undefined : instance.resources.memoryBytes?.at)
+  );
 }
 
 /** Returns true if `k8s/resource-unit` (a tiny Pod) or `resources/usage-limit` (a rejected limit) reports the shortage. */

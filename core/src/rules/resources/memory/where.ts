@@ -5,6 +5,7 @@ const messages = {
   machines: tr('each of {count} machines'),
   pods: tr('each of {count} Pods'),
   worst: tr('{scope} (the worst of {count})'),
+  numa: tr('{where}, where numa_node {nodes} binds the memory of a TiKV'),
   tenants: tr('{where}, counting other clusters'),
 };
 
@@ -15,7 +16,7 @@ const messages = {
 export function shortageScopeText(
   shortages: readonly [MemoryShortage, ...MemoryShortage[]],
 ): Message | string {
-  const [{ budget, mainConsumer, bytes, availableBytes }] = shortages;
+  const [{ budget, mainConsumer, bytes, availableBytes, capped }] = shortages;
   // `scope` names the machine or Pod. `tenants` are the processes of other clusters on it.
   const { scope, tenants } = budget;
   const count = new Set(shortages.map((one) => one.budget)).size;
@@ -26,5 +27,6 @@ export function shortageScopeText(
   );
   const where =
     count === 1 ? scope : message(haveSameFigures ? countTemplate : messages.worst, { scope, count });
+  if (capped?.numaNodes) return message(messages.numa, { where, nodes: capped.numaNodes });
   return tenants === undefined ? where : message(messages.tenants, { where });
 }

@@ -147,7 +147,7 @@ describe('the verdict of a change of settings', () => {
   const withDashboard = adding('tidb_dashboard_servers', 'host: 10.0.9.1');
   const rows = [
     [base, configured('tidb: { token-limit: 2000 }'), undefined],
-    [base, configured('tidb: { labels.zone: z1 }'), undefined],
+    [base, configured('tidb: { labels.team: shop }'), undefined],
     [base, configured('tidb: { performance.warp: 9 }'), 'performance.warp'],
     [base, cluster({ 'force-new-cluster': 'true' }), 'force-new-cluster'],
     [withDashboard, configured('tidb_dashboard: { theme: dark }', withDashboard), 'theme'],

@@ -55,6 +55,8 @@ describe('the rows of a pasted table', () => {
       'a=1 b=2',
       /^Line 3/,
     ],
+    ['no blank before a bar', boxed.replace(/\| a +\|/, '| a|'), 'a=1 b=2'],
+    ['no blank behind a bar', boxed.replace(/\| +2/, '|2'), 'a=1 b=2'],
     ['a border between rows', boxed.replace('| b', `${border}\n$&`), 'a=1 b=2'],
     [
       'a command between rows',

@@ -3,6 +3,7 @@
 import { message, tr } from '../../../../base/messages/message';
 import { printDuration } from '../../../../base/units/print';
 import { pdCommand } from '../../../actions/pd-ctl';
+import { evictLeaders } from '../../../actions/pd-scheduling';
 import { setPdSetting } from '../../../actions/pd-settings';
 import type { Adviser } from '../advice';
 
@@ -12,6 +13,8 @@ const messages = {
   ),
   eachUp: tr('Wait until each is Up again and has no pending peers.'),
   raiseDownTime: tr('For planned work, raise max-store-down-time first, so that PD does not copy the data.'),
+  evict: tr('Move the leaders off {stores} before the work, so that no request waits for an election.'),
+  endEviction: tr('Remove evict-leader-scheduler afterwards.'),
   setBack: tr('Set it back to {down} afterwards, because it also delays real repairs.'),
 };
 
@@ -23,10 +26,11 @@ const tenMinutesMs = 600_000;
  * Advises raising `max-store-down-time`, so that PD does not rebuild the copies of the stopped stores. Source:
  * docs.pingcap.com, pd-configuration-file.
  */
-export const adviseLongerDownTime: Adviser = ({ trouble }) => {
+export const adviseLongerDownTime: Adviser = ({ trouble, listNames }) => {
   // `away` is set only if the maintenance (`forMs`) outlasts the current setting (`downMs`).
   const { away } = trouble;
   if (away === undefined) return [];
+  const { stores = [] } = away;
   // Round up to a multiple of ten minutes.
   const minutes = Math.ceil((away.forMs * safetyFactor) / tenMinutesMs) * 10;
   return [
@@ -36,6 +40,15 @@ export const adviseLongerDownTime: Adviser = ({ trouble }) => {
       // The warning that is shown with the step.
       unless: message(messages.setBack, { down: printDuration(away.downMs) }),
     },
+    ...(stores.length === 0 || trouble.together?.length
+      ? []
+      : [
+          {
+            title: message(messages.evict, { stores: listNames(stores) }),
+            commands: stores.map((address) => evictLeaders({ address })),
+            unless: message(messages.endEviction),
+          },
+        ]),
   ];
 };
 

@@ -1,12 +1,12 @@
 /** Reports TOML syntax errors in a manifest. */
 
 import type { Finding } from '../../../../base/findings/finding';
-import { message } from '../../../../base/messages/message';
+import { message, tr } from '../../../../base/messages/message';
 import { tomlFaults } from '../../../../base/messages/toml';
 import type { MapNode, YamlNode } from '../../../../base/text/tree/node';
 import { asMap, find, resolve } from '../../../../base/text/tree/walk';
 import { configSyntax } from '../messages';
-import { manifestError } from '../problem';
+import { manifestError, manifestRisk } from '../problem';
 import { tomlOf } from './config';
 
 /**
@@ -22,11 +22,22 @@ export function checkConfig(component: MapNode, path: string): Finding[] {
   return findings;
 }
 
-function syntaxErrorsIn(node: YamlNode | undefined, path: string): Finding[] {
+/** Returns the errors in a TOML text. `path` names the text in the messages. */
+export function syntaxErrorsIn(node: YamlNode | undefined, path: string): Finding[] {
   const scalar = resolve(node);
   if (scalar?.kind !== 'scalar' || scalar.text.trim() === '') return [];
   // A text with a template expression is not TOML until it is rendered.
   if (scalar.template || /\{\{|\{%|\$\{/.test(scalar.text)) return [];
+  if (tomlOf(scalar).problems[0]?.fault === 'too-large')
+    return [
+      manifestRisk(
+        'operator/config-syntax',
+        { block: scalar.block, from: scalar.from, to: scalar.from + 1 },
+        tooLarge,
+        { where: path },
+        'information',
+      ),
+    ];
   return tomlOf(scalar).problems.map(({ at, fault }) =>
     manifestError(
       'operator/config-syntax',
@@ -37,3 +48,5 @@ function syntaxErrorsIn(node: YamlNode | undefined, path: string): Finding[] {
     ),
   );
 }
+
+const tooLarge = tr('The configuration of {where} is too large to be read, so its settings are not checked.');

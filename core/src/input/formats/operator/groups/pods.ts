@@ -8,7 +8,7 @@ import { readLabels } from '../../tiup/labels';
 import { configTree } from '../config/config';
 import { podNames } from '../pod-names';
 import { podCount, podsOf } from '../pods';
-import { groupContainer, groupDisk, podResources } from '../resources';
+import { groupContainer, groupDisk, podResources, podThrottles } from '../resources';
 import type { GroupObject } from './objects';
 
 /** Returns the Pods of a group. `podSpec` is the group's `spec.template.spec`. */
@@ -25,7 +25,11 @@ export function readGroupPods(
     section: sectionOf(group),
     port,
     labels: labelsOf(podSpec, role === 'tikv' ? configs.config : configs.learnerConfig, role),
-    resources: podResources(groupContainer(podSpec, suffix), groupDisk(podSpec, role)),
+    resources: podResources(
+      groupContainer(podSpec, suffix),
+      groupDisk(podSpec, role),
+      podThrottles(podSpec, role, suffix, configs.config),
+    ),
     place: group.root,
     // `head` is the place at which findings about a Pod are shown.
     head: replicas ?? scalarAt(mapAt(group.root, 'metadata'), 'name') ?? group.root,

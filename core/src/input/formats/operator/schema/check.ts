@@ -25,6 +25,7 @@ import { effectiveJson, fieldSchema } from '../json';
 import * as messages from '../messages';
 import { manifestError } from '../problem';
 import { celHolds, isTransition } from './cel';
+import { moveUpFix, resourcesBlock } from './resources-block';
 import { checkValue, type SchemaContext } from './value';
 
 /**
@@ -142,6 +143,15 @@ function unknownField(
 ): Finding {
   const key = pair.key.text;
   const fieldPath = path === '' ? key : `${path}.${key}`;
+  if (key === 'resources' && fieldNames.includes('requests') && fieldNames.includes('limits'))
+    return manifestError(
+      'operator/unknown-field',
+      pair.key,
+      resourcesBlock,
+      { where: parentName },
+      fieldPath,
+      moveUpFix(map, pair),
+    );
   const suggestion = nearest(key, fieldNames);
   if (suggestion === undefined) {
     return manifestError(

@@ -1,0 +1,45 @@
+/** Names the settings that keep the nodes from using all of their hardware, because no purchase changes those. */
+
+import { roleName } from '../../../base/facts/roles';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { printBytes, printShare } from '../../../base/units/print';
+import type { Description } from '../../../model/description/describe';
+import { corePools } from '../../../model/sizing/core-pools';
+import { raisedReserveShare, reserveSettingOf } from '../../../model/sizing/reserve';
+import { diskThrottleOf } from '../../../model/sizing/throttled-disks';
+
+const messages = {
+  cores: tr('{key} limits the cores of each {name} to {cores}.'),
+  disk: tr('{key} limits TiKV’s disk to {bytes} a second.'),
+  reserve: tr(
+    'storage.reserve-space keeps {bytes} of each disk free, so TiKV refuses writes from {share} on.',
+  ),
+};
+
+export function throttleNotes({ demand: { subject, sheet } }: Description): Message[] {
+  const { cluster, shapes } = subject;
+  const onCores = cluster.instances.flatMap((instance) => {
+    const { key, value } = instance.resources.throttles?.cores ?? {};
+    const isBinding = key !== undefined && corePools(instance).at(-1)?.cores === value;
+    const isBelowHardware = value !== instance.resources.cpuCores?.value;
+    return isBinding && isBelowHardware && value
+      ? message(messages.cores, { key, name: roleName(instance.role), cores: value })
+      : [];
+  });
+  const disk = diskThrottleOf(cluster, sheet);
+  const reserve = raisedReserveShare(cluster, shapes.tikv.diskBytes);
+  return [
+    ...new Map(onCores.map((note) => [JSON.stringify(note.args), note])).values(),
+    ...(disk && disk.bandwidth < (shapes.tikv.diskBytesPerSecond ?? Infinity)
+      ? [message(messages.disk, { key: disk.throttle.key, bytes: printBytes(disk.throttle.value) })]
+      : []),
+    ...(reserve && 1 - reserve < cluster.replication.lowSpaceRatio.value
+      ? [
+          message(messages.reserve, {
+            bytes: printBytes(reserveSettingOf(cluster)),
+            share: printShare(1 - reserve),
+          }),
+        ]
+      : []),
+  ];
+}

@@ -1,0 +1,31 @@
+/** Reads `storage.reserve-space`: the free space below which TiKV refuses writes. */
+
+import { remembered } from '../../base/collections/remembered';
+import { asScalar } from '../../base/text/tree/walk';
+import { parseReadableSize } from '../../base/units/bytes';
+import type { Cluster } from '../../input/cluster/cluster';
+import { componentMaps } from '../../input/config/component-maps';
+import { findPath } from '../../input/formats/keys';
+
+const defaultReserveBytes = 5 * 1024 ** 3;
+
+/** TiKV reserves at least this share of its disk. */
+export const minReserveShare = 0.05;
+
+/** Returns the setting in bytes. If the stores differ, the largest value counts. */
+export const reserveSettingOf = remembered((cluster: Cluster): number => {
+  const stated = componentMaps(cluster, 'tikv').flatMap(
+    (map) => parseReadableSize(asScalar(findPath(map, 'storage.reserve-space')?.value)?.text ?? '') ?? [],
+  );
+  return stated.length === 0 ? defaultReserveBytes : Math.max(...stated);
+});
+
+/**
+ * Returns the share of a disk that the setting reserves, or undefined if it reserves no more than the default does. The
+ * share is capped, so that a disk always has some room and a count of stores exists.
+ */
+export function raisedReserveShare(cluster: Cluster, diskBytes: number | undefined): number | undefined {
+  const bytes = reserveSettingOf(cluster);
+  if (!diskBytes || bytes <= Math.max(defaultReserveBytes, minReserveShare * diskBytes)) return undefined;
+  return Math.min(0.8, bytes / diskBytes);
+}

@@ -1,0 +1,145 @@
+import { strict as assert } from 'node:assert';
+import { change } from '#core/index';
+
+const servers = (section: string, subnet: number, count: number) =>
+  `${section}_servers:\n${Array.from({ length: count }, (_, at) => `  - host: 10.0.${subnet}.${at + 1}\n`).join('')}`;
+const nodes = servers('pd', 1, 3) + servers('tidb', 2, 3) + servers('tikv', 3, 4);
+const hardware = 'hardware: { default: { cpu: 16, memory: 64 GiB, disk: 500 GB } }\n';
+const loaded = `${hardware}workload: { qps: 20000, reads: 70 %, connections: 3000 }
+observed: { storeUsed: 200 GB, tidbCpu: 30 %, tikvCpu: 20 %, ingest: 5 MB/s }\n`;
+
+function statusOf(name: string, before: string, after: string, plan?: string) {
+  const side = (text: string) => [
+    { path: `${name}.yaml`, text },
+    ...(plan ? [{ path: `${name}.plan.yaml`, text: plan }] : []),
+  ];
+  const answer = change(side(before), side(after), { language: 'en' });
+  assert.ok(answer.ok);
+  return {
+    status: answer.result.outcome.status,
+    says: JSON.stringify([answer.result.risks, answer.result.refused]),
+  };
+}
+
+/** Returns the mark of a change that adds one setting, written as `COMPONENT KEY: VALUE`. */
+function withSetting(line: string, plan?: string) {
+  const [, component, setting] = /^(\S+) (.*)$/.exec(line) ?? [];
+  const version = '# regionwise: version=v8.5.2\n';
+  const added =
+    component === 'systemd'
+      ? `global:\n  resource_control:\n    ${setting}\n`
+      : `server_configs:\n  ${component}:\n    ${setting}\n`;
+  return statusOf('topology', version + nodes, version + added + nodes, plan);
+}
+
+describe('a setting that the sizing knows', () => {
+  // The load takes 14.4 cores of TiDB, 3,000 connections, 200 of 500 GB, and 5 MB/s of writes before any amplification.
+  for (const [harmful, harmless] of [
+    ['tidb performance.max-procs: 4', 'tidb performance.max-procs: 14'],
+    ['tidb instance.max_connections: 900', 'tidb instance.max_connections: 5000'],
+    ['tikv storage.reserve-space: 250GB', 'tikv storage.reserve-space: 60GB'],
+    ['tikv rocksdb.rate-bytes-per-sec: 1MB', 'tikv rocksdb.rate-bytes-per-sec: 500MB'],
+    [
+      'tikv storage.io-rate-limit.max-bytes-per-sec: 1MB',
+      'tikv storage.io-rate-limit.max-bytes-per-sec: 500MB',
+    ],
+    ['systemd io_write_bandwidth_max: /dev/sda 1M', 'systemd io_write_bandwidth_max: /dev/sda 500M'],
+  ] as const) {
+    it(`gets no tick for ${harmful}`, () => assert.notEqual(withSetting(harmful, loaded).status, 'ok'));
+    it(`keeps its tick for ${harmless}`, () => {
+      const { status, says } = withSetting(harmless, loaded);
+      assert.equal(status, 'ok', says);
+    });
+  }
+});
+
+describe('a change without a known load', () => {
+  for (const line of [
+    'tidb performance.max-procs: 1',
+    'tidb instance.max_connections: 5000',
+    'tidb tikv-client.commit-timeout: 1ms',
+    'tikv storage.reserve-space: 200GB',
+    'tikv rocksdb.rate-bytes-per-sec: 1MB',
+    'tikv server.grpc-memory-pool-quota: 1MB',
+    'tikv readpool.unified.max-thread-count: 1',
+    'tikv quota.foreground-cpu-time: 100',
+    'pd lease: 600',
+    'pd schedule.max-store-down-time: 5s',
+    'systemd io_read_bandwidth_max: /dev/sda 1M',
+  ])
+    it(`gets no tick for ${line}`, () => assert.notEqual(withSetting(line).status, 'ok'));
+
+  for (const line of [
+    'tidb log.level: warn',
+    'tidb log.file.max-days: 7',
+    'tidb log.file.max-backups: 30',
+    'tidb instance.tidb_slow_log_threshold: 5000',
+    'tidb token-limit: 2000',
+    'tidb performance.max-procs: 8',
+    'tidb graceful-wait-before-shutdown: 15',
+    'tidb tikv-client.grpc-connection-count: 8',
+    'tidb tikv-client.copr-cache.capacity-mb: 2000',
+    'tidb performance.stats-lease: 10s',
+    'tikv log.file.max-backups: 20',
+    'tikv storage.block-cache.capacity: 24GiB',
+    'tikv storage.reserve-space: 10GB',
+    'tikv server.grpc-concurrency: 8',
+    'tikv readpool.unified.max-thread-count: 10',
+    'tikv raftstore.apply-pool-size: 4',
+    'tikv raftstore.store-pool-size: 3',
+    'tikv raftstore.store-io-pool-size: 2',
+    'tikv storage.scheduler-worker-pool-size: 6',
+    'tikv rocksdb.max-background-jobs: 12',
+    'tikv rocksdb.defaultcf.write-buffer-size: 256MiB',
+    'tikv server.snap-io-max-bytes-per-sec: 300MiB',
+    'tikv backup.num-threads: 4',
+    'pd schedule.leader-schedule-limit: 8',
+    'pd schedule.region-schedule-limit: 4096',
+    'pd schedule.replica-schedule-limit: 128',
+    'pd schedule.max-store-down-time: 1h',
+    'pd schedule.max-snapshot-count: 128',
+    'pd schedule.max-pending-peer-count: 128',
+    'pd schedule.hot-region-schedule-limit: 8',
+  ])
+    it(`keeps its tick for ${line}`, () => {
+      const { status, says } = withSetting(line, hardware);
+      assert.equal(status, 'ok', says);
+    });
+});
+
+describe('a change of a manifest', () => {
+  const manifest = (role: string, fields: string) => `apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata: { name: db }
+spec:
+  version: v8.5.2
+  topologySpreadConstraints: [{ topologyKey: kubernetes.io/hostname }]
+${['pd', 'tikv', 'tidb'].map((one) => `  ${one}: { replicas: 3, config: {}, requests: { storage: 100Gi }${one === role && fields ? `, ${fields}` : ''} }\n`).join('')}`;
+  const toleration = '{ key: dedicated, operator: Exists }';
+  for (const [role, before, after, says] of [
+    ['tikv', `tolerations: [${toleration}]`, '', /tolerations decides/],
+    [
+      'tidb',
+      `tolerations: [${toleration}]`,
+      'tolerations: [{ key: other, operator: Exists }]',
+      /tolerations decides/,
+    ],
+    [
+      'tikv',
+      `tolerations: [${toleration}]`,
+      `tolerations: [${toleration}, { key: other, operator: Exists }]`,
+      undefined,
+    ],
+    ['pd', '', 'schedulerName: other', /schedulerName decides/],
+    ['tidb', '', 'nodeSelector: { pool: sql }', /nodeSelector decides/],
+    ['tikv', 'nodeSelector: { pool: kv }', '', /nodeSelector decides/],
+    ['tidb', '', 'priorityClassName: low', /priorityClassName decides/],
+    ['tidb', '', 'env: [{ name: GOMAXPROCS, value: "1" }]', /GOMAXPROCS/],
+    ['tidb', '', 'env: [{ name: GOMAXPROCS, value: "8" }]', undefined],
+    ['tikv', 'evictLeaderTimeout: 20m', 'evictLeaderTimeout: 500m', /evictLeaderTimeout/],
+  ] as const)
+    it(`${says ? 'names a risk' : 'keeps its tick'} if ${role} goes from “${before}” to “${after}”`, () => {
+      const found = statusOf('tidb-cluster', manifest(role, before), manifest(role, after));
+      assert.match(found.says, says ?? /^\[\[\],\[\]\]$/);
+    });
+});
