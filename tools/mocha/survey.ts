@@ -1,0 +1,36 @@
+/** Lets a property try all its cases, and then lists its failures by kind. `SURVEY=1` switches it on. */
+import * as fc from 'fast-check';
+
+type Outcome = fc.PreconditionFailure | fc.PropertyFailure | null;
+
+/** Two failures are of one kind if the first lines of their messages differ only in numbers. */
+function kindOf(error: unknown): string {
+  const [firstLine = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
+  return firstLine.replace(/\d+(?:[.,]\d+)*/g, 'N').slice(0, 160);
+}
+
+/** Hides each failure from fast-check, which would stop at it, and throws one report at the end. Nothing is shrunk. */
+export const survey: fc.Plugin<unknown> = () => {
+  const kinds = new Map<string, { count: number; readonly example: string }>();
+  const record = (value: unknown, outcome: Outcome): Outcome => {
+    if (outcome === null || fc.PreconditionFailure.isFailure(outcome)) return outcome;
+    const name = kindOf(outcome.error);
+    const kind = kinds.get(name) ?? { count: 0, example: `${fc.stringify(value)}\n${outcome.error}` };
+    kinds.set(name, { ...kind, count: kind.count + 1 });
+    return null;
+  };
+  return {
+    decorateRun: (run) => (value) => {
+      const outcome = run(value);
+      return outcome instanceof Promise
+        ? outcome.then((ended) => record(value, ended))
+        : record(value, outcome);
+    },
+    onAllRunsComplete: ({ numRuns }) => {
+      const reports = [...kinds]
+        .sort(([, a], [, b]) => b.count - a.count)
+        .map(([name, { count, example }]) => `${count} of ${numRuns}: ${name}\nThe first is ${example}`);
+      if (reports.length > 0) throw new Error(reports.join('\n\n'));
+    },
+  };
+};
