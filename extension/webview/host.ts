@@ -97,8 +97,8 @@ export class ReportHost {
   private isRefreshDue = false;
   /** Answers the controls of *What if*, and the tab *Design*. */
   private readonly whatIfRequests = new StagedRequests(
-    async ({ inputs: wanted, form, cluster }, stage, signal) => {
-      const params: WhatIfParams = { uri: this.uri, cluster, wanted, form, stage };
+    async ({ inputs: wanted, form, cluster }, stage, signal, isForeseen) => {
+      const params: WhatIfParams = { uri: this.uri, cluster, wanted, form, stage, isForeseen };
       const answer = await this.editor.request<WhatIfAnswer>(whatIfRequest, params, signal);
       return answer ?? { problem: this.editor.explainMissingReport() };
     },
@@ -199,6 +199,7 @@ export class ReportHost {
         return this.refresh();
       });
     } else if (message.type === 'inputs') this.whatIfRequests.handleInputs(message);
+    else if (message.type === 'foreseen') void this.whatIfRequests.foresee(message);
     else if (message.type === 'clear') void this.simulate(undefined);
     else this.editor.handleMessage(message);
   }

@@ -88,6 +88,14 @@ export interface InputsMessage {
   readonly isDesign?: boolean;
 }
 
+/** The values that the user may choose next in a form of *What if*, the most likely first. */
+export interface ForeseenMessage {
+  readonly type: 'foreseen';
+  readonly choices: readonly InputsMessage['inputs'][];
+  readonly form: string;
+  readonly cluster: string;
+}
+
 /** The answer to the `InputsMessage` with the same `serial`: HTML with the new results, or an error. */
 export type PageUpdate = { readonly serial: number } & (
   | { readonly html: string }
@@ -133,6 +141,7 @@ export type PageMessage =
   | ActMessage
   | ReadyMessage
   | InputsMessage
+  | ForeseenMessage
   | DesignMessage
   | TicksMessage
   | RevealMessage
@@ -174,16 +183,22 @@ export function readMessage(value: unknown): PageMessage | undefined {
   if (value.type === 'design' && isNonNegativeInteger(value.index))
     return { type: 'design', index: value.index };
   if (value.type === 'inputs' && isNonNegativeInteger(value.serial) && isRecord(value.inputs)) {
-    const inputs = Object.entries(value.inputs).map(([name, text]) => [name, String(text)] as const);
     const { serial, form, cluster } = value;
     const formIds = typeof form === 'string' && typeof cluster === 'string' && { form, cluster };
     return {
       type: 'inputs',
       serial,
-      inputs: Object.fromEntries(inputs),
+      inputs: asTexts(value.inputs),
       ...formIds,
       ...(value.isDesign === true && { isDesign: true }),
     };
+  }
+  if (value.type === 'foreseen' && Array.isArray(value.choices)) {
+    const { form, cluster } = value;
+    const choices = value.choices.filter(isRecord).map(asTexts);
+    return typeof form === 'string' && typeof cluster === 'string'
+      ? { type: 'foreseen', choices, form, cluster }
+      : undefined;
   }
   const buttonType = plainButtonTypes.find((type) => type === value.type);
   if (buttonType !== undefined) return { type: buttonType };
@@ -192,6 +207,10 @@ export function readMessage(value: unknown): PageMessage | undefined {
   if (!isNonNegativeInteger(line) || !isNonNegativeInteger(character)) return undefined;
   if (path === undefined) return { type: 'reveal', line, character };
   return typeof path === 'string' ? { type: 'reveal', path, line, character } : undefined;
+}
+
+function asTexts(values: Readonly<Record<string, unknown>>): Record<string, string> {
+  return Object.fromEntries(Object.entries(values).map(([name, text]) => [name, String(text)]));
 }
 
 /** Validates the saved state of a page. Returns undefined if it names no document. */

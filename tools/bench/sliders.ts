@@ -11,13 +11,17 @@ hardware: { default: { cpu: 64, memory: 256 GiB, disk: 4 TB } }
 prices: { node: 1 USD/h }
 `;
 
+/** The time in which a person reads an answer before the next step. */
+const pauseMs = 2000;
+
 /** From a key on a control of *What if* to the new picture. Each press gives a value that was not tried before. */
 export function measureSliders(): Promise<Figure[]> {
   return inPlayground(async (open) => {
     const figures: Figure[] = [];
-    for (const [stores, aim] of [
-      [30, 150],
-      [150, 300],
+    for (const [stores, aim, waitMs] of [
+      [30, 150, 0],
+      [150, 300, 0],
+      [150, 50, pauseMs],
     ] as const) {
       const report = await open([
         { name: 'topology.yaml', text: rackedText(stores / 30) },
@@ -29,9 +33,10 @@ export function measureSliders(): Promise<Figure[]> {
         const fold = report.locator('details:not([open]) > summary', { hasText: 'Try other values' });
         await control.or(fold).filter({ visible: true }).first().waitFor();
         if (await fold.isVisible()) await fold.click();
-        const times = await pressTimes(report, control, key);
+        const times = await pressTimes(report, control, key, waitMs);
+        const pace = waitMs > 0 ? ' after a pause' : '';
         const add = (to: string, aim: number, values: number[]) =>
-          figures.push({ name: `${what} at ${stores} stores, to the ${to}`, unit: 'ms', aim, values });
+          figures.push({ name: `${what} at ${stores} stores${pace}, to the ${to}`, unit: 'ms', aim, values });
         if (barsAim !== undefined)
           add(
             'bars',
@@ -59,10 +64,16 @@ interface Times {
 }
 
 /** The first press only warms up. */
-async function pressTimes(report: FrameLocator, control: Locator, key: string): Promise<Times[]> {
+async function pressTimes(
+  report: FrameLocator,
+  control: Locator,
+  key: string,
+  waitMs: number,
+): Promise<Times[]> {
   const values: Times[] = [];
   while (values.length < 6) {
     const timer = await report.locator('[data-kept=""]:not(:has([aria-busy]))').evaluateHandle(timeNextKey);
+    await new Promise((resolve) => setTimeout(resolve, waitMs));
     await control.press(key);
     values.push(await timer.evaluate(({ times }) => times));
   }

@@ -10,7 +10,8 @@ function setUpFakeServer() {
   const waiting: { name: string; end: (answer: WhatIfAnswer) => void }[] = [];
   const posted: string[] = [];
   const requests = new StagedRequests(
-    ({ serial }, stage) => new Promise((end) => waiting.push({ name: `${serial} ${stage ?? 'all'}`, end })),
+    ({ inputs }, stage) =>
+      new Promise((end) => waiting.push({ name: `${inputs.data ?? 1} ${stage ?? 'all'}`, end })),
     (update) => posted.push('html' in update ? update.html : update.problem),
   );
   const move = (...serials: number[]) => {
@@ -60,6 +61,20 @@ describe('the stages of a what-if', () => {
     await answer(3);
     requests.cancel();
     assert.deepEqual(posted, ['1 bars', '2 bars', '2 verdict']);
+  });
+
+  it('compute foreseen values without showing them, until real values come', async () => {
+    const { requests, move, answer, posted, waiting } = setUpFakeServer();
+    const choices = [{ data: '2' }, { data: '3' }, { data: '4' }];
+    void requests.foresee({ type: 'foreseen', choices, form: 'a', cluster: 'a' });
+    await answer(1);
+    move(2);
+    assert.deepEqual(
+      waiting.map(({ name }) => name),
+      ['3 verdict', '2 verdict'],
+    );
+    await answer(2);
+    assert.deepEqual([posted, waiting], [['2 verdict'], []]);
   });
 
   it('stop after an edit, and after a problem', async () => {

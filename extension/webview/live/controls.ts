@@ -7,7 +7,21 @@ import { on } from '../../../server/src/protocol/page-events';
 import { type Control, proposalActionKinds, type WhatIfAction } from '../../../server/src/protocol/what-if';
 import { withEdit } from '../design/edit-list';
 import { connectGestures } from '../design/gestures';
-import { type ChosenSteps, choose, controlPosition, isValueInFiles } from './steps';
+import { type ChosenSteps, choose, controlPosition, isValueInFiles, moved } from './steps';
+
+/** What the user points at. Its element is replaced with each answer, so it is known by its name. */
+export interface Target {
+  readonly control: string | undefined;
+  /** The direction of a − or + button: −1 or 1. */
+  readonly direction: number | undefined;
+  readonly remedy: string | undefined;
+}
+
+export function targetOf(element: HTMLElement): Target {
+  const { remedy, step } = element.dataset;
+  const control = element.closest('[data-control]') === null ? undefined : controlOf(element).name;
+  return { control, direction: step === undefined ? undefined : Number(step), remedy };
+}
 
 /** Stores the values that the user has chosen. They outlive the controls, which are redrawn from the files after an edit. */
 export class Controls {
@@ -42,12 +56,7 @@ export class Controls {
     });
     on('click', '[data-control] [data-step]', (button) => {
       const control = controlOf(button);
-      updateChoices(button, (chosen) => {
-        const { currentIndex, isSet } = controlPosition(control, chosen);
-        // `currentIndex` is the index of the current step. If the control has no value yet, the first click chooses that step
-        // without moving.
-        return choose(control, chosen, isSet ? currentIndex + Number(button.dataset.step) : currentIndex);
-      });
+      updateChoices(button, (chosen) => moved(control, chosen, Number(button.dataset.step)));
     });
     on('click', '[data-remedy]', (button) => updateChoices(button, () => ({})));
     on('click', '[data-reset]', (button) => update(button, (cluster) => this.forget(cluster)));
@@ -82,9 +91,36 @@ export class Controls {
 
   /** Returns the chosen values of a form, in the format of `regionwise/whatIf`. */
   valuesOf(form: HTMLElement): Record<string, string> {
-    const remedy = this.remedyByCluster.get(clusterOf(form));
+    return this.valuesWith(form, this.choicesOf(form), this.remedyByCluster.get(clusterOf(form)));
+  }
+
+  /**
+   * Returns the values that the next gestures would give, the most likely first. `target` is the control or the remedy that
+   * has the pointer or the focus. The neighbours of a control come before the previews of the remedies.
+   */
+  nextValues(form: HTMLElement, target: Target): Record<string, string>[] {
+    const control = [...form.querySelectorAll<HTMLElement>('[data-control]')]
+      .map(controlOf)
+      .find(({ name }) => name === target.control);
+    const direction = target.direction ?? 1;
+    const neighbours =
+      control === undefined
+        ? []
+        : [direction, -direction, 2 * direction].map((steps) =>
+            this.valuesWith(form, moved(control, this.choicesOf(form), steps)),
+          );
+    const remedies = [...form.querySelectorAll<HTMLElement>('[data-remedy]')].map(
+      ({ dataset }) => dataset.remedy,
+    );
+    const previews = [...new Set([target.remedy, ...remedies])].flatMap((remedy) =>
+      remedy === undefined ? [] : [this.valuesWith(form, {}, remedy)],
+    );
+    return [...neighbours, ...previews];
+  }
+
+  private valuesWith(form: HTMLElement, chosen: ChosenSteps, remedy?: string): Record<string, string> {
     const edits = this.editsByCluster.get(clusterOf(form))?.join('\n');
-    const values = Object.entries(this.choicesOf(form)).map(([name, { value }]) => [name, String(value)]);
+    const values = Object.entries(chosen).map(([name, { value }]) => [name, String(value)]);
     return { ...(remedy === undefined ? Object.fromEntries(values) : { remedy }), ...(edits && { edits }) };
   }
 

@@ -8,8 +8,8 @@
  *   until it has the latest answer.
  */
 import { on } from '../../../server/src/protocol/page-events';
-import type { InputsMessage, PageUpdate, ProposalDone, ReportUpdate } from '../messages';
-import { Controls } from './controls';
+import type { ForeseenMessage, InputsMessage, PageUpdate, ProposalDone, ReportUpdate } from '../messages';
+import { Controls, type Target, targetOf } from './controls';
 import { keepControlsInPlace, markBusy, replacePart, showStatus } from './parts';
 
 /** The debounce delay of a text field in a slow form. */
@@ -29,8 +29,18 @@ export class LiveInputs {
   /** Answers to requests with a lower serial number are outdated, and are ignored. */
   private minAcceptedSerial = 0;
   private timer: number | undefined;
+  /** The control or remedy that had the pointer or the focus last. Undefined after an edit, because typing goes first. */
+  private target: Target | undefined;
 
-  constructor(private readonly send: (message: InputsMessage) => void) {
+  constructor(private readonly send: (message: InputsMessage | ForeseenMessage) => void) {
+    for (const type of ['pointerover', 'focusin'] as const)
+      on(type, '[data-control] [data-step], [data-control], [data-remedy], [data-inputs]', (element) => {
+        // Elsewhere in a form, only the remedies are foreseen, and the last control keeps its turn.
+        if (element.matches('[data-inputs]') && this.target !== undefined) return;
+        const [before, target] = [this.target, targetOf(element)];
+        this.target = target;
+        if (JSON.stringify(target) !== JSON.stringify(before)) this.foresee();
+      });
     on('input', '[data-inputs]', (form, { target }) => {
       if (!isField(target)) return;
       const isUnchecked = target instanceof HTMLInputElement && target.type === 'checkbox' && !target.checked;
@@ -67,6 +77,7 @@ export class LiveInputs {
   private onReportUpdate({ stale }: ReportUpdate): void {
     if (stale === undefined) this.requestAnew(0);
     if (stale !== 'files') return;
+    this.target = undefined;
     this.minAcceptedSerial = this.serial + 1;
     for (const form of document.querySelectorAll('[data-kept]')) {
       form.setAttribute('data-kept', 'outdated');
@@ -120,6 +131,16 @@ export class LiveInputs {
     // Showing the answer may drop a value that the user chose with a control, for example because the files now have
     // that value. The answer was computed with the dropped value, so request a new answer.
     if (countChoices() < choicesBefore) this.request(form, 0);
+    else if ('html' in update) this.foresee();
+  }
+
+  /** Names the values that the user may choose next, once the present ones have their answer. */
+  private foresee(): void {
+    const { form, target } = this;
+    if (form === undefined || target === undefined || form.querySelector('[aria-busy=true]') !== null) return;
+    const choices = this.controls.nextValues(form, target);
+    if (choices.length > 0)
+      this.send({ type: 'foreseen', choices, form: form.id, cluster: form.dataset.cluster ?? '' });
   }
 
   private copyFromPage(html: string, isLatest: boolean): void {

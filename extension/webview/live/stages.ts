@@ -5,6 +5,7 @@
  * - `undefined` (no stage name): the whole page, including the remedies.
  *
  * The tab *Design* has stages of its own, which begin with the drawing and end with the change plan.
+ * While the user pauses, the values that may come next are requested too. The server keeps their answers.
  */
 
 import {
@@ -13,7 +14,7 @@ import {
   type WhatIfAnswer,
   type WhatIfStage,
 } from '../../../server/src/protocol/what-if';
-import type { InputsMessage, PageUpdate } from '../messages';
+import type { ForeseenMessage, InputsMessage, PageUpdate } from '../messages';
 
 /**
  * The debounce delay of the slow stages. The server cannot interrupt such a stage promptly, so none should start
@@ -24,14 +25,18 @@ const debounceMs = 120;
 type Stage = WhatIfStage | DesignStage;
 
 type RequestStage = (
-  message: InputsMessage,
+  message: Pick<InputsMessage, 'inputs' | 'form' | 'cluster'>,
   stage: Stage | undefined,
   signal: AbortSignal,
+  isForeseen?: true,
 ) => Promise<WhatIfAnswer>;
 
 /** Requests the stages for the values of the controls, and posts each answer to the page. */
 export class StagedRequests {
   private runningRequest = new AbortController();
+  private foreseenRequests = new AbortController();
+  /** The foreseen values that the server has answered, as JSON. They need no quick first stage. */
+  private readonly answeredInputs = new Set<string>();
   /** The stage in progress. Undefined during the last stage, and while idle. */
   private stage: Stage | undefined;
   /** The newest values that arrived while the bars were being computed. */
@@ -51,8 +56,25 @@ export class StagedRequests {
     else void this.answer(message, this.stage === 'verdict');
   }
 
-  /** Cancels the running request, and discards the waiting values. */
+  /** Has the server compute the values that may come next. It replaces the list before it, and real values end it. */
+  async foresee({ choices, form, cluster }: ForeseenMessage): Promise<void> {
+    this.foreseenRequests.abort();
+    this.foreseenRequests = new AbortController();
+    const { signal } = this.foreseenRequests;
+    this.answeredInputs.clear();
+    for (const inputs of choices) {
+      // The real request reports a failure, if the user chooses these values.
+      const answer = await this.requestStage({ inputs, form, cluster }, 'verdict', signal, true).catch(
+        () => undefined,
+      );
+      if (signal.aborted) return;
+      if (answer !== undefined && 'html' in answer) this.answeredInputs.add(JSON.stringify(inputs));
+    }
+  }
+
+  /** Cancels the running requests, and discards the waiting values. */
   cancel(): void {
+    this.foreseenRequests.abort();
     this.runningRequest.abort();
     [this.runningRequest, this.stage, this.waitingMessage] = [new AbortController(), undefined, undefined];
   }
@@ -82,7 +104,8 @@ export class StagedRequests {
     }
     // Without changed values, the page already has the bars. With them, it keeps the remedies of the files.
     const triesValues = Object.keys(message.inputs).some((name) => name !== 'remedy');
-    if (triesValues && !(await runStage('bars'))) return;
+    const isAnswered = this.answeredInputs.delete(JSON.stringify(message.inputs));
+    if (triesValues && !isAnswered && !(await runStage('bars'))) return;
     if ((await runStage('verdict', isDrag ? debounceMs : 0)) && !triesValues) await runStage(undefined);
   }
 }

@@ -52,6 +52,12 @@ export function choose(control: Control, chosen: ChosenSteps, stepIndex: number)
   return isValueInFiles(control, step) ? others : { ...others, [control.name]: step };
 }
 
+/** Returns the choices after a control has moved by some steps. Without a value, it takes its starting step instead. */
+export function moved(control: Control, chosen: ChosenSteps, steps: number): ChosenSteps {
+  const { currentIndex, isSet } = controlPosition(control, chosen);
+  return choose(control, chosen, isSet ? currentIndex + steps : currentIndex);
+}
+
 /** Returns true if a step is the value in the files. The texts are compared too, because the files store a rounded value. */
 export function isValueInFiles({ present, presentText }: Control, { value, text }: ControlStep): boolean {
   return value === present || text === presentText;

@@ -28,6 +28,11 @@ export interface WhatIfParams {
   readonly form?: string | undefined;
   /** If set, only a part of the answer is computed, which is faster. */
   readonly stage?: WhatIfStage | DesignStage | undefined;
+  /**
+   * True if the user may want these values next. The server computes the answer only while it has no other job, and keeps
+   * it for the real request.
+   */
+  readonly isForeseen?: boolean | undefined;
 }
 
 /**

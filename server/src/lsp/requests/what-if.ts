@@ -15,6 +15,7 @@ import { readBoughtVersion } from '../documents/deployed';
 import { fileHasSyntaxError, type OpenDocument, type Reading } from '../documents/document';
 import { languageOf, type Session } from '../session';
 import type { Alternative } from '../work/design-tab';
+import { KeptAnswers } from './kept-answers';
 
 const messages = {
   gone: tr('The files no longer describe this whole cluster. Your values are kept.'),
@@ -25,6 +26,9 @@ const messages = {
 
 const lastAlternatives = new WeakMap<OpenDocument, readonly Alternative[]>();
 
+/** Only the files that were asked about last have kept answers, so that the limit holds for the whole server. */
+const keptAnswers = new KeptAnswers();
+
 /**
  * Answers `regionwise/whatIf`: returns the report's tab *Capacity* or *Design*, computed with the values that the user is trying.
  * `form` is the id of the HTML element that holds the controls. `stage` selects a part of the answer, which is faster
@@ -32,7 +36,7 @@ const lastAlternatives = new WeakMap<OpenDocument, readonly Alternative[]>();
  */
 export async function whatIf(
   session: Session,
-  { uri, cluster: wantedClusterId, wanted: values = {}, form = 'what-if', stage }: WhatIfParams,
+  { uri, cluster: wantedClusterId, wanted: values = {}, form = 'what-if', stage, isForeseen }: WhatIfParams,
   token: CancellationToken,
 ): Promise<WhatIfAnswer | null> {
   const document = session.documents.get(uri);
@@ -48,6 +52,7 @@ export async function whatIf(
   if ('problem' in validated) return validated;
   const { cluster, wanted } = validated;
   const clusterParams = { path: cluster.path, language, cluster: clusterId(cluster) };
+  const request = { document, token, yieldsToOthers: isForeseen === true };
   const designStage = designStages.find((one) => one === stage);
   if (designStage !== undefined) {
     // The drawing of an edit must not wait for files, so it uses the alternatives that were read last.
@@ -56,7 +61,7 @@ export async function whatIf(
       (await readAlternatives(session, document, cluster.path));
     lastAlternatives.set(document, alternatives);
     const params = { ...clusterParams, wanted, alternatives, form, stage: designStage };
-    return (await session.jobRunner.run({ job: 'designTab', params, document, token })) ?? null;
+    return (await session.jobRunner.run({ job: 'designTab', params, ...request })) ?? null;
   }
   // Only the last stage shows the purchase request.
   const showsRequest = stage === undefined && whatIfKeys.every((key) => !(key in wanted));
@@ -68,8 +73,11 @@ export async function whatIf(
     stage: stage === 'bars' || stage === 'verdict' ? stage : undefined,
     bought,
   };
-  const html = await session.jobRunner.run({ job: 'whatIf', params: jobParams, document, token });
-  return html === undefined ? null : { html };
+  const compute = async () => {
+    const html = await session.jobRunner.run({ job: 'whatIf', params: jobParams, ...request });
+    return html === undefined ? undefined : { html };
+  };
+  return (await (showsRequest ? compute() : keptAnswers.answer(reading, jobParams, compute))) ?? null;
 }
 
 /**

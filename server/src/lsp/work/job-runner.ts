@@ -19,6 +19,8 @@ export interface JobRequest<W extends JobName> {
   readonly document: OpenDocument;
   /** A new request cancels an older one for the same job and document, unless their purposes differ. */
   readonly purpose?: string;
+  /** True for a job that nobody waits for yet. It starts once no other job runs, and any new job cancels it. */
+  readonly yieldsToOthers?: boolean;
   /** The token with which the caller can cancel the job. */
   readonly token?: CancellationToken;
   /** Receives the completed fraction. */
@@ -47,6 +49,8 @@ export class JobRunner {
   /** The texts last sent to the worker, by path. */
   private sentTexts: ReadonlyMap<string, string> = new Map();
   private lastId = 0;
+  /** The callbacks of the yielding jobs that wait for an idle worker. */
+  private readonly waitingForIdle: (() => void)[] = [];
 
   constructor(
     private readonly host: Host,
@@ -63,9 +67,11 @@ export class JobRunner {
   run<W extends JobName>(request: JobRequest<W>): Promise<JobAnswerOf<W> | undefined> {
     // A request that was cancelled on its way here must not replace the newer one for which the client is waiting.
     if (request.token?.isCancellationRequested) return Promise.resolve(undefined);
+    if (request.yieldsToOthers && this.pendingJobs.size > 0)
+      return new Promise<void>((wake) => this.waitingForIdle.push(wake)).then(() => this.run(request));
     const key = replacementKey(request);
     for (const [id, { request: olderRequest }] of this.pendingJobs)
-      if (replacementKey(olderRequest) === key) this.cancel(id);
+      if (olderRequest.yieldsToOthers || replacementKey(olderRequest) === key) this.cancel(id);
     const id = ++this.lastId;
     return new Promise<unknown>((settle, fail) => {
       this.pendingJobs.set(id, { request, settle, fail });
@@ -155,6 +161,7 @@ export class JobRunner {
   private takePending(id: number): PendingJob | undefined {
     const pendingJob = this.pendingJobs.get(id);
     this.pendingJobs.delete(id);
+    if (this.pendingJobs.size === 0) for (const wake of this.waitingForIdle.splice(0)) wake();
     if (pendingJob !== undefined && this.pendingJobs.size === 0 && this.thread !== undefined) {
       const { lastId } = this;
       this.host.after(maxIdleMs, () => {

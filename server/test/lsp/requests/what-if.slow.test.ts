@@ -80,6 +80,24 @@ describe('language server: What if', () => {
     assert.match(await shown(uri, { tikv: 9 }), /Storage: 3 TB/);
   });
 
+  it('lets a foreseen request wait for a real one, and never replace it', async () => {
+    const { uri } = open();
+    const order: string[] = [];
+    const ask = async (name: string, tikv: number, isForeseen: boolean) => {
+      const answer = await client.request('regionwise/whatIf', { uri, wanted: { tikv }, isForeseen });
+      order.push(answer === null ? `${name} cancelled` : name);
+      return answer;
+    };
+    await shown(uri, { tikv: 7 });
+    const [, , foreseen] = await Promise.all([
+      ask('early', 8, true),
+      ask('real', 9, false),
+      ask('late', 12, true),
+    ]);
+    assert.deepEqual(order, ['early cancelled', 'real', 'late']);
+    assert.deepEqual(await ask('again', 12, false), foreseen);
+  });
+
   it('stops a request that is cancelled', async () => {
     const { uri } = open();
     const source = new CancellationTokenSource();
