@@ -94,7 +94,9 @@ export function simulate(files: readonly InputFile[], options: SimulateOptions):
 /** Calculates how many machines the workload in the cluster's plan needs. */
 export function size(files: readonly InputFile[], options: SizeOptions = {}): Outcome<SizeResult> {
   return call('size', [files], options, (validOptions) =>
-    withPasted(files, validOptions, (preparedFiles) => sizeFiles(preparedFiles, validOptions)),
+    withPastedSteps(files, validOptions, (preparedFiles, onStep) =>
+      sizeFiles(preparedFiles, { ...validOptions, onStep }),
+    ),
   );
 }
 

@@ -19,9 +19,9 @@ import type { RemedyOptions } from './what-if/effect';
 import { withFirstRemedyInHeadline } from './what-if/first-remedy';
 import { type Remedies, remediesOf } from './what-if/remedies';
 
-type TimeOptions = Pick<SizeOptions, 'horizon' | 'today' | 'skipsFutures'>;
+type TimeOptions = Pick<SizeOptions, 'horizon' | 'today' | 'skipsFutures' | 'skipsFigures'>;
 
-export interface SizeCommandOptions extends AnswerOptions, TimeOptions {
+export interface SizeCommandOptions extends AnswerOptions<SizeResult>, TimeOptions {
   /** Values that outrank those of the plan. */
   readonly flags?: PlanFlags;
 }
@@ -51,8 +51,11 @@ export function openWithFlags(
   return hasFlags ? withFlags(unchanged, flags) : { ok: true, result: unchanged };
 }
 
-/** Returns the whole answer of `size` for the proposed cluster, with its remedies. */
-export function sizeProposal(proposal: Proposal, options: RemedyOptions & TimeOptions): Result<SizeResult> {
+/** Returns the whole answer of `size` for the proposed cluster. `onStep` gets it early, if remedies must still be tried. */
+export function sizeProposal(
+  proposal: Proposal,
+  options: RemedyOptions & TimeOptions & Pick<SizeCommandOptions, 'onStep'>,
+): Result<SizeResult> {
   const { workspace, cluster, plan, notes } = proposal;
   const { language } = options;
   const answer = answerOn(workspace, cluster, language, () => ({
@@ -61,13 +64,9 @@ export function sizeProposal(proposal: Proposal, options: RemedyOptions & TimeOp
   }));
   if (!answer.ok) return answer;
   const warnings = [...(answer.result.warnings ?? []), ...notes.map((note) => render(note, language))];
-  return {
-    ok: true,
-    result: {
-      ...withRemedies(answer.result, proposal, options),
-      ...(warnings.length > 0 && { warnings }),
-    },
-  };
+  const result = { ...answer.result, ...(warnings.length > 0 && { warnings }) };
+  if (lacksCapacity(result.outcome)) options.onStep?.(undefined, result);
+  return { ok: true, result: withRemedies(result, proposal, options) };
 }
 
 /** Adds the remedies to the result of `size` for the files of a proposal. */

@@ -8,7 +8,7 @@ import { type Language, localized, type Message, withoutRepeats } from '../../ba
 import { rendered, type Unrendered } from '../../base/messages/rendered';
 import { toEnd } from '../../base/steps';
 import { otherProfile } from '../../engines/formula/catalogue';
-import type { GivenValue } from '../../engines/formula/sheet';
+import type { GivenValue, Sheet } from '../../engines/formula/sheet';
 import { currencyOf } from '../../input/formats/plan/plan';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { observedMemory } from '../../model/budgets/memory/observed';
@@ -17,7 +17,7 @@ import { durationInputs, durationsOf } from '../../model/capacity/durations';
 import { hotDataInputs } from '../../model/capacity/hot-data';
 import type { Description } from '../../model/description/describe';
 import { formatOutcome } from '../../model/results/outcome';
-import type { SizeResult } from '../../model/results/size-result';
+import type { Figure, SizeResult } from '../../model/results/size-result';
 import { sources } from '../../model/sizing/assumptions';
 import { billedMonthInputs } from '../../model/sizing/billed-month';
 import { dataUnitOf } from '../../model/sizing/data-unit';
@@ -36,11 +36,11 @@ import { assumptionsOf } from './assumption-list';
 import { bottleneckOf } from './bottleneck';
 import { countedInputs, countersOf, defaultHorizon } from './count-nodes';
 import { capacityFigures, existingNodeFigures } from './figures/capacity';
-import { figureContextOf } from './figures/figure';
+import { type FigureContext, figureContextOf } from './figures/figure';
 import { cacheFigures, memoryFigures } from './figures/memory';
-import { figuresOf } from './figures/rows';
+import { figureOf, figureRows, figuresOf } from './figures/rows';
 import { spaceFigures } from './figures/space';
-import { storageGrowthOf } from './figures/storage';
+import { storageFigures, storageGrowthOf } from './figures/storage';
 import { tableFigures } from './figures/tables';
 import { forecastOf, growthOf } from './growth';
 import { headroomOf } from './headroom';
@@ -74,6 +74,8 @@ export interface SizeOptions {
   readonly today?: string | undefined;
   /** True if the caller reads neither `lasts` nor `safeCount`. Their futures are slow to judge, and are then not drawn. */
   readonly skipsFutures?: boolean | undefined;
+  /** True if the caller reads only the figures of the first screen. The others, and their ranges, are then not derived. */
+  readonly skipsFigures?: boolean | undefined;
   /** True if the caller does not read `measureNext`, for which each measurement is tried. */
   readonly skipsMeasureNext?: boolean | undefined;
 }
@@ -82,18 +84,29 @@ export interface SizeOptions {
 function computeFigures(described: Description, options: SizeOptions) {
   const { language, horizon = defaultHorizon } = options;
   const { demand } = described;
-  const { subject } = demand;
-  const comparedProfile = otherProfile(subject.profile);
   // Each of the `counters` searches for the number of nodes that one component needs.
   const { counters, orders, sheet } = countedSheet(described, demand, horizon);
   const problem = outOfReach(counters, demand, { month: horizon, end: 'mid' });
   // If only the high estimates are too much for any number of nodes, that is no error. It is noted among the
   // assumptions.
   const highEndProblem = problem ? undefined : outOfReach(counters, demand, { month: horizon, end: 'high' });
-  const compared = countedSheet(described, demandOf(subject, comparedProfile), horizon);
   const context = figureContextOf(described, language);
+  const figures = options.skipsFigures
+    ? firstScreenFigures(context, sheet)
+    : allFigures(context, sheet, horizon);
+  const assumptions = [
+    ...sizeAssumptions(described, horizon, sheet),
+    ...(highEndProblem === undefined ? [] : [highEndProblem]),
+  ];
+  const growth = growthOf(described, options.today);
+  return { problem, counters, orders, sheet, context, figures, assumptions, growth };
+}
 
-  const mainFigures = [
+function allFigures(context: FigureContext, sheet: Sheet, horizon: number): Figure[] {
+  const { cluster, subject } = context;
+  const comparedProfile = otherProfile(subject.profile);
+  const compared = countedSheet(cluster, demandOf(subject, comparedProfile), horizon);
+  return [
     ...figuresOf(context, sheet, ''),
     ...existingNodeFigures(context),
     ...capacityFigures(context),
@@ -101,14 +114,21 @@ function computeFigures(described: Description, options: SizeOptions) {
     ...memoryFigures(context, horizon),
     ...tableFigures(context),
     ...spaceFigures(context, horizon),
+    ...figuresOf(context, compared.sheet, `@${comparedProfile}`),
   ];
-  const figures = [...mainFigures, ...figuresOf(context, compared.sheet, `@${comparedProfile}`)];
-  const assumptions = [
-    ...sizeAssumptions(described, horizon, sheet),
-    ...(highEndProblem === undefined ? [] : [highEndProblem]),
+}
+
+/** Matches the figures that the first screen shows beside the storage. */
+const firstScreenNames =
+  /^(?:memory\.cacheShare|tiflash\.hotCacheShare|tikv\.diskSaturation|zones\.traffic|backup\.storage)$/;
+
+function firstScreenFigures(context: FigureContext, sheet: Sheet): Figure[] {
+  return [
+    ...storageFigures(context.cluster, context.language),
+    ...figureRows.flatMap((row) =>
+      firstScreenNames.test(row.name) ? figureOf(context, sheet, row, '') : [],
+    ),
   ];
-  const growth = growthOf(described, options.today);
-  return { problem, counters, orders, sheet, context, figures, assumptions, growth };
 }
 
 export type SizeFigures = Pick<SizeResult, 'figures' | 'growth' | 'assumptions'>;

@@ -4,6 +4,7 @@ import type { Language } from '../../base/messages/message';
 import type { PlanFlags } from '../../generate/plan/flags';
 import type { DesignResult } from '../../model/results/design-result';
 import type { SimulateResult } from '../../model/results/results';
+import type { SizeResult } from '../../model/results/size-result';
 import type { InputFile } from '../../workspace/files';
 
 /** The result, or a message that explains why the files or options cannot be used. */
@@ -88,7 +89,9 @@ export interface GrowthOptions extends PlayOptions {
 
 export type SimulateOptions = FailureOptions | ScenarioOptions | GrowthOptions;
 
-export interface SizeOptions extends ClusterOptions {
+export interface SizeOptions extends ClusterOptions, ProgressOptions<SizeResult> {
+  /** True to save the time of the figures. `figures` then has only the few that the command's first screen shows. */
+  readonly skipsFigures?: boolean | undefined;
   /** True to save the time of the sampled futures. `lasts` is then null, and `safeCount` is `count.mid`. */
   readonly skipsFutures?: boolean | undefined;
   /** The workload flags of the command, such as `{ data: '2 TB', set: ['workload.reads=90%'] }`. They override the plan. */

@@ -97,7 +97,15 @@ const optionsByCall = {
   },
   failure: { ...simulationOptions, fail: text, how: oneOf(failureWords), healsMs: milliseconds },
   scenario: { ...simulationOptions, scenario: text },
-  size: { ...clusterOptions, horizon, today, flags: workloadFlags, skipsFutures: oneOf([true, false]) },
+  size: {
+    ...clusterOptions,
+    horizon,
+    today,
+    flags: workloadFlags,
+    skipsFutures: oneOf([true, false]),
+    skipsFigures: oneOf([true, false]),
+    onStep: callback,
+  },
   why: { ...clusterOptions, store: text, region: text, fail: text },
   design: {
     language: commonOptions.language,

@@ -8,7 +8,7 @@
  * Memory matters here only for counting the nodes needed. `Budget`s judge the memory of existing machines.
  */
 
-import { append, cached, groupBy } from '../../base/collections/maps';
+import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
@@ -16,9 +16,8 @@ import { roleOf } from '../sizing/components';
 import type { Outlook, Work } from '../sizing/work';
 import { isAssumedDomain } from './assumed-domains';
 import { type Group, nodeCount, pathOf } from './fleet';
-import type { Pool } from './pools';
+import { capacitiesOf, type PoolInUse, rowsOf } from './pool-rows';
 import type { Share, Situation } from './shares';
-import { matchesLocation } from './tolerance';
 
 /** The use of one resource by one component. A use is a fraction of the capacity, and may exceed 1. */
 export interface Usage {
@@ -37,39 +36,6 @@ export interface Usage {
   readonly scalable: number;
   /** True if `use` is the brief peak while queries with a deadline run, and not the steady use. */
   readonly isDeadline?: boolean;
-}
-
-/** A *row*: one pool of a group of machines, with the processes that use the pool. */
-interface PoolInUse {
-  readonly group: Group;
-  readonly pool: Pool;
-  readonly users: readonly Share[];
-}
-
-/** The cache is bounded, because a search for node counts tries thousands of situations. The futures need only a few. */
-const rowsCache = new Map<Situation, ReadonlyMap<Resource, readonly PoolInUse[]>>();
-const maxCachedSituations = 128;
-
-function rowsOf(situation: Situation, resource: Resource): readonly PoolInUse[] {
-  if (rowsCache.size > maxCachedSituations) rowsCache.clear();
-  return cached(rowsCache, situation, rowsByResource).get(resource) ?? [];
-}
-
-function rowsByResource(situation: Situation): Map<Resource, PoolInUse[]> {
-  const rows = new Map<Resource, PoolInUse[]>();
-  for (const { group, shares } of situation)
-    for (const pool of group.pools)
-      append(rows, pool.resource, {
-        group,
-        pool,
-        users: filterShares(shares, ({ index }) => pool.users.includes(index)),
-      });
-  return rows;
-}
-
-/** Filters the shares, without copying the array if all pass. Most machines run one process. */
-function filterShares(shares: readonly Share[], passes: (share: Share) => boolean): readonly Share[] {
-  return shares.every(passes) ? shares : shares.filter(passes);
 }
 
 /** A component's demand for one resource (`work`), evaluated for one outlook. */
@@ -179,16 +145,6 @@ interface DividedLoad {
   readonly growth: number;
 }
 
-/** A process that runs on each of `count` equal machines. */
-interface ProcessCapacity {
-  readonly share: Share;
-  readonly count: number;
-  /** The capacity that is available to the process. If it uses several pools, the smallest counts. */
-  readonly size: number;
-  /** True if the process is in the location where the application's queries arrive. */
-  readonly isNear: boolean;
-}
-
 /**
  * Divides a load among the processes of its component. One part of the load is proportional to the copies that a
  * process holds, and the rest to the queries that it receives.
@@ -198,44 +154,9 @@ function divideLoad(
   allRows: readonly PoolInUse[],
   fullness: number,
 ): DividedLoad {
-  const {
-    component,
-    resource,
-    shareByCopies: fractionByCopies,
-    copies,
-    typicalCapacity,
-    clientLocation,
-    costFactorOn,
-    skew,
-  } = work;
-  // Memory load is divided evenly: connections do not depend on a server's memory, or on whether that is known.
+  const { component, resource, shareByCopies: fractionByCopies, copies, costFactorOn, skew } = work;
+  const { rows, sizes, users, isAnyNear, capacity, totalQueryWeight } = capacitiesOf(work, allRows);
   const isEven = resource === 'memory';
-  const isOwn = (share: Share) => share.component === component;
-  const rows: PoolInUse[] = [];
-  // Indexed by `share.serial`, the position of a process among all processes of the situation.
-  const sizes: ProcessCapacity[] = [];
-  let isAnyNear = false;
-  for (const row of allRows) {
-    const ownUsers = filterShares(row.users, isOwn);
-    const knownCapacity = row.pool.capacity ?? typicalCapacity;
-    const size = (knownCapacity ?? (isEven ? Number.POSITIVE_INFINITY : 0)) / ownUsers.length;
-    if (ownUsers.length === 0 || size <= 0) continue;
-    if (knownCapacity !== undefined) rows.push(row);
-    const isNear = clientLocation !== undefined && matchesLocation(row.group.location, clientLocation);
-    isAnyNear ||= isNear;
-    for (const share of ownUsers) {
-      const smallestSize = Math.min(size, sizes[share.serial]?.size ?? size);
-      sizes[share.serial] = { share, count: row.group.count, size: smallestSize, isNear };
-    }
-  }
-  let capacity = 0;
-  let totalQueryWeight = 0;
-  const users = sizes.filter(Boolean);
-  for (const { count, size, isNear } of users) {
-    capacity += count * size;
-    // If any process is near the application, only those that are near receive queries. Otherwise all do.
-    if (isNear === isAnyNear) totalQueryWeight += count * (isEven ? 1 : size);
-  }
   const amountOf = (share: Share) => {
     // Any PD member may be the leader, so each needs the whole amount.
     if (component === 'pd') return amount;

@@ -73,7 +73,7 @@ const messages = {
   growth: tr('As the data grows, with all stores up'),
   measure: tr('For a narrower range'),
   figures: tr('All figures'),
-  someFigures: tr('{count} figures'),
+  someFigures: tr('all figures'),
   explain: tr('`--explain FIGURE` shows how a figure is calculated.'),
   figure: tr('Figure'),
   scope: trAs('scope', 'Of'),
@@ -327,7 +327,7 @@ function figureSection(figures: readonly Figure[], language: Language): Section 
   return {
     id: 'figures',
     title: format(messages.figures),
-    contents: format(messages.someFigures, { count: chosenProfileFigures.length }),
+    contents: format(messages.someFigures),
     text: format(messages.explain),
     table: {
       columns: [

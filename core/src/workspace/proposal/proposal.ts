@@ -3,6 +3,7 @@
  * a second topology, a remedy or the controls of *What if*. A proposal works on copies of the files.
  */
 
+import { remembered } from '../../base/collections/remembered';
 import { type Message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { checkEdits, type FileChange } from '../../base/text/edit/checked-edits';
@@ -94,12 +95,13 @@ export function proposalBetween(today: OpenedCluster, stated: OpenedCluster): Pr
 }
 
 /** Returns what the proposal changes in today's cluster. */
-export function differenceIn({ today, cluster, plan }: Proposal): Difference {
-  return differenceOf(
-    todayUnder(today, plan).cluster,
-    cluster.proposed?.written ?? cluster.running?.written ?? cluster,
-  );
-}
+export const differenceIn = remembered(
+  ({ today, cluster, plan }: Proposal): Difference =>
+    differenceOf(
+      todayUnder(today, plan).cluster,
+      cluster.proposed?.written ?? cluster.running?.written ?? cluster,
+    ),
+);
 
 /** Returns the proposal as the new starting point: its proposed cluster counts as today's. */
 export function asToday(proposal: Proposal): Proposal {

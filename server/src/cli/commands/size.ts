@@ -14,6 +14,7 @@ import { cliMessages } from '../messages';
 import { derivationText } from '../output/derivation-text';
 import { printAnswer } from '../output/print-answer';
 import { printWarnings } from '../output/warnings';
+import { outcomeLine } from '../text/outcome';
 import { horizonFlag, readHorizonFlag } from '../time-flag';
 import { readWorkloadFlags, workloadFlags } from '../workload-flags';
 
@@ -106,13 +107,20 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     flags: readWorkloadFlags(flags),
     skipsFutures: flags.text('format') !== 'json',
   };
+  const isSummary = (flags.text('format') ?? 'text') === 'text' && !flags.has('explain');
   // A figure is a named number of the sizing result, such as `storage.provisioned`.
   const figureName = flags.text('explain');
   const isRequest = flags.text('format') === 'markdown' && figureName === undefined;
   const kind = remedyKinds.find((one) => one === flags.text('choose'));
   if (kind !== undefined && !isRequest) return refuse(message(messages.chooseWithoutRequest));
   if (flags.has('deployed') && !isRequest) return refuse(message(messages.deployedWithoutRequest));
-  const answer = sizeFiles(input.files, options);
+  const answer = sizeFiles(input.files, {
+    ...options,
+    skipsFigures: isSummary && !flags.has('all'),
+    // The first remedy may still join the headline, so the early one does not stay on the screen.
+    onStep: (_, preview) =>
+      isSummary && preview && terminal.showMeanwhile?.(`${outcomeLine(preview.outcome, call.style)} …`),
+  });
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
   if (isRequest) {

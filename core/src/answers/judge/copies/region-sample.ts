@@ -8,7 +8,12 @@ import { regionScoreKeyOf } from '../../../engines/placement/settle/load';
 import { noStore } from '../../../engines/placement/settle/rows';
 import type { Sample } from '../../../engines/placement/settle/sample';
 import { peerRoles } from '../../../input/cluster/running';
-import { type ClassToSample, type EmptyStores, samplingOf } from '../../../simulator/pd/layout/sampled';
+import {
+  type ClassToSample,
+  type EmptyStores,
+  sampledBytes,
+  samplingOf,
+} from '../../../simulator/pd/layout/sampled';
 import { CopysetBuilder } from './copyset-builder';
 import { Copysets } from './copysets';
 
@@ -83,7 +88,7 @@ function cacheKeyOf({
     config.labelProperty,
     storeKeys,
     classes,
-    dataBytes,
+    sampledBytes({ stores, dataBytes, peers }),
     peers,
     hasUniformRules,
     [...down],

@@ -8,6 +8,7 @@ import { randomStream } from '../../../base/random';
 import { clusterView } from '../../../engines/placement/model/cluster-view';
 import type { Config } from '../../../engines/placement/model/config';
 import { blankStore, type Store } from '../../../engines/placement/model/store';
+import { regionScoreKeyOf } from '../../../engines/placement/settle/load';
 import { type Sample, type SampledClass, sampling } from '../../../engines/placement/settle/sample';
 import { tikvCopies, tikvRulesKey } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
@@ -88,12 +89,29 @@ export interface ClassToSample extends Omit<SampledClass, 'copyBytes'> {
   readonly share: number;
 }
 
+/**
+ * Returns the size of all copies with which a sample is placed. The sample only compares the scores of stores. If the
+ * stores are equal or their counts are known, those compare alike for any amount of data, so one amount stands for all.
+ */
+export function sampledBytes({
+  stores,
+  dataBytes,
+  peers,
+}: Pick<EmptyStores, 'stores' | 'dataBytes' | 'peers'>): number {
+  const dependsOnData = peers === undefined && new Set(stores.map(regionScoreKeyOf)).size > 1;
+  return dependsOnData
+    ? dataBytes
+    : assumedFill.mid * sum(stores, (store) => store.capacityBytes || placeholderDiskBytes);
+}
+
 /** Returns the sample of each class. `dataBytes` is the size of all copies on TiKV. Yields every few milliseconds. */
 export function samplingOf(
   config: Config,
-  { stores, dataBytes, peers, hasUniformRules }: Omit<EmptyStores, 'disks'>,
+  empty: Omit<EmptyStores, 'disks'>,
   classes: readonly ClassToSample[],
 ): Generator<void, Sample[]> {
+  const { stores, peers, hasUniformRules } = empty;
+  const dataBytes = sampledBytes(empty);
   const copies = classes.reduce((total, { rules, share }) => total + share * tikvCopies(rules), 0) || 1;
   const random = randomStream(seed, 'steady');
   return sampling({

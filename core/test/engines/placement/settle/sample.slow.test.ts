@@ -5,6 +5,7 @@ import { toEnd } from '#core/base/steps';
 import { matchesConstraints } from '#core/engines/placement/label-constraint';
 import type { Rule } from '#core/engines/placement/model/rule';
 import { blankStore, type Store } from '#core/engines/placement/model/store';
+import { regionScoreKeyOf } from '#core/engines/placement/settle/load';
 import { noStore } from '#core/engines/placement/settle/rows';
 import { type Sample, type SampleSpec, sampling } from '#core/engines/placement/settle/sample';
 import { runs } from '../../../../../tools/mocha/runs';
@@ -80,6 +81,17 @@ function assertSamePairs(cluster: Playable, plays: readonly SettlePlay[], sample
     assert.ok(Math.abs(want - got) < tolerance(got), `${pair}: ${got}, played ${want}`);
   }
 }
+
+// `sampledBytes` relies on this to keep one sample for every amount of data.
+describe('a sample on equal stores', () => {
+  for (const cluster of smallClusters.filter(
+    ({ view }) => new Set(view.stores.map(regionScoreKeyOf)).size === 1,
+  ))
+    it(`${cluster.name}: does not depend on the amount of data`, () => {
+      const [little, much] = [5, 5000].map((usedGib) => sampled({ ...cluster, usedGib }).rows.storeIndexes);
+      assert.deepEqual(little, much);
+    });
+});
 
 describe('a sample of what a cluster settles to', () => {
   for (const cluster of smallClusters) {

@@ -1,0 +1,40 @@
+import { strict as assert } from 'node:assert';
+import { readdirSync, readFileSync } from 'node:fs';
+import { type SizeResult, size } from '#core/index';
+import { sizeSummary } from '#core/present/summaries/size';
+import { summaryText } from '#server/cli/output/summary-text';
+import { createStyle } from '#server/cli/style';
+import type { Terminal } from '#server/cli/terminal';
+
+const style = createStyle('never', { env: {}, interactive: false } as Terminal);
+const language = 'en';
+
+describe('the first screen of size', () => {
+  const plans = readdirSync('samples', { recursive: true, encoding: 'utf8' }).filter((path) =>
+    /^[^/]+\/topology\.plan\.yaml$/.test(path),
+  );
+  for (const plan of plans)
+    it(`is the same with only its own figures, and is previewed before any remedy, for ${plan}`, () => {
+      const files = [plan, plan.replace('.plan', '')].map((path) => ({
+        path,
+        text: readFileSync(`samples/${path}`, 'utf8'),
+      }));
+      const previews: SizeResult[] = [];
+      const [whole, short] = [false, true].map((skipsFigures) => {
+        const onStep = (_?: number, preview?: SizeResult) =>
+          preview && skipsFigures && previews.push(preview);
+        const answer = size(files, { skipsFutures: true, skipsFigures, onStep });
+        assert.ok(answer.ok);
+        return answer.result;
+      });
+      assert.ok(whole && short && short.figures.length < whole.figures.length);
+      const screenOf = (result: SizeResult) =>
+        summaryText(sizeSummary(result, { language }), { style, language, all: false });
+      assert.equal(screenOf(short), screenOf(whole));
+      if (short.remedies.length > 0)
+        assert.deepEqual(
+          previews.map(({ outcome, remedies }) => [outcome.status, remedies]),
+          [[short.outcome.status, []]],
+        );
+    });
+});
