@@ -15,8 +15,7 @@ import { withOutageFirst } from '../judge/outage-first';
 import { firstAdditions } from './additions';
 import { countersOf, defaultHorizon } from './count-nodes';
 import { figureContextOf } from './figures/figure';
-import { figureOf, figureRows } from './figures/rows';
-import { storageFigures, storageGrowthOf } from './figures/storage';
+import { storageFiguresWith, storageGrowthOf } from './figures/storage';
 import { type CurveOptions, limitCurve } from './limit-curve';
 import { monthlyCount } from './needs';
 import { judgeOrders } from './size';
@@ -83,12 +82,7 @@ export function quickSize(
     ),
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
-    figures: [
-      ...storageFigures(described, language),
-      ...figureRows.flatMap((row) =>
-        quickFigureNames.test(row.name) ? figureOf(context, mainSheet, row, '') : [],
-      ),
-    ],
+    figures: storageFiguresWith(context, mainSheet, quickFigureNames),
     curve: unread ? null : limitCurve(described, counters, orders, { ...options, horizon }),
   };
   return rendered(withOutageFirst(result, described), language);

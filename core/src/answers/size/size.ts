@@ -38,9 +38,9 @@ import { countedInputs, countersOf, defaultHorizon } from './count-nodes';
 import { capacityFigures, existingNodeFigures } from './figures/capacity';
 import { type FigureContext, figureContextOf } from './figures/figure';
 import { cacheFigures, memoryFigures } from './figures/memory';
-import { figureOf, figureRows, figuresOf } from './figures/rows';
+import { figuresOf } from './figures/rows';
 import { spaceFigures } from './figures/space';
-import { storageFigures, storageGrowthOf } from './figures/storage';
+import { storageFiguresWith, storageGrowthOf } from './figures/storage';
 import { tableFigures } from './figures/tables';
 import { forecastOf, growthOf } from './growth';
 import { headroomOf } from './headroom';
@@ -92,7 +92,7 @@ function computeFigures(described: Description, options: SizeOptions) {
   const highEndProblem = problem ? undefined : outOfReach(counters, demand, { month: horizon, end: 'high' });
   const context = figureContextOf(described, language);
   const figures = options.skipsFigures
-    ? firstScreenFigures(context, sheet)
+    ? storageFiguresWith(context, sheet, firstScreenNames)
     : allFigures(context, sheet, horizon);
   const assumptions = [
     ...sizeAssumptions(described, horizon, sheet),
@@ -121,15 +121,6 @@ function allFigures(context: FigureContext, sheet: Sheet, horizon: number): Figu
 /** Matches the figures that the first screen shows beside the storage. */
 const firstScreenNames =
   /^(?:memory\.cacheShare|tiflash\.hotCacheShare|tikv\.diskSaturation|zones\.traffic|backup\.storage)$/;
-
-function firstScreenFigures(context: FigureContext, sheet: Sheet): Figure[] {
-  return [
-    ...storageFigures(context.cluster, context.language),
-    ...figureRows.flatMap((row) =>
-      firstScreenNames.test(row.name) ? figureOf(context, sheet, row, '') : [],
-    ),
-  ];
-}
 
 export type SizeFigures = Pick<SizeResult, 'figures' | 'growth' | 'assumptions'>;
 

@@ -2,11 +2,12 @@
 
 import type { Language } from '../../../base/messages/message';
 import { otherProfile } from '../../../engines/formula/catalogue';
+import type { Sheet } from '../../../engines/formula/sheet';
 import type { Description } from '../../../model/description/describe';
 import type { Figure } from '../../../model/results/size-result';
 import type { Demand } from '../../../model/sizing/demand';
 import { fillSheet } from '../../../model/sizing/sheet';
-import { figureContextOf } from './figure';
+import { type FigureContext, figureContextOf } from './figure';
 import { figureOf, figureRows } from './rows';
 
 /** Returns the logical, the replicated and the stored size without ranges, and the stored size by the other profile. */
@@ -23,6 +24,14 @@ export function storageFigures(cluster: Description, language: Language): Figure
         ? figureOf(context, fillSheet(subject, other).sheet.withoutRanges(), row, `@${other}`)
         : []),
     ]);
+}
+
+/** Returns the storage figures, and the figures of `sheet` whose names match. This is far quicker than deriving all. */
+export function storageFiguresWith(context: FigureContext, sheet: Sheet, names: RegExp): Figure[] {
+  return [
+    ...storageFigures(context.cluster, context.language),
+    ...figureRows.flatMap((row) => (names.test(row.name) ? figureOf(context, sheet, row, '') : [])),
+  ];
 }
 
 /** Returns the factor by which `storage.provisioned` grows until `month`. The Raft logs in it do not grow. */
