@@ -1,5 +1,6 @@
 /** Collects all sizing formulas by profile. */
 
+import { once } from '../../base/collections/remembered';
 import { backupFormulas, backupInputs } from './catalogue/backups';
 import { companionFormulas } from './catalogue/companions';
 import { physicalCpuFormulas, sharedCpuFormulas, textbookCpuFormulas } from './catalogue/compute';
@@ -84,6 +85,6 @@ export const allInputs: ReadonlyMap<string, Input> = new Map([
 ]);
 
 /** Returns the names of the formulas that a plan may override, in both profiles. */
-export function formulaNames(): readonly string[] {
-  return [...new Set(profiles.flatMap((profile) => formulasByProfile[profile].map(({ name }) => name)))];
-}
+export const formulaNames = once((): readonly string[] => [
+  ...new Set(profiles.flatMap((profile) => formulasByProfile[profile].map(({ name }) => name))),
+]);

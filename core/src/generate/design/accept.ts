@@ -1,27 +1,22 @@
-/** Accepts or refuses a design, by running the checks of `size`, `survive`, `check` and `simulate` on its files. */
+/** Accepts or refuses a design, by running the checks of `size`, `survive` and `check` on its files. */
 
 import { judgeLatency, modelledLatency } from '../../answers/objectives/latency';
 import { judgingObjectives } from '../../answers/objectives/objectives';
 import { judgeRestore } from '../../answers/objectives/restore';
-import { simulating } from '../../answers/simulate/simulate';
 import { bottleneckOf } from '../../answers/size/bottleneck';
 import { countersOf, defaultHorizon } from '../../answers/size/count-nodes';
 import type { Order } from '../../answers/size/order';
 import { outOfReach } from '../../answers/size/out-of-reach';
 import { judgeOrders } from '../../answers/size/size';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
-import { safetyQuestion } from '../../answers/survive/question';
 import type { Finding } from '../../base/findings/finding';
 import { localized, type Message, message, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
-import { mapProgress, type Steps } from '../../base/steps';
+import type { Steps } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
 import { analyse } from '../../check/analyse';
-import type { SurviveLevel } from '../../input/cluster/survive-objective';
 import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
 import { type Description, describeCluster } from '../../model/description/describe';
-import type { FailureDomain } from '../../model/description/failures/levels';
-import type { Design } from '../../model/results/design-result';
 import type { SizeResult } from '../../model/results/size-result';
 import { roleOf } from '../../model/sizing/components';
 import { chooseCluster } from '../../workspace/choose-cluster';
@@ -29,7 +24,8 @@ import type { InputFile } from '../../workspace/files';
 import type { Accepted, Rejection } from './attempt';
 import { type Role, roles } from './catalogue';
 import { pdTimestampProblem } from './pd-limit';
-import { survivalOf, type Wish } from './wish';
+import type { Wish } from './wish';
+import { simulatingWorst, withoutProgress } from './worst-failure';
 
 /** The reason why a design is refused, with hints on what the search should change. */
 export interface Refused extends Pick<Rejection, 'cause' | 'reason'> {
@@ -48,12 +44,6 @@ const messages = {
   late: tr('{late}. It usually takes {usual}'),
   slow: tr('Its p99 is about {got}, and the goal is {wanted}'),
 };
-
-/**
- * The length of the simulation. It covers the return of service, but not the repair, which is slow to simulate. The
- * `size` command has already checked that the disks have room for the repair.
- */
-const simulationLengthMs = 5 * 60_000;
 
 /**
  * Checks the files of a design, and returns them with their analysis, or the first reason to refuse them. `knownCodes`
@@ -131,14 +121,12 @@ export function* acceptOrRefuse(
   if (memoryShortage !== undefined) return { cause: 'machine', reason: sizingHeadline, ...memoryShortage };
   const survivalRefusal = wish.isTrial ? undefined : yield* checkSurvival(cluster);
   if (survivalRefusal !== undefined) return survivalRefusal;
-  // If the simulation recovers too late, report that first. The findings and the verdict of `size` only estimate the
-  // recovery time.
-  const simulated = wish.isTrial ? null : yield* simulateWorst(cluster, wish);
-  const isRefused = simulated !== null && 'cause' in simulated;
-  if (isRefused && simulated.cause === 'rto') return simulated;
+  // A recovery that is too late is reported first, because its refusal tells the search which limit to relax.
+  const recoveryRefusal = wish.isTrial ? undefined : yield* checkRecovery(cluster, wish);
+  if (recoveryRefusal?.cause === 'rto') return recoveryRefusal;
   if (blockingFinding !== undefined) return refusalOf(blockingFinding);
   if (sizing.outcome.status === 'failed') return { cause: 'other', reason: sizingHeadline };
-  return isRefused ? simulated : { files, cluster, size: sizing, simulated, findings };
+  return recoveryRefusal ?? { files, cluster, size: sizing, findings };
 }
 
 /** Returns why the middle estimate of the latency misses `objectives.p99`, or undefined if it is met or unknown. */
@@ -185,48 +173,14 @@ function* checkSurvival(cluster: Description): Steps<Refused | undefined> {
   return isMissed ? { cause: 'other', reason: judged.message } : undefined;
 }
 
-/** Drops the progress of `steps`, because the progress of one part says nothing about the whole search. */
-function withoutProgress<T>(steps: Generator<unknown, T>): Steps<T> {
-  return mapProgress(steps, () => undefined);
-}
-
-/**
- * Simulates the failure with the slowest recovery if the plan has `objectives.rto`, and otherwise the loss of the
- * largest failure domain. Returns the downtime or the reason to refuse the design, or null if there is nothing to
- * simulate.
- */
-function* simulateWorst(cluster: Description, wish: Wish): Steps<Design['simulated'] | Refused> {
+/** Returns a refusal if the cluster misses `objectives.rto`. A recovery that is too late is simulated for its usual time. */
+function* checkRecovery(cluster: Description, wish: Wish): Steps<Refused | undefined> {
   const [rto] = wish.plan.objectives.rto
     ? yield* withoutProgress(judgingObjectives(cluster, 0, { only: ['rto'] }))
     : [];
-  const missesRto = rto !== undefined && rto.status !== 'met';
-  if (missesRto && rto.cause !== 'time') return { cause: 'other', reason: rto.message };
-  const failure = rto?.failure ?? largestDomain(cluster, survivalOf(wish));
-  if (failure === undefined) return missesRto ? { cause: 'rto', reason: rto.message } : null;
-  const { language } = wish.options;
-  const run = yield* withoutProgress(
-    simulating(cluster, { fail: failure, how: 'crash', untilMs: simulationLengthMs, seed: 1, language }),
-  );
-  if (!run.ok) return { cause: 'other', reason: run.problem };
-  const { verdict, client } = run.result;
-  const typicalMs = client.recoveredMs?.mid;
-  if (missesRto) {
-    if (typicalMs === undefined) return { cause: 'rto', reason: rto.message };
-    const usual = printDuration(typicalMs);
-    return { cause: 'rto', reason: message(messages.late, { late: rto.message, usual }) };
-  }
-  return verdict.ok && client.longestMs !== null
-    ? { failure, downtimeMs: client.longestMs, usualMs: typicalMs ?? client.longestMs }
-    : { cause: 'other', reason: localized(() => verdict.sentence) };
-}
-
-/** Returns the path of the failure domain with the most stores, on the level whose loss must be survived. */
-function largestDomain(cluster: Description, { value, unit }: SurviveLevel): string | undefined {
-  const question = unit === 'nothing' ? undefined : safetyQuestion(cluster, { require: value });
-  if (!question?.ok) return undefined;
-  // Among domains with equally many stores, the one with more PD and TiDB nodes is chosen.
-  const otherNodeCount = ({ pd, tidb }: FailureDomain) => pd.length + tidb.length;
-  return question.result.domains.toSorted(
-    (a, b) => b.stores.length - a.stores.length || otherNodeCount(b) - otherNodeCount(a),
-  )[0]?.path;
+  if (rto === undefined || rto.status === 'met') return undefined;
+  if (rto.cause !== 'time') return { cause: 'other', reason: rto.message };
+  const { simulated } = yield* simulatingWorst(cluster, wish);
+  const usual = simulated && printDuration(simulated.usualMs);
+  return { cause: 'rto', reason: usual ? message(messages.late, { late: rto.message, usual }) : rto.message };
 }

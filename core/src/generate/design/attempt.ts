@@ -39,8 +39,6 @@ export interface Accepted {
   readonly cluster: Description;
   /** The parts of the answer of the `size` command that a design reports. */
   readonly size: Pick<SizeResult, 'outcome' | 'uses' | 'bottleneck'> & { readonly needs: readonly Order[] };
-  /** The downtime in the simulated failure. Null if none was simulated. */
-  readonly simulated: Design['simulated'];
   /** The findings that `check` still reports for the files. */
   readonly findings: readonly Finding[];
 }
@@ -49,7 +47,15 @@ export interface Accepted {
 export interface FoundDesign extends Accepted {
   readonly design: Omit<
     Design,
-    'name' | 'durations' | 'holds' | 'shortages' | 'isForProduction' | 'risks' | 'runsOut' | 'purchases'
+    | 'name'
+    | 'durations'
+    | 'holds'
+    | 'shortages'
+    | 'isForProduction'
+    | 'risks'
+    | 'runsOut'
+    | 'purchases'
+    | 'simulated'
   >;
   /** The arrangement and the machines of a new cluster. Undefined if the design adds nodes to today's cluster. */
   readonly candidate?: Candidate;

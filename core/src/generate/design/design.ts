@@ -4,50 +4,32 @@
  * which means that it is likely to last the horizon and that its machines are fit for production.
  */
 
-import { speedNotes } from '../../answers/conditions/disk-speed';
-import { firstShortageOf, futureCount, holdingShareOf, shortagesOf } from '../../answers/size/futures';
-import { sizeAssumptions } from '../../answers/size/size';
+import { holdingShareOf } from '../../answers/size/futures';
 import { workloadText } from '../../answers/size/workload-text';
 import { type Message, message, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
-import { durationsOf } from '../../model/capacity/durations';
-import { hotDataInputs } from '../../model/capacity/hot-data';
-import type { Description } from '../../model/description/describe';
-import type { Design } from '../../model/results/design-result';
-import {
-  type DesignResult,
-  type ObjectiveCost,
-  printLikelihood,
-  recommendedShare,
-} from '../../model/results/design-result';
-import type { Yearly } from '../../model/results/results';
+import type { DesignResult, ObjectiveCost } from '../../model/results/design-result';
 import { trouble, verdictOf } from '../../model/results/verdict';
-import { sources } from '../../model/sizing/assumptions';
-import { givenValue } from '../../model/sizing/given';
-import { isDisaggregated } from '../../model/sizing/subject';
 import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { InputFile } from '../../workspace/files';
 import { sizeFlags } from '../plan/flags';
 import { alternativesOf } from './alternatives';
 import type { Attempt, FoundDesign, Search } from './attempt';
-import { billAssumptions, trafficNotes } from './bill/assumptions';
-import { closeReadsNotes, closeReadsOffer } from './bill/close-reads';
-import { purchasesOf } from './bill/purchases';
-import { costPoints, relativeCostsNote } from './catalogue';
+import { closeReadsOffer } from './bill/close-reads';
 import { designGrownCluster, readToday, wishFor } from './grown-cluster';
 import { guessesOf } from './guesses/guesses';
 import { withSavings } from './guesses/savings';
 import { suggestChangesForSoundDesign, suggestWishChanges } from './instead';
-import { leaderNotes } from './leaders';
 import { designNewCluster, newClusterProblem } from './new-cluster';
 import { objectiveCosts } from './objective-costs';
-import { designOutcome, doubtsOf, isAboutRegionLimit, risksOf, sentenceOf } from './outcome';
-import { catalogueNotes, priceSourcesOf } from './price-notes';
+import { sentenceOf } from './outcome';
+import { priceSourcesOf } from './price-notes';
 import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './recommend/grades';
 import { isSound, lastingDesign, nearestDesign, soundDesign } from './recommend/recommend';
-import { replicaYearNotes, yearOf } from './recommend/replica-years';
+import { replicaYearNotes } from './recommend/replica-years';
+import { designOf, judgementOf } from './shown-design';
 import { smallLayouts } from './small-layouts';
 import { type DesignOptions, readWish, survivedLevelOf, type Wish, withPlanChanges } from './wish';
 
@@ -58,9 +40,6 @@ const messages = {
   measured: tr('observed.storeUsed overrides --{flag}. Remove one of them.'),
   nothing: tr('No design meets the plan'),
   because: tr('No design meets the plan. {what}: {reason}.'),
-  futures: tr(
-    'How likely a design lasts comes from {count} samples of the ranges in the plan and in the sizing formulas. The recommended design reaches at least {share}.',
-  ),
 };
 
 export interface Designed {
@@ -197,7 +176,10 @@ function* searchDesigns(task: Task): Steps<Designed> {
   ]);
   if (onlyCheapest) return { result: { ...earlyResult, rejected }, files };
   const safer = from ? undefined : yield* saferDesign(wish, cheapest, recommended);
-  const designs = [...earlyResult.designs, ...(safer ? [yield* designOf('safer', task, safer)] : [])];
+  const designs = [
+    ...earlyResult.designs,
+    ...(safer ? [yield* designOf('safer', task, safer, recommended)] : []),
+  ];
   if (safer) yield new Preview({ ...earlyResult, designs });
   yield 0.85;
   const suggestions = isSound(wish, recommended)
@@ -217,7 +199,7 @@ function* searchDesigns(task: Task): Steps<Designed> {
       ...earlyResult,
       designs,
       ...(writtenDesign !== recommended && {
-        written: { name: written, ...judgementOf(wish, writtenDesign) },
+        written: { name: written, ...(yield* judgementOf(wish, writtenDesign)) },
       }),
       // If the verdict is not `ok`, the first note says why, so the offers go after it.
       notes: earlyResult.notes.toSpliced(
@@ -302,14 +284,14 @@ function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign):
   const { language, horizon } = wish.options;
   return {
     schema,
-    ...judgementOf(wish, recommended),
+    ...(yield* judgementOf(wish, recommended)),
     ok: true,
     summary: render(sentenceOf(wish, recommended), language),
     workload: render(workloadText(recommended.cluster.demand.subject), language),
     horizon,
     designs: [
-      yield* designOf('cheapest', task, cheapest),
-      ...(recommended === cheapest ? [] : [yield* designOf('least-regret', task, recommended)]),
+      yield* designOf('cheapest', task, cheapest, recommended),
+      ...(recommended === cheapest ? [] : [yield* designOf('least-regret', task, recommended, recommended)]),
     ],
     recommended: recommended === cheapest ? 'cheapest' : 'least-regret',
     objectiveCosts: [],
@@ -318,78 +300,4 @@ function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign):
     instead: [],
     guesses: [],
   };
-}
-
-/** Returns the verdict on one design, with its notes and assumptions. */
-function judgementOf(wish: Wish, found: FoundDesign): Omit<NonNullable<DesignResult['written']>, 'name'> {
-  const { language, horizon, onlyCheapest } = wish.options;
-  const renderText = (one: Message) => render(one, language);
-  const { design, cluster, findings } = found;
-  // This finding reports a key of the plan that has no effect.
-  const isUnusedKey = ({ code }: (typeof findings)[number]) => code === 'plan/idle-key';
-  const doubts = [...(onlyCheapest ? [] : risksOf(wish, found)), ...doubtsOf(found)];
-  return {
-    outcome: designOutcome(wish, found),
-    doubts: [...new Set(doubts.map(renderText))],
-    notes: [
-      ...new Set(
-        [
-          ...doubts,
-          ...(design.costUnit === 'relative' ? [message(relativeCostsNote)] : []),
-          ...trafficNotes(wish, found, horizon),
-          ...speedNotes(cluster, horizon),
-          ...found.notes,
-          ...leaderNotes(design, cluster),
-          ...closeReadsNotes(wish, found),
-          ...catalogueNotes(wish, design),
-          ...findings.filter(isUnusedKey).map((finding) => finding.message),
-        ].map(renderText),
-      ),
-    ],
-    assumptions: [
-      ...billAssumptions(found).map(renderText),
-      ...new Set(sizeAssumptions(cluster, horizon).map(renderText)),
-      ...(design.costUnit === 'relative' ? [renderText(message(costPoints))] : []),
-      renderText(message(messages.futures, { count: futureCount, share: printLikelihood(recommendedShare) })),
-      ...new Set(
-        findings
-          .filter((one) => !isUnusedKey(one) && !isAboutRegionLimit(one))
-          .map((finding) => renderText(finding.message)),
-      ),
-    ],
-  };
-}
-
-function* designOf(name: Design['name'], { wish, search }: Task, found: FoundDesign): Steps<Design> {
-  const { language, horizon } = wish.options;
-  const { design, cluster } = found;
-  const yearly = yield* yearOf(found);
-  return {
-    name,
-    ...design,
-    holds: holdingShareOf(cluster, horizon),
-    ...(yearly && { yearly: rendered<Yearly>(yearly, language) }),
-    shortages: shortagesOf(cluster, horizon),
-    isForProduction: gradeProblemsOf(wish, found).length === 0,
-    risks: [...new Set(risksOf(wish, found).map((risk) => render(risk, language)))],
-    runsOut: firstShortageOf(cluster, horizon),
-    purchases: yield* purchasesOf(wish, found, search),
-    ...computeCacheOf(cluster, horizon),
-    durations: durationsOf(cluster, horizon),
-  };
-}
-
-/** Returns how much of TiFlash's data in S3 the Compute Nodes can cache in month `horizon`, by the middle estimates. */
-function computeCacheOf(cluster: Description, horizon: number): Pick<Design, 'computeCache'> {
-  const { subject, sheet, growing } = cluster.demand;
-  if (!isDisaggregated(subject.cluster)) return {};
-  // The formulas use today's data size, so growth is modelled by shrinking the caches in proportion.
-  const scaledCacheBytes = (sheet.value('compute_caches')?.mid ?? 0) / growing.data(horizon, 'mid');
-  const horizonSheet = sheet.with([
-    ...hotDataInputs(cluster),
-    ['compute_caches', givenValue(scaledCacheBytes, sources.atHorizon)],
-  ]);
-  const share = horizonSheet.value('tiflash_cache_share')?.mid;
-  const hotShare = horizonSheet.value('tiflash_hot_cache_share')?.mid ?? null;
-  return share === undefined ? {} : { computeCache: { share, hotShare } };
 }

@@ -202,7 +202,6 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
     ...costs,
     survives: survivedLevelOf(wish),
     limit: verdict.size.bottleneck,
-    simulated: verdict.simulated,
   } as const;
   const notes = [
     ...(wish.plan.observed.storeUsed === undefined ? [] : [message(messages.measured)]),

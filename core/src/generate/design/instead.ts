@@ -9,7 +9,7 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
-import type { Steps } from '../../base/steps';
+import { type Steps, toEnd } from '../../base/steps';
 import { flowText, stringText } from '../../base/text/edit/render';
 import { printNumber } from '../../base/units/print';
 import { backupSheet } from '../../model/capacity/durations';
@@ -21,6 +21,7 @@ import { closeReadsPayOff, withCloseReads } from './bill/close-reads';
 import { genericCatalogue } from './catalogue';
 import type { PlanChanges } from './plan-lines';
 import { hasPrices, survivedLevelOf, type Wish, withPlanChanges } from './wish';
+import { simulatingWorst } from './worst-failure';
 
 const messages = {
   designCost: tr('With {changes}, a design costs {cost}.'),
@@ -101,7 +102,7 @@ function* suggestFewerQueries(
     return { wish: withPlanChanges(wish, { 'workload.qps': text }), changes };
   };
   function* isCarried(steps: number): Steps<boolean> {
-    // A search with `isTrial` is faster, because it simulates no failure.
+    // A search with `isTrial` is faster, because it examines no failure.
     return (yield* search({ ...lowered(steps).wish, isTrial: true })).found !== undefined;
   }
   const steps = yield* fewestInSteps(isCarried, loadSteps / 2, loadSteps - 1);
@@ -260,14 +261,13 @@ function withoutLimit(wish: Wish, cause: Rejection['cause']): Loosened | undefin
         changes: (found) => [message(messages.p99, { ms: p99Ms(found) })],
         keys: (found) => ({ 'objectives.p99': `${p99Ms(found)} ms` }),
       };
-    case 'rto':
-      return {
-        // The objective is relaxed and not removed, because without it the slowest recovery would not be simulated.
-        wish: withPlanChanges(wish, { 'objectives.rto': '1 h' }),
-        changes: ({ simulated }) => [
-          message(messages.rto, { seconds: Math.ceil((simulated?.downtimeMs ?? 0) / 1000) }),
-        ],
-      };
+    case 'rto': {
+      // The objective is relaxed and not removed, because without it the slowest recovery would not be simulated.
+      const relaxed = withPlanChanges(wish, { 'objectives.rto': '1 h' });
+      const secondsOf = ({ cluster }: FoundDesign) =>
+        Math.ceil((toEnd(simulatingWorst(cluster, relaxed)).simulated?.downtimeMs ?? 0) / 1000);
+      return { wish: relaxed, changes: (found) => [message(messages.rto, { seconds: secondsOf(found) })] };
+    }
     case 'sites':
       return withThreeSites(wish);
     case 'stock':

@@ -271,7 +271,6 @@ function toFoundDesign(wish: Wish, { candidate }: Proposal, accepted: Accepted):
       ...designCostsOf(wish, accepted.cluster, nodes, hasPrices(wish)),
       survives: survivedLevelOf(wish),
       limit: accepted.size.bottleneck,
-      simulated: accepted.simulated,
       leaders: leadersOf(accepted.files, accepted.cluster),
     },
   };

@@ -87,9 +87,10 @@ export function sentenceOf(wish: Wish, { design }: FoundDesign): Message {
 
 /**
  * Returns the verdict from the conditions of the `size` command and those of the design. The headline describes the
- * design. If the design is not sound, the headline names the risk instead.
+ * design. If the design is not sound, the headline names the risk instead. `simulationProblem` says why the design did
+ * not survive its simulated failure.
  */
-export function designOutcome(wish: Wish, found: FoundDesign): AnswerOutcome {
+export function designOutcome(wish: Wish, found: FoundDesign, simulationProblem?: Message): AnswerOutcome {
   const { size, cluster, findings, design } = found;
   const { language, from: todaysFiles, horizon, onlyCheapest } = wish.options;
   const plainHeadlines = headlinesOf(design, wish);
@@ -122,6 +123,9 @@ export function designOutcome(wish: Wish, found: FoundDesign): AnswerOutcome {
     { what: 'production', trouble: warningIf(gradeProblemsOf(wish, found).length > 0, ...unfitHeadlines) },
   ];
   const checks: Check[] = [
+    ...(simulationProblem
+      ? [{ what: 'design' as const, trouble: trouble('failed', simulationProblem) }]
+      : []),
     ...(onlyCheapest ? [] : soundness),
     ...size.outcome.conditions.map(({ what, status, rests: assumedFacts }) => ({
       what,

@@ -49,6 +49,11 @@ export interface DesignOptions {
   readonly from?: readonly InputFile[] | undefined;
   /** True to return only the design that is cheapest under the middle estimates. This skips most of the computation. */
   readonly onlyCheapest?: boolean;
+  /**
+   * True if the caller shows only the recommended and the written design in full. The other designs are then not
+   * simulated, and their `simulated` is null.
+   */
+  readonly skipsOtherSimulations?: boolean | undefined;
   /** The design whose files will be written. The result then has a verdict on it too. */
   readonly written?: Design['name'] | undefined;
 }
@@ -76,7 +81,7 @@ export interface Wish {
   readonly tradesTidb?: boolean;
   /** The lowest grade that a new cluster's machines may have. By default, any machine is allowed. */
   readonly grade?: Grade;
-  /** True if the design is only compared with others, so its failures are neither examined nor simulated. */
+  /** True if the design is only compared with others, so its failures are not examined. */
   readonly isTrial?: boolean;
   /** The keys of `prices` that come from the built-in catalogue, and not from the user. */
   readonly listPrices?: readonly (keyof typeof awsPlanPrices)[];

@@ -45,8 +45,10 @@ export function arePriced(remedies: readonly Remedy[]): boolean {
 
 /** Returns what a remedy's title leaves out: the values of its settings, the shortages that remain, and its drawback. */
 export function remedyNote({ settings, remains, drawback }: Remedy, language: Language): string {
-  const remaining = remains.map((reason) => formatIn(language)(messages.remains, { reason }));
-  return [settings, ...remaining, drawback].filter(Boolean).join(punctuation(language).sentence);
+  const { semicolon, sentence } = punctuation(language);
+  const remaining =
+    remains.length > 0 && formatIn(language)(messages.remains, { reason: remains.join(semicolon) });
+  return [settings, remaining, drawback].filter(Boolean).join(sentence);
 }
 
 /** Returns the remedies as choices, each with its cost, its date and its drawback. */

@@ -3,10 +3,13 @@ import { holdingShareOf } from '#core/answers/size/futures';
 import { toEnd } from '#core/base/steps';
 import { costingObjectives } from '#core/generate/design/design';
 import { designNewCluster } from '#core/generate/design/new-cluster';
+import { designOutcome } from '#core/generate/design/outcome';
 import { readWish } from '#core/generate/design/wish';
+import { simulatingWorst } from '#core/generate/design/worst-failure';
+import { describeWritten } from '#core/generate/new/cluster-files';
 import { design, type InputFile, size } from '#core/index';
 import { futuresOf } from '#core/model/sizing/demand';
-import { catalogue } from './wishes';
+import { ask, catalogue } from './wishes';
 
 const plan = (text: string): InputFile => ({ path: 'shop.plan.yaml', text });
 const zone = 'objectives: { survive: zone }\n';
@@ -51,6 +54,19 @@ describe('the futures of design', () => {
     assert.ok(unsure > sure, `${sure} ${unsure}`);
   });
 
+  it('a design that does not survive its simulated failure gets a cross', () => {
+    const wish = readWish(plan(growing), { language: 'en' });
+    assert.ok(wish.ok);
+    const found = cheapest(growing);
+    // With two copies, the loss of a zone takes the quorum of two thirds of the Regions.
+    const files = found.files.map((file) => ({
+      ...file,
+      text: file.text.replace('max-replicas: 3', 'max-replicas: 2'),
+    }));
+    const { problem } = toEnd(simulatingWorst(describeWritten(files), wish.result));
+    assert.equal(designOutcome(wish.result, found, problem).status, 'failed');
+  });
+
   describe('side by side', () => {
     let result: Extract<ReturnType<typeof design>, { ok: true }>['result'];
     before(() => {
@@ -71,6 +87,18 @@ describe('the futures of design', () => {
     it('each design was simulated, and has its own files', () => {
       assert.ok(result.designs.every(({ simulated }) => simulated !== null));
       assert.equal(new Set(result.files.map((files) => JSON.stringify(files))).size, 3);
+    });
+
+    it('only the designs shown in full are simulated on request, and nothing else differs', () => {
+      const [all, few] = [false, true].map((skipsOtherSimulations) =>
+        ask(growing, { skipsOtherSimulations, written: 'safer' }),
+      );
+      assert.ok(all?.ok && few?.ok);
+      const { result: whole } = all.result;
+      const designs = whole.designs.map((one) =>
+        one.name === 'cheapest' ? { ...one, simulated: null } : one,
+      );
+      assert.deepEqual(few.result.result, { ...whole, designs });
     });
 
     it('a design runs out in the month for which size first orders', () => {

@@ -4,6 +4,7 @@
  */
 
 import { cached } from '../../../base/collections/maps';
+import { once } from '../../../base/collections/remembered';
 import { type Template, tr } from '../../../base/messages/message';
 import type { Instance } from '../../../input/cluster/cluster';
 import { placedFleetOf } from '../../capacity/assumed-domains';
@@ -34,11 +35,11 @@ export function diskPartsReader(
   month: number,
 ): (instance: Instance) => readonly DiskPart[] {
   const { demand } = cluster;
-  const rooms = roomsOf(placedFleetOf(cluster), demand, month);
+  const rooms = once(() => roomsOf(placedFleetOf(cluster), demand, month));
   const nonStorePartsOf = nonRegionPartsReader(cluster.demand, month);
   const storePartsCache = new Map<string, DiskPart[]>();
   const roomOf = (id: string, component: Component): Room => {
-    const room = rooms.get(id) ?? noRoom;
+    const room = rooms().get(id) ?? noRoom;
     const disk = storeDisks(cluster).get(id);
     // The bytes that all TiKV stores use together. `isCounted` means that they come from a dump of PD.
     const { usedBytes } = demand.subject.measured;
