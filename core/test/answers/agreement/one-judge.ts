@@ -45,7 +45,7 @@ const isBroken = (status: OutcomeStatus) => status === 'warning' || status === '
 export function contradictions(drawn: Realistic): string[] {
   const files = filesOf(drawn);
   const survived = resultOf(survive(files, { ...options, all: true }));
-  const sized = resultOf(size(files, { ...options, horizon: 0 }));
+  const sized = resultOf(size(files, { ...options, horizon: 0, skipsFutures: true, skipsFigures: true }));
   const findings = check(files, options).files.flatMap((file) => file.findings);
   const codes = findings.flatMap(({ severity, code }) =>
     severity === 'error' || severity === 'warning' ? code : [],

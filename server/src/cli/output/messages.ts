@@ -8,7 +8,7 @@ export const reportWrittenMessage = tr('The report is in {path}: {url}');
 export const outputMessages = {
   also: tr('also'),
   moreRelated: tr('further places: {count}'),
-  emptyFile: tr('{path} is empty, or has comments only: TiUP and Kubernetes find nothing in it.'),
+  emptyFile: tr('{path} is empty, or has comments only, so there is nothing to check.'),
   sameInLines: tr('the same in lines {lines}'),
   fix: tr('fix'),
   fixed: tr('fixed'),
