@@ -105,7 +105,7 @@ main:has(> .notice > *) { padding-bottom: 96px; }
 .cluster > header { display: flex; flex-flow: row-reverse wrap; justify-content: space-between; align-items: center; gap: 0 24px;
   border-bottom: 1px solid var(--line); background: var(--bg); }
 .cluster > header h2 { margin: 10px 0; font-size: 14px; }
-[role=tablist] { display: flex; gap: 22px; margin-right: auto; }
+[role=tablist] { display: flex; gap: 18px; margin-right: auto; }
 [role=tab] { padding: 12px 0 10px; margin-bottom: -1px; border-bottom: 2px solid transparent; color: var(--faint); white-space: nowrap; }
 [role=tab]:hover { color: var(--fg); }
 [role=tab][aria-selected=true] { color: var(--fg); border-color: var(--link); text-shadow: 0 0 .6px; }
