@@ -1,9 +1,12 @@
 import { tr } from '../../base/messages/message';
+import { labelValue } from '../../engines/placement/store/label';
+import type { Cluster } from '../../input/cluster/cluster';
 import { describeCluster } from '../../model/description/describe';
+import type { RuleContext } from '../context';
 import { domainName, domainPlace } from '../locations';
 import { choiceFix, related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
-import { isolationIndex, placedByLabels } from './levels';
+import { isolationIndex, placedByLabels, usesDrAutoSync } from './levels';
 import { loweredIsolation } from './lower-isolation';
 
 export const isolationDomains: Rule = {
@@ -12,11 +15,12 @@ export const isolationDomains: Rule = {
   title: tr('Fewer failure domains at the isolation level than replicas'),
   check: function* (cluster, context) {
     const levelIndex = isolationIndex(cluster, context);
-    if (levelIndex === undefined || !placedByLabels(cluster, context)) return;
     const { isolationLevel, maxReplicas } = cluster.replication;
-    const domains = context.locations.domains(levelIndex);
+    if (levelIndex === undefined || isolationLevel.at === undefined) return;
+    const domains = placedByLabels(cluster, context) ? context.locations.domains(levelIndex) : undefined;
+    const count = domains?.length ?? podDomainCount(cluster, context);
     const replicas = maxReplicas.value;
-    if (domains.length >= replicas || isolationLevel.at === undefined) return;
+    if (count === undefined || count >= replicas) return;
     const { level, edits } = loweredIsolation(describeCluster(cluster, context.plan));
     yield {
       fixes: choiceFix(level === '' ? messages.clear : messages.lower, { value: level }, edits),
@@ -24,19 +28,36 @@ export const isolationDomains: Rule = {
       template: messages.tooFewDomains,
       args: {
         level: isolationLevel.value,
-        count: domains.length,
+        count,
         replicas,
-        missing: replicas - domains.length,
+        missing: replicas - count,
       },
       related: [
         related(maxReplicas.at, messages.replicas, { replicas }),
-        ...relatedForFirstFew(domains, (domain) =>
+        ...relatedForFirstFew(domains ?? [], (domain) =>
           related(domainPlace(domain), messages.domain, { domain: domainName(context.locations, domain) }),
         ),
       ],
     };
   },
 };
+
+/**
+ * Returns in how many domains of the isolation level the TiKV Pods are. Returns undefined unless the manifest or the plan's
+ * `sites` name them all. It also does so with too few Pods, which `replicas/more-than-stores` reports.
+ */
+function podDomainCount(cluster: Cluster, context: RuleContext): number | undefined {
+  const { kubernetes, replication } = cluster;
+  if (!kubernetes || context.tikv.length < replication.maxReplicas.value || usesDrAutoSync(cluster, context))
+    return undefined;
+  const { stores, levels, hasUnnamedZones, openIsolation } = describeCluster(cluster, context.plan);
+  if (hasUnnamedZones || openIsolation.length > 0) return undefined;
+  const keys = levels.slice(0, levels.indexOf(replication.isolationLevel.value) + 1);
+  const paths = stores
+    .filter(({ node }) => node.role === 'tikv')
+    .map(({ store }) => keys.map((key) => labelValue(store, key)));
+  return paths.flat().includes('') ? undefined : new Set(paths.map((path) => path.join('/'))).size;
+}
 
 const messages = {
   tooFewDomains: tr(

@@ -168,6 +168,13 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     pick: 664768098,
     placement: 'leader',
   },
+  'isolation-level allows too few copies in the zones of the Pods': {
+    platform: 'kubernetes',
+    replicas: 5,
+    isolation: true,
+    fill: 0.55,
+    objective: 'zone',
+  },
   'PD may fill a disk further than size does': {
     isolation: true,
     setting: 'low-space-ratio: 0.9',
