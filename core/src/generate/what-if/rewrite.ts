@@ -22,10 +22,10 @@ const messages = {
 
 /**
  * The order in which values are written. Hardware comes before the node counts, because new nodes are copies of present
- * ones. The workload comes last because users change it most often. The results of the earlier steps can then be
+ * ones. The replicas do too, because they may add stores, and the wanted count must have the last word. The workload comes last because users change it most often. The results of the earlier steps can then be
  * reused.
  */
-const writeOrder: readonly WhatIfKey[] = ['disk', 'memory', ...nodeKeys, 'replicas', ...workloadKeys];
+const writeOrder: readonly WhatIfKey[] = ['disk', 'memory', 'replicas', ...nodeKeys, ...workloadKeys];
 
 /** A control and its wanted value. */
 export type ControlValue = readonly [key: WhatIfKey, value: number];

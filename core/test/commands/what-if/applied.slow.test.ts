@@ -78,6 +78,17 @@ describe('What if, before and after', () =>
 describe('What if, once it is applied', function () {
   this.timeout(0);
 
+  for (const path of ['three-zones/topology.yaml', 'kubernetes/tidb-cluster.yaml'])
+    for (const tikv of [3, 12])
+      it(`has ${tikv} TiKV as wanted, although five replicas would add stores: ${path}`, () => {
+        const files = [sample(path)];
+        const edits = whatIfOn(files).changes({ tikv, replicas: 5 });
+        assert.ok(edits.ok);
+        const controls = whatIfOn(changedFiles(files, edits.result)).controls();
+        const presentOf = (wantedKey: string) => controls.find(({ key }) => key === wantedKey)?.present;
+        assert.deepEqual([presentOf('tikv'), presentOf('replicas')], [tikv, 5]);
+      });
+
   it('has the wanted values, and keeps all other lines', () => {
     fc.assert(
       fc.property(questions, (question) => {
