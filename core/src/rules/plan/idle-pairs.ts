@@ -53,6 +53,7 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
     ...keysOf(missingKeyRows(cluster, plan, unpricedRole), reasons.without),
     ...keysOf(overriddenRows, reasons.outranked),
     ...workload.tables.flatMap(overriddenTableKeys),
+    ...workload.tables.flatMap(idleKeyType),
   ];
 }
 
@@ -98,4 +99,12 @@ function overriddenTableKeys(table: Table, index: number): IdleKey[] {
       other: `primary: ${table.primary?.value}`,
     },
   ];
+}
+
+/** Reports a table's `keyType` as idle unless its key is AUTO_INCREMENT. The type decides only whether AUTO_RANDOM is advised. */
+function idleKeyType({ primary }: Table, index: number): IdleKey[] {
+  const path = ['workload', 'tables', index, 'keyType'];
+  return primary?.value === 'auto_increment'
+    ? []
+    : [{ path, reason: reasons.without, other: 'primary: auto_increment' }];
 }
