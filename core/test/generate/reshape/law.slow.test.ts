@@ -101,7 +101,7 @@ type Drawn = typeof draws extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** The reasons for which a drawn edit may be refused. Any other is a fault. */
 const fairRefusals =
-  /has no |is not a (kind|location)|no location labels|at least one|has the level|no nodes outside|there already|far city|copies of each Region, and|can never be placed/;
+  /has no |is not a (kind|location)|no location labels|at least one|has the level|no nodes outside|there already|far city|replicas need \d+ TiKV, but|can never be placed/;
 
 /** Returns the files in their style, and those of the drawn edits that can be made one after the other. */
 function prepared({ shape, style, seed, edits: wanted }: Drawn) {
