@@ -1,4 +1,4 @@
-import type { Entry } from '#core/engines/raft/log/entry';
+import { type Entry, EntryType } from '#core/engines/raft/log/entry';
 import { MemoryStorage } from '#core/engines/raft/log/memory-storage';
 import type { Snapshot } from '#core/engines/raft/log/snapshot';
 import type { HardState } from '#core/engines/raft/log/storage';
@@ -36,9 +36,13 @@ export class Disk extends MemoryStorage {
     if (mustSync) this.syncedCommit = this.hardState.commit;
   }
 
-  /** A write that the crash interrupted: some of its entries, and nothing of what comes after them. */
+  /**
+   * Saves a write that the crash interrupted: some of its entries, and nothing of what comes after them. A write with a
+   * membership change is lost as a whole, because Raft is safe only if such an entry survives together with the commit
+   * index that came with it. TiKV puts both into one atomic batch. Source: tikv/tikv async_io/write.rs, add_write_task.
+   */
   tear({ entries, snapshot }: Write, count: number): void {
-    if (snapshot !== null || count === 0) return;
+    if (snapshot !== null || count === 0 || entries.some(({ type }) => type !== EntryType.Normal)) return;
     this.append(entries.slice(0, count));
     // A log is recovered in order. If these entries survive, so does the commit index that was written before them.
     this.syncedCommit = this.hardState.commit;

@@ -33,8 +33,8 @@ describe('the swarm', () => {
     assert.deepEqual([found, counts.stuck], [undefined, 0]);
   });
 
-  it('keeps the commit index that precedes a torn write of a second membership change', () => {
-    assert.equal(playSeed(575_655).found, undefined);
+  it('keeps the commit index that precedes or accompanies a second membership change in a crash', () => {
+    for (const seed of [575_655, 40_777_600]) assert.equal(playSeed(seed).found, undefined);
   });
 
   it('plays a seed the same way every time', () => {
