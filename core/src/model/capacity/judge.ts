@@ -241,6 +241,7 @@ function withLogsInCopies({ groups }: Fleet, diskLoads: readonly Load[]): Load[]
     amount: amount + perNode * nodeCount(groups, work.component),
     perNode: 0,
     growth,
+    today: undefined,
   }));
 }
 

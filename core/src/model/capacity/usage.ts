@@ -49,6 +49,8 @@ export interface Load {
    * (`Pool.growing`) grows by the same factor.
    */
   readonly growth?: number | undefined;
+  /** For disk space in a later month: today's `amount`. */
+  readonly today?: number | undefined;
 }
 
 /** Returns the amount of each work in a cluster of these machines. */
@@ -59,6 +61,10 @@ export function loadsOf(works: readonly Work[], groups: readonly Group[], outloo
     amount: work.amount(outlook, stores),
     perNode: work.perNode?.[outlook.end] ?? 0,
     growth: work.growth?.(outlook.month, outlook.end),
+    today:
+      work.resource === 'disk-space' && outlook.month > 0
+        ? work.amount({ month: 0, end: outlook.end }, stores)
+        : undefined,
   }));
 }
 
@@ -86,7 +92,7 @@ const loadsByResource = remembered((loads: readonly Load[]) => groupBy(loads, ({
 /** Finds each load's busiest pool. Disks come first, because their fullness decides how PD spreads the copies. */
 function peaksOf(situation: Situation, loads: readonly Load[]): Peak[] {
   const disks = diskPeaksOf(situation, loads);
-  const fullness = fullnessOf(disks);
+  const fullness = fullnessIn(situation, loads, disks);
   const peaks: Peak[] = [];
   loadsByResource(loads).forEach((resourceLoads, resource) => {
     peaks.push(
@@ -98,8 +104,33 @@ function peaksOf(situation: Situation, loads: readonly Load[]): Peak[] {
 
 function diskPeaksOf(situation: Situation, loads: readonly Load[]): Peak[] {
   const onDisks = loadsByResource(loads).get('disk-space');
-  return onDisks === undefined ? [] : peaksOn(rowsOf(situation, 'disk-space'), onDisks, 1);
+  return onDisks === undefined
+    ? []
+    : peaksOn(rowsOf(situation, 'disk-space'), onDisks, { today: 1, later: 1 });
 }
+
+/** The results of `fullnessOf` for today, and for the month of the loads. */
+interface Fullness {
+  readonly today: number;
+  readonly later: number;
+}
+
+/** `disks` are the peaks of `loads` on the disks. Today's fullness matters only where a share changes with it. */
+function fullnessIn(situation: Situation, loads: readonly Load[], disks: readonly Peak[]): Fullness {
+  const later = fullnessOf(disks);
+  const matters = hasUnequalDisks(situation) && loads.some(({ today }) => today !== undefined);
+  return { today: matters ? fullnessOf(diskPeaksOf(situation, diskLoadsToday(loads))) : later, later };
+}
+
+const hasUnequalDisks = remembered((situation: Situation) =>
+  situation.some(({ shares }) => shares.some(({ whenEmpty, whenFull }) => whenFull < whenEmpty)),
+);
+
+const diskLoadsToday = remembered((loads: readonly Load[]): Load[] =>
+  loads.flatMap(({ work, today, perNode }) =>
+    today === undefined ? [] : { work, amount: today, perNode, growth: 1, today: undefined },
+  ),
+);
 
 /**
  * Returns the use of TiKV's fullest disk relative to its limit, from 0 to 1. At 0, PD spreads the copies evenly. At 1,
@@ -117,12 +148,12 @@ export function workFractionReader(
   loads: readonly Load[],
   work: Work,
 ): (share: Share) => number {
-  const fullness = fullnessOf(diskPeaksOf(situation, loads));
+  const fullness = fullnessIn(situation, loads, diskPeaksOf(situation, loads));
   return divideLoad({ work, amount: 1, perNode: 0 }, rowsOf(situation, work.resource), fullness).amountOf;
 }
 
 /** Returns the peak of each load. All `loads` are on the same resource. */
-function peaksOn(rows: readonly PoolInUse[], loads: readonly Load[], fullness: number): Peak[] {
+function peaksOn(rows: readonly PoolInUse[], loads: readonly Load[], fullness: Fullness): Peak[] {
   const dividedLoads: DividedLoad[] = [];
   for (const load of loads) dividedLoads.push(divideLoad(load, rows, fullness));
   const peaks: Peak[] = [];
@@ -145,6 +176,9 @@ interface DividedLoad {
   readonly growth: number;
 }
 
+/** The resources whose load follows the data. A store's amount of them does not fall while its disk fills. */
+const growsWithData: readonly Resource[] = ['disk-space', 'regions', 'memory', 'restore'];
+
 /**
  * Divides a load among the processes of its component. One part of the load is proportional to the copies that a
  * process holds, and the rest to the queries that it receives.
@@ -152,12 +186,12 @@ interface DividedLoad {
 function divideLoad(
   { work, amount, perNode, growth = 1 }: Load,
   allRows: readonly PoolInUse[],
-  fullness: number,
+  { today, later }: Fullness,
 ): DividedLoad {
   const { component, resource, shareByCopies: fractionByCopies, copies, costFactorOn, skew } = work;
   const { rows, sizes, users, isAnyNear, capacity, totalQueryWeight } = capacitiesOf(work, allRows);
   const isEven = resource === 'memory';
-  const amountOf = (share: Share) => {
+  const amountAt = (share: Share, fullness: number) => {
     // Any PD member may be the leader, so each needs the whole amount.
     if (component === 'pd') return amount;
     const sized = sizes[share.serial];
@@ -177,7 +211,11 @@ function divideLoad(
     );
   };
   let total = 0;
-  for (const { share, count } of users) total += count * amountOf(share);
+  for (const { share, count } of users) total += count * amountAt(share, later);
+  // A small disk's share of the copies, and so of the writes, falls as the disks fill. Its store must serve until then,
+  // so that relief does not count. Otherwise a shortage of today would be missing from the answer for a later month.
+  const earliest = today === later || growsWithData.includes(resource) ? later : today;
+  const amountOf = (share: Share) => amountAt(share, share.whenFull < share.whenEmpty ? earliest : later);
   const skewedAmountOf = (share: Share) => {
     const evenShare = (sizes[share.serial]?.size ?? 0) / capacity;
     return Math.max(amountOf(share), total * Math.min(1, (skew ?? 1) * evenShare));

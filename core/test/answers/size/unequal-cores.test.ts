@@ -50,3 +50,20 @@ describe('an order for stores with unequal cores', () => {
     );
   });
 });
+
+describe('a store with few cores and a small disk', () => {
+  // With nearly empty disks, it has as many copies, and so writes, as the others. As the disks fill, it gets fewer.
+  const orderAt = (qps: number, growth: string) => {
+    const plan = `workload: { data: 20 GB, qps: ${qps}, reads: 10 %, growth: ${growth} }\nobjectives: { survive: none }`;
+    const [tikv] = ordersOf(described(filesOf({ tikv: [3, 3, 3], first: 'cpu: 4, disk: 200 GB' }, plan)));
+    return { because: tikv?.because, from: tikv?.short?.month, count: tikv?.count.mid ?? 0 };
+  };
+
+  for (const qps of [40_000, 44_000, 50_000])
+    for (const growth of ['1 GB/day', '3 GB/day'])
+      it(`is short of CPU today at ${qps} QPS, also if the data grows by ${growth}`, () => {
+        const [steady, growing] = [orderAt(qps, '0 %'), orderAt(qps, growth)];
+        assert.deepEqual([steady.because, steady.from, growing.from], ['cpu', 0, 0]);
+        assert.ok(growing.count >= steady.count, `${growing.count} stores against ${steady.count}`);
+      });
+});
