@@ -6,7 +6,7 @@
 import { unreadForCounts } from '../answers/conditions/unread';
 import { judgedOutcome } from '../answers/objectives/judgement';
 import { judgingObjectives, type NamedObjectiveJudgement } from '../answers/objectives/objectives';
-import { quickSize } from '../answers/size/quick-size';
+import { quickSizing } from '../answers/size/quick-size';
 import { survivalOutcome } from '../answers/survive/survive';
 import { type Language, message, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
@@ -84,7 +84,7 @@ export function* judgingParts(
 ): Generator<unknown, VerdictParts> {
   const { language } = options;
   const survival = yield* survivalOutcome(cluster, language);
-  const capacity = capacityVerdict(cluster, (size ?? quickSize(cluster, options)).outcome);
+  const capacity = capacityVerdict(cluster, (size ?? (yield* quickSizing(cluster, options))).outcome);
   const currentMonth = 0;
   const judgements = yield* judgingObjectives(cluster, currentMonth, { depth });
   return {

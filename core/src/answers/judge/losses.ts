@@ -220,7 +220,13 @@ export function nodesThatCanStayDown(
 
 /** Returns the losses that the plan must survive, by default those of one machine. Empty with `survive: none`. */
 export function wantedLosses(cluster: Description, depth: Depth): LossLevel[] {
+  return toEnd(judgingWantedLosses(cluster, depth));
+}
+
+/** Works like `wantedLosses`, yielding every few milliseconds. The losses are cached for later calls of either. */
+export function* judgingWantedLosses(cluster: Description, depth: Depth): Generator<void, LossLevel[]> {
   const wanted = cluster.demand.subject.plan?.objectives.survive ?? unstatedSurvival.machines;
   const models = wanted.unit === 'nothing' ? undefined : modelsToJudge(cluster, depth);
-  return models === undefined ? [] : toEnd(judgingLevels(models, levelsFrom(models[0].levels, wanted)));
+  yield;
+  return models === undefined ? [] : yield* judgingLevels(models, levelsFrom(models[0].levels, wanted));
 }

@@ -4,6 +4,7 @@
  */
 
 import type { Unrendered } from '../../base/messages/rendered';
+import { mapInSteps, type Steps } from '../../base/steps';
 import {
   type FirstReachedLimit,
   firstReachedLimitOf,
@@ -41,12 +42,12 @@ const stepCount = 12;
  * Returns the curve, or null if no limit is found or the first limit rests on a guess. Each of the `counters` finds the
  * node count of one component.
  */
-export function limitCurve(
+export function* limitCurve(
   cluster: Description,
   counters: readonly Counter[],
   orders: readonly Order[],
   { horizon, today, withSequel }: CurveOptions,
-): Unrendered<LimitCurve> | null {
+): Steps<Unrendered<LimitCurve> | null> {
   const { demand } = cluster;
   const orderOf = ({ component }: Counter) => orders.find((order) => order.component === component);
   // Skip the components whose load is unknown. Their orders give no reason for the count, so `because` is null.
@@ -73,7 +74,9 @@ export function limitCurve(
   const { judged: presentNodes, usage } = deciding;
   const nodesAfterOrder =
     orderOf(presentNodes)?.short && withUsages(presentNodes, orderedCountsOf(cluster, presentNodes, horizon));
-  const points = (hasGrowth(demand) ? monthsOf(deciding, horizon) : [0]).map((month) => {
+  const months = hasGrowth(demand) ? monthsOf(deciding, horizon) : [0];
+  const points = yield* mapInSteps(months, function* (month) {
+    yield;
     const useAt = (end: Outlook['end'], nodes = presentNodes) =>
       highestUseOf(nodes, usage, demand, { month, end });
     const mid = useAt('mid');

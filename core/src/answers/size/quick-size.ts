@@ -5,12 +5,14 @@
 
 import type { Language } from '../../base/messages/message';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
+import { type Steps, toEnd } from '../../base/steps';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { hotDataInputs } from '../../model/capacity/hot-data';
 import type { Description } from '../../model/description/describe';
 import type { QuickSizeResult } from '../../model/results/size-result';
 import { dataUnitOf } from '../../model/sizing/data-unit';
 import { unreadForCounts, withUnread } from '../conditions/unread';
+import { judgingWantedLosses } from '../judge/losses';
 import { withOutageFirst } from '../judge/outage-first';
 import { firstAdditions } from './additions';
 import { countersOf, defaultHorizon } from './count-nodes';
@@ -19,31 +21,42 @@ import { storageFiguresWith, storageGrowthOf } from './figures/storage';
 import { type CurveOptions, limitCurve } from './limit-curve';
 import { monthlyCount } from './needs';
 import { judgeOrders } from './size';
-import { ordersOf } from './verdict/accepted-orders';
+import { findingOrders } from './verdict/accepted-orders';
+import type { Step } from './verdict/order-headline';
 
 /** Matches the figures on caches that are shown below the bars. None of them depends on a node count. */
 const quickFigureNames = /^memory\.cacheShare$|^tiflash\.hotCacheShare$/;
+
+interface QuickSizeOptions extends Omit<CurveOptions, 'horizon'> {
+  readonly language: Language;
+  readonly horizon?: number | undefined;
+}
 
 /**
  * Returns a subset of the result of `sizeCluster`. It leaves out what needs further searches:
  * the ranges of the counts and of the figures, the counts of the other profile, and what to measure next.
  */
-export function quickSize(
-  described: Description,
-  options: Omit<CurveOptions, 'horizon'> & {
-    readonly language: Language;
-    readonly horizon?: number | undefined;
-  },
-): QuickSizeResult {
+export function quickSize(described: Description, options: QuickSizeOptions): QuickSizeResult {
+  return toEnd(quickSizing(described, options));
+}
+
+/** Works like `quickSize`, in steps, so that the language server can turn to a newer request. */
+export function* quickSizing(described: Description, options: QuickSizeOptions): Steps<QuickSizeResult> {
   const { language, today, horizon = defaultHorizon } = options;
   const { demand } = described;
   const counters = countersOf(described, demand);
-  const orders = ordersOf(described, horizon);
-  const additions = orders
-    .flatMap((order) => firstAdditions(order, monthlyCount(order, counters, horizon), horizon, today))
-    .sort((a, b) => a.month - b.month);
+  const orders = yield* findingOrders(described, horizon);
+  yield;
+  const additions: Step[] = [];
+  for (const order of orders) {
+    additions.push(...firstAdditions(order, monthlyCount(order, counters, horizon), horizon, today));
+    yield;
+  }
+  additions.sort((a, b) => a.month - b.month);
+  yield* judgingWantedLosses(described, 'sample');
   // Passing `undefined` for the objectives means that all of them are judged.
   const { outcome, uses } = judgeOrders(described, orders, horizon, undefined, additions);
+  yield;
   const { profile, plan } = demand.subject;
   const unread = unreadForCounts(plan);
   const context = figureContextOf(described, language);
@@ -83,7 +96,7 @@ export function quickSize(
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
     figures: storageFiguresWith(context, mainSheet, quickFigureNames),
-    curve: unread ? null : limitCurve(described, counters, orders, { ...options, horizon }),
+    curve: unread ? null : yield* limitCurve(described, counters, orders, { ...options, horizon }),
   };
   return rendered(withOutageFirst(result, described), language);
 }

@@ -220,7 +220,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     figures: [],
     growth,
     forecast: forecastOf(subject, sheet, growth),
-    curve: limitCurve(described, counters, needs, { horizon, today }),
+    curve: toEnd(limitCurve(described, counters, needs, { horizon, today })),
     ...(isNewCluster(described) && { isNew: true }),
     ...(notes.length === 0 ? {} : { notes }),
     ...(measuredNotes.length === 0 ? {} : { measuredNotes }),

@@ -2,7 +2,7 @@
 
 import { noSpareStore } from '../../answers/size/listed';
 import { monthlyPrice } from '../../answers/size/prices/bill';
-import { quickSize } from '../../answers/size/quick-size';
+import { quickSizing } from '../../answers/size/quick-size';
 import { type Language, render } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { errorsFirst, withErrors } from '../../check/errors-first';
@@ -49,7 +49,8 @@ export function* prospectsOf(
   const { language } = options;
   const described = describeCluster(cluster, workspace.plans.get(cluster));
   yield;
-  const size = quickSize(described, options);
+  const size = yield* quickSizing(described, options);
+  yield;
   const verdictParts = yield* judgingParts(described, 'simulation', options, size);
   const capacity = capacityWith(described, size);
   const noSpareWarning = noSpareStore(described);
@@ -66,7 +67,7 @@ export function* prospectsOf(
 /** Returns the capacity and the cost of a cluster, regardless of errors in its files. Each `yield` lets the caller pause. */
 export function* capacityOf(described: Description, options: ProspectOptions): Steps<Capacity> {
   yield;
-  const size = quickSize(described, options);
+  const size = yield* quickSizing(described, options);
   yield;
   return capacityWith(described, size);
 }

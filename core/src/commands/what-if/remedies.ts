@@ -4,6 +4,7 @@
  */
 
 import { defaultHorizon } from '../../answers/size/count-nodes';
+import { proposedOrdersOf } from '../../answers/size/needs';
 import type { Order } from '../../answers/size/order';
 import { isLackOfCapacity, isShortage, lacksCapacity } from '../../answers/size/outcome';
 import { quickSize } from '../../answers/size/quick-size';
@@ -208,7 +209,7 @@ class RemedySearch {
   }
 
   private smallMachines(proposal: Proposal): [Component, Upgrade][] {
-    return ordersOf(described(proposal), this.horizon).flatMap(
+    return proposedOrdersOf(described(proposal), this.horizon).flatMap(
       ({ component, larger }): [Component, Upgrade][] => (larger ? [[component, 'cpu']] : []),
     );
   }

@@ -6,12 +6,13 @@
 import { fewest } from '../../../base/collections/fewest';
 import { remembered } from '../../../base/collections/remembered';
 import { type Message, message, tr } from '../../../base/messages/message';
+import { type Steps, toEnd } from '../../../base/steps';
 import { hasGrowth } from '../../../model/capacity/limit/deciding';
 import { fillsUnknownDisks } from '../../../model/capacity/stated-disks';
 import type { Description } from '../../../model/description/describe';
 import { isWorse } from '../../../model/results/verdict';
 import { lazyInterval } from '../../../model/sizing/intervals';
-import { hasLearnersAmongVoters } from '../../judge/losses';
+import { hasLearnersAmongVoters, judgingWantedLosses } from '../../judge/losses';
 import { type Counter, countersOf, defaultHorizon } from '../count-nodes';
 import { proposedOrdersOf } from '../needs';
 import { newNodesOf } from '../new-nodes';
@@ -48,12 +49,17 @@ interface Accepted {
 
 /** Returns what the cluster needs within `horizon` months, by the middle estimates. */
 export function ordersOf(cluster: Description, horizon = defaultHorizon): readonly Order[] {
-  return accepted(cluster, `${horizon}`).orders;
+  return accepted(cluster, horizon).orders;
+}
+
+/** Works like `ordersOf`, in steps. */
+export function* findingOrders(cluster: Description, horizon: number): Steps<readonly Order[]> {
+  return (yield* accepting(cluster, horizon)).orders;
 }
 
 /** Returns what must change before the ordered stores are added, or undefined if they cost no quorum. */
 export function lostQuorumOf(cluster: Description, horizon: number): Message | undefined {
-  return accepted(cluster, `${horizon}`).lostQuorum;
+  return accepted(cluster, horizon).lostQuorum;
 }
 
 /** Returns the machines at each of a component's sites once the order is bought. */
@@ -62,28 +68,43 @@ export function orderedCountsOf(
   { search, smallest }: Counter,
   horizon: number,
 ): Counts {
-  const raised = search.components.includes('tikv')
-    ? accepted(cluster, `${horizon}`).raisedCounts
-    : undefined;
+  const raised = search.components.includes('tikv') ? accepted(cluster, horizon).raisedCounts : undefined;
   return raised ?? smallest({ month: horizon, end: 'mid' }).counts;
 }
 
-/** The horizon is a string because it is a cache key. */
-const accepted = remembered((cluster: Description, horizonKey: string): Accepted => {
-  const horizon = Number(horizonKey);
+const accepted = (cluster: Description, horizon: number) => toEnd(accepting(cluster, horizon));
+
+const acceptedByHorizon = remembered((_: Description) => new Map<number, Accepted>());
+
+function* accepting(cluster: Description, horizon: number): Steps<Accepted> {
+  const result = acceptedByHorizon(cluster).get(horizon) ?? (yield* tryingProposal(cluster, horizon));
+  acceptedByHorizon(cluster).set(horizon, result);
+  return result;
+}
+
+function* tryingProposal(cluster: Description, horizon: number): Steps<Accepted> {
   const { demand } = cluster;
+  // The counters cache their searches, which are most of the work of a proposal.
+  for (const { smallest } of countersOf(cluster, demand)) {
+    smallest({ month: horizon, end: 'mid' });
+    yield;
+  }
   const orders = proposedOrdersOf(cluster, horizon);
   const proposed = orders.find(({ component }) => component === 'tikv');
   const counter = countersOf(cluster, demand).find(({ component }) => component === 'tikv');
   // `because` is null if the load is unknown or a formula sets the count.
   if (!counter || !proposed?.because || proposed.count.mid - proposed.present > maxTriedNodes)
     return { orders };
+  yield;
   const withOrder = withNewStores(cluster, proposed.add);
+  yield;
   // Stores that are out of service count as present here. The condition `states` asks for their return.
+  const mayRaise = !proposed.outOfService && !fillsUnknownDisks(demand, 'tikv');
+  if (mayRaise) yield* judgingWantedLosses(withOrder, 'sample');
   const raisedCounts =
-    proposed.outOfService || fillsUnknownDisks(demand, 'tikv') || !lacksRoomForRepair(withOrder, horizon)
-      ? undefined
-      : countsWithRoom(cluster, counter, horizon);
+    mayRaise && lacksRoomForRepair(withOrder, horizon)
+      ? countsWithRoom(cluster, counter, horizon)
+      : undefined;
   const order = raisedCounts ? raisedOrder(cluster, proposed, raisedCounts, withOrder, horizon) : proposed;
   const lostQuorum = quorumAdvice(cluster, raisedCounts ? withNewStores(cluster, order.add) : withOrder);
   return {
@@ -93,7 +114,7 @@ const accepted = remembered((cluster: Description, horizonKey: string): Accepted
     ...(raisedCounts && { raisedCounts }),
     ...(lostQuorum && { lostQuorum }),
   };
-});
+}
 
 /** Adds stores until the verdict finds room for each repair, and trims them by the same test. Undefined if none help. */
 function countsWithRoom(
