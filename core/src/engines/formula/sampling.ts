@@ -20,7 +20,7 @@ export interface Sampling {
   readonly raised?: ReadonlySet<string>;
 }
 
-/** The default has so many samples that another seed moves the ends of a range by less than 2 %. */
+/** The default has so many samples that another seed moves the ends of a range by up to about 3 %. */
 export const defaultSampling: Sampling = { samples: 4000, seed: 1, pinned: new Set() };
 
 /** A named range. Its ends are columns, because they may depend on other uncertain values. */
