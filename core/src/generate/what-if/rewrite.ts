@@ -22,8 +22,8 @@ const messages = {
 
 /**
  * The order in which values are written. Hardware comes before the node counts, because new nodes are copies of present
- * ones. The replicas do too, because they may add stores, and the wanted count must have the last word. The workload comes last because users change it most often. The results of the earlier steps can then be
- * reused.
+ * ones. The replicas do too, because they may add stores, and the wanted count must have the last word. The workload
+ * comes last because users change it most often. The results of the earlier steps can then be reused.
  */
 const writeOrder: readonly WhatIfKey[] = ['disk', 'memory', 'replicas', ...nodeKeys, ...workloadKeys];
 

@@ -142,13 +142,14 @@ function fullnessOf(disks: readonly Peak[]): number {
   return tikv === undefined || !(limit > 0) ? 0 : Math.min(1, rounded(tikv.use) / limit);
 }
 
-/** Returns a function that gives each process's fraction of `work`, from 0 to 1. */
+/** Returns a function that gives each process's fraction of `work` in the month of `loads`, from 0 to 1. */
 export function workFractionReader(
   situation: Situation,
   loads: readonly Load[],
   work: Work,
 ): (share: Share) => number {
-  const fullness = fullnessIn(situation, loads, diskPeaksOf(situation, loads));
+  const later = fullnessOf(diskPeaksOf(situation, loads));
+  const fullness = { today: later, later };
   return divideLoad({ work, amount: 1, perNode: 0 }, rowsOf(situation, work.resource), fullness).amountOf;
 }
 
