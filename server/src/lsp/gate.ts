@@ -28,8 +28,8 @@ interface RequestTarget {
 
 /**
  * Wraps a request handler so that it waits for the files of its document, or of all open documents if the request
- * names no document. If the request has a position and the text changes during the wait, `answerIfOutdated` gives the
- * answer instead.
+ * names no document. If the request is cancelled during the wait, or has a position and the text changes,
+ * `answerIfOutdated` gives the answer instead.
  */
 export function waitingForFiles<P, R>(
   session: Session,
@@ -50,7 +50,8 @@ export function waitingForFiles<P, R>(
     if (loadingDocuments.length > 0)
       await Promise.all(loadingDocuments.map((document) => documents.readWhenLoaded(document)));
     const hasPosition = textDocument !== undefined && (position ?? range) !== undefined;
-    return hasPosition && targetDocuments[0]?.revision !== revisionBeforeWait
+    const isOutdated = hasPosition && targetDocuments[0]?.revision !== revisionBeforeWait;
+    return isOutdated || token.isCancellationRequested
       ? answerIfOutdated(params)
       : handle(session, params, token);
   };

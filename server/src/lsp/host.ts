@@ -12,6 +12,11 @@ export interface Host {
   readonly nowMs: () => number;
   /** Returns the local date, such as `2027-06-30`. */
   readonly today: () => string;
+  /**
+   * Passes on the errors of timers and promises that nothing catches, so that they do not end the server. Absent in a
+   * browser, where a worker survives them anyway.
+   */
+  readonly onUncaughtError?: (report: (error: unknown) => void) => void;
   /** Reads a file. The server uses this if the client cannot read files. Absent without a file system. */
   readonly readFile?: (uri: string, maxBytes: number) => Promise<FileRead | undefined>;
   /** Lists the files of a folder. The server uses this if the client cannot read files. */

@@ -25,6 +25,8 @@ const host: ServerRuntime['host'] = {
   defer: (task) => setImmediate(() => setImmediate(task)),
   after: (delayMs, task) => setTimeout(task, delayMs),
   nowMs: () => performance.now(),
+  // Node reports an unhandled rejection as this event too.
+  onUncaughtError: (report) => process.on('uncaughtException', report),
   readFile: async (uri, maxBytes) =>
     uri.startsWith('file:') ? readText(nodeDisk, fileURLToPath(uri), maxBytes) : undefined,
   listFolder: async (uri) => {

@@ -25,6 +25,8 @@ export async function withProgress<T>(
   run: (token: CancellationToken, onProgress: OnProgress) => Promise<T>,
 ): Promise<T> {
   const cancellation = new CancellationTokenSource();
+  // The library creates the token on first use. If a source is cancelled before that, a second `cancel` throws.
+  const jobToken = cancellation.token;
   if (token.isCancellationRequested) cancellation.cancel();
   const listeners = [token.onCancellationRequested(() => cancellation.cancel())];
   let percent = 0;
@@ -52,7 +54,7 @@ export async function withProgress<T>(
     });
   }
   try {
-    return await run(cancellation.token, (fraction, newHeadline) => {
+    return await run(jobToken, (fraction, newHeadline) => {
       const newPercent = Math.floor(fraction * 100);
       if (newPercent <= percent && newHeadline === undefined) return;
       [percent, headline] = [Math.max(percent, newPercent), newHeadline ?? headline];

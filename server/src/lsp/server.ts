@@ -110,6 +110,7 @@ import { reportLostJobs } from './work/lost-jobs';
 export function serve(connection: Connection, host: Host): void {
   connection.onInitialize((params) => {
     const session = newSession(connection, host, params);
+    host.onUncaughtError?.((error) => session.log.report('background task', error));
     registerNotificationHandlers(session);
     registerRequestHandlers(session);
     const result: InitializeResult = {

@@ -1,18 +1,13 @@
 import { strict as assert } from 'node:assert';
 import { RelatedFileCache } from '#server/lsp/documents/related-files';
 import { LanguageClient } from './language-client';
-import { servedMethods } from './served-methods';
+import { servedRequests } from './served-methods';
 import { healthy } from './topologies';
-
-const lifeCycle = ['initialize', 'initialized', 'shutdown', 'exit'];
-const isNotification = (method: string) => /\/did[A-Z]|^regionwise\/trust$/.test(method);
 
 describe('language server: a request right after a document is opened', () => {
   for (const slow of ['topology.plan.yaml', 'state/store.json']) {
     it(`is not answered before ${slow} has been read, whatever its method`, async () => {
-      const methods = (await servedMethods()).filter(
-        (one) => !lifeCycle.includes(one) && !isNotification(one),
-      );
+      const methods = await servedRequests();
       assert.ok(methods.includes('regionwise/report') && methods.includes('regionwise/simulate'));
       let release = () => {};
       const held = new Promise<void>((resolve) => {

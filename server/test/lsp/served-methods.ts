@@ -27,3 +27,9 @@ export async function servedMethods(): Promise<string[]> {
   // Methods with `$/` belong to the transport.
   return [...handlers.keys()].filter((method) => !method.startsWith('$/'));
 }
+
+/** Returns the served methods that are requests, except those that start and end the server. */
+export async function servedRequests(): Promise<string[]> {
+  const others = /\/did[A-Z]|^(regionwise\/trust|initialize|initialized|shutdown|exit)$/;
+  return (await servedMethods()).filter((method) => !others.test(method));
+}
