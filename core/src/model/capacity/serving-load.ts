@@ -14,6 +14,7 @@ import type { Node } from '../description/nodes';
 import type { Overload } from '../results/overload';
 import { busiestFirst } from '../results/overload';
 import { roleOf } from '../sizing/components';
+import { diskWorkOf } from '../sizing/demand';
 import type { Outlook, Work } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
 import { writableShare } from './disk-fill';
@@ -29,8 +30,11 @@ const now: Outlook = { month: 0, end: 'mid' };
 /**
  * Returns today's loads on the disks and on the hard limits. The disk loads come from `cluster.data` instead of
  * `cluster.demand`, because a scenario may have changed the amount of data.
+ *
+ * The fullness of unequal disks decides how PD divides the writes, so `onHardLimits` has a load on the disks too. It is
+ * the one that `size` uses, so that both give the same figures.
  */
-const loadsToday = remembered((cluster: Description): Load[] => {
+const loadsToday = remembered((cluster: Description): Record<'onDisks' | 'onHardLimits', Load[]> => {
   const { demand, data, classes, view } = cluster;
   const diskWorks = (['tikv', 'tiflash'] as const)
     .filter(
@@ -49,14 +53,16 @@ const loadsToday = remembered((cluster: Description): Load[] => {
         typicalCapacity: undefined,
       }),
     );
-  return loadsOf(
-    [
-      ...diskWorks,
-      ...demand.works.filter(({ resource, isDeadline }) => hardLimits.includes(resource) && !isDeadline),
-    ],
-    fleetOf(cluster).groups,
-    now,
+  const plannedDisks = data.isReplaced ? undefined : diskWorkOf(demand, 'tikv');
+  const hardWorks = demand.works.filter(
+    ({ resource, isDeadline }) => hardLimits.includes(resource) && !isDeadline,
   );
+  const loadsFor = (works: readonly Work[]) => loadsOf(works, fleetOf(cluster).groups, now);
+  return {
+    onDisks: loadsFor(diskWorks),
+    onHardLimits:
+      hardWorks.length === 0 ? [] : loadsFor([...(plannedDisks ? [plannedDisks] : diskWorks), ...hardWorks]),
+  };
 });
 
 /**
@@ -71,12 +77,13 @@ export function servingLoad(
   serving: readonly Node[],
   away: readonly Node[] = [],
 ): Usage[] {
-  const loads = loadsToday(cluster);
-  if (loads.length === 0) return [];
+  const { onDisks, onHardLimits } = loadsToday(cluster);
+  if (onDisks.length + onHardLimits.length === 0) return [];
   const { groups, rules } = fleetWithOtherBytes(cluster);
   const [servingGroups, awayGroups] = [groupsWith(groups, serving), groupsWith(groups, away)];
   const isRepair = nodeCount([...servingGroups, ...awayGroups], 'tikv') < nodeCount(groups, 'tikv');
-  return usagesOf(situationOf(rules, servingGroups, isRepair, awayGroups), loads).filter(
+  const situation = situationOf(rules, servingGroups, isRepair, awayGroups);
+  return [...usagesOf(situation, onDisks), ...usagesOf(situation, onHardLimits).filter(isHardLimit)].filter(
     ({ component, isAssumed }) =>
       component !== 'pd' &&
       !isCompanion(component) &&

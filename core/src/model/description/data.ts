@@ -30,6 +30,8 @@ export interface Data {
   readonly writeNodeBytes: number;
   /** True if the amount is unknown, and the disks are assumed to be filled to `assumedFill`. */
   readonly isAssumed: boolean;
+  /** True if a scenario has replaced the amount, so that it differs from the cluster's demand. */
+  readonly isReplaced?: true;
 }
 
 /** The disk size that is assumed if neither the data nor the disk is known. */

@@ -110,6 +110,7 @@ export function withDataAmount(
     copyBytes: bytesOfOneCopy / regionCount,
     writeNodeBytes: cluster.data.writeNodeBytes,
     isAssumed: fill === undefined && cluster.data.isAssumed,
+    ...(fill !== undefined && { isReplaced: true }),
   };
   const fillPerStore = plannedFill({ data, copies }, tikv.length);
   // A given or assumed fill covers the whole disk, so the colocated processes must not be counted again.

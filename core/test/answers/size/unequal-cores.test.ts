@@ -2,6 +2,10 @@ import { strict as assert } from 'node:assert';
 import { addNodes } from '#core/answers/size/add-nodes';
 import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { applyEdits } from '#core/base/text/edit/edit';
+import { placedFleetOf } from '#core/model/capacity/assumed-domains';
+import { judgedUsages } from '#core/model/capacity/judge';
+import { servingLoad } from '#core/model/capacity/serving-load';
+import type { Usage } from '#core/model/capacity/usage';
 import { describeCluster } from '#core/model/description/describe';
 import type { InputFile } from '#core/workspace/files';
 import { openWorkspace } from '#core/workspace/workspace';
@@ -65,5 +69,27 @@ describe('a store with few cores and a small disk', () => {
         const [steady, growing] = [orderAt(qps, '0 %'), orderAt(qps, growth)];
         assert.deepEqual([steady.because, steady.from, growing.from], ['cpu', 0, 0]);
         assert.ok(growing.count >= steady.count, `${growing.count} stores against ${steady.count}`);
+      });
+
+  for (const data of ['20 GB', '200 GB', '600 GB'])
+    for (const disk of ['200 GB', '600 GB', '3 TB'])
+      it(`has the same CPU in size and survive after a loss, with ${data} of data and a disk of ${disk}`, () => {
+        const plan = `workload: { data: ${data}, qps: 60000, reads: 10 % }\nobjectives: { survive: host }`;
+        const cluster = described(filesOf({ tikv: [3, 3, 3], first: `cpu: 4, disk: ${disk}` }, plan));
+        const highestCpu = (usages: readonly Usage[]) =>
+          Math.max(
+            ...usages.map(({ component, resource, use }) =>
+              `${component} ${resource}` === 'tikv cpu' ? use : 0,
+            ),
+          );
+        const inSize = judgedUsages(placedFleetOf(cluster), cluster.demand, { month: 0, end: 'mid' });
+        const inSurvive = cluster.nodes.flatMap((lost) =>
+          servingLoad(
+            cluster,
+            cluster.nodes.filter((node) => node !== lost),
+          ),
+        );
+        assert.ok(highestCpu(inSize) > 0.8);
+        assert.equal(highestCpu(inSurvive).toFixed(6), highestCpu(inSize).toFixed(6));
       });
 });
