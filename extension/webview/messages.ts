@@ -86,19 +86,26 @@ export interface InputsMessage {
   readonly cluster?: string | undefined;
   /** True for the form of the tab *Design*. */
   readonly isDesign?: boolean;
+  /** True if the page already shows a foreseen answer for these values. */
+  readonly isAnswered?: boolean;
 }
 
 /** The values that the user may choose next in a form of *What if*, the most likely first. */
 export interface ForeseenMessage {
   readonly type: 'foreseen';
+  /** The serial number of the page's last request. */
+  readonly serial: number;
   readonly choices: readonly InputsMessage['inputs'][];
   readonly form: string;
   readonly cluster: string;
 }
 
-/** The answer to the `InputsMessage` with the same `serial`: HTML with the new results, or an error. */
+/**
+ * The answer to the message with the same `serial`: HTML with the new results, or an error. `foreseen` is set in the
+ * answer to one choice of a `ForeseenMessage`. The page keeps such an answer until the user chooses those values.
+ */
 export type PageUpdate = { readonly serial: number } & (
-  | { readonly html: string }
+  | { readonly html: string; readonly foreseen?: InputsMessage['inputs'] }
   | { readonly problem: string }
 );
 
@@ -191,13 +198,14 @@ export function readMessage(value: unknown): PageMessage | undefined {
       inputs: asTexts(value.inputs),
       ...formIds,
       ...(value.isDesign === true && { isDesign: true }),
+      ...(value.isAnswered === true && { isAnswered: true }),
     };
   }
-  if (value.type === 'foreseen' && Array.isArray(value.choices)) {
-    const { form, cluster } = value;
+  if (value.type === 'foreseen' && isNonNegativeInteger(value.serial) && Array.isArray(value.choices)) {
+    const { serial, form, cluster } = value;
     const choices = value.choices.filter(isRecord).map(asTexts);
     return typeof form === 'string' && typeof cluster === 'string'
-      ? { type: 'foreseen', choices, form, cluster }
+      ? { type: 'foreseen', serial, choices, form, cluster }
       : undefined;
   }
   const buttonType = plainButtonTypes.find((type) => type === value.type);

@@ -63,18 +63,22 @@ describe('the stages of a what-if', () => {
     assert.deepEqual(posted, ['1 bars', '2 bars', '2 verdict']);
   });
 
-  it('compute foreseen values without showing them, until real values come', async () => {
-    const { requests, move, answer, posted, waiting } = setUpFakeServer();
+  it('send foreseen answers to the page, until real values come', async () => {
+    const { requests, answer, posted, waiting } = setUpFakeServer();
     const choices = [{ data: '2' }, { data: '3' }, { data: '4' }];
-    void requests.foresee({ type: 'foreseen', choices, form: 'a', cluster: 'a' });
+    void requests.foresee({ type: 'foreseen', serial: 1, choices, form: 'a', cluster: 'a' });
     await answer(1);
-    move(2);
-    assert.deepEqual(
-      waiting.map(({ name }) => name),
-      ['3 verdict', '2 verdict'],
-    );
-    await answer(2);
+    requests.handleInputs({ type: 'inputs', serial: 2, inputs: { data: '2' }, isAnswered: true });
+    await answer(1);
     assert.deepEqual([posted, waiting], [['2 verdict'], []]);
+  });
+
+  it('deliver only the remedies after a foreseen answer without changed values', async () => {
+    const { requests, move, answer, posted } = setUpFakeServer();
+    move(7);
+    requests.handleInputs({ type: 'inputs', serial: 8, inputs: { remedy: 'nodes' }, isAnswered: true });
+    await answer(2);
+    assert.deepEqual(posted, ['1 all']);
   });
 
   it('stop after an edit, and after a problem', async () => {

@@ -7,6 +7,7 @@ import { on } from '../../../server/src/protocol/page-events';
 import { type Control, proposalActionKinds, type WhatIfAction } from '../../../server/src/protocol/what-if';
 import { withEdit } from '../design/edit-list';
 import { connectGestures } from '../design/gestures';
+import { morphChildren } from '../swap/morph';
 import { type ChosenSteps, choose, controlPosition, isValueInFiles, moved } from './steps';
 
 /** What the user points at. Its element is replaced with each answer, so it is known by its name. */
@@ -176,17 +177,8 @@ function showControl(element: HTMLElement, chosen: ChosenSteps): void {
   // `present` is the value in the files. It is null if they give no value, or several.
   element.classList.toggle('unset', control.present === null);
   const valueLabel = element.querySelector('.reading');
-  // A moved control reads “old → new”. Write only if the text differs, because a screen reader announces each change
-  // of an `output` element.
-  if (
-    valueLabel !== null &&
-    valueLabel.textContent !== (chosenText === undefined ? control.shown : `${oldValueText} → ${chosenText}`)
-  ) {
-    const struckOldValue = Object.assign(document.createElement('s'), { textContent: `${oldValueText} → ` });
-    valueLabel.replaceChildren(
-      ...(chosenText === undefined ? [control.shown] : [struckOldValue, chosenText]),
-    );
-  }
+  if (valueLabel !== null)
+    showReading(valueLabel, chosenText ?? control.shown, chosenText === undefined ? undefined : oldValueText);
   // Disable a − or + button that would move beyond the first or last step.
   for (const button of element.querySelectorAll<HTMLElement>('[data-step]'))
     button.ariaDisabled = String(
@@ -208,6 +200,18 @@ function showControl(element: HTMLElement, chosen: ChosenSteps): void {
     String(steps.findIndex(({ value }) => value === control.present) / lastIndex),
   );
   slider.style.setProperty('--to', String(currentIndex / lastIndex));
+}
+
+/**
+ * Shows the value of a control, as “old → new” if it was moved. Only what differs is written: a screen reader announces
+ * each change of an `output` element, and a new element takes the browser several milliseconds to lay out.
+ */
+function showReading(label: Element, text: string, oldText: string | undefined): void {
+  const fresh = document.createElement('output');
+  if (oldText !== undefined)
+    fresh.append(Object.assign(document.createElement('s'), { textContent: `${oldText} → ` }));
+  fresh.append(text);
+  if (fresh.textContent !== label.textContent) morphChildren(label, fresh);
 }
 
 function controlOf(element: HTMLElement): Control {

@@ -31,6 +31,8 @@ export class LiveInputs {
   private timer: number | undefined;
   /** The control or remedy that had the pointer or the focus last. Undefined after an edit, because typing goes first. */
   private target: Target | undefined;
+  /** The answers for the values that the user may choose next, by the JSON of those values. */
+  private readonly foreseenHtml = new Map<string, string>();
 
   constructor(private readonly send: (message: InputsMessage | ForeseenMessage) => void) {
     for (const type of ['pointerover', 'focusin'] as const)
@@ -57,7 +59,10 @@ export class LiveInputs {
         // A message with a `type` updates the whole report. One without it answers a request of this form.
         if (data === 'refresh') this.requestAnew(debounceMs);
         else if (!('type' in data)) {
-          if (data.serial >= this.minAcceptedSerial) this.showAnswer(data);
+          if (data.serial < this.minAcceptedSerial) return;
+          if ('html' in data && data.foreseen)
+            this.foreseenHtml.set(JSON.stringify(data.foreseen), data.html);
+          else this.showAnswer(data);
         } else if (data.type === 'done') this.controls.forget(data.cluster);
         else this.onReportUpdate(data);
       },
@@ -78,7 +83,7 @@ export class LiveInputs {
     if (stale === undefined) this.requestAnew(0);
     if (stale !== 'files') return;
     this.target = undefined;
-    this.minAcceptedSerial = this.serial + 1;
+    this.discardAnswers();
     for (const form of document.querySelectorAll('[data-kept]')) {
       form.setAttribute('data-kept', 'outdated');
       markBusy(form, false);
@@ -88,8 +93,14 @@ export class LiveInputs {
   /** Requests the visible form anew, and ignores the answers to all earlier requests. */
   private requestAnew(delayMs: number): void {
     this.form = visibleForm();
-    this.minAcceptedSerial = this.serial + 1;
+    this.discardAnswers();
     if (this.form !== undefined) this.request(this.form, delayMs);
+  }
+
+  /** Drops the foreseen answers, and ignores all answers that are still on their way. */
+  private discardAnswers(): void {
+    this.minAcceptedSerial = this.serial + 1;
+    this.foreseenHtml.clear();
   }
 
   private request(form: HTMLElement, delayMs: number): void {
@@ -101,6 +112,7 @@ export class LiveInputs {
       showStatus(form, status);
     }
     const inputs = { ...this.typed, ...this.controls.valuesOf(form) };
+    const html = this.foreseenHtml.get(JSON.stringify(inputs));
     const send = () =>
       this.send({
         type: 'inputs',
@@ -109,10 +121,15 @@ export class LiveInputs {
         form: form.id,
         cluster,
         ...(tab === 'design' && { isDesign: true }),
+        ...(html !== undefined && { isAnswered: true }),
       });
     clearTimeout(this.timer);
     if (delayMs === 0) send();
     else this.timer = window.setTimeout(send, delayMs);
+    if (html === undefined) return;
+    // No answer follows for these values, so a late answer for earlier values must not replace this one.
+    this.minAcceptedSerial = serial;
+    this.showAnswer({ serial, html });
   }
 
   private showAnswer(update: PageUpdate): void {
@@ -138,9 +155,11 @@ export class LiveInputs {
   private foresee(): void {
     const { form, target } = this;
     if (form === undefined || target === undefined || form.querySelector('[aria-busy=true]') !== null) return;
-    const choices = this.controls.nextValues(form, target);
+    const next = new Map(this.controls.nextValues(form, target).map((one) => [JSON.stringify(one), one]));
+    for (const key of this.foreseenHtml.keys()) if (!next.delete(key)) this.foreseenHtml.delete(key);
+    const [{ serial }, choices] = [this, [...next.values()]];
     if (choices.length > 0)
-      this.send({ type: 'foreseen', choices, form: form.id, cluster: form.dataset.cluster ?? '' });
+      this.send({ type: 'foreseen', serial, choices, form: form.id, cluster: form.dataset.cluster ?? '' });
   }
 
   private copyFromPage(html: string, isLatest: boolean): void {

@@ -5,7 +5,7 @@
  * - `undefined` (no stage name): the whole page, including the remedies.
  *
  * The tab *Design* has stages of its own, which begin with the drawing and end with the change plan.
- * While the user pauses, the values that may come next are requested too. The server keeps their answers.
+ * While the user pauses, the values that may come next are requested too. The page keeps their answers.
  */
 
 import {
@@ -35,8 +35,6 @@ type RequestStage = (
 export class StagedRequests {
   private runningRequest = new AbortController();
   private foreseenRequests = new AbortController();
-  /** The foreseen values that the server has answered, as JSON. They need no quick first stage. */
-  private readonly answeredInputs = new Set<string>();
   /** The stage in progress. Undefined during the last stage, and while idle. */
   private stage: Stage | undefined;
   /** The newest values that arrived while the bars were being computed. */
@@ -52,23 +50,23 @@ export class StagedRequests {
    * running stage is cancelled. Values that arrive during the `verdict` stage count as dragging.
    */
   handleInputs(message: InputsMessage): void {
-    if (this.stage === 'bars') this.waitingMessage = message;
+    if (this.stage === 'bars' && !message.isAnswered) this.waitingMessage = message;
     else void this.answer(message, this.stage === 'verdict');
   }
 
   /** Has the server compute the values that may come next. It replaces the list before it, and real values end it. */
-  async foresee({ choices, form, cluster }: ForeseenMessage): Promise<void> {
+  async foresee({ serial, choices, form, cluster }: ForeseenMessage): Promise<void> {
     this.foreseenRequests.abort();
     this.foreseenRequests = new AbortController();
     const { signal } = this.foreseenRequests;
-    this.answeredInputs.clear();
     for (const inputs of choices) {
       // The real request reports a failure, if the user chooses these values.
       const answer = await this.requestStage({ inputs, form, cluster }, 'verdict', signal, true).catch(
         () => undefined,
       );
       if (signal.aborted) return;
-      if (answer !== undefined && 'html' in answer) this.answeredInputs.add(JSON.stringify(inputs));
+      if (answer !== undefined && 'html' in answer)
+        this.post({ serial, html: answer.html, foreseen: inputs });
     }
   }
 
@@ -104,8 +102,10 @@ export class StagedRequests {
     }
     // Without changed values, the page already has the bars. With them, it keeps the remedies of the files.
     const triesValues = Object.keys(message.inputs).some((name) => name !== 'remedy');
-    const isAnswered = this.answeredInputs.delete(JSON.stringify(message.inputs));
-    if (triesValues && !isAnswered && !(await runStage('bars'))) return;
-    if ((await runStage('verdict', isDrag ? debounceMs : 0)) && !triesValues) await runStage(undefined);
+    if (!message.isAnswered) {
+      if (triesValues && !(await runStage('bars'))) return;
+      if (!(await runStage('verdict', isDrag ? debounceMs : 0))) return;
+    }
+    if (!triesValues) await runStage(undefined);
   }
 }

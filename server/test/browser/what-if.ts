@@ -50,6 +50,17 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
     await button('Reset').click();
     await answered(/9 TiKV last until.*Storage: 2\.4 TB/s);
   });
+  await tally.step('a foreseen step shows at once, and an edit discards what was foreseen', async () => {
+    assert.match(await data.evaluate(stepWhenForeseen), /QPS700.*Storage: 2\.[5-9] TB/s);
+    await editor.fill(plan.replace('20000', '900'));
+    await answered(/QPS900/);
+    const textAtOnce = await button('Reset').evaluate((reset: HTMLElement) => {
+      reset.click();
+      return reset.closest('.what-if')?.textContent ?? '';
+    });
+    assert.match(textAtOnce, /QPS900/);
+    await answered(/QPS900.*Storage: 2\.4 TB/s);
+  });
   await tally.step(
     'Apply edits both files and opens the change plan, and one Undo takes it back',
     async () => {
@@ -63,6 +74,26 @@ export async function whatIf(page: Page, tally: Tally): Promise<void> {
       await answered(/TiKV−9\+.*Storage: 2\.4 TB/s);
     },
   );
+}
+
+/**
+ * Runs in the frame. It moves a slider by one step once the answer is foreseen, and returns the text that the form has in
+ * the same task, or nothing if the form is still busy. It ends when the step back is foreseen too.
+ */
+async function stepWhenForeseen(slider: HTMLInputElement): Promise<string> {
+  const form = slider.closest('.what-if');
+  let text = '';
+  for (const isBack of [false, true])
+    await new Promise<void>((resolve) => {
+      addEventListener('message', ({ data }) => {
+        if (data?.foreseen !== undefined && !('data' in data.foreseen) === isBack) resolve();
+      });
+      if (!isBack) return slider.focus();
+      slider.stepUp();
+      slider.dispatchEvent(new Event('input', { bubbles: true }));
+      if (!form?.querySelector('[aria-busy]')) text = form?.textContent ?? '';
+    });
+  return text;
 }
 
 /** Runs in the frame. It moves a slider a hundred times, and on until two pictures have come. Returns their bars. */
