@@ -17,6 +17,7 @@ import {
 import { toDecidingLimit } from '../../model/capacity/limit/wording';
 import type { Description } from '../../model/description/describe';
 import type { LimitCurve } from '../../model/results/size-result';
+import { lazyInterval } from '../../model/sizing/intervals';
 import type { Outlook } from '../../model/sizing/work';
 import { unknownIfGuessed } from '../objectives/capacity';
 import type { Counter } from './count-nodes';
@@ -79,11 +80,10 @@ export function* limitCurve(
     yield;
     const useAt = (end: Outlook['end'], nodes = presentNodes) =>
       highestUseOf(nodes, usage, demand, { month, end });
-    const mid = useAt('mid');
     return {
       month,
       date: dateAfter(today, month),
-      use: { low: Math.min(mid, useAt('low')), mid, high: Math.max(mid, useAt('high')) },
+      use: lazyInterval(useAt),
       ...(nodesAfterOrder && { ordered: useAt('mid', nodesAfterOrder) }),
     };
   });

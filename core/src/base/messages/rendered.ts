@@ -31,7 +31,10 @@ function renderAll(value: unknown, language: Language): unknown {
   if (isMessage(value)) return render(value, language);
   const fields = value as Record<string, unknown>;
   let copy = fields;
+  const isInterval = typeof fields.mid === 'number';
   for (const key in fields) {
+    // The ends of an interval are numbers, and may be computed only when they are read. Most are never shown.
+    if (isInterval && (key === 'low' || key === 'high')) continue;
     const renderedField = renderAll(fields[key], language);
     if (renderedField === fields[key]) continue;
     if (copy === fields) copy = { ...fields };

@@ -134,16 +134,17 @@ function changesOf(
   return section.fields.flatMap((field) => {
     const { name } = field;
     const [oldPair, newPair] = [find(oldState.node, name), find(newState.node, name)];
+    // Skip a field that is written in neither file, because only its inherited value can differ. `data_dir` is the
+    // exception.
+    const isSkipped =
+      newPair === undefined && (isOldFileMeta || (oldPair === undefined && name !== 'data_dir'));
+    if (isSkipped || name === 'config' || name === 'learner_config') return [];
     const [before, after] = [oldState.values[name], newState.values[name]];
     const isScalar = (before ?? after) !== undefined || (oldPair ?? newPair)?.value?.kind === 'scalar';
     const isSame = isScalar
       ? (before || '') === (after || '')
       : sameJson(decodeUntyped(oldPair?.value), decodeUntyped(newPair?.value));
-    // Skip a field that is written in neither file, because only its inherited value can differ. `data_dir` is the
-    // exception.
-    const isSkipped =
-      newPair === undefined && (isOldFileMeta || (oldPair === undefined && name !== 'data_dir'));
-    if (isSame || isSkipped || name === 'config' || name === 'learner_config') return [];
+    if (isSame) return [];
     return [
       {
         name,

@@ -3,6 +3,8 @@ import { localized, message, render, tr, withoutRepeats } from '#core/base/messa
 import { joined, listOf, paragraph } from '#core/base/messages/punctuation';
 import { rendered, type Words } from '#core/base/messages/rendered';
 import { printDuration, printShare } from '#core/base/units/print';
+import type { Interval } from '#core/base/units/quantity';
+import { lazyInterval } from '#core/model/sizing/intervals';
 
 describe('a rendered result', () => {
   interface Sample {
@@ -57,4 +59,17 @@ describe('the plural of a level', () => {
   const rows = { zone: 'two zones', city: 'two cities', bay: 'two bays' };
   for (const [level, expected] of Object.entries(rows))
     it(expected, () => assert.equal(render(message(tr('two {level}s'), { level }), 'en'), expected));
+});
+
+describe('a result with a lazy interval', () => {
+  it('is rendered without computing the interval’s ends', () => {
+    const computed: string[] = [];
+    const bytes = lazyInterval((end) => {
+      computed.push(end);
+      return { low: 1, mid: 2, high: 3 }[end];
+    });
+    const result = rendered<{ name: Words; bytes: Interval }>({ name: printShare(1), bytes }, 'en');
+    assert.deepEqual(computed, ['mid']);
+    assert.deepEqual(result, { name: '100 %', bytes: { low: 1, mid: 2, high: 3 } });
+  });
 });
