@@ -158,7 +158,7 @@ function* searchDesigns(task: Task): Steps<Designed> {
   const attempt = yield* search(wish);
   const { found: cheapest } = attempt;
   if (cheapest === undefined) return { result: yield* noDesign(task, attempt), files: [] };
-  const { onlyCheapest, from, language, horizon, written = 'least-regret' } = wish.options;
+  const { onlyCheapest, isBrief, from, language, horizon, written = 'least-regret' } = wish.options;
   yield 0.3;
   const soundAttempt = onlyCheapest ? attempt : yield* soundDesign(wish, cheapest, search);
   const recommended = soundAttempt.found ?? (yield* nearestDesign(wish, cheapest, search));
@@ -172,7 +172,7 @@ function* searchDesigns(task: Task): Steps<Designed> {
   yield 0.6;
   const rejected = rejectedOf(wish, [
     ...attempt.rejected,
-    ...(yield* alternativesOf(wish, cheapest.candidate)),
+    ...(isBrief ? [] : yield* alternativesOf(wish, cheapest.candidate)),
   ]);
   if (onlyCheapest) return { result: { ...earlyResult, rejected }, files };
   const safer = from ? undefined : yield* saferDesign(wish, cheapest, recommended);

@@ -84,9 +84,9 @@ export function* designOf(
   found: FoundDesign,
   recommended: FoundDesign,
 ): Steps<Design> {
-  const { language, horizon, skipsOtherSimulations, written } = wish.options;
+  const { language, horizon, isBrief, written } = wish.options;
   const { design, cluster } = found;
-  const isSimulated = !skipsOtherSimulations || found === recommended || name === written;
+  const isSimulated = !isBrief || found === recommended || name === written;
   const worst = isSimulated ? yield* simulatingWorst(cluster, wish) : { simulated: null };
   const risks = [...(worst.problem ? [worst.problem] : []), ...risksOf(wish, found)];
   const yearly = yield* yearOf(found);

@@ -51,9 +51,9 @@ export interface DesignOptions {
   readonly onlyCheapest?: boolean;
   /**
    * True if the caller shows only the recommended and the written design in full. The other designs are then not
-   * simulated, and their `simulated` is null.
+   * simulated, and their `simulated` is null. `rejected` lacks the alternatives that are tried only to explain them.
    */
-  readonly skipsOtherSimulations?: boolean | undefined;
+  readonly isBrief?: boolean | undefined;
   /** The design whose files will be written. The result then has a verdict on it too. */
   readonly written?: Design['name'] | undefined;
 }

@@ -89,16 +89,16 @@ describe('the futures of design', () => {
       assert.equal(new Set(result.files.map((files) => JSON.stringify(files))).size, 3);
     });
 
-    it('only the designs shown in full are simulated on request, and nothing else differs', () => {
-      const [all, few] = [false, true].map((skipsOtherSimulations) =>
-        ask(growing, { skipsOtherSimulations, written: 'safer' }),
-      );
+    it('a brief answer lacks the other simulations and the last rejections, and nothing else differs', () => {
+      const [all, few] = [false, true].map((isBrief) => ask(growing, { isBrief, written: 'safer' }));
       assert.ok(all?.ok && few?.ok);
       const { result: whole } = all.result;
       const designs = whole.designs.map((one) =>
         one.name === 'cheapest' ? { ...one, simulated: null } : one,
       );
-      assert.deepEqual(few.result.result, { ...whole, designs });
+      const rejected = whole.rejected.slice(0, few.result.result.rejected.length);
+      assert.ok(rejected.length < whole.rejected.length);
+      assert.deepEqual(few.result.result, { ...whole, designs, rejected });
     });
 
     it('a design runs out in the month for which size first orders', () => {

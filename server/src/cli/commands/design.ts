@@ -149,7 +149,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     platform: platforms.find((one) => one === flags.text('platform')),
     horizon,
     from: todayInput?.files,
-    skipsOtherSimulations: flags.text('format') !== 'json' && !flags.has('all') && !flags.has('html'),
+    isBrief: flags.text('format') !== 'json' && !flags.has('all') && !flags.has('html'),
     written: outputFolder === undefined ? undefined : chosenName,
   });
   // The arguments that state the requirements. The summary repeats them in the commands that it suggests.
