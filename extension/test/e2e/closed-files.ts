@@ -54,4 +54,20 @@ export async function closedFiles(workbench: Workbench, editor: Editor, tally: T
     assert.equal(saved.replace(/data: .*/, ''), longer.replace(/data: .*/, ''));
     await workbench.closeAll();
   });
+
+  await tally.step('a tikv.toml is checked against the pd.toml on the disk', async () => {
+    const writePd = (level: string) =>
+      writeFileSync(join(folder, 'pd.toml'), `[replication]\nlocation-labels = ["zone", "${level}"]\n`);
+    writePd('host');
+    writeFileSync(join(folder, 'tikv.toml'), '[server]\nlabels = { zone = "z1", hots = "h1" }\n');
+    await workbench.openFile(join(folder, 'tikv.toml'));
+    await workbench.problems(/hots/);
+    writePd('hots');
+    await page
+      .locator('.markers-panel .monaco-list-row', { hasText: /hots/ })
+      .first()
+      .waitFor({ state: 'hidden' });
+    await workbench.closePanel();
+    await workbench.closeAll();
+  });
 }

@@ -297,7 +297,7 @@ function registerForChanges({ client, connection }: Session): void {
     void connection.client.register(DidChangeConfigurationNotification.type, section);
   }
   if (client.watchesFiles) {
-    const watchers = [{ globPattern: '**/*.{yaml,yml,json,sql}' }];
+    const watchers = [{ globPattern: '**/*.{yaml,yml,json,sql,toml}' }];
     void connection.client.register(DidChangeWatchedFilesNotification.type, { watchers });
   }
 }
