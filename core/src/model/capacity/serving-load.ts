@@ -23,6 +23,7 @@ import { delaysQueries, hardLimits, isHardLimit } from './hard-limits';
 import { exceedsAnyLimit } from './judge';
 import { fleetWithOtherBytes } from './other-bytes';
 import { situationOf } from './shares';
+import { withoutGuessedDisks } from './stated-disks';
 import { type Load, loadsOf, type Usage, usagesOf } from './usage';
 
 const now: Outlook = { month: 0, end: 'mid' };
@@ -53,7 +54,7 @@ const loadsToday = remembered((cluster: Description): Record<'onDisks' | 'onHard
         typicalCapacity: undefined,
       }),
     );
-  const plannedDisks = data.isReplaced ? undefined : diskWorkOf(demand, 'tikv');
+  const plannedDisks = data.isReplaced ? undefined : diskWorkOf(withoutGuessedDisks(demand), 'tikv');
   const hardWorks = demand.works.filter(
     ({ resource, isDeadline }) => hardLimits.includes(resource) && !isDeadline,
   );
