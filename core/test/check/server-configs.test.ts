@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { analyse } from '#core/check';
 import { check, survive } from '#core/index';
 
 const pd = '[replication]\nlocation-labels = ["zone", "host"]\n';
@@ -64,4 +65,16 @@ describe('the configuration files of single servers', () => {
     const answer = survive([{ path: 'pd.toml', text: pd }]);
     assert.match(JSON.stringify(answer), /has the settings of one server/);
   });
+});
+
+describe('a fix in TOML', () => {
+  for (const [what, text, newText] of [
+    ['a misspelt key', 'tokn-limit = 5\nlease = "45s"\n', 'token-limit'],
+    ['an unknown key', 'zzzzzzzz = 5\nlease = "45s"\n', ''],
+  ] as const)
+    it(`is built only when it is read, for ${what}`, () => {
+      const fix = analyse([{ path: 'tidb.toml', text }], { language: 'en' }).allFindings[0]?.fixes[0];
+      assert.ok(Object.getOwnPropertyDescriptor(fix, 'edits')?.get);
+      assert.equal(fix?.edits[0]?.newText, newText);
+    });
 });

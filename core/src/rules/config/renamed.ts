@@ -1,7 +1,7 @@
 /** Builds the fix that renames a deprecated or removed key to its replacement. */
 
 import type { Edit } from '../../base/findings/finding';
-import { tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { appendYaml, editsOverlap, removePair, replaceScalar } from '../../base/text/edit/edit';
 import { renameTomlKey, setTomlValue } from '../../base/text/edit/toml-edit';
 import { booleanOf } from '../../base/text/tree/scalar';
@@ -13,8 +13,8 @@ import { type ConfigEntry, configEntries } from '../../input/formats/keys';
 import { tomlSourceScalarOf } from '../../input/formats/operator/config/config';
 import { type ConfigKey, configKey } from '../../input/schemas/config/catalogue';
 import { isKeptInMap } from '../../input/schemas/operator/config-fields';
-import { choiceFix, safeFix } from '../messages';
 import type { Fix } from '../rule';
+import { configFix } from './config-fix';
 
 const titles = {
   rename: tr('Rename {key} to {to}'),
@@ -37,14 +37,15 @@ export function renameFixes(setting: Setting, config: ConfigMap): readonly Fix[]
   if (to === undefined || newKey?.presence(config.version) !== 'present' || setsReplacement(setting, config))
     return [];
   if (keepsValue(key, newKey)) {
-    const renamed = renameEdits(entry, to, config);
-    const edits = renamed.length > 0 ? renamed : moveEdits(entry, to, undefined, config);
-    return safeFix(titles.rename, { key: entry.key, to }, edits);
+    return configFix(config, { title: message(titles.rename, { key: entry.key, to }), safe: true }, () => {
+      const renamed = renameEdits(entry, to, config);
+      return renamed.length > 0 ? renamed : moveEdits(entry, to, undefined, config);
+    });
   }
   const value = convertedValue(setting, newKey, config);
   if (value === undefined) return [];
-  const edits = moveEdits(entry, to, value, config);
-  return choiceFix(titles.replace, { key: entry.key, to, value: `${value}` }, edits);
+  const title = message(titles.replace, { key: entry.key, to, value: `${value}` });
+  return configFix(config, { title, safe: false }, () => moveEdits(entry, to, value, config));
 }
 
 /** Returns true if exactly one of the two keys is a `disable-…` switch, so that their values are opposite. */

@@ -1,7 +1,7 @@
 import { cached } from '../../base/collections/maps';
 import { oldestKnown } from '../../base/facts/versions';
 import { isNearMatch, nearest } from '../../base/findings/nearest';
-import { tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { ConfigMap } from '../../input/config/maps';
 import { isPdSectionWithValue } from '../../input/config/pd-decoding';
 import { isBeforeCatalogue, isInFreeFormMap } from '../../input/config/setting';
@@ -13,8 +13,8 @@ import {
   configKeys,
 } from '../../input/schemas/config/catalogue';
 import { isCatalogueComplete, refusesUnknown } from '../../input/schemas/config/reactions';
-import { choiceFix, safeFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
+import { configFix } from './config-fix';
 import { renameEdits } from './renamed';
 import { eachConfigMap, programName, unknownKeySeverity } from './setting-checks';
 import { capacityFixes, dirsOfCapacity } from './tiflash-capacity';
@@ -102,7 +102,6 @@ function likelyTypo(config: ConfigMap, entry: ConfigEntry, meant: string | undef
   const { key, pair } = entry;
   if (meant === undefined || !isNearMatch(key, meant)) return undefined;
   const isMeantKeySet = configEntries(config.map).some((other) => other.key === meant);
-  const edits = isMeantKeySet ? [] : renameEdits(entry, meant, config);
   return {
     at: pair.key,
     template: messages.beforeCatalogue,
@@ -114,8 +113,13 @@ function likelyTypo(config: ConfigMap, entry: ConfigEntry, meant: string | undef
       version: config.version,
     },
     severity: 'warning',
-    fixes: choiceFix(messages.rename, { key, meant }, edits),
+    fixes: isMeantKeySet ? [] : renameFix(config, entry, meant, false),
   };
+}
+
+function renameFix(config: ConfigMap, entry: ConfigEntry, meant: string, safe: boolean): Fix[] {
+  const title = message(messages.rename, { key: entry.key, meant });
+  return configFix(config, { title, safe }, () => renameEdits(entry, meant, config));
 }
 
 /**
@@ -157,12 +161,11 @@ function violation(config: ConfigMap, entry: ConfigEntry): Violation | undefined
   const hint = otherComponent !== undefined ? messages.inOtherComponent : meant !== undefined ? question : '';
   const isMeantKeySet = configEntries(config.map).some((other) => other.key === meant);
   // The rename is safe if the key only lacks its section or is one letter off. Otherwise the user must choose it.
-  const makeFix =
-    meantWithSection !== undefined || (meant !== undefined && isNearMatch(key, meant)) ? safeFix : choiceFix;
+  const isSafe = meantWithSection !== undefined || (meant !== undefined && isNearMatch(key, meant));
   const renameFixes = (): readonly Fix[] => {
     if (meant === undefined || otherComponent !== undefined || isMeantKeySet) return [];
     if (dirsKey !== undefined) return capacityFixes(entry, meant, dirsKey, config);
-    return makeFix(messages.rename, { key, meant }, renameEdits(entry, meant, config));
+    return renameFix(config, entry, meant, isSafe);
   };
   const fixes = renameFixes();
   return {

@@ -1,7 +1,7 @@
 /** Builds fixes that change a setting's value, in YAML and in the TOML of a manifest. */
 
 import type { Edit } from '../../base/findings/finding';
-import { tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { insertKey, removePair, replaceScalar, setValue } from '../../base/text/edit/edit';
 import { removeBranch } from '../../base/text/edit/remove-branch';
 import { removeTomlKey, setTomlValue } from '../../base/text/edit/toml-edit';
@@ -16,6 +16,7 @@ import { tomlSourceScalarOf } from '../../input/formats/operator/config/config';
 import type { ConfigType } from '../../input/schemas/config/catalogue';
 import { choiceFix, safeFix } from '../messages';
 import type { Fix } from '../rule';
+import { configFix } from './config-fix';
 
 const changeTitle = tr('Change it to {value}');
 
@@ -183,17 +184,20 @@ export function changeFixes(
     // Only TiUP reads a dot as a section separator, so a dotted key cannot be inserted into a manifest's YAML.
     return config.deployer === 'tiup' ? insertKey(config.map, key, value) : [];
   };
-  const edits = tomlScalar === undefined ? yamlEdits() : setTomlValue(tomlScalar, key.split('.'), value);
-  return choiceFix(tr('Set {key} to {value}'), { key, value: String(value) }, edits);
+  const title = message(tr('Set {key} to {value}'), { key, value: String(value) });
+  return configFix(config, { title, safe: false }, () =>
+    tomlScalar === undefined ? yamlEdits() : setTomlValue(tomlScalar, key.split('.'), value),
+  );
 }
 
 /** Returns a fix that removes the setting, so that its default applies. */
 export function removalFixes({ entry }: { readonly entry: ConfigEntry }, config: ConfigMap): readonly Fix[] {
   if (entry.value?.kind === 'map') return [];
   const tomlScalar = tomlSourceScalarOf(config.map);
-  const edits =
-    tomlScalar === undefined ? removalEdits(entry, config) : removeTomlKey(tomlScalar, entry.key.split('.'));
-  return choiceFix(tr('Remove {key}'), { key: entry.key }, edits);
+  const title = message(tr('Remove {key}'), { key: entry.key });
+  return configFix(config, { title, safe: false }, () =>
+    tomlScalar === undefined ? removalEdits(entry, config) : removeTomlKey(tomlScalar, entry.key.split('.')),
+  );
 }
 
 /** Returns a fix that keeps one of two entries for the same key, and removes the other. */
