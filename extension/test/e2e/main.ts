@@ -52,7 +52,18 @@ const walks = {
 };
 
 /** The walks of the main jobs, and those of fixed bugs that show only in a real editor. */
-const usualWalks = [journey, outcomes, palette, following, lenses, bare, closedFiles, design, firstMinute];
+const usualWalks = [
+  journey,
+  outcomes,
+  palette,
+  following,
+  lenses,
+  bare,
+  closedFiles,
+  design,
+  purchases,
+  firstMinute,
+];
 
 async function main(): Promise<void> {
   const names = process.argv.slice(2);

@@ -1,4 +1,4 @@
-import { watch } from 'node:fs';
+import { existsSync, watch } from 'node:fs';
 import { mkdtemp, readdir, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,11 +16,11 @@ import { workerName } from './work/messages';
 export function open(): ServerRuntime {
   // The LSP library reads the transport from the process's arguments. If there are none, default to `--stdio`.
   if (process.argv.length < 3) process.argv.push('--stdio');
-  return { connection: createConnection({ messageStrategy: lifeCycle() }), host };
+  return { connection: createConnection({ messageStrategy: lifeCycle() }), host: nodeHost };
 }
 
 /** The timers, files, git and threads that the server uses. */
-const host: ServerRuntime['host'] = {
+export const nodeHost: ServerRuntime['host'] = {
   // Wait two turns of the event loop, because the connection handles a queued message in the first turn.
   defer: (task) => setImmediate(() => setImmediate(task)),
   after: (delayMs, task) => setTimeout(task, delayMs),
@@ -47,7 +47,9 @@ const host: ServerRuntime['host'] = {
     }
   },
   writePage: async (name, text) => {
-    pageFolder ??= mkdtemp(join(tmpdir(), 'regionwise-'));
+    pageFolder ??= newPageFolder();
+    // The system may have cleaned its temporary files since the last page.
+    if (!existsSync(await pageFolder)) pageFolder = newPageFolder();
     const path = join(await pageFolder, name);
     await writeFile(path, text);
     return { uri: pathToFileURL(path).href, path };
@@ -66,3 +68,5 @@ const host: ServerRuntime['host'] = {
 
 /** The temporary folder for this server's pages. It is never deleted, because a browser may still show a page. */
 let pageFolder: Promise<string> | undefined;
+
+const newPageFolder = () => mkdtemp(join(tmpdir(), 'regionwise-'));

@@ -113,7 +113,7 @@ describe('every command', () => {
     async lsp() {
       const client = await LanguageClient.ready({ script: builtCommand(), args: ['lsp'] });
       const found = await client.diagnostics(client.open(misspelt));
-      assert.equal(await client.stop(), 0);
+      await client.stop();
       assert.deepEqual(mistakes(found), ['11:4-8 error tiup/unknown-field']);
     },
     demo() {

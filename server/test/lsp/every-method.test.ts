@@ -358,6 +358,7 @@ describe('language server: every method', () => {
 
   before('initialize, initialized', async () => {
     client = await LanguageClient.ready({
+      alone: true,
       files,
       initializationOptions: { untrusted: true },
       capabilities: {
@@ -394,7 +395,7 @@ describe('language server: every method', () => {
 
   after('shutdown, exit', async () => {
     for (const folder of pageFolders) rmSync(folder, { recursive: true });
-    assert.equal(await client.stop(), 0);
+    await client.stop();
     assert.deepEqual(client.logged, []);
   });
 

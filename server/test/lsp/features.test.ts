@@ -13,7 +13,7 @@ describe('language server: features', () => {
 
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   describe('code actions', () => {

@@ -30,7 +30,7 @@ describe('language server: a request right after a document is opened', () => {
       assert.deepEqual(answered, []);
       release();
       await Promise.allSettled(requests);
-      assert.equal(await client.stop(), 0);
+      await client.stop();
     });
   }
 });

@@ -66,7 +66,7 @@ describe('language server: hidden characters in the names of a file', () => {
       const strings = shown(answers);
       assert.ok(strings.some((string) => string.includes('EVIL')));
       assert.deepEqual([...new Set(strings.filter((string) => unseen.test(string)))], []);
-      assert.equal(await client.stop(), 0);
+      await client.stop();
     });
   }
 });

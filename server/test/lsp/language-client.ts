@@ -1,5 +1,3 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import {
   type CancellationToken,
   createMessageConnection,
@@ -17,13 +15,20 @@ import type {
 } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { StatusParams } from '#server/protocol/requests';
-import { nodeFlags } from '../node-flags';
+import { isExhaustive } from '../../../tools/mocha/runs';
 import { BatchingWriter } from './batching-writer';
+import { serverHere } from './server-here';
+import { type RunningServer, serverProcess } from './server-process';
 
 /** The server that is tested and measured: the one that ships, or another build of it. */
 export const serverBundle = process.env.REGIONWISE_SERVER ?? 'server/bin/server.cjs';
 
+/** The usual run of the tests keeps most servers in its own process. A full run and the benchmarks start the bundle. */
+const sharesProcess = Boolean(process.env.TESTS_FOLDER) && !isExhaustive && !process.env.REGIONWISE_SERVER;
+
 export interface ClientOptions {
+  /** Always starts the bundle in a process of its own, with a real worker and empty caches. */
+  readonly alone?: boolean;
   /** The script of another server, to be measured beside ours. */
   readonly script?: string;
   /** What stands between the script and `--stdio`. */
@@ -63,6 +68,7 @@ export class LanguageClient {
   /** URIs of the files that the server asked for. */
   readonly asked: string[] = [];
   settings: unknown;
+  readonly connection: MessageConnection;
   readonly exit: Promise<number | null>;
   private readonly documents = new Map<string, TextDocument>();
   private readonly waiting = new Set<() => void>();
@@ -70,20 +76,21 @@ export class LanguageClient {
   private opened = 0;
 
   private constructor(
-    private readonly child: ChildProcess,
-    readonly connection: MessageConnection,
+    private readonly server: RunningServer,
     private readonly options: ClientOptions,
   ) {
     this.settings = options.settings ?? null;
-    this.exit = new Promise((resolve) =>
-      child.on('exit', (code) => {
-        this.ended = true;
-        // Whoever still waits for an answer is told that none will come.
-        connection.dispose();
-        this.wake();
-        resolve(code);
-      }),
+    const connection = createMessageConnection(
+      new StreamMessageReader(server.output),
+      new BatchingWriter(server.input),
     );
+    this.connection = connection;
+    this.exit = server.exit.finally(() => {
+      this.ended = true;
+      // Whoever still waits for an answer is told that none will come.
+      connection.dispose();
+      this.wake();
+    });
     connection.onNotification('textDocument/publishDiagnostics', (params: PublishDiagnosticsParams) => {
       this.published.push(params);
       this.wake();
@@ -118,27 +125,21 @@ export class LanguageClient {
 
   /** Starts a server; `initialize` is left to the caller where `ready` is. */
   static spawn(options: ClientOptions = {}): LanguageClient {
-    const { script = serverBundle, args = [] } = options;
-    if (!existsSync(script)) throw new Error(`${script} is missing: run \`npm run build\``);
-    const clock = options.isClockStopped
-      ? ['--import', 'data:text/javascript,performance.now = () => 1e6']
-      : [];
-    const child = spawn(process.execPath, [...nodeFlags, ...clock, script, ...args, '--stdio'], {
-      stdio: ['pipe', 'pipe', 'inherit'],
-    });
-    const reader = new StreamMessageReader(child.stdout);
-    const writer = new BatchingWriter(child.stdin);
-    return new LanguageClient(child, createMessageConnection(reader, writer), options);
+    const { script = serverBundle, args = [], isClockStopped = false } = options;
+    return new LanguageClient(serverProcess(script, args, isClockStopped), options);
   }
 
   static async ready(options: ClientOptions = {}): Promise<LanguageClient> {
-    const client = LanguageClient.spawn(options);
+    const client =
+      sharesProcess && !options.alone && options.script === undefined
+        ? new LanguageClient(serverHere(options.isClockStopped ?? false), options)
+        : LanguageClient.spawn(options);
     await client.initialize();
     return client;
   }
 
   get pid(): number {
-    return this.child.pid ?? 0;
+    return this.server.pid ?? 0;
   }
 
   async initialize(): Promise<InitializeResult> {
@@ -150,7 +151,7 @@ export class LanguageClient {
       root = null,
     } = this.options;
     const result = await this.request<InitializeResult>('initialize', {
-      processId: process.pid,
+      processId: this.server.pid === undefined ? null : process.pid,
       rootUri: root,
       capabilities: {
         ...capabilities,
@@ -242,16 +243,18 @@ export class LanguageClient {
     return rangeOf(this.document(uri), what).start;
   }
 
-  /** `shutdown` and `exit`; gives the exit code. */
-  async stop(): Promise<number | null> {
+  /** Sends `shutdown` and `exit`. Throws if our server then exits with an error. */
+  async stop(): Promise<void> {
     await this.connection.sendRequest('shutdown');
-    void this.connection.sendNotification('exit');
-    return this.exit;
+    if (this.server.end) this.server.end();
+    else void this.connection.sendNotification('exit');
+    const code = await this.exit;
+    if (code !== 0 && this.options.script === undefined) throw new Error(`The server exited with ${code}.`);
   }
 
   /** Ends like an editor that crashed. */
   hangUp(): void {
-    this.child.stdin?.end();
+    this.server.input.end();
   }
 
   /** Waits for something that a message of the server brings. */

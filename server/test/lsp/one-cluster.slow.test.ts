@@ -53,7 +53,7 @@ describe('language server: one cluster in several files', () => {
 
   afterEach(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   const titles = async (uri: string): Promise<string[]> => {
@@ -181,7 +181,7 @@ describe('language server: a folder of many manifests', () => {
     client.openAt(at('stores.yaml'), group('TiKVGroup', 'kv', 3, '1Ti'));
     await client.until(() => (client.logged.length > 0 ? true : undefined));
     assert.match(client.logged.join(), /2 of them are not read/);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   it('is listed by the server itself for a plain client', async () => {
@@ -200,7 +200,7 @@ describe('language server: a folder of many manifests', () => {
         ),
       );
     } finally {
-      assert.equal(await client.stop(), 0);
+      await client.stop();
       rmSync(folder, { recursive: true });
     }
   });

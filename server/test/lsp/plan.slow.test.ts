@@ -16,7 +16,7 @@ describe('language server: a plan for a topology', () => {
 
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   const creating = (actions: readonly CodeAction[]) =>

@@ -126,7 +126,7 @@ describe('planted secrets', function () {
         }),
         { ...runs(5), includeErrorInReport: true },
       );
-      assert.equal(await client.stop(), 0);
+      await client.stop();
     });
   }
 });

@@ -38,7 +38,7 @@ describe('language server: its commands', () => {
       window: { showDocument: { support: showsDocuments }, workDoneProgress: true },
       workspace: { workspaceEdit: { documentChanges: true, resourceOperations: ['create' as const] } },
     };
-    client = await LanguageClient.ready({ capabilities, initializationOptions: { language } });
+    client = await LanguageClient.ready({ alone: true, capabilities, initializationOptions: { language } });
     const { connection } = client;
     connection.onNotification('window/showMessage', ({ message }: { message: string }) => {
       told.push(message);
@@ -59,7 +59,7 @@ describe('language server: its commands', () => {
 
   afterEach(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
     const pages = shown.map(({ uri }) => fileURLToPath(uri));
     for (const page of pages) rmSync(dirname(page), { recursive: true, force: true });
   });
@@ -69,7 +69,7 @@ describe('language server: its commands', () => {
     const offered = async (initializationOptions: object) => {
       const other = LanguageClient.spawn({ initializationOptions });
       const { capabilities } = await other.initialize();
-      assert.equal(await other.stop(), 0);
+      await other.stop();
       return capabilities.executeCommandProvider?.commands;
     };
     assert.deepEqual(await offered({}), commands);

@@ -11,7 +11,7 @@ describe('language server: diagnostics', () => {
 
   afterEach(async () => {
     assert.deepEqual(client.logged, [], 'the server has nothing to complain of');
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   it('reports a mistake with its position, code, page and fix, for the document version that has it', async () => {
@@ -153,7 +153,7 @@ describe('language server: pulled diagnostics', () => {
       const client = LanguageClient.spawn({ pull });
       const { capabilities } = await client.initialize();
       assert.equal(capabilities.diagnosticProvider !== undefined, pull);
-      assert.equal(await client.stop(), 0);
+      await client.stop();
     }
   });
 
@@ -163,7 +163,7 @@ describe('language server: pulled diagnostics', () => {
     assert.equal(capabilities.diagnosticProvider, undefined);
     const uri = client.open(misspelt);
     assert.deepEqual(mistakes(await client.diagnostics(uri)), ['11:4-8 error tiup/unknown-field']);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   it('equal the pushed diagnostics, and nothing is pushed as well', async () => {
@@ -179,7 +179,7 @@ describe('language server: pulled diagnostics', () => {
     assert.deepEqual((await client.pull(other)).items, []);
     await client.ask('textDocument/documentSymbol', uri);
     assert.deepEqual(client.published.slice(pushedBefore), []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   it('are pushed to a client that announces them and never asks, until it asks', async () => {
@@ -188,6 +188,6 @@ describe('language server: pulled diagnostics', () => {
     assert.deepEqual(mistakes(await client.diagnostics(uri, 1)), ['11:4-8 error tiup/unknown-field']);
     assert.deepEqual(mistakes((await client.pull(uri)).items), ['11:4-8 error tiup/unknown-field']);
     await client.until(() => client.published.find(({ diagnostics }) => diagnostics.length === 0));
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 });

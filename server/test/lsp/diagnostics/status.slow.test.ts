@@ -12,7 +12,7 @@ describe('language server: status', () => {
     const found = await client.until(() => client.status.find((status) => status.plan !== undefined));
     assert.deepEqual([found.kind, found.clusters, found.plan], ['tiup', 1, 'topology.plan.yaml']);
     assert.equal(found.stores, healthy.split('server.labels').length - 1);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   it('renews the verdict after an edit, although no lens is requested', async () => {
@@ -26,7 +26,7 @@ describe('language server: status', () => {
       client.status.find(({ sentence }) => /PD/.test(sentence) && sentence !== before.sentence),
     );
     assert.notEqual(after.headline, before.headline);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   it('names a server’s TOML file, which is checked with PD’s file beside it', async () => {
@@ -39,7 +39,7 @@ describe('language server: status', () => {
     const [fix] = await client.actionsAt(uri, 'hots', ['quickfix']);
     client.apply(fix?.edit);
     assert.deepEqual([kind, client.text(uri).includes('host = "h1"')], ['server-config', true]);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   const unread: readonly (readonly [text: string, name: string, why: RegExp | undefined])[] = [
@@ -60,7 +60,7 @@ describe('language server: status', () => {
       const found = client.status.find((status) => status.uri === uri)?.unread;
       if (why === undefined) assert.equal(found, undefined);
       else assert.match(found ?? '', why);
-      assert.equal(await client.stop(), 0);
+      await client.stop();
     });
   }
 });

@@ -39,7 +39,7 @@ async function lensTitles(uri: string): Promise<string[]> {
 
 async function stopClient(): Promise<void> {
   assert.deepEqual(client.logged, []);
-  assert.equal(await client.stop(), 0);
+  await client.stop();
 }
 
 describe('language server: closed files on a disk', () => {

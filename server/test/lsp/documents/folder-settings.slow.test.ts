@@ -36,7 +36,7 @@ describe('language server: settings of folders', () => {
   let client: LanguageClient;
   afterEach(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
   const start = async (given: Readonly<Record<string, string>>) => {
     files.clear();

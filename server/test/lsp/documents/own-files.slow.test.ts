@@ -13,7 +13,7 @@ describe('language server: our own files', () => {
 
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   /** Types a text whose `|` is the cursor; gives what it would become, by label. */

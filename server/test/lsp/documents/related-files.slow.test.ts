@@ -30,7 +30,7 @@ describe('language server: files beside a document', () => {
 
   afterEach(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   const shown = (uri: string): string[] | undefined =>
@@ -211,7 +211,7 @@ describe('language server: files that a plain client does not read', () => {
       writeFileSync(join(folder, 'state/config.json'), '{ "replication": { "max-replicas": 5 } }');
       await until('state/drift-setting', true);
     } finally {
-      assert.equal(await client.stop(), 0);
+      await client.stop();
       rmSync(folder, { recursive: true });
     }
   });
@@ -226,7 +226,7 @@ describe('language server: files that a plain client does not read', () => {
         client.published.find((one) => one.uri === uri && !one.diagnostics.map(line).includes(unknownZones)),
       );
     } finally {
-      assert.equal(await client.stop(), 0);
+      await client.stop();
       rmSync(folder, { recursive: true });
     }
   });

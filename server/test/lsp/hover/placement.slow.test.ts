@@ -10,7 +10,7 @@ describe('language server: what keeps PD from a store, in its hover', () => {
 
   afterEach(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   async function hover(text: string, what: string, plan?: string): Promise<string> {

@@ -12,7 +12,7 @@ describe('language server: hover in a topology', () => {
 
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   const hover = async (text: string, what: string): Promise<string> => {

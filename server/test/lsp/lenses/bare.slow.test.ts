@@ -15,7 +15,7 @@ describe('language server: the lenses of a cluster without a plan', () => {
 
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   const open = (changes: Partial<Bare>, { plan = '', end = '' } = {}) => {

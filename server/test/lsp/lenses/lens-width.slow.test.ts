@@ -30,7 +30,7 @@ describe('language server: a line of lenses has at most 70 columns before those 
 
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   for (const language of ['en', 'zh-cn']) {

@@ -17,7 +17,7 @@ describe('language server: the lenses of a plan', () => {
 
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   /** Opens a plan beside a topology that is not open. */
@@ -144,7 +144,7 @@ describe('language server: the lenses of a plan', () => {
       editor.edit(uri, what, text);
       while (asked === before) await new Promise((resume) => setTimeout(resume, 20));
     }
-    assert.equal(await editor.stop(), 0);
+    await editor.stop();
   });
 
   it('stay during a syntax error', async () => {

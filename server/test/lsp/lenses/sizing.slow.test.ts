@@ -20,7 +20,7 @@ describe('language server: sizing', () => {
 
   afterEach(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   /** Each lens as the line that it stands above and its text. */

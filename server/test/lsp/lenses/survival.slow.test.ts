@@ -14,7 +14,7 @@ describe('language server: survival', () => {
 
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   /** Those whose text is made when they are seen; sizing brings its own. */
@@ -80,7 +80,7 @@ describe('language server: survival', () => {
     const lens = found.find(({ command }) => command === undefined);
     const { command } = await chinese.request<CodeLens>('codeLens/resolve', lens ?? {});
     assert.equal(command?.title, '? 模板尚未渲染');
-    assert.equal(await chinese.stop(), 0);
+    await chinese.stop();
   });
 
   it('follows an edit', async () => {

@@ -43,7 +43,7 @@ describe('language server: completion in topologies', () => {
 
     after(async () => {
       assert.deepEqual(client.logged, []);
-      assert.equal(await client.stop(), 0);
+      await client.stop();
     });
 
     it('truncates a very long list of machines, and offers the others as the user types', async () => {
@@ -122,7 +122,7 @@ describe('language server: completion in topologies', () => {
 
     after(async () => {
       assert.deepEqual(client.logged, []);
-      assert.equal(await client.stop(), 0);
+      await client.stop();
     });
 
     it('sends plain text with the final indentation', async () => {

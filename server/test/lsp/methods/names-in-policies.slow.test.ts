@@ -34,7 +34,7 @@ describe('language server: names in rules and policies', () => {
 
   afterEach(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   const open = (name: string) => client.openAt(`file:///c/${name}`, files.get(`file:///c/${name}`) ?? '');

@@ -27,7 +27,7 @@ describe('language server: names', () => {
 
   afterEach(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   const where = ({ uri: of, range: { start, end } }: Location): string =>

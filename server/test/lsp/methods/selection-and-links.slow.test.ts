@@ -12,7 +12,7 @@ describe('language server: selection, links and actions on rules', () => {
 
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   it('grows a selection from a token over its pair and instance to its section', async () => {

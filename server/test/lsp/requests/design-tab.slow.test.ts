@@ -13,7 +13,7 @@ describe('language server: the tab Design and Refactor', () => {
   });
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
   let opened = 0;
   /** Opens two TiKV, one TiDB and one PD in each of three zones, and returns the topology's URI. */

@@ -23,7 +23,7 @@ describe('language server: designs', () => {
 
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   const ask = (answers: object, more = {}) =>

@@ -14,7 +14,7 @@ describe('language server: a topology to begin with', () => {
 
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   const labels = async (text: string, name: string): Promise<string[]> => {

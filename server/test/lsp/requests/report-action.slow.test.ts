@@ -12,7 +12,7 @@ describe('language server: the buttons of a report', () => {
   });
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   /** The action of the first button with these words. */

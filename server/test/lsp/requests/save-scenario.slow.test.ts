@@ -12,7 +12,7 @@ describe('language server: several parts down, and saved as a scenario', () => {
   });
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
   let opened = 0;
   const open = (sample: string) =>

@@ -42,7 +42,7 @@ describe('language server: scenarios', () => {
 
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
     rmSync(folder, { recursive: true });
   });
 

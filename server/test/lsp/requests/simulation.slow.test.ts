@@ -13,7 +13,7 @@ describe('language server: simulation', () => {
 
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   const simulate = (uri: string, fail: string) =>

@@ -20,7 +20,7 @@ describe('language server: What if', () => {
   });
   after(async () => {
     assert.deepEqual(client.logged, []);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
   let opened = 0;
   /** Six stores in three zones. */

@@ -20,7 +20,10 @@ interface Progress {
 
 /** A client that shows progress; `onProgress` gets what it is told. */
 async function withProgress(onProgress: (token: string, value: Progress) => void): Promise<LanguageClient> {
-  const client = await LanguageClient.ready({ capabilities: { window: { workDoneProgress: true } } });
+  const client = await LanguageClient.ready({
+    alone: true,
+    capabilities: { window: { workDoneProgress: true } },
+  });
   client.connection.onUnhandledProgress(({ token, value }) => onProgress(String(token), value as Progress));
   return client;
 }
@@ -63,7 +66,7 @@ describe('language server: long work', () => {
       percentages,
       'it only grows',
     );
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   it('stops when the user cancels its progress', async () => {
@@ -75,7 +78,7 @@ describe('language server: long work', () => {
     const uri = client.open(large);
     assert.equal(await simulate(client, uri), null);
     assert.match((await simulate(client, uri))?.sentence ?? '', /z1/);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   it('reports progress with the client’s token', async () => {
@@ -83,7 +86,7 @@ describe('language server: long work', () => {
     const client = await withProgress((token) => tokens.add(token));
     await simulate(client, client.open(large), 'zone=z1', { workDoneToken: 'mine' });
     assert.deepEqual([...tokens], ['mine']);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   it('cancels an older request when a newer one for the same document arrives', async () => {
@@ -92,7 +95,7 @@ describe('language server: long work', () => {
     const [older, newer] = await Promise.all([simulate(client, uri), simulate(client, uri, 'zone=z2')]);
     assert.equal(older, null);
     assert.match(newer?.sentence ?? '', /z2/);
-    assert.equal(await client.stop(), 0);
+    await client.stop();
   });
 
   it('gives the same simulation as the command line for the same seed', async () => {
@@ -117,7 +120,7 @@ describe('language server: long work', () => {
         assert.equal(answer?.sentence, verdict.sentence);
         assert.ok(curve.length > 0);
       }
-      assert.equal(await client.stop(), 0);
+      await client.stop();
     } finally {
       rmSync(folder, { recursive: true });
     }

@@ -1,0 +1,51 @@
+/**
+ * Runs a language server and its worker on the thread of the tests. A new process compiles all code again, which takes
+ * longer than most tests do. The messages still pass through JSON-RPC.
+ */
+
+import { PassThrough } from 'node:stream';
+import { createConnection, StreamMessageReader, StreamMessageWriter } from 'vscode-languageserver/node';
+import type { Host } from '#server/lsp/host';
+import { lifeCycle } from '#server/lsp/life-cycle';
+import { nodeHost } from '#server/lsp/node';
+import { serve } from '#server/lsp/server';
+import { WorkerProgram } from '#server/lsp/work/program';
+import { today } from '#server/today';
+import type { RunningServer } from './server-process';
+
+/** Starts a server. After `end`, none of its timers, jobs and watchers runs any more. */
+export function serverHere(isClockStopped: boolean): RunningServer {
+  const [input, output] = [new PassThrough(), new PassThrough()];
+  const connection = createConnection(new StreamMessageReader(input), new StreamMessageWriter(output), {
+    messageStrategy: lifeCycle(),
+  });
+  const life = new AbortController();
+  const whileAlive = (task: () => void) => () => life.signal.aborted || task();
+  const soon = (task: () => void) => void setImmediate(whileAlive(task));
+  // An error that nothing catches fails the test.
+  const { onUncaughtError: _, ...services } = nodeHost;
+  const host: Host = {
+    ...services,
+    today,
+    defer: (task) => services.defer(whileAlive(task)),
+    after: (delayMs, task) => setTimeout(whileAlive(task), delayMs).unref(),
+    nowMs: isClockStopped ? () => 1e6 : services.nowMs,
+    watchFolder: (uri, onChanged) => {
+      const stop = services.watchFolder?.(uri, onChanged);
+      void exit.then(stop);
+      return stop;
+    },
+    startThread: (onMessage) => {
+      const program = new WorkerProgram({ defer: soon, nowMs: services.nowMs }, (message) =>
+        soon(onMessage.bind(undefined, structuredClone(message))),
+      );
+      return {
+        post: (message) => soon(() => program.handleMessage(structuredClone(message))),
+        end: () => {},
+      };
+    },
+  };
+  const exit = new Promise<number>((resolve) => life.signal.addEventListener('abort', () => resolve(0)));
+  serve(connection, host);
+  return { input, output, exit, end: () => life.abort() };
+}
