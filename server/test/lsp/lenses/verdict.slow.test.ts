@@ -12,6 +12,8 @@ const sample = (name: string) => readFileSync(`samples/three-zones/${name}`, 'ut
 async function opened(rto: string, refreshSupport: boolean) {
   const plan = sample('topology.plan.yaml').replace(/rto: [^,}\n]*/, `rto: ${rto}`);
   const client = await LanguageClient.ready({
+    // A verdict that an earlier test has left in a cache would need no refresh.
+    alone: refreshSupport,
     files: new Map([[uri.replace('.yaml', '.plan.yaml'), plan]]),
     capabilities: { workspace: { codeLens: { refreshSupport } } },
   });
@@ -51,7 +53,6 @@ describe('language server: the overall verdict', () => {
     it(`${data}: the second lens and the side bar show survival or capacity, whichever the verdict does not`, async () => {
       const plan = sample('topology.plan.yaml').replace(/\bdata: [^,}\n]*/, data);
       const client = await LanguageClient.ready({
-        alone: true,
         files: new Map([[uri.replace('.yaml', '.plan.yaml'), plan]]),
       });
       client.openAt(uri, sample('topology.yaml'));
