@@ -121,11 +121,13 @@ function readDictionary(
   at: Place,
 ): ParsedOption {
   const findings: Finding[] = [];
+  const keys = new Set<string>();
   const drafts = entries.flatMap((entry): DraftRule[] => {
     // The attribute `#evict-leader` means that these replicas vote but never lead, which is PD's role `follower`.
     const neverLeads = entry.parts.some(({ text }) => text === '#evict-leader');
     const parsed = readConstraints(entry.parts.filter(({ text }) => text !== '#evict-leader'));
-    const entryFindings = [...checkCount(entry), ...parsed.findings];
+    const entryFindings = [...checkKey(entry, keys), ...checkCount(entry), ...parsed.findings];
+    keys.add(entry.key.text);
     findings.push(...entryFindings);
     if (entry.count === undefined || entryFindings.length > 0) return [];
     return [
@@ -139,6 +141,19 @@ function readDictionary(
     ];
   });
   return { list: [], drafts, findings };
+}
+
+/** TiDB decodes a dictionary strictly, and looks for attributes before it trims the parts of a key. */
+function checkKey({ key }: DictionaryEntry, earlierKeys: ReadonlySet<string>): Finding[] {
+  if (earlierKeys.has(key.text))
+    return [
+      policyFinding(['bad-constraint', 'error'], key.at, messages.keyTwice, { args: { text: key.text } }),
+    ];
+  const unspaced = key.text.replace(/\s*#evict-leader\s*/g, '#evict-leader');
+  if (unspaced === key.text) return [];
+  const hasEscapes = key.at.to - key.at.from !== key.text.length;
+  const fixes = hasEscapes ? [] : [replaceTextFix(key.at, unspaced, true)];
+  return [policyFinding(['bad-constraint', 'error'], key.at, messages.spacedAttribute, { fixes })];
 }
 
 /**
@@ -177,10 +192,10 @@ function checkSum(
   return [policyFinding(['bad-count', 'error'], at, messages.sum, { args, fixes })];
 }
 
-function checkLearners(settings: PolicySettings, { drafts, list }: ParsedOption): Finding[] {
+function checkLearners(settings: PolicySettings, { drafts, findings }: ParsedOption): Finding[] {
   const option = settings.texts.get('LEARNER_CONSTRAINTS');
   if (drafts.length > 0) return checkSum(settings, drafts, 'LEARNER');
-  if (option === undefined || list.length === 0 || settings.counts.has('LEARNERS')) return [];
+  if (option === undefined || findings.length > 0 || settings.counts.has('LEARNERS')) return [];
   return [policyFinding(['bad-count', 'error'], option.name.at, messages.learnersMissing)];
 }
 

@@ -10,7 +10,7 @@ import { nearest } from '../../../base/findings/nearest';
 import type { Place } from '../../../base/text/tree/node';
 import type { PlacedWord } from '../../cluster/placement';
 import type { PolicyConstraint } from './constraint';
-import { splitWord } from './constraint-list';
+import { splitWord, trimWord } from './constraint-list';
 import type { DraftRule } from './draft';
 import { messages, policyFinding, replaceTextFix } from './messages';
 import { defaultPolicyFollowers, schedules } from './options';
@@ -73,9 +73,9 @@ function checkMajority(primary: PlacedWord, replicasInPrimary: number, replicas:
   return [policyFinding(['majority-in-primary', 'information'], primary.at, messages.majority, { args })];
 }
 
-/** Returns the first line of an option's value, without the white space around it. */
+/** Returns an option's value without the white space around it. */
 function trimmedValue(option: TextOption | undefined): PlacedWord | undefined {
-  return option && splitWord(option.literal, '\n')[0];
+  return option && trimWord(option.literal);
 }
 
 function isMajorityInPrimary(schedule: TextOption | undefined): boolean {

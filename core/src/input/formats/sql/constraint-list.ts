@@ -39,18 +39,18 @@ export function readConstraintText(literal: Literal): ConstraintText {
   const sequence = asSequence(root);
   if (sequence !== undefined) {
     const items = sequence.items.map(asScalar);
-    if (items.some((item) => item === undefined)) return { kind: 'neither' };
+    if (items.some((item) => item === undefined || endsPlainScalar(item))) return { kind: 'neither' };
     return {
       kind: 'list',
       items: items.flatMap((item) => (item === undefined ? [] : [placedWordOf(item, literal)])),
     };
   }
   const map = asMap(root);
-  if (map === undefined) return { kind: 'neither' };
+  if (map === undefined || map.pairs.some(({ key }) => endsPlainScalar(key))) return { kind: 'neither' };
   const entries = map.pairs.map(({ key, value }): DictionaryEntry => {
     const scalar = asScalar(value);
     const number =
-      scalar?.style === 'plain' && /^[+-]?\d+$/.test(scalar.text) ? Number(scalar.text) : undefined;
+      scalar?.style === 'plain' && /^[+-]?\d{1,18}$/.test(scalar.text) ? Number(scalar.text) : undefined;
     return {
       key: placedWordOf(key, literal),
       parts: splitWord(placedWordOf(key, literal), ','),
@@ -62,6 +62,11 @@ export function readConstraintText(literal: Literal): ConstraintText {
     };
   });
   return { kind: 'dictionary', entries };
+}
+
+/** TiDB's YAML library ends an unquoted item at a question mark, and then fails. */
+function endsPlainScalar({ style, text }: ScalarNode): boolean {
+  return style === 'plain' && text.includes('?');
 }
 
 /** Returns a YAML scalar's text with its place in the SQL file. If the scalar has escapes, the place includes its quotes. */
@@ -79,8 +84,7 @@ function placedWordOf(node: ScalarNode, literal: Literal): PlacedWord {
 export function splitWord(word: PlacedWord, separator: string): PlacedWord[] {
   let from = 0;
   return word.text.split(separator).map((part) => {
-    const leadingSpaces = part.length - part.trimStart().length;
-    const trimmedPart = sliceWord(word, from + leadingSpaces, from + leadingSpaces + part.trim().length);
+    const trimmedPart = trimWord(sliceWord(word, from, from + part.length));
     from += part.length + separator.length;
     return trimmedPart;
   });
@@ -96,4 +100,10 @@ export function sliceWord({ text, at }: PlacedWord, from: number, to: number): P
     text: text.slice(from, to),
     at: isExact ? { block: at.block, from: at.from + from, to: at.from + to } : at,
   };
+}
+
+/** Returns a word without the white space around it. */
+export function trimWord(word: PlacedWord): PlacedWord {
+  const from = word.text.length - word.text.trimStart().length;
+  return sliceWord(word, from, from + word.text.trim().length);
 }

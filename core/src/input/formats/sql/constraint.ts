@@ -7,7 +7,7 @@ import type { Finding } from '../../../base/findings/finding';
 import { message } from '../../../base/messages/message';
 import type { LabelConstraint } from '../../../engines/placement/model/rule';
 import type { ConstraintPlaces, PlacedWord } from '../../cluster/placement';
-import { sliceWord, splitWord } from './constraint-list';
+import { sliceWord, splitWord, trimWord } from './constraint-list';
 import { messages, policyFinding } from './messages';
 
 /** A constraint in PD's form, with the places of its parts and its text as written. */
@@ -26,7 +26,7 @@ export function readConstraints(words: readonly PlacedWord[]): ConstraintsResult
   const findings: Finding[] = [];
   const constraints: PolicyConstraint[] = [];
   for (const word of words) {
-    const parsed = readConstraint(word);
+    const parsed = readConstraint(trimWord(word));
     const isFinding = 'code' in parsed;
     if (isFinding) findings.push(parsed);
     else constraints.push(parsed);
@@ -52,7 +52,7 @@ export function readConstraint(word: PlacedWord): PolicyConstraint | Finding {
   if ((sign !== '+' && sign !== '-') || key === undefined || value === undefined || extraParts.length > 0)
     return syntaxError();
   if (key.text === '' || value.text === '') return syntaxError();
-  if (sign === '+' && key.text === 'engine' && value.text.toLowerCase() === 'tiflash')
+  if (sign === '+' && key.text === 'engine' && /^tiflash(?:,|$)/i.test(value.text))
     return policyFinding(['bad-constraint', 'error'], word.at, messages.tiflash);
   const values = value.text.split(',');
   return {

@@ -18,6 +18,15 @@ export const messages = {
   directOption: tr(
     'TiDB takes {option} only in a policy. Create one, and attach it with PLACEMENT POLICY=NAME.',
   ),
+  wrongForm: tr(
+    'TiDB refuses this statement. Write it as {form}, with one object and one change in each statement.',
+  ),
+  keyTwice: tr(
+    '“{text}” occurs twice, so TiDB refuses the policy. Write it once, with the sum of the replicas.',
+  ),
+  spacedAttribute: tr('TiDB refuses a space before or after #evict-leader.'),
+  blankValue: tr('{option} is empty. Fill it in or remove it, because TiDB does not treat it as missing.'),
+  noSemicolon: tr('A semicolon is missing here, so TiDB refuses this statement and the next one.'),
   setBefore: tr('TiDB refuses SET before PLACEMENT POLICY.'),
   createdLater: tr(
     'The policy {name} is created further down, so TiDB does not know it here. Create it first.',

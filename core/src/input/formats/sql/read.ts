@@ -20,6 +20,7 @@ import type {
 import type { TiflashStatement } from '../../cluster/tiflash-statements';
 import { hasConstraintOptions, translateConstraintOptions } from './by-constraints';
 import { translateRegionOptions } from './by-regions';
+import { misplacedClauses } from './clause-grammar';
 import { readConstraintText } from './constraint-list';
 import { type DraftRule, mergeDraftRules } from './draft';
 import { labelWords, tiflashWords } from './label-words';
@@ -55,9 +56,7 @@ export interface SqlReadResult {
 export function readSql(originalBlock: Block): SqlReadResult {
   // Characters that only look like ASCII punctuation are replaced first, and reported below.
   const { block, replaced } = asAscii(originalBlock);
-  const tokens = [...tokensOf(block.text)];
-  const { policies: statements, attachments, findings } = placementStatements(block, tokens);
-  const tiflash = readTiflash(block, tokens);
+  const { policies: statements, attachments, findings, tiflash } = readStatements(block);
   const hasPolicies = statements.length > 0 || attachments.length > 0;
   const policyResult = readPolicies(statements);
   const inForce = [...lastAttachments(attachments).values()];
@@ -89,6 +88,25 @@ export function readSql(originalBlock: Block): SqlReadResult {
     hasPlacementStatements:
       hasPolicies || tiflash.clauses.length > 0 || findings.some(({ severity }) => severity === 'error'),
   };
+}
+
+/** Reads the statements. One with a misplaced clause has no effect, and gets an error unless it has a more exact one. */
+function readStatements(block: Block) {
+  const tokens = [...tokensOf(block.text)];
+  const read = (some: typeof tokens) => ({
+    ...placementStatements(block, some),
+    tiflash: readTiflash(block, some),
+  });
+  const all = read(tokens);
+  const known = [...all.findings, ...all.tiflash.findings];
+  const refused = misplacedClauses(block, tokens).filter(
+    ({ whole }) => !known.some(({ at }) => whole.from <= at.from && at.from < whole.to),
+  );
+  if (refused.length === 0) return all;
+  const isRefused = new Uint8Array(block.text.length);
+  for (const { whole } of refused) isRefused.fill(1, whole.from, whole.to);
+  const accepted = read(tokens.filter(({ from }) => isRefused[from] === 0));
+  return { ...accepted, findings: [...accepted.findings, ...refused.map(({ finding }) => finding)] };
 }
 
 /** Returns the names of the tables that use a policy. */

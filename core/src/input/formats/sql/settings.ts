@@ -3,6 +3,7 @@
 import type { Finding } from '../../../base/findings/finding';
 import { nearest } from '../../../base/findings/nearest';
 import { message } from '../../../base/messages/message';
+import { sourceOf } from '../../../base/text/tree/place';
 import type { PlacedWord } from '../../cluster/placement';
 import type { Literal } from './literal';
 import { messages, policyFinding, replaceTextFix } from './messages';
@@ -50,7 +51,7 @@ export function readPolicySettings(statement: PolicyStatement): PolicySettings {
   for (const option of statement.options) {
     const name = optionNames.find((known) => known === option.name.text.toUpperCase());
     if (name === undefined) {
-      findings.push(ignoredOptionWarning(option) ?? unknownOptionError(option.name));
+      findings.push(ignoredOptionFinding(option) ?? unknownOptionError(option.name));
       continue;
     }
     const earlier = seen.get(name);
@@ -61,17 +62,28 @@ export function readPolicySettings(statement: PolicyStatement): PolicySettings {
       // Only a quoted string has the field `whole`, and only a number has `count`.
       const isString = value !== undefined && 'whole' in value;
       if (!isString) findings.push(wrongValueError(option, name));
+      else if (isBlank(name, value.text))
+        findings.push(
+          policyFinding(['bad-value', 'error'], value.whole, messages.blankValue, { args: { option: name } }),
+        );
       else if (value.text.trim() === '') texts.delete(name);
       else texts.set(name, { name: option.name, literal: value });
-    } else if (value === undefined || !('count' in value)) {
+    } else if (value === undefined || !('count' in value) || Number(value.count.text) >= 2 ** 64) {
       findings.push(wrongValueError(option, name));
     } else {
       const countOption = { name: option.name, count: value.count, value: Number(value.count.text) };
       findings.push(...checkFollowers(name, countOption));
       if (countOption.value > 0) counts.set(name, countOption);
+      else counts.delete(name);
     }
   }
   return { texts, counts, findings };
+}
+
+/** Returns true for a value that looks empty, but that TiDB refuses beside other options, or reads as no replicas. */
+function isBlank(name: OptionName, text: string): boolean {
+  if (/^(?:FOLLOWER|LEARNER)_/.test(name) && /^\s*\{\s*\}\s*$/.test(text)) return true;
+  return /SCHEDULE|CONSTRAINTS/.test(name) && /^\s+$/.test(text);
 }
 
 function unknownOptionError(word: PlacedWord): Finding {
@@ -84,9 +96,14 @@ function unknownOptionError(word: PlacedWord): Finding {
 }
 
 /** TiDB parses and stores these two options, but makes no rule from them. Source: pkg/ddl/placement/bundle.go. */
-function ignoredOptionWarning({ name, value, fullPlace }: WrittenOption): Finding | undefined {
+function ignoredOptionFinding({ name, value, fullPlace }: WrittenOption): Finding | undefined {
   if (!/^VOTER(?:S|_CONSTRAINTS)$/i.test(name.text)) return undefined;
-  const voters = value !== undefined && 'count' in value ? Number(value.count.text) : 0;
+  const valueField = /^VOTERS$/i.test(name.text) ? 'count' : 'whole';
+  if (value === undefined || !(valueField in value))
+    return policyFinding(['bad-value', 'error'], name.at, messages.unexpected, {
+      args: { text: sourceOf(fullPlace) },
+    });
+  const voters = 'count' in value ? Number(value.count.text) : 0;
   const fixes = voters > 1 ? [replaceTextFix(fullPlace, `FOLLOWERS=${voters - 1}`)] : [];
   const args = { option: name.text };
   return policyFinding(['unknown-option', 'warning'], name.at, messages.ignoredOption, { args, fixes });

@@ -53,10 +53,10 @@ export function placementStatements(block: Block, tokens: readonly Token[]): Pla
 }
 
 /** The symbols that end a statement: the semicolon, `\\G`, a delimiter such as `//`, and the border of a printed table. */
-const terminators = ';\\/|';
+export const terminators = ';\\/|';
 
 /** The symbols of placeholders, such as `{{ name }}`, `${regions}`, `%s`, `?` or `:name`. */
-const placeholderSymbols = '{}[]<>%:?@';
+export const placeholderSymbols = '{}[]<>%:?@';
 
 /** The options that a table could have itself before v6.0. */
 const directOptions = /^(?:PRIMARY_REGION|FOLLOWERS|VOTERS|LEARNERS|(?:\w+_)?CONSTRAINTS)$/i;
@@ -74,6 +74,8 @@ class StatementReader extends TokenReader {
   /** The index of the first attachment after the last DROP of a table, a partition or a database. */
   private firstSureAttachment = 0;
   private readonly findings: Finding[] = [];
+  private readonly lastSemicolon =
+    this.tokens.findLast(({ from }) => this.block.text[from] === ';')?.from ?? 0;
 
   read(): PlacementStatements {
     const { attachments, findings } = this;
@@ -115,11 +117,11 @@ class StatementReader extends TokenReader {
     return this.place(first?.from ?? 0, (last ?? first)?.to ?? 0);
   }
 
-  /** Consumes the name of a policy, and reports a reserved word. `DEFAULT` has a finding of its own. */
-  private takePolicyName(): PlacedWord | undefined {
+  /** Consumes the name of a policy, and reports a reserved word. The caller deals with the `handled` ones. */
+  private takePolicyName(handled: readonly string[]): PlacedWord | undefined {
     const word = this.peekKeyword(0);
     const name = this.takeIdentifier();
-    if (name !== undefined && reservedWords.has(word) && word !== 'DEFAULT' && word !== 'SET')
+    if (name !== undefined && reservedWords.has(word) && !handled.includes(word))
       this.refuse(name.at, messages.reservedWord, {
         args: { name: name.text },
         fixes: [replaceTextFix(name.at, `\`${name.text}\``, true)],
@@ -153,13 +155,15 @@ class StatementReader extends TokenReader {
     const verbLength = orReplace ? 3 : 1;
     if (this.peekKeyword(verbLength) !== 'PLACEMENT' || this.peekKeyword(verbLength + 1) !== 'POLICY')
       return undefined;
-    this.tokenIndex += verbLength + 2;
     const findingCount = this.findings.length;
+    if (this.peekKeyword(-1) === 'OR')
+      this.refuse(this.placeOf(0), messages.unexpected, { args: { text: kind } });
+    this.tokenIndex += verbLength + 2;
     const ifExists = this.peekKeyword(0) === 'IF';
     if (ifExists) {
       const hasNot = this.peekKeyword(1) === 'NOT';
       const at = this.placeOf(0, hasNot ? 2 : 1);
-      if (orReplace || hasNot !== (kind === 'CREATE'))
+      if (orReplace || hasNot !== (kind === 'CREATE') || this.peekKeyword(hasNot ? 2 : 1) !== 'EXISTS')
         this.refuse(at, messages.wrongCondition, {
           args: { condition: sourceOf(at), verb: orReplace ? 'CREATE OR REPLACE' : kind },
         });
@@ -169,8 +173,14 @@ class StatementReader extends TokenReader {
     const firstKeyword = this.tokens[start];
     const head = this.place(firstKeyword?.from ?? 0, lastKeyword?.to ?? 0);
     // A word before `=` is the first option, so the policy's name is missing.
-    const name = this.peekSymbol(1) === '=' ? undefined : this.takePolicyName();
+    const name =
+      this.peekSymbol(1) === '=' ? undefined : this.takePolicyName(kind === 'CREATE' ? ['DEFAULT'] : []);
     const { options, strays } = this.options();
+    const extra = kind === 'DROP' && this.peekSymbol(0) === ';' ? options[0]?.name : undefined;
+    if (extra) this.refuse(extra.at, messages.unexpected, { args: { text: extra.text } });
+    // A list of statements that a client has printed has no semicolons at all.
+    if (this.peekKeyword(0) !== '' && this.placeOf(0).from < this.lastSemicolon)
+      this.refuse(this.placeOf(-1), messages.noSemicolon);
     const lowerCaseKind = kind === 'CREATE' ? 'create' : kind === 'ALTER' ? 'alter' : 'drop';
     return {
       ...{ kind: lowerCaseKind, orReplace, ifExists, head, name, options, strays },
@@ -196,7 +206,7 @@ class StatementReader extends TokenReader {
       token = this.tokens[this.tokenIndex]
     ) {
       const symbol = this.peekSymbol(0);
-      if (symbol === ',' && options.length > 0 && !isAtEnd(1)) {
+      if (symbol === ',' && options.length > 0 && !isAtEnd(1) && this.peekSymbol(-1) !== ',') {
         this.tokenIndex++;
         continue;
       }
@@ -247,6 +257,8 @@ class StatementReader extends TokenReader {
   /** Reads a `PLACEMENT POLICY = p` clause at the cursor, and leaves the cursor on its last token. */
   private attachment(): Attachment | undefined {
     if (this.peekKeyword(0) !== 'PLACEMENT' || this.peekKeyword(1) !== 'POLICY') return undefined;
+    if (this.peekKeyword(-1) === 'REPLACE')
+      this.refuse(this.placeOf(-1), messages.unexpected, { args: { text: 'REPLACE' } });
     const [keywords, hasSet] = [
       this.placeOf(0, 1),
       this.peekKeyword(-1) === 'SET' && this.target !== undefined,
@@ -258,7 +270,8 @@ class StatementReader extends TokenReader {
     this.tokenIndex += this.peekSymbol(2) === '=' ? 3 : 2;
     const nextSymbol = this.peekSymbol(0);
     const token = this.tokens[this.tokenIndex];
-    const policy = token?.kind === 'string' ? this.placedWord(token) : this.takePolicyName();
+    const policy =
+      token?.kind === 'string' ? this.placedWord(token) : this.takePolicyName(['DEFAULT', 'SET']);
     if (token?.kind !== 'string') this.tokenIndex--;
     if (policy === undefined && this.target && !placeholderSymbols.includes(nextSymbol || ' '))
       this.refuse(keywords, messages.noName);
@@ -280,7 +293,8 @@ class StatementReader extends TokenReader {
     if (word === 'PARTITION' && next !== undefined)
       this.target &&= { ...this.target, partition: this.placedWord(next).text };
     const kind = word === 'SCHEMA' ? 'DATABASE' : targetKinds.find((known) => known === word);
-    if (kind === undefined || !['CREATE', 'ALTER', 'TEMPORARY'].includes(this.peekKeyword(-1))) return;
+    if (kind === undefined || !['CREATE', 'ALTER', 'IGNORE', 'TEMPORARY'].includes(this.peekKeyword(-1)))
+      return;
     const start = this.tokenIndex;
     this.tokenIndex += 1;
     if (this.peekKeyword(0) === 'IF') this.tokenIndex += this.peekKeyword(1) === 'NOT' ? 3 : 2;
