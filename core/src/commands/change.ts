@@ -28,6 +28,7 @@ import type { ChangeResult } from '../model/results/proposal/change-result';
 import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
 import { withDriftedNodes } from '../workspace/proposal/drifted-nodes';
+import { droppedValueCode } from '../workspace/proposal/dropped-values';
 import { todayUnder } from '../workspace/proposal/inherit';
 import type { OpenedCluster, Proposal } from '../workspace/proposal/proposal';
 import { unreadParts } from '../workspace/unread';
@@ -217,6 +218,9 @@ function newErrorReporter(today: OpenedCluster, wanted: OpenedCluster, sides: Si
       ...workspace.files
         .filter(({ path, read }) => filesOf(cluster).includes(path) || (read.sql ?? read.rules) !== undefined)
         .flatMap(({ read }) => read.findings),
+      ...workspace.findings.filter(
+        ({ code, at }) => code === droppedValueCode && at.block.path === cluster.path,
+      ),
       ...runRulesOn(cluster, { clusters: [cluster], plan: undefined }),
     ]
       .filter(({ severity }) => severity === 'error' || severity === 'warning')

@@ -15,6 +15,7 @@ import { baseDirective, baseNotFound } from './files';
 import { joinKubernetes } from './join-kubernetes';
 import { isSameObject, markPatchesAsFragments } from './overlays';
 import { resolvePath, sameFolder } from './paths';
+import { droppedValues } from './proposal/dropped-values';
 import { isPart } from './proposal/whole-or-part';
 
 /** A file with its syntax tree (`parsed`), and with the clusters, plan or rules that were read from it (`read`). */
@@ -51,7 +52,10 @@ export function joinClusters(files: readonly ReadFile[], defaultBase?: string): 
         if (directive !== undefined) findings.push(baseNotFound(directive, noBase));
         return part;
       }
-      if (isPart(cluster, file.parsed, base)) return joinScaleOut(part, base);
+      if (isPart(cluster, file.parsed, base)) {
+        findings.push(...droppedValues(part, base));
+        return joinScaleOut(part, base);
+      }
       // A whole topology is a proposal only if it says so. Its name alone does not tell which version runs today.
       return directive === undefined ? cluster : { ...cluster, base: base.path };
     }),

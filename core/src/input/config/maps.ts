@@ -97,7 +97,7 @@ function isSameContext(a: ConfigContext, b: ConfigContext): boolean {
   );
 }
 
-type ConfigContext = Omit<ConfigMap, 'component' | 'map'>;
+export type ConfigContext = Omit<ConfigMap, 'component' | 'map'>;
 
 /** Returns a component's context. The component's own version overrides the cluster's version. */
 export function configContextOf(cluster: Cluster, component: ConfigComponent): ConfigContext {

@@ -6,7 +6,7 @@ import type { Place, YamlNode } from '../../base/text/tree/node';
 import { asMap, asSequence } from '../../base/text/tree/walk';
 import type { Cluster, Instance, Role } from '../../input/cluster/cluster';
 import { sharedConfig } from '../../input/config/component-maps';
-import { type ConfigMap, componentOfRole, configContextOf } from '../../input/config/maps';
+import { type ConfigContext, componentOfRole, configContextOf } from '../../input/config/maps';
 import { valueText } from '../../input/config/same';
 import { amountOfText } from '../../input/config/value';
 import { type ConfigEntry, configEntries, findPath } from '../../input/formats/keys';
@@ -118,7 +118,7 @@ function changesIn(
     // If both files agree, the user asks for no change, even if the dump has another value.
     const filled = operatorDefaultOf(after, role, key);
     const inFiles = { before: textOf(oldEntries.get(key)?.value) ?? filled, after: texts.after ?? filled };
-    if (isSame(inFiles, catalogueEntry, configContext)) return [];
+    if (isSameValue(inFiles, catalogueEntry, configContext)) return [];
     return [
       {
         role,
@@ -129,7 +129,7 @@ function changesIn(
           component && classOfChange(component, key, texts, configContextOf(before, component).version),
         hazard: component && settingHazard(component, key, texts, configContextOf(before, component).version),
         ...texts,
-        isInForce: filled === undefined && isSame(texts, catalogueEntry, configContext),
+        isInForce: filled === undefined && isSameValue(texts, catalogueEntry, configContext),
         newYaml: newEntry && copyInFlowQuoted(newEntry.value),
         isOnInstance: entry.isOnInstance || oldEntries.get(key)?.isOnInstance === true,
         instances: [],
@@ -171,10 +171,10 @@ function isSameList(one: YamlNode | undefined, other: YamlNode | undefined): boo
 }
 
 /** Returns true if two values mean the same: `1h` equals `60m`, and an explicit default equals an absent value. */
-function isSame(
+export function isSameValue(
   texts: Pick<SettingChange, 'before' | 'after'>,
   catalogueEntry: ConfigKey | undefined,
-  configContext: ConfigMap | undefined,
+  configContext: ConfigContext | undefined,
 ): boolean {
   if (texts.before === texts.after) return true;
   if (catalogueEntry === undefined || configContext === undefined) return false;
@@ -193,7 +193,7 @@ function isSame(
   const [oldText, newText] = [texts.before ?? defaultText, texts.after ?? defaultText];
   if (oldText === undefined || newText === undefined) return false;
   const normalized = (text: string) =>
-    amountOfText(text, catalogueEntry, configContext) ??
+    amountOfText(text, catalogueEntry, catalogueEntry) ??
     (/^(?:true|false)$/i.test(text) ? text.toLowerCase() : text);
   return normalized(oldText) === normalized(newText);
 }

@@ -32,7 +32,7 @@ const globalFields = new Set(global.fields.map((field) => field.name));
 const serverConfigKeys = new Set(serverConfigs.fields.map((field) => field.name));
 
 /** The sections that TiUP deletes from a scale-out file before it decodes the rest. */
-const droppedInScaleOut = new Set(['global', 'monitored', 'server_configs']);
+export const droppedInScaleOut = new Set(['global', 'monitored', 'server_configs']);
 
 /** Returns all findings about the structure of a detected topology. */
 export function checkTopology(
