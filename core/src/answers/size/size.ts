@@ -298,7 +298,7 @@ export function judgeOrders(
   ).filter(({ objective, cause }) => !(objective === 'restore' && addsStores && cause === 'capacity'));
   const losses = sizeLossChecks(described, horizon);
   const checks = sizeChecks(described, { needs, uses, horizon, steps }, objectives, losses);
-  return { outcome: sizeOutcome(described, checks, needs, horizon), uses, objectives };
+  return { outcome: sizeOutcome(described, checks, needs, horizon), uses, objectives, checks, losses };
 }
 
 /**

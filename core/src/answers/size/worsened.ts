@@ -1,11 +1,12 @@
 /**
- * Finds what gets worse between two states of one cluster. It checks the same conditions as `survive`, and as `size`
- * for today's load. `Steps` is a generator that yields during long work.
+ * Finds what gets worse between two states of one cluster. The conditions come from `survive`, from `size` with its
+ * usual horizon, and from the plan's objectives. This file only compares them. `Steps` is a generator that yields during long work.
  */
 
+import { lazyFields, withFields } from '../../base/collections/lazy-fields';
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
-import { usesOf } from '../../model/budgets/uses';
+import { hasGrowth } from '../../model/capacity/limit/deciding';
 import type { Description } from '../../model/description/describe';
 import type { FailureLevel } from '../../model/description/failures/levels';
 import { levelWord, partName } from '../../model/results/names';
@@ -13,13 +14,14 @@ import type { Resource } from '../../model/results/resource';
 import { isWorse, type Trouble } from '../../model/results/verdict';
 import { type AfterLoss, breachesOf } from '../conditions/breaches';
 import { afterLoss } from '../judge/after-loss';
-import { judgingLosses, levelIndex, levelsFrom, modelsToJudge, needsSampleOf } from '../judge/losses';
+import { judgingLosses, levelIndex, levelsFrom, modelsToJudge } from '../judge/losses';
 import { judgingObjectives } from '../objectives/objectives';
+import { defaultHorizon } from './count-nodes';
 import { memoryTroubles } from './memory-check';
-import { proposedOrdersOf } from './needs';
 import { needSentence } from './order';
-import { guessesOf, orderTrouble, sizeChecks } from './outcome';
-import { ordersOf } from './verdict/accepted-orders';
+import { guessesOf, orderTrouble } from './outcome';
+import { judgeOrders } from './size';
+import { findingOrders } from './verdict/accepted-orders';
 
 /** A condition that does not hold, for one part of the cluster. */
 export interface Fault {
@@ -90,7 +92,8 @@ export function* worsening(earlier: Description, later: Description): Steps<Comp
     if (levelsOf(later).some((one) => nameOf(one) === level))
       yield* comparing((cluster) => lossFaults(cluster, level));
   yield* comparing(objectiveFaults);
-  yield* comparing((cluster) => sizeFaults(cluster));
+  yield* comparing(sizeFaults);
+  yield* comparing(laterObjectiveFaults);
   const worseThan = (a: Fault, b: Fault) => Number(isWorse(a.status, b.status));
   worse.sort((a, b) => Number(b.isFatal) - Number(a.isFatal) || worseThan(b, a) - worseThan(a, b));
   return { worse, old };
@@ -203,7 +206,7 @@ function breachFaults(cluster: Description, after: AfterLoss): Omit<Fault, 'isFa
 }
 
 function* objectiveFaults(cluster: Description): Steps<Fault[]> {
-  const objectives = yield* judgingObjectives(cluster, 0, { depth: 'sample' });
+  const objectives = yield* judgingObjectives(cluster, 0);
   return objectives.flatMap(({ objective, status, shortfall, message: why }) => {
     if (status === 'met') return [];
     const what = `objectives.${objective}`;
@@ -215,26 +218,32 @@ function* objectiveFaults(cluster: Description): Steps<Fault[]> {
   });
 }
 
+/** Returns the objectives that growth breaks within the horizon. There is time to act, so none is fatal. */
+function* laterObjectiveFaults(cluster: Description): Steps<Fault[]> {
+  if (!hasGrowth(cluster.demand)) return [];
+  const objectives = yield* judgingObjectives(cluster, defaultHorizon, { depth: 'capacity' });
+  return objectives.flatMap(({ objective, status, message: why }) =>
+    status === 'missed' ? faultOf(`objectives.${objective}`, { status: 'warning', headlines: [why] }) : [],
+  );
+}
+
+/** Returns the conditions of `size` that do not hold. Missing nodes and memory count for each component. */
 function* sizeFaults(cluster: Description): Steps<Fault[]> {
-  // The faults after a loss are judged apart, so the proposed orders are enough to find a shortage.
-  const needs = proposedOrdersOf(cluster, 0);
-  yield;
+  const needs = yield* findingOrders(cluster, defaultHorizon);
   const missingNodeFaults = needs.flatMap((need): Fault[] => {
     const { component, count, present, short } = need;
-    const step = { component, month: 0, date: null, more: count.mid - present, count: count.mid };
-    const unmet = short && orderTrouble([need], [step], guessesOf(cluster));
+    if (short === null) return [];
+    const step = { component, month: short.month, date: null, more: count.mid - present, count: count.mid };
+    const unmet = orderTrouble([need], [step], guessesOf(cluster));
     if (!unmet) return [];
+    // Of two equal orders, the one that is due earlier is worse.
+    const amount = step.more - short.month / (defaultHorizon + 1);
+    // The sentence shows a range of node counts, which takes two more searches. Most faults are old and never shown.
     return [
-      {
-        ...faultOf('nodes', unmet),
-        part: component,
-        amount: step.more,
-        // This is a getter because the sentence shows a range of node counts, which takes two more searches. Most
-        // faults are old and never shown.
-        get why() {
-          return needSentence(ordersOf(cluster, 0).find((order) => order.component === component) ?? need);
-        },
-      },
+      withFields(
+        { ...faultOf('nodes', unmet), part: component, amount },
+        lazyFields({ why: () => needSentence(need) }),
+      ),
     ];
   });
   const memoryFaults = memoryTroubles(cluster).map(([part, unmet]) => ({
@@ -242,14 +251,11 @@ function* sizeFaults(cluster: Description): Steps<Fault[]> {
     part,
     isFatal: unmet.status === 'failed',
   }));
-  const otherFaults = sizeChecks(
-    cluster,
-    { needs, uses: usesOf(cluster, 0, needsSampleOf(cluster)), horizon: 0 },
-    [],
-    [],
-  ).flatMap(({ what, trouble: unmet }) =>
-    unmet && what !== 'nodes' && what !== 'memory' ? faultOf(what, unmet) : [],
-  );
+  const { checks, losses } = judgeOrders(cluster, needs, defaultHorizon, []);
+  // Today's losses are compared level by level. Only their repair also depends on the horizon.
+  const otherFaults = checks
+    .filter((check) => check.what === 'repair' || (check.what !== 'nodes' && !losses.includes(check)))
+    .flatMap(({ what, trouble: unmet }) => (unmet ? faultOf(what, unmet) : []));
   return [...missingNodeFaults, ...memoryFaults, ...otherFaults];
 }
 

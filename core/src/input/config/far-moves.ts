@@ -1,5 +1,6 @@
 /** Decides whether a change moves a limit or a timeout so far that no file can show its effect. */
 
+import { ordinarySsd } from '../../base/facts/hardware';
 import type { ChangedValues } from '../schemas/changes/settings';
 import type { ConfigKey } from '../schemas/config/catalogue';
 import { amountOfText } from './value';
@@ -43,7 +44,13 @@ export function movesFar(
   const [old, wanted] = [before, after].map((text) => (text === undefined ? usual : amountOf(text)));
   if (old === undefined || wanted === undefined) return false;
   if (usual !== undefined && usual <= 0) {
+    // Without a limit, the disk limits a rate.
+    if (key.key.endsWith('bytes-per-sec')) {
+      const oldRate = old > 0 ? old : ordinarySsd.bandwidth;
+      return wanted > 0 && wanted < oldRate && wanted * 10 <= Math.max(oldRate, ordinarySsd.bandwidth);
+    }
     if (limits.test(key.key)) return wanted > 0 && (old <= 0 || wanted < old);
+    if (/wait/.test(key.key) && old > 0 && wanted === 0) return true;
     // Here 0 stands for a value that the server chooses, or switches a feature off.
     return old > 0 && wanted > 0 && areTenfoldApart(old, wanted);
   }

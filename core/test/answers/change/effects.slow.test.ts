@@ -63,6 +63,7 @@ describe('a change without a known load', () => {
     'tikv server.grpc-memory-pool-quota: 1MB',
     'tikv readpool.unified.max-thread-count: 1',
     'tikv quota.foreground-cpu-time: 100',
+    'tikv gc.max-write-bytes-per-sec: 1MB',
     'pd lease: 600',
     'pd schedule.max-store-down-time: 5s',
     'systemd io_read_bandwidth_max: /dev/sda 1M',
@@ -75,6 +76,8 @@ describe('a change without a known load', () => {
     'tidb log.file.max-backups: 30',
     'tidb instance.tidb_slow_log_threshold: 5000',
     'tidb token-limit: 2000',
+    'tidb performance.txn-total-size-limit: 1073741824',
+    'tikv gc.max-write-bytes-per-sec: 128MB',
     'tidb performance.max-procs: 8',
     'tidb graceful-wait-before-shutdown: 15',
     'tidb tikv-client.grpc-connection-count: 8',
@@ -137,6 +140,14 @@ ${['pd', 'tikv', 'tidb'].map((one) => `  ${one}: { replicas: 3, config: {}, requ
     ['tidb', '', 'env: [{ name: GOMAXPROCS, value: "1" }]', /GOMAXPROCS/],
     ['tidb', '', 'env: [{ name: GOMAXPROCS, value: "8" }]', undefined],
     ['tikv', 'evictLeaderTimeout: 20m', 'evictLeaderTimeout: 500m', /evictLeaderTimeout/],
+    ['tikv', '', 'evictLeaderTimeout: 1s', /evictLeaderTimeout/],
+    ['tikv', '', 'evictLeaderTimeout: 500m', undefined],
+    ['tikv', 'evictLeaderTimeout: 1s', '', undefined],
+    ['tidb', 'limits: { cpu: 8 }', 'limits: { cpu: 800 }', /limits\.cpu/],
+    ['tidb', 'limits: { cpu: 8 }', 'limits: { cpu: 16 }', undefined],
+    ['pd', '', 'limits: { memory: 16Ti }', /limits\.memory/],
+    ['tidb', '', 'limits: { ephemeral-storage: 10Mi }', /ephemeral-storage/],
+    ['tidb', 'limits: { ephemeral-storage: 10Gi }', 'limits: { ephemeral-storage: 20Gi }', undefined],
   ] as const)
     it(`${says ? 'names a risk' : 'keeps its tick'} if ${role} goes from “${before}” to “${after}”`, () => {
       const found = statusOf('tidb-cluster', manifest(role, before), manifest(role, after));

@@ -275,7 +275,7 @@ describe('a tick for a change', () => {
     let ticks = 0;
     const conditionsOf = (files: readonly InputFile[]) =>
       Object.entries({
-        size: resultOf(size(files, { ...options, horizon: 0 })),
+        size: resultOf(size(files, options)),
         survive: resultOf(survive(files, options)),
       }).flatMap(([command, { outcome }]) =>
         outcome.conditions.map(({ what, status }) => [`${command} ${what}`, status] as const),

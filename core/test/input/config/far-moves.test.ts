@@ -31,3 +31,15 @@ describe('every limit and timeout of the catalogue', () => {
     });
   }
 });
+
+describe('a wait that is off by default', () => {
+  const key = configKeys('tidb').get('graceful-wait-before-shutdown');
+  for (const [before, after, isFar] of [
+    [undefined, '30', false],
+    ['30', '15', false],
+    ['30', '0', true],
+    ['30', undefined, true],
+  ] as const)
+    it(`${isFar ? 'moves' : 'does not move'} far from ${before} to ${after}`, () =>
+      assert.equal(key && movesFar(key, { before, after }, version, machine), isFar));
+});

@@ -6,18 +6,18 @@
 import { advisedShapes, ordinarySsd } from '../../../base/facts/hardware';
 import { message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
-import { parseGoDuration } from '../../../base/units/duration';
 import type { Instance } from '../../../input/cluster/cluster';
 import { areTenfoldApart, movesFar } from '../../../input/config/far-moves';
 import { configContextOf } from '../../../input/config/maps';
 import { throttleKeys } from '../../../input/formats/throttles';
+import { hazardOf } from '../../../input/schemas/changes/hazards';
 import { knowsFill } from '../../../model/description/fill';
-import type { ManifestChange } from '../../../model/difference/manifests';
 import type { SettingChange } from '../../../model/difference/settings';
 import type { Resource } from '../../../model/results/resource';
 import { roleOf } from '../../../model/sizing/components';
 import { assumedCores, coresOf } from '../../../model/sizing/core-pools';
 import type { Phase, Runbook } from '../runbook';
+import { farFields } from './far-fields';
 
 const movedFar = tr(
   '{keys}: this change sets a new limit, or moves one tenfold from its old or default value. No file shows whether that suits the workload. Try it on one node first, or go in smaller steps.',
@@ -34,7 +34,7 @@ export const nameFarMoves: Phase = (runbook) => {
   const keys = new Set([
     ...[...settings, ...ofKnownRoles].filter((one) => isFarSetting(runbook, one)).map(({ key }) => key),
     ...kept.flatMap((instance) => farResources(runbook, oldById.get(instance.id) ?? instance, instance)),
-    ...manifests.filter(isFarTimeout).map(({ path }) => path.join('.')),
+    ...manifests.flatMap(farFields),
   ]);
   if (keys.size > 0) runbook.risks.push(message(movedFar, { keys: listOf([...keys]) }));
 };
@@ -58,6 +58,8 @@ function isFarSetting(runbook: Runbook, change: SettingChange): boolean {
   )
     return false;
   const { component } = catalogueEntry;
+  // The limit on the size of a request has a hazard only if it falls. Requests that pass today pass a higher one too.
+  if (key.endsWith('size-limit') && hazardOf(component, key) === 'requests') return false;
   const { cpuCores, memoryBytes } = instances[0]?.resources ?? {};
   const typical = advisedShapes.physical.tikv;
   const machine = {
@@ -97,11 +99,4 @@ function farResources(runbook: Runbook, old: Instance, wanted: Instance): string
       return throttle && isFar && !isJudged(runbook, role, 'disk-bandwidth') ? throttle.key : [];
     }),
   ];
-}
-
-/** Returns true if a field of a manifest is a time that moves tenfold. */
-function isFarTimeout({ path, old, value }: ManifestChange): boolean {
-  if (!/Timeout|Period|Seconds/.test(path.at(-1) ?? '')) return false;
-  const [from, to] = [old, value].map((side) => (typeof side === 'string' ? parseGoDuration(side) : side));
-  return typeof from === 'number' && typeof to === 'number' && areTenfoldApart(from, to);
 }

@@ -35,6 +35,11 @@ const operatorDefaults: readonly (readonly [RegExp, Json])[] = [
   [/^spec\.ticdc\.gracefulShutdownTimeout$/, '10m'],
 ];
 
+/** Returns the value that TiDB Operator fills in at a path such as `spec.tikv.evictLeaderTimeout`, if it is known. */
+export function operatorDefault(path: string): Json | undefined {
+  return operatorDefaults.find(([pattern]) => pattern.test(path))?.[1];
+}
+
 /**
  * Returns an object without its status and server-set metadata. Also drops `bootstrapped` and `features`, which TiDB
  * Operator v2 sets itself.
@@ -108,7 +113,7 @@ function normalize(
   schema: Schema | undefined,
 ): Json | undefined {
   const dottedPath = path.join('.');
-  const defaultValue = schema?.default ?? operatorDefaults.find(([pattern]) => pattern.test(dottedPath))?.[1];
+  const defaultValue = schema?.default ?? operatorDefault(dottedPath);
   if (value === undefined || value === null || sameJson(value, defaultValue)) return undefined;
   if (Array.isArray(value)) {
     const itemSchema = schema?.items === undefined ? undefined : schemaRow(schema.items);
