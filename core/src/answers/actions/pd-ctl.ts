@@ -45,23 +45,32 @@ export function pdCommand(command: string): string {
   return `pd ${command}`;
 }
 
+/** Returns the path of a temporary file where pd-ctl runs, and the command that writes its standard input there. */
+function temporaryFile(access: ClusterAccess): { readonly file: string; readonly write: string } {
+  const isKubernetes = access.platform === 'kubernetes';
+  const file = `${isKubernetes ? '/tmp/' : ''}regionwise-rules.tmp`;
+  return {
+    file,
+    write: isKubernetes ? `${execInPdPod(access, ' -i')} sh -c 'cat > ${file}'` : `cat > ${file}`,
+  };
+}
+
 /** Returns the commands that write `items` to a JSON file where pd-ctl runs, and then pass that file to `command`. */
 export function pdCommandsWithFile(
   access: ClusterAccess,
   command: string,
   items: readonly object[],
 ): string[] {
-  const isKubernetes = access.platform === 'kubernetes';
-  const file = `${isKubernetes ? '/tmp/' : ''}regionwise-rules.tmp`;
+  const { file, write } = temporaryFile(access);
   const lines = items.map((item, index) => `  ${JSON.stringify(item)}${index < items.length - 1 ? ',' : ''}`);
-  return [
-    withHereDocument(isKubernetes ? `${execInPdPod(access, ' -i')} sh -c 'cat > ${file}'` : `cat > ${file}`, [
-      '[',
-      ...lines,
-      ']',
-    ]),
-    pdCommand(`${command} --in=${file}`),
-  ];
+  return [withHereDocument(write, ['[', ...lines, ']']), pdCommand(`${command} --in=${file}`)];
+}
+
+/** Returns the commands that pass the output of the shell command `source` to `command`, as a file. */
+export function pdCommandsWithOutput(access: ClusterAccess, command: string, source: string): string[] {
+  const { file, write } = temporaryFile(access);
+  const sink = access.platform === 'kubernetes' ? `| ${write}` : `> ${file}`;
+  return [`${source} ${sink}`, pdCommand(`${command} --in=${file}`)];
 }
 
 /** Identifies a store by its address, and by PD's id if a dump has the id. */

@@ -5,14 +5,16 @@ import type { Rule, RuleGroup } from '../../engines/placement/model/rule';
 import { type BatchStep, changeRules, type RuleChange } from '../../engines/placement/rules/change';
 import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import { ruleErrors } from '../../model/description/rule-errors';
-import type { Action, ActionResult, ClusterState } from './action';
-import { pdCommand, pdCommandsWithFile } from './pd-ctl';
+import type { Action, ActionResult, ClusterAccess, ClusterState } from './action';
+import { pdCommand, pdCommandsWithFile, pdCommandsWithOutput } from './pd-ctl';
 import { shellWord } from './shell';
 
 const messages = {
   refused: tr('PD refuses the rules: {reason}.'),
   rulesOff: tr('Placement rules are switched off in PD.'),
 };
+
+export const saveCommand = 'config placement-rules save';
 
 export function ruleKey({ groupId, id }: Rule): string {
   return `${groupId}/${id}`;
@@ -45,7 +47,7 @@ export function saveRules(rules: readonly Rule[], dropped: readonly Rule[] = [])
   ];
   return {
     commands: (access) =>
-      pdCommandsWithFile(access, 'config placement-rules save', [
+      pdCommandsWithFile(access, saveCommand, [
         ...rules.map(ruleJson),
         ...dropped.map(({ groupId, id }) => ({ group_id: groupId, id })),
       ]),
@@ -60,6 +62,19 @@ export function saveRules(rules: readonly Rule[], dropped: readonly Rule[] = [])
       ];
     },
   };
+}
+
+/**
+ * Returns the commands that save the list of rules in `file`, and delete those rules `ids` of the group `pd` that it
+ * lacks. The deletions stand first in the one request, so a rule of the file wins.
+ */
+export function saveRuleFileCommands(access: ClusterAccess, file: string, ids: readonly string[]): string[] {
+  const deletions = ids.map((id) => `${JSON.stringify({ group_id: 'pd', id })},`).join('');
+  return pdCommandsWithOutput(
+    access,
+    saveCommand,
+    `sed ${shellWord(`1s/\\[/[${deletions}/`)} ${shellWord(file)}`,
+  );
 }
 
 /**

@@ -96,3 +96,20 @@ export function transferPdLeader(name: string): Action {
     undo: () => [],
   };
 }
+
+/**
+ * Returns an action that sets the leader priority of a member, which has `old` before. PD refuses a name that it does
+ * not know. Without a `name`, the action covers each name in the shell variable `NEAR_PD`.
+ */
+export function setLeaderPriority(name: string | undefined, priority: number, old = 0): Action {
+  const commandFor = (word: string) => pdCommand(`member leader_priority ${word} ${priority}`);
+  return {
+    commands: () => [
+      name === undefined
+        ? `for name in \${NEAR_PD}; do ${commandFor('"$name"')}; done`
+        : commandFor(shellWord(name)),
+    ],
+    apply: (state) => ({ state }),
+    undo: () => (old === priority ? [] : [setLeaderPriority(name, old, priority)]),
+  };
+}

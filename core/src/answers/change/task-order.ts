@@ -14,6 +14,7 @@ import { type Task, writingInOrder } from './judge/search';
 import type { StateJudge } from './judge/state';
 import { largerHardwarePhase, smallerHardwarePhase } from './phases/hardware';
 import { addRevertedLabelsRisk } from './phases/labels';
+import { membersRejoin, pdPrioritiesPhase } from './phases/pd-priorities';
 import { addPdSettingsStep, recordPdSettings } from './phases/pd-settings';
 import { placementPhase } from './phases/placement';
 import { replicationMode } from './phases/replication-mode';
@@ -83,6 +84,12 @@ function tasksOf(runbook: Runbook): Task[] {
       ? [replicationMode, placementPhase]
       : [placementPhase, replicationMode];
   const hasNewPdKey = settings.some((one) => one.role === 'pd' && isNewKey(runbook, one));
+  const rejoin = membersRejoin(difference);
+  const priorities: Task = {
+    name: 'PD priorities',
+    follows: ['add pd', ...(rejoin ? ['placement', 'TLS'] : [])],
+    run: pdPrioritiesPhase,
+  };
   return [
     { name: 'remove dead pd', run: () => addScaleInSteps(runbook, pdLeavingFirst) },
     { name: 'volumes', run: volumesPhase },
@@ -107,6 +114,7 @@ function tasksOf(runbook: Runbook): Task[] {
         },
       }),
     ),
+    ...(rejoin ? [] : [priorities]),
     ...removalTasks('force out', onDeadMachines),
     {
       name: 'placement',
@@ -119,6 +127,7 @@ function tasksOf(runbook: Runbook): Task[] {
     ...removalTasks('remove', retiring),
     { name: 'smaller hardware', run: smallerHardwarePhase },
     { name: 'TLS', follows: ['remove dead pd', 'add pd', 'remove pd'], run: tlsPhase },
+    ...(rejoin ? [priorities] : []),
   ];
 }
 

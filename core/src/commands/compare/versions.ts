@@ -5,13 +5,14 @@ import { type Language, type Message, message, render, tr, translate } from '../
 import { type Result, refused } from '../../base/result';
 import { leaderFileNames } from '../../generate/new/leader-files';
 import { parseEdit } from '../../generate/reshape/cluster-edit';
+import { leaderScriptOf } from '../../generate/reshape/leader-rules';
 import { editableProposal, withEdit } from '../../generate/reshape/reshape';
 import { abbreviatedList, notesBesideAddresses } from '../../generate/what-if/nodes';
 import { isAboutBothSides } from '../../generate/what-if/without-dumps';
 import { planPath } from '../../input/formats/plan/edit';
 import type { InputFile } from '../../workspace/files';
 import { filesAbout } from '../../workspace/files-about';
-import { folderOf, resolvePath } from '../../workspace/paths';
+import { folderOf } from '../../workspace/paths';
 import { type OpenedCluster, type Proposal, proposalOf } from '../../workspace/proposal/proposal';
 import type { AnswerOptions } from '../answer';
 import { openAlone, openProposal, proposalFor } from '../open-proposal';
@@ -110,6 +111,7 @@ export function notesOf({ notes = [] }: Version, language: Language): string[] {
 export function filesToWrite(
   today: OpenedCluster | undefined,
   version: OpenedCluster,
+  language: Language,
 ): Pick<InputFile, 'path' | 'text'>[] {
   const { cluster, workspace, plan } = version;
   const nameOf = (path: string) => path.slice(folderOf(path).length).replace(/^\//, '');
@@ -124,7 +126,6 @@ export function filesToWrite(
     ...filesAbout(cluster, workspace),
     ...(cluster.placement?.ruleFiles.map(({ path }) => path) ?? []),
     ...(cluster.placement?.policies.map(({ at }) => at.block.path) ?? []),
-    resolvePath(cluster.path, leaderFileNames.script),
   ];
   const files = paths.flatMap((path) => {
     const text = textOf(path);
@@ -136,5 +137,9 @@ export function filesToWrite(
           : nameOf(path);
     return text === undefined ? [] : [[written, { path: written, text }] as const];
   });
-  return [...new Map(files).values()];
+  const script = leaderScriptOf(version, language);
+  return [
+    ...new Map(files).values(),
+    ...(script === undefined ? [] : [{ path: leaderFileNames.script, text: script }]),
+  ];
 }

@@ -88,10 +88,11 @@ export function candidateFiles(
         ? []
         : ['hardware:', `  tikv: { ${diskText(nodes.tikv.machine, 'tikv')} }`]),
   ];
+  const written = clusterFiles(layout, { platform, name, purpose, pods, planLines: plan }, language);
   return [
-    ...clusterFiles(layout, { platform, name, purpose, pods, planLines: plan }, language),
+    ...written,
     ...(isOnS3(layout) ? [{ path: policyFileName, text: bucketPolicy() }] : []),
-    ...leaderFiles(wish, layout),
+    ...leaderFiles(wish, layout, written),
   ];
 }
 

@@ -28,8 +28,13 @@ const messages = {
  * Returns the placement rules and a script that applies them. The rules put the leader in the application's zone, and
  * voters in the other zones, which can take over after a failure. Of two cities, they keep leaders out of the far one.
  * Otherwise returns no files if the plan has no `workload.zone`, or if the cluster has a single zone.
+ * `written` are the files of the cluster.
  */
-export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[] {
+export function leaderFiles(
+  { plan, options }: Wish,
+  layout: Layout,
+  written: readonly InputFile[],
+): InputFile[] {
   // The layout lists the application's zone first.
   const zone = plan.workload.zone && layout.hasZones ? layout.zones[0] : undefined;
   const farRegion =
@@ -53,11 +58,9 @@ export function leaderFiles({ plan, options }: Wish, layout: Layout): InputFile[
         leaderArea: { key: labelKeyOf('region'), value: region },
       }),
   });
-  const access = { platform, cluster: 'tidb', namespace: 'tidb', version: layout.version };
-  return [
-    { path: leaderFileNames.rules, text: rules },
-    { path: leaderFileNames.script, text: leaderScriptText(access, zone ?? region ?? '', language) },
-  ];
+  const rulesFile = { path: leaderFileNames.rules, text: rules };
+  const script = leaderScriptText(describeWritten([...written, rulesFile]), language);
+  return [rulesFile, { path: leaderFileNames.script, text: script }];
 }
 
 /** Returns the p99 of the cluster with and without the leader rules, or null if the files have no such rules. */

@@ -1,21 +1,28 @@
 /** Writes the placement rules that say where TiKV's leaders are, and the script that gives them to PD. */
 
-import type { ClusterAccess } from '../../answers/actions/action';
-import { execInPdPod, pdCommand } from '../../answers/actions/pd-ctl';
+import { commandLines } from '../../answers/actions/action';
+import { saveRuleFileCommands } from '../../answers/actions/pd-rules';
+import { setLeaderPriority } from '../../answers/actions/pd-settings';
 import { setupLines } from '../../answers/actions/setup';
-import { type Language, message, render, tr, type Wording } from '../../base/messages/message';
+import { commandTargetOf } from '../../answers/diagnosis/advice/command-target';
+import { type Language, message, render, tr } from '../../base/messages/message';
 import { rendered, type Words } from '../../base/messages/rendered';
+import { sanitizeLine } from '../../base/messages/sanitize';
 import type { RuleRole } from '../../engines/placement/model/rule';
 import type { StoreLabel } from '../../engines/placement/model/store';
+import type { Description } from '../../model/description/describe';
+import { leaderPrioritiesOf, leaderPriority } from '../../model/description/leader-priorities';
 
 const messages = {
   purpose: tr(
-    'Keeps the leaders of TiKV and PD in {zone}. Run it once, in this folder, when the cluster is up.',
+    'Gives PD the rules in {file}, and keeps its leader near the leaders of TiKV. Run it in this folder, when a new cluster is up.',
   ),
-  tiup: tr('First set PD to the ADDRESS:PORT of a PD in {zone}.'),
-  kubernetes: tr(
-    'First set PD to the name of a PD Pod in {zone}. `kubectl get pods -n tidb -o wide` shows their Nodes.',
+  withData: tr('For a cluster with data, follow `regionwise change` instead, which orders the steps.'),
+  tiup: tr(
+    'First set PD to the ADDRESS:PORT of a PD. If you have changed addresses, correct the names below.',
   ),
+  kubernetes: tr('First set PD to the name of a PD Pod. `kubectl get pods -o wide` shows their Nodes.'),
+  near: tr('Set NEAR_PD to the names of all PD members near the leaders of TiKV, with spaces between them.'),
 };
 
 export const leaderFileNames = { rules: 'leaders.json', script: 'leaders.sh' } as const;
@@ -77,23 +84,30 @@ export function leaderRulesText(placement: LeaderPlacement): string {
   )}\n`;
 }
 
-/**
- * Returns the script that saves the rules, and raises the leader priority of the PD member in `$PD`. `zone` names the
- * place of the leaders in its comments. TiUP names a member `pd-ADDRESS-PORT`, and TiDB Operator names it after its Pod.
- */
-export function leaderScriptText(access: ClusterAccess, zone: Wording, language: Language): string {
-  const isPod = access.platform === 'kubernetes';
-  const file = `${isPod ? '/tmp/' : ''}${leaderFileNames.rules}`;
-  const commands = [
-    ...(isPod ? [`${execInPdPod(access, ' -i')} sh -c 'cat > ${file}' < ${leaderFileNames.rules}`] : []),
-    pdCommand(`config placement-rules save --in=${file}`),
-    pdCommand(`member leader_priority ${isPod ? '"$PD"' : `"pd-\${PD%:*}-\${PD##*:}"`} 5`),
+/** Returns the script that saves the rules of the cluster, and gives each PD member the priority that they imply. */
+export function leaderScriptText(cluster: Description, language: Language): string {
+  // The addresses in the files may be examples, so the script asks for PD's.
+  const access = { ...commandTargetOf(cluster, []), pdAddress: '', version: cluster.version };
+  const priorities = leaderPrioritiesOf(cluster, cluster.rules);
+  const asksForNames = [...priorities.values()].includes(undefined);
+  const members = cluster.isKubernetes ? [] : cluster.nodes.filter(({ role }) => role === 'pd');
+  const actions = [
+    ...members.map((member) => setLeaderPriority(member.name, priorities.get(member) ?? leaderPriority.none)),
+    ...(asksForNames ? [setLeaderPriority(undefined, leaderPriority.besideLeaders)] : []),
   ];
+  const file = leaderFileNames.rules;
+  const commands = [
+    ...saveRuleFileCommands(access, file, Object.values(leaderRuleIds)),
+    ...commandLines(actions, access),
+  ].map(sanitizeLine);
   return [
     '#!/bin/sh',
-    ...[messages.purpose, messages[access.platform]].map(
-      (one) => `# ${render(message(one, { zone }), language)}`,
-    ),
+    ...[
+      messages.purpose,
+      messages.withData,
+      messages[access.platform],
+      ...(asksForNames ? [messages.near] : []),
+    ].map((one) => `# ${render(message(one, { file }), language)}`),
     'set -e',
     ...rendered<Words[]>(setupLines({ commands, access }), language),
     ...commands,

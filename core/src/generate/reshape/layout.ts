@@ -6,7 +6,7 @@
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { type Language, message, tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import { levelNamed } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
@@ -44,7 +44,7 @@ const twoCityShares = [2, 2, 1] as const;
 /** `size` is asked again after its order, because the new nodes may need others. */
 const maxOrders = 3;
 
-export function layout(proposal: Proposal, name: LayoutName, language: Language): Result<Proposal> {
+export function layout(proposal: Proposal, name: LayoutName): Result<Proposal> {
   if (hasOwnRules(proposal)) return contradictsRules;
   const oldCopies = proposal.cluster.replication.maxReplicas.value;
   const copies = name === 'two-cities' ? sum(twoCityShares) : Math.max(defaultCopies, oldCopies);
@@ -60,7 +60,7 @@ export function layout(proposal: Proposal, name: LayoutName, language: Language)
       settingReplicas(copies),
       // Without isolation, PD rebuilds a lost site in the others, which would need room for it. A later step lowers it.
       (one) => changed(one, { edits: isolationEdits(one, siteLevel, copies) }),
-      placingLeaders({ far, leader }, language),
+      placingLeaders({ far, leader }),
     )(labelled);
   };
   return inTurn(

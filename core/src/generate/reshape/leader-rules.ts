@@ -8,6 +8,7 @@ import type { StoreLabel } from '../../engines/placement/model/store';
 import { isForTiflash } from '../../model/description/classes';
 import { describeCluster } from '../../model/description/describe';
 import { nodesByDomain } from '../../model/description/failures/levels';
+import { domainOf } from '../../model/description/nodes';
 import { fittingIsolation } from '../../rules/labels/lower-isolation';
 import { resolvePath } from '../../workspace/paths';
 import { type OpenedCluster, type Proposal, textIn, withChanges } from '../../workspace/proposal/proposal';
@@ -19,7 +20,7 @@ import {
   leaderScriptText,
 } from '../new/leader-files';
 import { nodesIn, storesOf } from './locations';
-import { changed, described, type Step, withNotes } from './steps';
+import { changed, described, type Step } from './steps';
 
 const messages = {
   ownRules: tr(
@@ -28,8 +29,12 @@ const messages = {
   notRead: tr(
     '{file} would not be read, because its folder has several clusters or placement rules are off.',
   ),
-  placeInRules: tr('the place that {file} prefers'),
-  run: tr('Run {script} to give PD the rules in {file}, and a higher priority to a PD beside the leaders.'),
+  run: tr(
+    'The change plan gives PD the rules in {file}, and the priorities of its members. {script} does that for a new cluster.',
+  ),
+  dropped: tr(
+    '{file} no longer keeps the leaders in {place}, because that place now has no TiKV or all of them.',
+  ),
 };
 
 /** The places that the rules name. */
@@ -113,10 +118,56 @@ function rulesTextOf(proposal: Proposal, places: LeaderPlaces): string {
 }
 
 /** Brings `leaders.json` in line with the replicas, the levels and the stores, if the cluster has that file. */
-export const withRenewedRules: Step = (proposal) =>
-  generatedRulesOf(proposal) === undefined
-    ? changed(proposal, {})
-    : withRulesText(proposal, leaderPlacesOf(proposal));
+export const withRenewedRules: Step = (proposal) => {
+  if (generatedRulesOf(proposal) === undefined) return changed(proposal, {});
+  const places = leaderPlacesOf(proposal);
+  const after = withRulesText(proposal, places);
+  if (!after.ok || places.leader === undefined || leaderPlacesOf(after.result).leader) return after;
+  const note = message(messages.dropped, { file: leaderFileNames.rules, place: places.leader.value });
+  return changed(after.result, { notes: [note] });
+};
+
+/** Returns the text of `leaders.sh`, or undefined if the cluster has no rules that an edit or `design` wrote. */
+export function leaderScriptOf(opened: OpenedCluster, language: Language): string | undefined {
+  return generatedRulesOf(opened) && leaderScriptText(describeCluster(opened.cluster, opened.plan), language);
+}
+
+/** Returns the step that writes `leaders.sh` for new rules. A script beside the rules of `start` is not read, so it stays. */
+export function renewingScript(start: Proposal, language: Language): Step {
+  return (proposal) => {
+    const path = resolvePath(proposal.cluster.path, leaderFileNames.script);
+    const before = textIn(proposal.files, path);
+    const isUnread = before === '' && generatedRulesOf(start) !== undefined;
+    const after = isUnread ? undefined : leaderScriptOf(proposal, language);
+    return after === undefined || after === before
+      ? changed(proposal, {})
+      : withChanges(proposal, [changeBetween(path, before, after)]);
+  };
+}
+
+/** Returns the step that lets the rules follow a move, if it has emptied a place that they name in `before`. */
+export function followingMove(before: Proposal): Step {
+  return (proposal) => {
+    if (generatedRulesOf(proposal) === undefined) return changed(proposal, {});
+    const oldIds = new Set(described(before).nodes.map(({ id }) => id));
+    const nodes = storesOf(described(proposal));
+    const storesAt = ({ key, value }: StoreLabel) => nodesIn({ nodes }, { [key]: value });
+    const newStore = nodes.find(({ id }) => !oldIds.has(id));
+    const successorOf = (place: StoreLabel | undefined) => {
+      const value = place && newStore && storesAt(place).length === 0 && domainOf(newStore, place.key);
+      return place && value ? { key: place.key, value } : undefined;
+    };
+    const { leader, far } = leaderPlacesOf(before);
+    const [newLeader, newFar] = [successorOf(leader), successorOf(far)];
+    // A city that had stores before does not become the far one, and the leaders do not go to the far one.
+    if (newFar && storesAt(newFar).every(({ id }) => !oldIds.has(id)))
+      return withRulesText(proposal, { leader, far: newFar });
+    const goesFar = far && newStore && storesAt(far).includes(newStore);
+    return newLeader && !goesFar
+      ? withRulesText(proposal, { leader: newLeader, far })
+      : changed(proposal, {});
+  };
+}
 
 function withRulesText(proposal: Proposal, places: LeaderPlaces): Result<Proposal> {
   const path = rulesPathOf(proposal);
@@ -125,8 +176,8 @@ function withRulesText(proposal: Proposal, places: LeaderPlaces): Result<Proposa
   return isSame ? changed(proposal, {}) : withChanges(proposal, [changeBetween(path, before, after)]);
 }
 
-/** Returns the step that writes the rules for these places. With the first rules comes the script that applies them. */
-export function placingLeaders(places: LeaderPlaces, language: Language): Step {
+/** Returns the step that writes the rules for these places. */
+export function placingLeaders(places: LeaderPlaces): Step {
   return (proposal) => {
     const isNew = generatedRulesOf(proposal) === undefined;
     if (isNew && (places.leader ?? places.far) === undefined) return changed(proposal, {});
@@ -136,19 +187,8 @@ export function placingLeaders(places: LeaderPlaces, language: Language): Step {
     if (!withRules.ok) return withRules;
     if (generatedRulesOf(withRules.result) === undefined || described(withRules.result).rules === undefined)
       return refused(messages.notRead, { file });
-    const noted = withNotes(
-      withRules.result,
-      message(messages.run, { script: leaderFileNames.script, file }),
-    );
-    if (!isNew) return { ok: true, result: noted };
-    const { version, deployedAs } = described(proposal);
-    const script = leaderScriptText(
-      { platform: 'tiup', cluster: deployedAs, version },
-      message(messages.placeInRules, { file }),
-      language,
-    );
-    return withChanges(noted, [
-      changeBetween(resolvePath(proposal.cluster.path, leaderFileNames.script), '', script),
-    ]);
+    return changed(withRules.result, {
+      notes: [message(messages.run, { script: leaderFileNames.script, file })],
+    });
   };
 }

@@ -1,6 +1,6 @@
-/** The edit `leaders zone=Z`: placement rules keep TiKV's leaders in Z, and a script prefers a PD there. */
+/** The edit `leaders zone=Z`: placement rules keep TiKV's leaders in Z, and PD's priorities follow them. */
 
-import { type Language, message, tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { contradictsRules, hasOwnRules, leaderPlacesOf, placingLeaders } from './leader-rules';
@@ -17,7 +17,7 @@ const messages = {
   ),
 };
 
-export function leaders(proposal: Proposal, placeText: string, language: Language): Result<Proposal> {
+export function leaders(proposal: Proposal, placeText: string): Result<Proposal> {
   const cluster = described(proposal);
   const place = readPlace(cluster, placeText);
   if (!place.ok) return place;
@@ -35,5 +35,5 @@ export function leaders(proposal: Proposal, placeText: string, language: Languag
     ...(residents.some(({ role }) => role === 'pd') ? [] : [message(messages.noPd, args)]),
     ...(proposal.plan?.workload.zone === undefined ? [message(messages.application, args)] : []),
   ];
-  return placingLeaders({ leader, far }, language)(withNotes(proposal, ...notes));
+  return placingLeaders({ leader, far })(withNotes(proposal, ...notes));
 }

@@ -3,6 +3,7 @@
 import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { followingMove } from './leader-rules';
 import { nodesIn, readPlace } from './locations';
 import { adding, copiesOf, nodesOfDomain, removing } from './machines';
 import { described, inTurn } from './steps';
@@ -17,5 +18,9 @@ export function move(proposal: Proposal, domain: string, placeText: string): Res
   const staying = new Set(nodesIn(described(proposal), place.result));
   const moved = nodes.result.filter((node) => !staying.has(node));
   if (moved.length === 0) return refused(alreadyThere, { domain, place: placeText });
-  return inTurn(adding(copiesOf(proposal, moved, place.result)), removing(moved))(proposal);
+  return inTurn(
+    adding(copiesOf(proposal, moved, place.result)),
+    removing(moved),
+    followingMove(proposal),
+  )(proposal);
 }

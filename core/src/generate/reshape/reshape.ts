@@ -11,7 +11,7 @@ import { withoutDumps } from '../what-if/without-dumps';
 import { add } from './add';
 import type { ClusterEdit } from './cluster-edit';
 import { layout } from './layout';
-import { withRenewedRules } from './leader-rules';
+import { renewingScript, withRenewedRules } from './leader-rules';
 import { leaders } from './leaders';
 import { move } from './move';
 import { podZones } from './pod-zones';
@@ -85,7 +85,12 @@ export function kindRefusal({ cluster }: Pick<Proposal, 'cluster'>, edit: Cluste
 export function withEdit(proposal: Proposal, edit: ClusterEdit, language: Language): Result<Proposal> {
   const problem = kindRefusal(proposal, edit);
   if (problem !== undefined) return { ok: false, problem };
-  const after = inTurn((one) => made(one, edit, language), withFittingIsolation, withRenewedRules)(proposal);
+  const after = inTurn(
+    (one) => made(one, edit),
+    withFittingIsolation,
+    withRenewedRules,
+    renewingScript(proposal, language),
+  )(proposal);
   if (!after.ok) return after;
   const oldCodes = quickErrorsOf(proposal.cluster, proposal.workspace).map(({ code }) => code);
   const error = quickErrorsOf(after.result.cluster, after.result.workspace).find(
@@ -100,7 +105,7 @@ export function withEdit(proposal: Proposal, edit: ClusterEdit, language: Langua
   return unusable === undefined ? after : { ok: false, problem: unusable };
 }
 
-function made(proposal: Proposal, edit: ClusterEdit, language: Language): Result<Proposal> {
+function made(proposal: Proposal, edit: ClusterEdit): Result<Proposal> {
   switch (edit.kind) {
     case 'add':
       return add(proposal, edit.count, edit.component, edit.place);
@@ -111,13 +116,13 @@ function made(proposal: Proposal, edit: ClusterEdit, language: Language): Result
     case 'replicas':
       return replicas(proposal, edit.count);
     case 'leaders':
-      return leaders(proposal, edit.place, language);
+      return leaders(proposal, edit.place);
     case 'racks':
       return racks(proposal, edit.count);
     case 'stores-per-machine':
       return storesPerMachine(proposal, edit.count);
     case 'layout':
-      return proposal.cluster.kubernetes ? podZones(proposal) : layout(proposal, edit.name, language);
+      return proposal.cluster.kubernetes ? podZones(proposal) : layout(proposal, edit.name);
     case 'set':
       return set(proposal, edit.assignment);
   }

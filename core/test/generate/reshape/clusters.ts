@@ -112,7 +112,7 @@ export function tryEdits(files: readonly InputFile[], edits: readonly string[]):
   const today = openToday(files, { language });
   if (!today.ok) return today;
   const proposal = withEdits(today.result, edits, language);
-  return proposal.ok ? { ok: true, result: filesToWrite(today.result, proposal.result) } : proposal;
+  return proposal.ok ? { ok: true, result: filesToWrite(today.result, proposal.result, language) } : proposal;
 }
 
 export function edited(files: readonly InputFile[], ...edits: string[]): InputFile[] {

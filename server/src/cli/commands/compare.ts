@@ -152,7 +152,7 @@ async function writeOutputs(
   const files =
     folder === undefined || !last?.ok
       ? []
-      : filesToWrite(today.ok ? today.result : undefined, last.result).map(({ path, text }) => ({
+      : filesToWrite(today.ok ? today.result : undefined, last.result, language).map(({ path, text }) => ({
           path: pathIn(folder, path),
           text,
         }));

@@ -32,7 +32,7 @@ export async function keepAction(
   if (number === undefined) return { message: format(messages.full, { folder }) };
   const { proposal, parts } = proposed.result;
   const titles = parts.flatMap(({ title, problem }) => (problem ? [] : `# ${render(title, language)}\n`));
-  const files = [...filesToWrite(today, proposal), { path: editsFileName, text: titles.join('') }];
+  const files = [...filesToWrite(today, proposal, language), { path: editsFileName, text: titles.join('') }];
   const answer = editAnswer(
     target,
     files.map((file) => changeBetween(resolvePath(path, `${folder}/${file.path}`), '', file.text)),

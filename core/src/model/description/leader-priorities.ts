@@ -1,0 +1,53 @@
+/**
+ * Derives the leader priorities of PD's members from the placement rules, which move only TiKV's leaders. Source: TiDB
+ * documentation, three-data-centers-in-two-cities-deployment.
+ */
+
+import { matchesConstraint } from '../../engines/placement/label-constraint';
+import type { Rule, RuleRole } from '../../engines/placement/model/rule';
+import { blankStore } from '../../engines/placement/model/store';
+import type { RuleSet } from '../../engines/placement/rules/rule-set';
+import { isWithinZone, rankOf } from '../../input/cluster/level-names';
+import { isForTiflash } from './classes';
+import type { Description } from './describe';
+import { domainOf, type Node } from './nodes';
+
+/** A `near` member takes over if those beside the leaders fail. `none` is PD's default. */
+export const leaderPriority = { besideLeaders: 5, near: 3, none: 0 } as const;
+
+/** Returns the rules for TiKV at the start of the key space, which place the data without rules of its own. */
+export function mainRulesOf(set: RuleSet | undefined): Rule[] {
+  return set?.list[0]?.applied.filter((rule) => !isForTiflash(rule)) ?? [];
+}
+
+/**
+ * Returns the priority of each PD member, or undefined for a member whose place is unknown. The place of a Pod is never
+ * certain. The map is empty if the rules let the stores of every place lead.
+ */
+export function leaderPrioritiesOf(
+  { nodes, levels, isKubernetes }: Description,
+  set: RuleSet | undefined,
+): Map<Node, number | undefined> {
+  const isPlace = (key: string) => (levels.includes(key) || rankOf(key) !== undefined) && !isWithinZone(key);
+  // Each rule gives one list of constraints.
+  const placesOf = (...roles: RuleRole[]) =>
+    mainRulesOf(set)
+      .filter(({ role }) => roles.includes(role))
+      .map(({ labelConstraints }) => labelConstraints.filter(({ key }) => isPlace(key)));
+  const isIn = ({ domains }: Node, places: ReturnType<typeof placesOf>) => {
+    const store = { ...blankStore, labels: [...domains].map(([key, value]) => ({ key, value })) };
+    return places.some((constraints) => constraints.every((one) => matchesConstraint(store, one)));
+  };
+  const keepsLeadersOut = placesOf('follower', 'learner').length > 0;
+  // The places that are preferred, the best first.
+  const tiers = [placesOf('leader'), keepsLeadersOut ? placesOf('leader', 'voter') : []].filter(
+    (places) => places.length > 0 && nodes.some((node) => node.role === 'tikv' && !isIn(node, places)),
+  );
+  const priorityOf = (member: Node) =>
+    isKubernetes || tiers.flat(2).some(({ key }) => domainOf(member, key) === undefined)
+      ? undefined
+      : ([leaderPriority.besideLeaders, leaderPriority.near][tiers.findIndex((tier) => isIn(member, tier))] ??
+        leaderPriority.none);
+  const members = tiers.length === 0 ? [] : nodes.filter(({ role }) => role === 'pd');
+  return new Map(members.map((member) => [member, priorityOf(member)]));
+}
