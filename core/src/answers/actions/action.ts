@@ -105,6 +105,11 @@ export function lossOfUnknownValue(name: string, read: string): Loss {
 /** An action, or the text of a read-only command. */
 export type Command = Action | string;
 
+/** Returns an action that only reads or waits, so there is nothing to undo. */
+export function readOnly(commands: Action['commands']): Action {
+  return { commands, apply: (state) => ({ state }), undo: () => [] };
+}
+
 export function commandLines(commands: readonly Command[], access: ClusterAccess): string[] {
   return commands.flatMap((command) => (typeof command === 'string' ? command : command.commands(access)));
 }

@@ -90,6 +90,16 @@ export function storeIdsWord({ platform }: ClusterAccess, stores: readonly Store
     : `"$(store_id ${stores.map(({ address }) => shellWord(addressOf(address))).join(' ')})"`;
 }
 
+/** Returns TiUP's stores as arguments for the shell function `store_values` and its callers. */
+export function storeWords(stores: readonly StoreName[]): string {
+  return stores.map(({ id, address }) => id ?? shellWord(hostPort(address))).join(' ');
+}
+
+/** Returns a command that fails unless a field of `pd-ctl store` matches `pattern` for each of TiUP's stores. */
+export function expectStores(stores: readonly StoreName[], field: string, pattern: string): string {
+  return `stores_have ${field} ${shellWord(pattern)} ${storeWords(stores)}`;
+}
+
 /**
  * Returns the commands that cancel the removal of an Offline store. pd-ctl has `cancel-delete` since v6.1.0, so older
  * versions need curl. An unknown version counts as recent.

@@ -24,6 +24,9 @@ const messages = {
   pd: tr('pd-ctl that fails when PD refuses'),
   storeId: tr('the IDs of the stores at these addresses, or a word that PD refuses'),
   noStore: tr('PD did not list a store at each of:'),
+  storeValues: tr('prints a field of these stores, or "gone" for a store that PD no longer lists'),
+  storesHave: tr('fails unless a field has this value in all these stores; if it fails, set the value again'),
+  untilDrained: tr('waits until these stores are empty, or their Regions have not become fewer for 5 minutes'),
   mustShow: tr('prints its input, and fails unless a line matches'),
   jsonText: tr('escapes a text for a string of JSON or YAML'),
   clusterName: tr('set it as in tiup cluster list, or give regionwise --cluster-name'),
@@ -42,6 +45,39 @@ export interface CommandBlock {
 const shellFunctions: Readonly<
   Record<string, { about: Template; body: (access: ClusterAccess, language: Language) => string[] }>
 > = {
+  until_drained: {
+    about: messages.untilDrained,
+    body: () => [
+      "fewest='' quiet=0",
+      'while counts=$(store_values region_count "$@"); do',
+      `  left=$(echo "$counts" | awk '{ sum += $2 } END { print sum }')`,
+      '  echo "region_count $left"',
+      '  if [ -z "$fewest" ] || [ "$left" -lt "$fewest" ]; then fewest=$left quiet=0; else quiet=$((quiet + 1)); fi',
+      '  if [ "$left" -eq 0 ] || [ "$quiet" -ge 10 ]; then return 0; fi',
+      '  sleep 30',
+      'done',
+      'return 1',
+    ],
+  },
+  stores_have: {
+    about: messages.storesHave,
+    body: () => [
+      'field=$1 value=$2; shift 2',
+      `store_values "$field" "$@" | awk -v wanted="^($value)$" '1; $2 !~ wanted { bad = 1 } END { exit bad || !NR }'`,
+    ],
+  },
+  // A store is named by its id or its address. PD omits some fields that are 0, and it does not list Tombstones.
+  store_values: {
+    about: messages.storeValues,
+    body: () => [
+      `pd store | awk -v words="$*" 'BEGIN { count = split(words, word) } { line = $0; gsub(/[",]/, "") }`,
+      '  $1 == "count:" { ok = 1 } $1 == "id:" { id = $2 }',
+      '  $1 == "address:" { address = $2; value[id] = value[address] = 0 }',
+      '  $1 == word[1] ":" { value[id] = value[address] = $2 }',
+      '  END { if (!ok) { print line > "/dev/stderr"; exit 1 }',
+      `    for (i = 2; i <= count; i++) print word[i], (word[i] in value ? value[word[i]] : "gone") }'`,
+    ],
+  },
   store_id: {
     about: messages.storeId,
     body: ({ platform }, language) => [

@@ -19,11 +19,12 @@ import {
   type ActionResult,
   type ClusterAccess,
   type ClusterState,
+  readOnly,
   withEntry,
   withRevived,
 } from './action';
 import { checkEncryptedStart, noWayBack, rollbackStateWithKeys } from './encryption/starts';
-import { cancelRemoval } from './pd-ctl';
+import { cancelRemoval, expectStores } from './pd-ctl';
 import { deleteLabel, type NodeStore, withReportedLabels } from './pd-labels';
 import { type Secrets, SecretVariables } from './secret-variables';
 import { hostPort, shellWord, wordOrVariable } from './shell';
@@ -172,6 +173,12 @@ export function storeNameOf(
   return { node: node.id, address, id: hasPdId ? store.id : undefined };
 }
 
+/** Returns the stores among these instances, with their addresses in PD. */
+export function storeNamesIn({ cluster, topology }: ClusterState, instances: readonly Instance[]): NodeStore[] {
+  const ids = new Set(instances.map(({ id }) => id));
+  return cluster.stores.filter(({ node }) => ids.has(node.id)).map((store) => storeNameOf(store, topology));
+}
+
 export function scaleOutCommands(access: ClusterAccess, file: string): string[] {
   return [tiupCommand(access, 'check', `${file} --cluster`), tiupCommand(access, 'scale-out', file)];
 }
@@ -228,13 +235,9 @@ export function scaleOut(
 /** Returns an action that waits while a node is Offline. `prune` silently skips a node that is not yet Tombstone. */
 function untilDrained(instances: readonly Instance[]): Action {
   const nodes = nodesFlag(instances.map(({ id }) => id));
-  return {
-    commands: (access) => [
+  return readOnly((access) => [
       `while ${tiupCommand(access, 'display', nodes)} | grep Offline; do sleep 30; done`,
-    ],
-    apply: (state) => ({ state }),
-    undo: () => [],
-  };
+  ]);
 }
 
 /**
@@ -281,11 +284,13 @@ export function scaleIn(instances: readonly Instance[], isForced = false): Actio
 /** Returns an action that cancels the scale-in of stores. */
 function cancelScaleIn(instances: readonly Instance[], before: ClusterState): Action {
   const ids = instances.map(({ id }) => id);
+  const stores = storeNamesIn(before, instances);
+  const live = stores.filter(({ node }) => !before.dead.has(node));
   return {
-    commands: (access) =>
-      before.cluster.stores
-        .filter(({ node }) => ids.includes(node.id))
-        .flatMap((store) => cancelRemoval(access, storeNameOf(store, before.topology))),
+    commands: (access) => [
+      ...stores.flatMap((store) => cancelRemoval(access, store)),
+      ...(live.length === 0 ? [] : [expectStores(live, 'state_name', 'Up')]),
+    ],
     apply: ({ topology, ...state }) => ({
       state: {
         ...state,

@@ -157,11 +157,13 @@ export class World {
     this.change(storeIndex, {});
   }
 
-  /** Applies new settings, rules, labels and disks to the same stores. */
+  /** Applies new settings, rules, labels, disks and weights to the same stores. */
   configure(cluster: Description): void {
     this.cluster = cluster;
-    for (const [storeIndex, { store }] of cluster.stores.entries())
-      this.change(storeIndex, { labels: store.labels, capacityBytes: store.capacityBytes });
+    for (const [storeIndex, { store }] of cluster.stores.entries()) {
+      const { labels, capacityBytes, regionWeight } = store;
+      this.change(storeIndex, { labels, capacityBytes, regionWeight });
+    }
   }
 
   /** Returns the number of simulated copies on a store. */

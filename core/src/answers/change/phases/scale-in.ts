@@ -1,6 +1,6 @@
 /**
  * Writes the steps that remove old nodes. PD members leave one by one. Stores leave in waves, which are groups that
- * can safely leave at the same time.
+ * can safely leave at the same time. Stores that are replaced are drained first, and leave in one wave.
  */
 
 import { atLeast } from '../../../base/facts/versions';
@@ -10,11 +10,13 @@ import type { Instance } from '../../../input/cluster/cluster';
 import type { Description } from '../../../model/description/describe';
 import type { Action } from '../../actions/action';
 import { transferPdLeader } from '../../actions/pd-settings';
-import { drainedRoles } from '../../actions/tiup';
+import { drainedRoles, storeNamesIn } from '../../actions/tiup';
 import { countedNodes } from '../difference/phrases';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
+import { addDrainStep, isReplacement } from './drain';
+import { expectStores } from '../../actions/pd-ctl';
 import { addScaleOutSteps, isStore } from './scale-out';
-import { wavesOf } from './waves';
+import { isUp, wavesOf } from './waves';
 
 const removeServersStep: StepKind = {
   title: tr('Remove {nodes}'),
@@ -87,6 +89,10 @@ const undoByHttp = tr(
   'While a store is Offline, a POST to PD’s /pd/api/v1/store/ID/state?state=Up keeps it. Once it is Tombstone, only a new, empty store can take its place.',
 );
 
+const newStoresProven = tr(
+  'The new stores serve well. An empty store becomes Tombstone within seconds, and cannot be taken back then.',
+);
+
 const noOtherWave = tr('No other wave is running: a Region can have copies in both.');
 
 /** Adds the steps that remove instances of one role from the cluster. */
@@ -108,6 +114,8 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
   });
   const at = difference.after.sections.filter(({ role }) => role === first.role).map(({ key }) => key);
   for (const [index, wave] of waves.entries()) {
+    const isReplaced = isReplacement(runbook, wave) && wave.every((store) => isUp(runbook, store));
+    if (isReplaced) addDrainStep(runbook, wave);
     const nodes = runbook.nodesOf(wave);
     const isDead = wave.every(({ id }) => runbook.state.dead.has(id));
     // TiDB Operator removes one Pod at a time, the last one first.
@@ -125,10 +133,12 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
       commands: [
         ...(first.role === 'pd' && index === 0 && !isDead ? movePdLeader(runbook) : []),
         ...deployer.scaleIn(wave),
+        ...(isReplaced ? [expectStores(storeNamesIn(runbook.state, wave), 'state_name', 'Offline|gone')] : []),
         deployer.show,
       ],
       before: [
         ...(hasSeveralWaves ? [message(noOtherWave)] : []),
+        ...(isReplaced ? [message(newStoresProven)] : []),
         ...(isLastCdc ? [message(changefeedsRemoved)] : []),
       ],
       operations: [

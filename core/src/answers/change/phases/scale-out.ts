@@ -8,6 +8,7 @@ import type { Instance, Role } from '../../../input/cluster/cluster';
 import { scaleOutEndsWithError } from '../../actions/dead-nodes';
 import { countedNodes } from '../difference/phrases';
 import type { Runbook, StepKind } from '../runbook';
+import { drainedInRollback, isReplacement } from './drain';
 import { restartStep } from './server-settings';
 import { wavesOf } from './waves';
 
@@ -89,7 +90,7 @@ export function addScaleOutSteps(
   runbook.add({
     kind: isStore(first) && waitsForData ? addStoresStep : isGateway ? addGatewaysStep : addServersStep,
     args: { nodes: countedNodes(difference, instances), names: runbook.names(instances) },
-    commands: [...deployer.scaleOut(instances, steps.length + 1, wavesOf(runbook, instances)), deployer.show],
+    commands: [...deployer.scaleOut(instances, steps.length + 1, wavesOf(runbook, instances)), ...(isReplacement(runbook, instances) ? [drainedInRollback(instances)] : []), deployer.show],
     before: [
       message(cluster.isKubernetes ? messages.pods : messages.machines),
       ...deadServers.map(({ id }) => message(scaleOutEndsWithError, { id })),

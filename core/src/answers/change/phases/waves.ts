@@ -5,26 +5,37 @@ import type { Instance } from '../../../input/cluster/cluster';
 import { isForTiflash } from '../../../model/description/classes';
 import { domainOf, type Node } from '../../../model/description/nodes';
 import type { Runbook } from '../runbook';
+import { isReplacement, storesWithSuccessor } from './drain';
 
 /**
- * Groups instances into waves that leave together. PD members leave one by one. TiKV stores share a wave only if they
- * share a location, because PD keeps a Region's copies in different locations. Other roles and Pods form a single
- * wave.
+ * Groups instances into waves that leave together. PD members leave one by one. TiKV stores leave together if they
+ * are replaced, or if their zone has no successor. Other TiKV stores share a wave only if they share a location, because
+ * PD keeps a Region's copies in different locations. Other roles and Pods form a single wave.
  */
 export function wavesOf(runbook: Runbook, instances: readonly Instance[]): (readonly Instance[])[] {
   const role = instances[0]?.role;
   if (runbook.cluster.isKubernetes || (role !== 'tikv' && role !== 'pd')) return [instances];
   const locationOf = role === 'tikv' ? separatingLocationOf(runbook) : undefined;
+  const isOneWave = role === 'tikv' && (isReplacement(runbook, instances) || lackSuccessor(runbook, instances));
   const waves = groupBy(instances, (instance) => {
-    const [node] = runbook.nodesOf([instance]);
     // Stores that are down or already leaving go first, because later waves cannot rely on their copies. Their wave has
     // the key ''.
-    const isUp =
-      !runbook.state.dead.has(instance.id) &&
-      runbook.cluster.stores.every((store) => store.node !== node || store.state === 'Up');
-    return isUp ? ((node && locationOf?.(node)) ?? instance.id) : '';
+    if (!isUp(runbook, instance)) return '';
+    if (isOneWave) return 'all';
+    const [node] = runbook.nodesOf([instance]);
+    return (node && locationOf?.(node)) ?? instance.id;
   });
   return [...waves].sort(([a], [b]) => Number(b === '') - Number(a === '')).map(([, wave]) => wave);
+}
+
+/** Returns true unless an instance is down or already leaving. */
+export function isUp({ state: { dead, cluster } }: Runbook, { id }: Instance): boolean {
+  return !dead.has(id) && cluster.stores.every(({ node, state }) => state === 'Up' || node.id !== id);
+}
+
+/** Returns true for deployed stores whose copies PD would rather move among them than to the stores that stay. */
+function lackSuccessor(runbook: Runbook, instances: readonly Instance[]): boolean {
+  return runbook.presentInstances(instances).length > 0 && storesWithSuccessor(runbook, instances).length === 0;
 }
 
 /**

@@ -29,7 +29,7 @@ export function unrestoredNames(reached: ClusterState, old: ClusterState): strin
     ...(reached.cluster.rules === old.cluster.rules
       ? []
       : differingIn(({ cluster }) => ruleTexts(cluster.rules))),
-    ...(reached.cluster.stores === old.cluster.stores ? [] : differingIn(labelsOf)),
+    ...(reached.cluster.stores === old.cluster.stores ? [] : [...differingIn(labelsOf), ...differingIn(weightsOf)]),
   ];
 }
 
@@ -51,6 +51,14 @@ function labelsOf({ cluster, topology }: ClusterState): YamlValues {
         `${node.id} > ${labelsKey}`,
         `${store.labels.map(({ key, value }) => `${key}=${value}`).sort()}`,
       ]),
+  );
+}
+
+function weightsOf({ cluster, topology }: ClusterState): YamlValues {
+  return new Map(
+    cluster.stores
+      .filter(({ node }) => topology.servers.has(node.id))
+      .map(({ node, store }) => [`${node.id} > region_weight`, `${store.regionWeight}`]),
   );
 }
 

@@ -68,7 +68,7 @@ export interface Operation extends Timed {
   readonly leaves: readonly Node[];
   /** The nodes that the operation acts on: in a restart, an upgrade, an eviction of leaders or a recovery. */
   readonly nodes: readonly Node[];
-  /** The cluster from this step on. It supplies PD's settings and rules, and the stores' labels and disks. */
+  /** The cluster from this step on. It supplies PD's settings and rules, and the stores' labels, disks and weights. */
   readonly settings?: Description;
   readonly data?: DataChange;
   /** True if the next step does not wait until new stores are filled. */
