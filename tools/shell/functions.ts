@@ -18,7 +18,7 @@ const access: ClusterAccess = {
 /** The exit code and the last line of a command in each shell, with a pd-ctl that prints `reply` and exits with 0. */
 function run(command: string, reply: string, own = access): string[] {
   const script = [
-    'tiup() { printf "%s\\n" "$REPLY_OF_PD"; }; kubectl() { tiup; }',
+    'tiup() { printf "%s\\n" "$REPLY_OF_PD"; }; kubectl() { tiup; }; sleep() { :; }',
     ...rendered<Words[]>(setupLines({ commands: [command], access: own }), 'en'),
     command,
   ].join('\n');
@@ -63,6 +63,37 @@ describe('the shell functions of printed commands', () => {
       const own = { ...access, platform, namespace: 'db' };
       assert.deepEqual(run(`store_id ${addresses}`, stores, own), [wanted, wanted]);
     });
+});
+
+describe('the shell functions that drain stores', () => {
+  const reply = (regions: number) => {
+    const store = (id: number, state_name: string, status: object) => ({
+      store: { id, address: `10.0.0.${id}:20160`, status_address: `10.0.0.${id}:20180`, state_name },
+      status,
+    });
+    const stores = [store(1, 'Up', { region_count: regions, region_weight: 0.5 }), store(11, 'Offline', {})];
+    return JSON.stringify({ count: 2, stores }, null, 2);
+  };
+  /** Each `sleep` takes one Region away, down to `last`. The command prints how often it slept. */
+  const falling = (last: number) =>
+    [
+      'all=$REPLY_OF_PD slept=0',
+      `sleep() { slept=$((slept + 1)); REPLY_OF_PD=$(echo "$all" | sed "s/: 12,/: $((12 - slept > ${last} ? 12 - slept : ${last})),/"); }`,
+      'until_drained 1 11 && echo $slept',
+    ].join('\n');
+  for (const [name, command, text, wanted] of [
+    ['accept the weight', 'stores_have region_weight 0.5 10.0.0.1:20160', reply(7), '0 10.0.0.1:20160 0.5'],
+    ['notice one lost weight', 'stores_have region_weight 0 1 11', reply(7), '1 11 0'],
+    ['read an omitted weight as 0', 'stores_have region_weight 0 11', reply(7), '0 11 0'],
+    ['notice an unknown store', 'stores_have region_weight 0 5', reply(7), '1 5 gone'],
+    ['accept a Tombstone', "stores_have state_name 'Offline|gone' 11 5", reply(7), '0 5 gone'],
+    ['notice a lost deletion', "stores_have state_name 'Offline|gone' 1", reply(7), '1 1 Up'],
+    ['confirm nothing without PD', "stores_have state_name 'Offline|gone' 1", 'Failed to get store', '1 '],
+    ['fail to wait without PD', 'until_drained 1', 'Failed to get store', '1 '],
+    ['wait until the stores are empty', falling(0), reply(12), '0 12'],
+    ['wait ten rounds after the last fall', falling(9), reply(12), '0 13'],
+  ] as const)
+    it(name, () => assert.deepEqual(run(command, text), [wanted, wanted]));
 });
 
 describe('the commands of a recovery', () => {

@@ -7,13 +7,17 @@
 import { type ChangeRequest, planningChange } from '../answers/change/plan';
 import type { Phase, RefusalKind } from '../answers/change/runbook';
 import type { Side, Sides } from '../answers/change/sides';
+import { abbreviatedList } from '../answers/conditions/name-lists';
 import { withUnread } from '../answers/conditions/unread';
+import { groupBy } from '../base/collections/maps';
 import { atLeast, newestLts, parseVersion } from '../base/facts/versions';
 import { withoutSecrets } from '../base/findings/without-secrets';
 import { type Language, type Message, message, render, tr } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
 import type { Result } from '../base/result';
 import { toEnd } from '../base/steps';
+import type { FileChange } from '../base/text/edit/checked-edits';
+import { offsetBefore, splicesOf } from '../base/text/edit/splice';
 import { LineIndex } from '../base/text/tree/lines';
 import type { ParsedFile, Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
@@ -30,6 +34,7 @@ import { runRulesOn } from '../rules/run';
 import { withDriftedNodes } from '../workspace/proposal/drifted-nodes';
 import { droppedValueCode } from '../workspace/proposal/dropped-values';
 import { todayUnder } from '../workspace/proposal/inherit';
+import { type OtherPorts, withOtherPorts } from '../workspace/proposal/other-ports';
 import type { OpenedCluster, Proposal } from '../workspace/proposal/proposal';
 import { unreadParts } from '../workspace/unread';
 import { unreadFiles } from '../workspace/unread-files';
@@ -47,6 +52,12 @@ const messages = {
   ),
   unknownVersion: tr(
     'The version {version} is not known, so an upgrade cannot be planned. Regionwise knows releases up to {newest}.',
+  ),
+  otherPorts: tr(
+    'TiUP cannot change a data_dir, so new stores replace {names}, and get `{fields}`. Write that into your file, and open the ports in any firewall.',
+  ),
+  inTurn: tr(
+    'The stores leave and join again one by one, which copies their data twice. New stores cannot run beside them: {why}',
   ),
   drift: tr('Drift, which this plan does not correct unless the new file asks for it: {what}'),
 };
@@ -86,14 +97,52 @@ export function* changing(
   return proposal.ok ? yield* changingTo(proposal.result, options.language) : proposal;
 }
 
-/** Plans the change from today's cluster to the `wanted` one. */
+/**
+ * Plans the change from today's cluster to the `wanted` one. There are two ways to give a TiKV another `data_dir`, and
+ * each is tried if the other is refused. New stores on other ports copy the data once. A store that leaves and joins
+ * again copies it twice, but keeps its ports, so a single store tries that first.
+ */
 export function* changingTo(wanted: Proposal, language: Language): Generator<unknown, Result<ChangeResult>> {
+  const moved = withOtherPorts(wanted);
+  if (moved === undefined) return yield* planning(wanted, language);
+  const isPlan = (answer: Result<ChangeResult>) => answer.ok && answer.result.ok;
+  const single = moved.stores.length === 1 ? yield* planning(wanted, language) : undefined;
+  if (single !== undefined && isPlan(single)) return single;
+  const beside = yield* planning(
+    moved.proposal,
+    language,
+    portRisks(moved),
+    lineFinder(wanted.workspace, moved.changes),
+  );
+  const [refusal] = beside.ok ? beside.result.refused : [];
+  if (refusal === undefined) return beside;
+  const inTurn =
+    single ?? (yield* planning(wanted, language, [message(messages.inTurn, { why: refusal.reason })]));
+  return isPlan(inTurn) ? inTurn : beside;
+}
+
+/** Returns the risks that name the fields in which the cluster will differ from the wanted file. */
+function portRisks({ stores }: OtherPorts): Message[] {
+  const byFields = groupBy(stores, ({ fields }) => [...fields].map((field) => field.join(': ')).join(', '));
+  return [...byFields].map(([fields, group]) =>
+    message(messages.otherPorts, { fields, names: abbreviatedList(group.map(({ id }) => id)) }),
+  );
+}
+
+/** Plans the change to exactly these files, and adds `risks` to the plan. */
+function* planning(
+  wanted: Proposal,
+  language: Language,
+  risks: readonly Message[] = [],
+  lineOf = lineFinder(wanted.workspace),
+): Generator<unknown, Result<ChangeResult>> {
   const { today } = wanted;
   const sides = sidesOf(wanted);
   if (!sides.ok) return sides;
   const runbook = yield* planningChange(sides.result, {
     ...runbookRequest(wanted, sides.result, language),
-    lineOf: lineFinder(wanted.workspace),
+    lineOf,
+    risks,
   });
   if (!runbook.ok) return runbook;
   // The data that the change moves is that of today's plan, so an unread value there counts too.
@@ -131,16 +180,17 @@ export function runbookRequest(
   return { language, check: newErrorReporter(wanted.today, wanted, sides), checker: checkerOf(sides) };
 }
 
-/** Returns a function that converts a place in the workspace's files to a path and a line. */
-function lineFinder({ files }: Workspace) {
+/** Returns a function that converts a place in the workspace's files to a path and a line. The place is from after `changes`. */
+function lineFinder({ files }: Workspace, changes: readonly FileChange[] = []) {
   const lineIndexCache = new Map<string, LineIndex>();
+  const splices = new Map(changes.map(({ path, edits }) => [path, splicesOf(edits)]));
   return (place: Place) => {
     const { path } = place.block;
     const file = files.find((candidate) => candidate.path === path);
     if (file === undefined) return undefined;
     const index = lineIndexCache.get(path) ?? new LineIndex(file.parsed.text);
     lineIndexCache.set(path, index);
-    return { path, line: index.position(absolute(place).from).line };
+    return { path, line: index.position(offsetBefore(splices.get(path) ?? [], absolute(place).from)).line };
   };
 }
 

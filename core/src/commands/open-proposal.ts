@@ -9,8 +9,8 @@ import type { Cluster } from '../input/cluster/cluster';
 import { filesWithNodesOf } from '../input/cluster/described-in';
 import { tooManyNodes } from '../input/formats/count-limits';
 import type { InputFile } from '../workspace/files';
-import { isSameObject } from '../workspace/overlays';
 import { type OpenedCluster, type Proposal, proposalBetween } from '../workspace/proposal/proposal';
+import { isSameCluster } from '../workspace/proposal/same-cluster';
 import { type AnswerOptions, openCluster } from './answer';
 
 const messages = {
@@ -95,22 +95,14 @@ export function proposalFor(
 ): Result<Proposal> {
   if (!isSameCluster(today.cluster, wanted.cluster))
     return refused(messages.differentClusters, { from: nameOf(today.cluster), to: nameOf(wanted.cluster) });
-  const running = withUnfinishedUpgrade(today.cluster);
-  const cluster = isFromDumps ? withoutDrift(running) : running;
-  return { ok: true, result: proposalBetween({ ...today, cluster }, wanted) };
+  return { ok: true, result: versionOf(today, wanted, isFromDumps) };
 }
 
-/**
- * Returns true for two versions of one cluster. Two TiUP topologies must share an instance or have the same name. On
- * Kubernetes, the kind, the name and any stated namespace must match.
- */
-function isSameCluster(before: Cluster, after: Cluster): boolean {
-  if ((before.kubernetes ?? after.kubernetes) !== undefined) return isSameObject(before, after);
-  const ids = new Set(before.instances.map(({ id }) => id));
-  return (
-    after.instances.some(({ id }) => ids.has(id)) ||
-    (before.tiupName !== undefined && before.tiupName === after.tiupName)
-  );
+/** Works like `proposalFor`, for a cluster that is known to be a version of today's. */
+export function versionOf(today: OpenedCluster, wanted: OpenedCluster, isFromDumps = false): Proposal {
+  const running = withUnfinishedUpgrade(today.cluster);
+  const cluster = isFromDumps ? withoutDrift(running) : running;
+  return proposalBetween({ ...today, cluster }, wanted);
 }
 
 function nameOf({ kubernetes, path, name }: Cluster): string {

@@ -26,7 +26,9 @@ const messages = {
   noStore: tr('PD did not list a store at each of:'),
   storeValues: tr('prints a field of these stores, or "gone" for a store that PD no longer lists'),
   storesHave: tr('fails unless a field has this value in all these stores; if it fails, set the value again'),
-  untilDrained: tr('waits until these stores are empty, or their Regions have not become fewer for 5 minutes'),
+  untilDrained: tr(
+    'waits until these stores are empty, or their Regions have not become fewer for 5 minutes',
+  ),
   mustShow: tr('prints its input, and fails unless a line matches'),
   jsonText: tr('escapes a text for a string of JSON or YAML'),
   clusterName: tr('set it as in tiup cluster list, or give regionwise --cluster-name'),

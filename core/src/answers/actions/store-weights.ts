@@ -1,10 +1,10 @@
 /** Provides the actions that drain stores by their Region weight. They were run on PD v8.5.0. */
 
+import { groupBy } from '../../base/collections/maps';
 import { withFigures } from '../../model/description/with-stores';
 import { type Action, type ClusterState, readOnly } from './action';
 import { expectStores, pdCommand, storeIdsWord, storeWords } from './pd-ctl';
 import type { NodeStore } from './pd-labels';
-import { groupBy } from '../../base/collections/maps';
 
 /** A store with both its weights, because pd-ctl sets them together. */
 export interface WeightedStore extends NodeStore {
@@ -27,7 +27,9 @@ function setWeights(stores: readonly WeightedStore[]): Action {
   return {
     commands: (access) => [
       ...stores.map((store) =>
-        pdCommand(`store weight ${storeIdsWord(access, [store])} ${store.leaderWeight} ${store.regionWeight}`),
+        pdCommand(
+          `store weight ${storeIdsWord(access, [store])} ${store.leaderWeight} ${store.regionWeight}`,
+        ),
       ),
       ...[...groupBy(stores, ({ regionWeight }) => regionWeight)].map(([weight, group]) =>
         expectStores(group, 'region_weight', `${weight}`),

@@ -174,7 +174,10 @@ export function storeNameOf(
 }
 
 /** Returns the stores among these instances, with their addresses in PD. */
-export function storeNamesIn({ cluster, topology }: ClusterState, instances: readonly Instance[]): NodeStore[] {
+export function storeNamesIn(
+  { cluster, topology }: ClusterState,
+  instances: readonly Instance[],
+): NodeStore[] {
   const ids = new Set(instances.map(({ id }) => id));
   return cluster.stores.filter(({ node }) => ids.has(node.id)).map((store) => storeNameOf(store, topology));
 }
@@ -236,7 +239,7 @@ export function scaleOut(
 function untilDrained(instances: readonly Instance[]): Action {
   const nodes = nodesFlag(instances.map(({ id }) => id));
   return readOnly((access) => [
-      `while ${tiupCommand(access, 'display', nodes)} | grep Offline; do sleep 30; done`,
+    `while ${tiupCommand(access, 'display', nodes)} | grep Offline; do sleep 30; done`,
   ]);
 }
 

@@ -2,6 +2,7 @@
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { isTiKV } from '../../input/cluster/cluster';
 import { highestSafeFill } from '../../simulator/pd/assumed-fill';
 import { breachesOf } from '../conditions/breaches';
 import { repairWords } from '../diagnosis/messages/repair';
@@ -10,12 +11,14 @@ import { duringOperations } from '../simulate/after-simulation';
 import type { Ending } from '../simulate/ending';
 import { operationResults } from '../simulate/operations';
 import { moreSpaceAdvice, storesNeeded } from './end';
+import { lackOfRoom } from './replacement/room';
 import type { RefusalKind, Runbook } from './runbook';
 
 const cannotFinish = tr('PD cannot finish this. {why}');
 
 const refusals = {
   space: { reason: cannotFinish, instead: moreSpaceAdvice },
+  tooSmall: { reason: tr('The disks have too little space. {why}'), instead: moreSpaceAdvice },
   stuck: {
     reason: cannotFinish,
     instead: tr(
@@ -72,7 +75,15 @@ export function judgeSimulation(runbook: Runbook, ending: Ending): void {
     lastApplyIndex < 0
       ? []
       : missingCopyObstacles(ending.cluster, stage.world, stage.world.regions, maxCheckedRegions);
-  if (unfinishedIndex >= 0)
+  const tooSmall = lackOfRoom(runbook, ending);
+  if (tooSmall !== undefined)
+    runbook.refuse(
+      refusals.tooSmall,
+      'TiKV',
+      { why: tooSmall, stores: storesNeeded(runbook) },
+      runbook.difference.added.find(isTiKV)?.head,
+    );
+  else if (unfinishedIndex >= 0)
     refuseAsBlocked(
       unfinishedIndex,
       [...ending.obstaclesByOperation.values()][0]?.[0],

@@ -11,6 +11,7 @@ import { assumedFacts, roomAssumptions, scaleInAssumptions } from '../conditions
 import { abbreviatedList } from '../conditions/name-lists';
 import { unclassifiedKeys } from './classes/refusals';
 import { apiAssumptions } from './procedures/api-version';
+import { getsSmallerDisks } from './replacement/room';
 import type { Runbook } from './runbook';
 
 const messages = {
@@ -31,14 +32,16 @@ const messages = {
  * refusal. This function appends the downtime, the limits of the rollback and the risks.
  */
 export function changeOutcome(
-  { refusals, risks, steps: drafts, difference, sides }: Runbook,
+  { refusals, risks, steps: drafts, difference, sides, cluster }: Runbook,
   steps: readonly Unrendered<ChangeStep>[],
   summary: Message,
 ): Unrendered<AnswerOutcome> {
   const today = sides.today.description;
   // The condition `order` means that there is a safe order of steps.
   if (refusals.length > 0) return verdictOf([{ what: 'order', trouble: trouble('failed', summary) }], []);
-  const removesTikv = difference.removed.filter(isTiKV).length > difference.added.filter(isTiKV).length;
+  const removesTikv =
+    difference.removed.filter(isTiKV).length > difference.added.filter(isTiKV).length ||
+    getsSmallerDisks({ difference, cluster });
   const outageStep = steps.find(interrupts);
   // A risk, or a step with an `effect` that users notice, may be an outage that the simulation misses. So the headline
   // promises "no downtime" only if there is neither.

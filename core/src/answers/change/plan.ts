@@ -1,6 +1,6 @@
 /** Plans a change: writes a runbook from today's cluster to the wanted cluster, and simulates it. */
 
-import { type Language, message, tr, withoutRepeats } from '../../base/messages/message';
+import { type Language, type Message, message, tr, withoutRepeats } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
@@ -25,6 +25,7 @@ import { stateJudge } from './judge/state';
 import { judgeSimulation } from './judge-simulation';
 import { changeOutcome } from './outcome';
 import { refuseLeftovers } from './proof';
+import { checkSharedMachines } from './replacement/same-machine';
 import { rollbackResult, withRollback } from './rollback/result';
 import { planRollback } from './rollback/rollback';
 import { type Phase, Runbook } from './runbook';
@@ -53,6 +54,8 @@ export interface ChangeRequest {
   readonly check: Phase;
   /** The readers and rules of the `check` command, with which the states between the steps are judged. */
   readonly checker: Checker;
+  /** The risks that the caller knows of. */
+  readonly risks?: readonly Message[];
 }
 
 /**
@@ -73,6 +76,7 @@ export function* writingRunbook(
   check(runbook);
   refuseDuringOutage(runbook);
   if (runbook.refusals.length === 0) refuseLeftovers(runbook);
+  if (runbook.refusals.length === 0) checkSharedMachines(runbook, checker);
   // Look for a state between two steps that the deployer or a server would reject.
   const rejectedState = runbook.temporaryFlaws.find(({ harm }) => harm === 'refused');
   if (runbook.refusals.length === 0 && rejectedState !== undefined)
@@ -87,6 +91,7 @@ export function* planningChange(
   request: ChangeRequest,
 ): Generator<unknown, Result<ChangeResult>> {
   const runbook = yield* writingRunbook(sides, request);
+  runbook.risks.unshift(...(request.risks ?? []));
   if (runbook.refusals.length === 0) yield* judgingEnd(runbook);
   const { script } = runbook;
   const simulated =

@@ -15,7 +15,7 @@ import { filesAbout } from '../../workspace/files-about';
 import { folderOf } from '../../workspace/paths';
 import { type OpenedCluster, type Proposal, proposalOf } from '../../workspace/proposal/proposal';
 import type { AnswerOptions } from '../answer';
-import { openAlone, openProposal, proposalFor } from '../open-proposal';
+import { openAlone, openProposal, versionOf } from '../open-proposal';
 
 const messages = {
   proposal: tr('Proposal'),
@@ -69,7 +69,7 @@ export function withEdits(
 
 /** An edited proposal is compared like other files, so it takes over the same facts of today. */
 const proposalsOf = remembered((edited: Proposal) =>
-  remembered((today: OpenedCluster) => proposalFor(today, edited)),
+  remembered((today: OpenedCluster) => versionOf(today, edited)),
 );
 
 /** Returns the version for today's files after some edits. */
@@ -79,14 +79,14 @@ export function editedVersion(
   edits: readonly string[],
   language: Language,
 ): Version {
-  const proposal = proposalsOf(edited)(today);
+  const proposal = { ok: true, result: proposalsOf(edited)(today) } as const;
   const oldAddresses = new Set(today.cluster.instances.map(({ host }) => host?.value));
   const addresses = new Set(
     edited.cluster.instances.flatMap(({ host }) => (host && !oldAddresses.has(host.value) ? host.value : [])),
   );
   return {
     name: translate(messages.proposal, language),
-    opened: proposal.ok ? proposal : { ok: true, result: edited },
+    opened: proposal,
     proposal,
     edits,
     notes: [

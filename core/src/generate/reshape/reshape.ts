@@ -5,6 +5,7 @@ import { type Result, refused } from '../../base/result';
 import { quickErrorsOf } from '../../check/analyse';
 import { loweredIsolation } from '../../rules/labels/lower-isolation';
 import { type Proposal, reopened } from '../../workspace/proposal/proposal';
+import { withFormerNode } from '../../workspace/proposal/same-cluster';
 import { unanswerable } from '../../workspace/unanswerable';
 import { ownedByTiUP } from '../what-if/refusals';
 import { withoutDumps } from '../what-if/without-dumps';
@@ -102,7 +103,9 @@ export function withEdit(proposal: Proposal, edit: ClusterEdit, language: Langua
       error: error.message,
     });
   const unusable = unanswerable(after.result.cluster, after.result.workspace);
-  return unusable === undefined ? after : { ok: false, problem: unusable };
+  return unusable === undefined
+    ? { ok: true, result: withFormerNode(after.result) }
+    : { ok: false, problem: unusable };
 }
 
 function made(proposal: Proposal, edit: ClusterEdit): Result<Proposal> {

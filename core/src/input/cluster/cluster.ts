@@ -190,6 +190,8 @@ export interface Cluster {
   readonly name: string;
   /** The cluster's name in TiUP, if a comment or a flag gives it. A topology has no key for the name. */
   readonly tiupName?: string | undefined;
+  /** The ids of nodes that the cluster once had, from the comment `# regionwise: formerly=…`. */
+  readonly formerNodes?: readonly string[];
   readonly version: Sourced<string>;
   readonly instances: readonly Instance[];
   readonly replication: Replication;

@@ -4,8 +4,8 @@
  */
 
 import { message, tr } from '../../../base/messages/message';
-import type { Rule } from '../../../engines/placement/model/rule';
 import { matchesConstraints } from '../../../engines/placement/label-constraint';
+import type { Rule } from '../../../engines/placement/model/rule';
 import { labelValue } from '../../../engines/placement/store/label';
 import { type Instance, isTiKV } from '../../../input/cluster/cluster';
 import { storeAddressOf } from '../../../input/formats/pd/match';
@@ -19,9 +19,15 @@ import type { Runbook, StepKind } from '../runbook';
 
 const drainStep: StepKind = {
   title: tr('Move the data off {nodes}'),
-  before: [tr('The new stores are Up.')],
+  before: [
+    tr(
+      'The new stores are Up, and have room for the data. A weight of 0 makes PD fill them even beyond low-space-ratio.',
+    ),
+  ],
   waitFor: tr('No Region is left on {names}, or the count has stopped falling. The removal moves the rest.'),
-  ifSkipped: tr('If a new store dies during the removal, PD may have no store on which to repair its Regions.'),
+  ifSkipped: tr(
+    'If a new store dies during the removal, PD may have no store on which to repair its Regions.',
+  ),
   undo: tr('Restore the weights. PD then moves copies back.'),
   minutes: 1,
 };
@@ -74,6 +80,7 @@ export function drainedInRollback(joining: readonly Instance[]): Action {
 export function storesWithSuccessor(runbook: Runbook, leaving: readonly Instance[]): DescribedStore[] {
   const { cluster, topology } = runbook.state;
   const leavingIds = new Set(leaving.map(({ id }) => id));
+  const joinedIds = new Set(runbook.difference.added.map(({ id }) => id));
   const serving = cluster.stores.filter(
     ({ node: { id, role } }) => role === 'tikv' && topology.servers.has(id) && !topology.leaving.has(id),
   );
@@ -82,31 +89,34 @@ export function storesWithSuccessor(runbook: Runbook, leaving: readonly Instance
       .flatMap(({ now }) => now.rules)
       .flatMap((rule) => {
         const allowed = serving.filter(({ store }) => matchesConstraints(store, rule.labelConstraints));
-        return movableUnder(rule, allowed, leavingIds);
+        return movableUnder(rule, allowed, leavingIds, joinedIds);
       }),
   );
   return serving.filter((store) => movable.has(store));
 }
 
 /**
- * Returns the leaving stores that balancing can empty. It never lessens the isolation of a Region. So on each level, a
- * store must stay in the same location, or the other locations must be enough for all copies.
+ * Returns the leaving stores that have a successor under one rule. Balancing never lessens isolation. So on each level,
+ * a store must stay in the same location, or the other locations must keep the copies as far apart as today.
  */
 function movableUnder(
   { count, locationLabels }: Rule,
   stores: readonly DescribedStore[],
   leavingIds: ReadonlySet<string>,
+  joinedIds: ReadonlySet<string>,
 ): DescribedStore[] {
   const staying = stores.filter(({ node }) => !leavingIds.has(node.id));
   if (staying.length < count) return [];
   const levels = locationLabels.map((_, depth) => {
     const locationOf = ({ store }: DescribedStore) =>
       `${locationLabels.slice(0, depth + 1).map((level) => labelValue(store, level).toLowerCase())}`;
-    return { locationOf, locations: new Set(staying.map(locationOf)) };
+    const locations = new Set(staying.map(locationOf));
+    const oldLocations = new Set(stores.filter(({ node }) => !joinedIds.has(node.id)).map(locationOf));
+    return { locationOf, locations, areEnough: locations.size >= Math.min(count, oldLocations.size) };
   });
   return stores.filter(
     (store) =>
       leavingIds.has(store.node.id) &&
-      levels.every(({ locationOf, locations }) => locations.size >= count || locations.has(locationOf(store))),
+      levels.every(({ locationOf, locations, areEnough }) => areEnough || locations.has(locationOf(store))),
   );
 }

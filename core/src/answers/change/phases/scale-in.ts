@@ -9,12 +9,12 @@ import { isTombstone } from '../../../input/cluster/as-running';
 import type { Instance } from '../../../input/cluster/cluster';
 import type { Description } from '../../../model/description/describe';
 import type { Action } from '../../actions/action';
+import { expectStores } from '../../actions/pd-ctl';
 import { transferPdLeader } from '../../actions/pd-settings';
 import { drainedRoles, storeNamesIn } from '../../actions/tiup';
 import { countedNodes } from '../difference/phrases';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
 import { addDrainStep, isReplacement } from './drain';
-import { expectStores } from '../../actions/pd-ctl';
 import { addScaleOutSteps, isStore } from './scale-out';
 import { isUp, wavesOf } from './waves';
 
@@ -133,7 +133,9 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
       commands: [
         ...(first.role === 'pd' && index === 0 && !isDead ? movePdLeader(runbook) : []),
         ...deployer.scaleIn(wave),
-        ...(isReplaced ? [expectStores(storeNamesIn(runbook.state, wave), 'state_name', 'Offline|gone')] : []),
+        ...(isReplaced
+          ? [expectStores(storeNamesIn(runbook.state, wave), 'state_name', 'Offline|gone')]
+          : []),
         deployer.show,
       ],
       before: [

@@ -90,7 +90,11 @@ export function addScaleOutSteps(
   runbook.add({
     kind: isStore(first) && waitsForData ? addStoresStep : isGateway ? addGatewaysStep : addServersStep,
     args: { nodes: countedNodes(difference, instances), names: runbook.names(instances) },
-    commands: [...deployer.scaleOut(instances, steps.length + 1, wavesOf(runbook, instances)), ...(isReplacement(runbook, instances) ? [drainedInRollback(instances)] : []), deployer.show],
+    commands: [
+      ...deployer.scaleOut(instances, steps.length + 1, wavesOf(runbook, instances)),
+      ...(isReplacement(runbook, instances) ? [drainedInRollback(instances)] : []),
+      deployer.show,
+    ],
     before: [
       message(cluster.isKubernetes ? messages.pods : messages.machines),
       ...deadServers.map(({ id }) => message(scaleOutEndsWithError, { id })),

@@ -16,7 +16,8 @@ export function wavesOf(runbook: Runbook, instances: readonly Instance[]): (read
   const role = instances[0]?.role;
   if (runbook.cluster.isKubernetes || (role !== 'tikv' && role !== 'pd')) return [instances];
   const locationOf = role === 'tikv' ? separatingLocationOf(runbook) : undefined;
-  const isOneWave = role === 'tikv' && (isReplacement(runbook, instances) || lackSuccessor(runbook, instances));
+  const isOneWave =
+    role === 'tikv' && (isReplacement(runbook, instances) || lackSuccessor(runbook, instances));
   const waves = groupBy(instances, (instance) => {
     // Stores that are down or already leaving go first, because later waves cannot rely on their copies. Their wave has
     // the key ''.
@@ -35,7 +36,9 @@ export function isUp({ state: { dead, cluster } }: Runbook, { id }: Instance): b
 
 /** Returns true for deployed stores whose copies PD would rather move among them than to the stores that stay. */
 function lackSuccessor(runbook: Runbook, instances: readonly Instance[]): boolean {
-  return runbook.presentInstances(instances).length > 0 && storesWithSuccessor(runbook, instances).length === 0;
+  return (
+    runbook.presentInstances(instances).length > 0 && storesWithSuccessor(runbook, instances).length === 0
+  );
 }
 
 /**

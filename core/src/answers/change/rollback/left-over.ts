@@ -29,7 +29,9 @@ export function unrestoredNames(reached: ClusterState, old: ClusterState): strin
     ...(reached.cluster.rules === old.cluster.rules
       ? []
       : differingIn(({ cluster }) => ruleTexts(cluster.rules))),
-    ...(reached.cluster.stores === old.cluster.stores ? [] : [...differingIn(labelsOf), ...differingIn(weightsOf)]),
+    ...(reached.cluster.stores === old.cluster.stores
+      ? []
+      : [...differingIn(labelsOf), ...differingIn(weightsOf)]),
   ];
 }
 

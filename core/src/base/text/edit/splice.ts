@@ -74,6 +74,16 @@ export function withResultOffsets(splices: readonly Splice[]): Splice[] {
   });
 }
 
+/** Returns where an offset of the edited file was before the splices. New text counts as the start of its splice. */
+export function offsetBefore(splices: readonly Splice[], offset: number): number {
+  let original = offset;
+  for (const { from, to, newText } of splices) {
+    if (original < from + newText.length) return Math.min(original, from);
+    original -= newText.length - (to - from);
+  }
+  return original;
+}
+
 /** Returns the splices that overlap the range `[from, to]` or are adjacent to it. */
 export function splicesTouching(splices: readonly Splice[], from: number, to: number): Splice[] {
   const first = countBefore(splices, (splice) => splice.to < from);

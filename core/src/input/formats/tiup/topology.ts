@@ -30,6 +30,7 @@ export function readTopology(parsed: ParsedFile, detected: DetectedTopology, pla
     name: nameOf(parsed.path, kind),
     // The name in TiUP's commands, from the comment `# regionwise: name=…`.
     tiupName: parsed.directives.find(({ name }) => name === 'name')?.value,
+    formerNodes: parsed.directives.flatMap(({ name, value }) => (name === 'formerly' ? value : [])),
     version: versionOf(parsed, versionIn([meta], 'tidb_version')),
     instances,
     replication: readReplication(pdConfigs(inherited, instances)),
