@@ -57,13 +57,14 @@ export async function changes(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.webview().getByRole('checkbox', { checked: true }).waitFor();
     const title = page.locator('.view-line', { hasText: /#\sChange\splan/ });
     await workbench.clickUntil(workbench.webview().getByRole('button', { name: 'Open as Markdown' }), title);
-    // The setup commands fill the first screen, and the first PageDown only moves the cursor to the end of that
-    // screen.
+    // The setup commands fill the first screens.
+    const ticked = page.locator('.view-line', { hasText: '[x]' }).first();
     await workbench.repeatUntil(async () => {
-      await title.click();
-      await page.keyboard.press('PageDown');
-      await page.keyboard.press('PageDown');
-    }, page.locator('.view-line', { hasText: '[x]' }).first());
+      if (await title.isVisible()) await title.click();
+      await page.keyboard.press('Control+Home');
+      for (let pages = 0; pages < 8 && !(await ticked.isVisible()); pages++)
+        await page.keyboard.press('PageDown', { delay: 300 });
+    }, ticked);
     await workbench.screenshot('change-markdown');
   });
 

@@ -8,8 +8,8 @@ import { Desk } from './command';
 const rows = [
   ['add-stores', 'Add Add'],
   ['remove-stores', 'Remove Remove Remove Clean'],
-  ['replace-machine', 'Add Remove Clean'],
-  ['move-zone', 'Add Remove Clean'],
+  ['replace-machine', 'Add Move Remove Clean'],
+  ['move-zone', 'Add Move Remove Clean'],
   ['add-racks', 'Change Set Set Write'],
   ['five-replicas', 'Set Write'],
   ['new-disk', 'Remove Clean Add'],

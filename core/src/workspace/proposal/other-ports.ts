@@ -62,8 +62,8 @@ export function withOtherPorts(wanted: Proposal): OtherPorts | undefined {
 
 function portsOn(cluster: Cluster, host: string): number[] {
   const { instances, monitored } = topologyOf(cluster);
-  return [monitored, ...instances.flatMap((one) => (one.host === host ? one.values : []))].flatMap((values) =>
-    Object.keys(values).flatMap((name) => (name.endsWith('port') ? numberOf(values, name) : [])),
+  return [monitored, ...instances.flatMap((one) => (one.host === host ? [one.values] : []))].flatMap(
+    (values) => Object.keys(values).flatMap((name) => (name.endsWith('port') ? numberOf(values, name) : [])),
   );
 }
 

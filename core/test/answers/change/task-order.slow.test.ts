@@ -98,7 +98,14 @@ const rows: readonly (readonly [name: string, Files, Files, steps: string[], fla
     'a member leaves right after its successor has joined, and before the stores move',
     zoneObjective(base),
     withNewPd(replaced),
-    ['Add 1 PD', 'Remove 10.0.2.1:2379', 'Add 1 TiKV', 'Remove 1 TiKV', 'Clean up'],
+    [
+      'Add 1 PD',
+      'Remove 10.0.2.1:2379',
+      'Add 1 TiKV',
+      'Move the data off 1 TiKV',
+      'Remove 1 TiKV',
+      'Clean up',
+    ],
     ['1-2 survive zone'],
   ],
 ];

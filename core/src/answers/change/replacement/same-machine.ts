@@ -78,7 +78,11 @@ export function checkSharedMachines(runbook: Runbook, { read }: Checker): void {
     const { budget, bytes, availableBytes, cacheBytes } = excess;
     // All stores together should have no more cache than the old ones had, or than a single store has by default.
     const args = {
-      cache: printBytes(Math.min(cacheBytes / 2, defaultCacheShare() * availableBytes) / budget.instances.filter(isTiKV).length, 'binary'),
+      cache: printBytes(
+        Math.min(cacheBytes / 2, defaultCacheShare() * availableBytes) /
+          budget.instances.filter(isTiKV).length,
+        'binary',
+      ),
       needed: printBytes(bytes, 'binary'),
       memory: printBytes(availableBytes, 'binary'),
       caches: printBytes(cacheBytes, 'binary'),

@@ -122,12 +122,12 @@ describe('the answer on a rollback', () => {
     assert.deepEqual(
       [rollback, noRollback].map((all) => all.map(({ n }) => n)),
       [
-        [2, 1],
-        [3, 2],
+        [3, 2, 1],
+        [4, 3],
       ],
     );
-    assert.match(noRollback[1]?.reason ?? '', /^Once step 2 has ended, .* never takes back a Tombstone/);
-    assert.match(steps[1]?.undo ?? '', /the rollbacks of earlier steps no longer apply/);
+    assert.match(noRollback[1]?.reason ?? '', /^Once step 3 has ended, .* never takes back a Tombstone/);
+    assert.match(steps[2]?.undo ?? '', /the rollbacks of earlier steps no longer apply/);
   });
 
   it('gives no tick to a step whose rollback is refused', () => {
