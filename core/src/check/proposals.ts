@@ -4,6 +4,7 @@
  */
 
 import { groupBy } from '../base/collections/maps';
+import { remembered } from '../base/collections/remembered';
 import type { Finding } from '../base/findings/finding';
 import { message, tr } from '../base/messages/message';
 import type { Place } from '../base/text/tree/node';
@@ -25,12 +26,13 @@ export function joinedFindings(
   const findingsOf = (cluster: Cluster) => byCluster.get(cluster) ?? [];
   const isRequested = ({ path }: Cluster) => files.some((file) => file.path === path && !file.companion);
   const placementPaths = files.flatMap(({ path, read }) => ((read.rules ?? read.sql) ? path : []));
+  const filesAboutCluster = remembered((cluster: Cluster) => filesAbout(cluster, workspace));
   // Returns the other states of a cluster that have a say on its findings in the file at `path`. Rules and policies
   // serve all states, so they are wrong only if they fit none. Other files are judged by the requested proposals.
   const judgesOf = (cluster: Cluster, path: string) =>
     clusters.filter((other) => {
       if (other === cluster) return false;
-      if (placementPaths.includes(path)) return filesAbout(other, workspace).includes(path);
+      if (placementPaths.includes(path)) return filesAboutCluster(other).includes(path);
       const sharesFile = path !== cluster.path || filesWithNodesOf(other).includes(path);
       return baseOf(other, clusters) === cluster && isRequested(other) && sharesFile;
     });

@@ -73,8 +73,8 @@ export function applyPlacement(clusters: readonly Cluster[], files: readonly Rea
  */
 export function clustersFor(clusters: readonly Cluster[], path: string, base: string | undefined): Cluster[] {
   const wholeClusters = clusters.filter(({ fragment }) => !fragment);
-  if (base !== undefined)
-    return ofOneCluster(wholeClusters.filter((one) => one.path === resolvePath(path, base)));
+  const basePath = base === undefined ? undefined : resolvePath(path, base);
+  if (basePath !== undefined) return ofOneCluster(wholeClusters.filter((one) => one.path === basePath));
   const deployed = wholeClusters.filter((cluster) => cluster.base === undefined);
   const inSameFolder = deployed.filter((cluster) => sameFolder(cluster.path, path));
   return ofOneCluster(inSameFolder.length === 0 ? deployed : inSameFolder);
