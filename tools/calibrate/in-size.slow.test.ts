@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/commands/size';
 import { calibration } from '#core/engines/formula/generated/calibration';
+import { size } from '../../core/test/lazy-size/command';
 import { partOf } from '../mocha/runs';
 import { general, modelOf } from './model';
 import { fittedRuns } from './points';

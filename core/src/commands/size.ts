@@ -62,6 +62,14 @@ export function sizeProposal(
   proposal: Proposal,
   options: RemedyOptions & TimeOptions & Pick<SizeCommandOptions, 'onStep'>,
 ): Result<SizeResult> {
+  const answer = sizeWithoutRemedies(proposal, options);
+  if (!answer.ok) return answer;
+  if (lacksCapacity(answer.result.outcome)) options.onStep?.(undefined, answer.result);
+  return { ok: true, result: withRemedies(answer.result, proposal, options) };
+}
+
+/** Returns the answer of `size` for the proposed cluster as it is before any remedy is tried. */
+export function sizeWithoutRemedies(proposal: Proposal, options: SizeOptions): Result<SizeResult> {
   const { workspace, cluster, plan, notes } = proposal;
   const { language } = options;
   const answer = answerOn(workspace, cluster, language, () => ({
@@ -71,8 +79,7 @@ export function sizeProposal(
   if (!answer.ok) return answer;
   const warnings = [...(answer.result.warnings ?? []), ...notes.map((note) => render(note, language))];
   const result = warnings.length > 0 ? withFields(answer.result, { warnings }) : answer.result;
-  if (lacksCapacity(result.outcome)) options.onStep?.(undefined, result);
-  return { ok: true, result: withRemedies(result, proposal, options) };
+  return { ok: true, result };
 }
 
 /** Adds the remedies to the result of `size` for the files of a proposal. */

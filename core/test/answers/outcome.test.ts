@@ -1,8 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
-import { check, simulate, size, survive, why } from '#core/index';
+import { check, simulate, survive, why } from '#core/index';
 import { formatOutcome } from '#core/model/results/outcome';
 import { partOf } from '../../../tools/mocha/runs';
+import { size } from '../lazy-size/library';
 import { filesOf } from '../model/capacity/clusters';
 
 /** A sample, and what stands above its stores. */

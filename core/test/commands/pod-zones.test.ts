@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { analyse } from '#core/check/analyse';
-import { change, size, survive } from '#core/index';
+import { change, survive } from '#core/index';
 import { describeCluster } from '#core/model/description/describe';
 import { domainOf } from '#core/model/description/nodes';
+import { size } from '../lazy-size/library';
 
 const zone = 'topology.kubernetes.io/zone';
 const spread = `topologySpreadConstraints: [{ topologyKey: ${zone} }]`;

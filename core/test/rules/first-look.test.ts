@@ -1,8 +1,9 @@
 /** What the commands say about parts of clusters, trials, suspect zones and files without a plan. */
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { check, simulate, size, survive, why } from '#core/index';
+import { check, simulate, survive, why } from '#core/index';
 import { runs } from '../../../tools/mocha/runs';
+import { size } from '../lazy-size/library';
 
 type Texts = Readonly<Record<string, string>>;
 const filesOf = (texts: Texts) => Object.entries(texts).map(([path, text]) => ({ path, text }));
@@ -89,7 +90,7 @@ describe('a part of a cluster', () => {
         new Set([...codesOf(base), ...merged]),
       );
     });
-    fc.assert(law, runs(150));
+    fc.assert(law, runs(150, 6));
   }).timeout(0);
 
   const patch = manifest(2, 6).replace(/, requests: \{.*?\}/g, '');

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { check, size } from '#core/index';
+import { check } from '#core/index';
 import { exampleTopology } from '../examples/topology';
+import { size } from '../lazy-size/library';
 
 const partitioned = 'storage.engine: partitioned-raft-kv';
 const cache = (capacity: string) => `storage.block-cache.capacity: ${capacity}`;

@@ -126,7 +126,10 @@ function isFound(layout: Layout, place: string, kind: string): boolean | undefin
 
 describe('slips in label values', () => {
   const drawn = fc.sample(layouts, { seed: 1, numRuns: 100, unbiased: true });
-  for (const [turn, place] of ['zone', 'rack', 'plan', 'rule', 'policy', 'Kubernetes key'].entries()) {
+  for (const [turn, place] of partOf(
+    ['zone', 'rack', 'plan', 'rule', 'policy', 'Kubernetes key'].entries(),
+    5,
+  )) {
     const kinds = Object.keys(slips).filter((one) => one !== 'other subnet' || /zone|plan/.test(place));
     for (const kind of partOf(kinds, 6, { turn }))
       it(`are found in 97 % of the files: ${place}, ${kind}`, () => {

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { check } from '#core/check/check';
-import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../tools/mocha/runs';
+import { size } from '../lazy-size/command';
 
 interface Row {
   readonly title: string;

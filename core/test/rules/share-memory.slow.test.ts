@@ -4,11 +4,11 @@ import { render } from '#core/base/messages/message';
 import { applyEdits } from '#core/base/text/edit/edit';
 import { absolute } from '#core/base/text/tree/place';
 import { analyse } from '#core/check/analyse';
-import { size } from '#core/index';
 import { runs } from '../../../tools/mocha/runs';
 import { groups } from '../examples/groups';
 import { tidbCluster } from '../examples/tidb-cluster';
 import { exampleTopology, hosts, serverAt } from '../examples/topology';
+import { size } from '../lazy-size/library';
 
 const cache = (capacity: string) => `storage.block-cache.capacity: ${capacity}`;
 const machines = (gib: number) => `hardware: { default: { memory: ${gib} GiB } }\n`;

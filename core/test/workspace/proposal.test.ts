@@ -1,10 +1,11 @@
 import { strict as assert } from 'node:assert';
-import { change, check, size } from '#core/index';
+import { change, check } from '#core/index';
 import { chooseCluster } from '#core/workspace/choose-cluster';
 import { openWorkspace } from '#core/workspace/workspace';
 import { partOf } from '../../../tools/mocha/runs';
 import { bundle, inputFiles, rule } from '../answers/change/written';
 import { zoned } from '../cluster-of';
+import { size } from '../lazy-size/library';
 
 /** Twelve nodes: three PD, three TiDB and six TiKV. */
 const topology = zoned(3, 2);

@@ -8,6 +8,7 @@ import { run } from '../import/servers/run';
 import { LanguageClient, mistakes } from '../lsp/language-client';
 import { healthy, misspelt } from '../lsp/topologies';
 import { builtCommand, Desk } from './command';
+import { runInProcess } from './in-process';
 
 const plan =
   'workload: { data: 10 GB, qps: 1000 }\nhardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }\n';
@@ -32,16 +33,19 @@ describe('every command', () => {
   const read = (path: string) => readFileSync(join(desk.folder, path), 'utf8');
 
   /** Checks the exit code, and returns the output without its line breaks. */
-  function output(line: string, expectedCode = 0): string {
-    const { code, out, err } = desk.run(line.split(' '));
+  async function output(line: string, expectedCode = 0): Promise<string> {
+    const args = line.split(' ');
+    const { code, out, err } = process.env.REGIONWISE_BIN
+      ? desk.run(args)
+      : await runInProcess({ args, cwd: desk.folder, env: { LC_ALL: 'C' } });
     assert.equal(code, expectedCode, out + err);
     return out.replace(/\s+/g, ' ');
   }
 
-  const tests: Record<string, () => void | Promise<void>> = {
-    design() {
+  const tests: Record<string, () => Promise<void>> = {
+    async design() {
       assert.match(
-        output('design --data 500GB --qps 5k --output cluster --choose safer --html designs.html'),
+        await output('design --data 500GB --qps 5k --output cluster --choose safer --html designs.html'),
         /^✓ 3 TiKV, 2 TiDB and 3 PD survive the loss of any one zone the design “Across zones” in cluster .* Total \d+ .* Lasts 12 months/,
       );
       assert.match(read('cluster/topology.yaml'), /^# TiDB on 9 machines in 3 zones/);
@@ -53,11 +57,11 @@ describe('every command', () => {
       );
       desk.write({ 'info.tsv': `TYPE\tINSTANCE\tVERSION\n${rows.join('')}` });
       assert.match(
-        output('import info.tsv -o prod'),
+        await output('import info.tsv -o prod'),
         /^✓ Imported 3 TiKV, 3 TiDB and 3 PD .* regionwise survive prod\/topology\.yaml/,
       );
       assert.match(read('prod/topology.plan.yaml'), /^version: v8\.5\.0 # From info\.tsv/m);
-      output('import info.tsv -o prod', 2);
+      await output('import info.tsv -o prod', 2);
       const [pd, prometheus] = [await serve(madeUpPd(4)), await serve(quietPrometheus)];
       const live = await run(desk, ['import', '--pd', pd.url, '--prometheus', prometheus.url, '-o', 'live']);
       for (const server of [pd, prometheus]) server.close();
@@ -65,50 +69,53 @@ describe('every command', () => {
       assert.equal(JSON.parse(read('live/state/region.json')).count, 4);
       assert.ok(prometheus.requests.length > 2);
     },
-    new() {
-      output('new --machines 9 --zones 3 --output topology.yaml');
+    async new() {
+      await output('new --machines 9 --zones 3 --output topology.yaml');
       assert.match(read('topology.yaml'), /^# TiDB on 9 machines in 3 zones/);
-      output('check topology.yaml --fail-on warning');
+      await output('check topology.yaml --fail-on warning');
     },
-    check() {
+    async check() {
       desk.write({ 'typo.yaml': misspelt });
-      assert.match(output('check typo.yaml', 1), /typo\.yaml:12:5 error tiup\/unknown-field/);
-      output('check typo.yaml --fix');
+      assert.match(await output('check typo.yaml', 1), /typo\.yaml:12:5 error tiup\/unknown-field/);
+      await output('check typo.yaml --fix');
       assert.equal(read('typo.yaml'), misspelt.replace('prot', 'port'));
     },
-    size() {
-      assert.match(output('size shop'), /^✓ The nodes are enough for today’s workload .* TiKV 6 6 /);
+    async size() {
+      assert.match(await output('size shop'), /^✓ The nodes are enough for today’s workload .* TiKV 6 6 /);
     },
-    survive() {
+    async survive() {
       desk.write({ 'six.yaml': readFileSync('samples/six-stores/topology.yaml') });
-      assert.match(output('survive six.yaml'), /one machine ✕ 20 % of data down/);
+      assert.match(await output('survive six.yaml'), /one machine ✕ 20 % of data down/);
     },
-    simulate() {
+    async simulate() {
       assert.match(
-        output('simulate shop --fail host=h1 --html report.html'),
+        await output('simulate shop --fail host=h1 --html report.html'),
         /^✓ Survives the loss of host h1 .* Data lost none/,
       );
       assert.match(read('report.html'), /Failure of h1/);
     },
-    why() {
-      assert.match(output('why shop --fail zone=z3', 1), /isolation-level zone forbids a second/);
+    async why() {
+      assert.match(await output('why shop --fail zone=z3', 1), /isolation-level zone forbids a second/);
     },
-    change() {
+    async change() {
       desk.write({ 'wanted.yaml': healthy.replace('10.1.1.12', '10.1.1.13') });
       assert.match(
-        output('change shop/topology.yaml wanted.yaml'),
+        await output('change shop/topology.yaml wanted.yaml'),
         /tiup cluster scale-out.*tiup cluster scale-in.*10\.1\.1\.12:20160/,
       );
     },
-    compare() {
+    async compare() {
       desk.write({ 'more.yaml': 'tidb_servers: [{ host: 10.1.9.1 }]\n' });
-      assert.match(output('compare shop more.yaml'), /TiKV, TiDB, PD 6, 2, 3 6, 3, 3 .* Getting there/);
+      assert.match(await output('compare shop more.yaml'), /TiKV, TiDB, PD 6, 2, 3 6, 3, 3 .* Getting there/);
     },
-    collect() {
-      assert.match(output('collect shop'), /10\.1\.1\.1:2379.*store\.json/);
+    async collect() {
+      assert.match(await output('collect shop'), /10\.1\.1\.1:2379.*store\.json/);
     },
-    explain() {
-      assert.match(output('explain labels/value-slip'), /regionwise-disable-next-line labels\/value-slip/);
+    async explain() {
+      assert.match(
+        await output('explain labels/value-slip'),
+        /regionwise-disable-next-line labels\/value-slip/,
+      );
     },
     async lsp() {
       const client = await LanguageClient.ready({ script: builtCommand(), args: ['lsp'] });
@@ -116,8 +123,11 @@ describe('every command', () => {
       await client.stop();
       assert.deepEqual(mistakes(found), ['11:4-8 error tiup/unknown-field']);
     },
-    demo() {
-      assert.match(output('demo shop --html report.html'), /Verdict shop .* Try next: npx regionwise check/);
+    async demo() {
+      assert.match(
+        await output('demo shop --html report.html'),
+        /Verdict shop .* Try next: npx regionwise check/,
+      );
       assert.match(read('report.html'), /class="topology".*10\.1\.3\.12/s);
     },
   };
@@ -126,9 +136,9 @@ describe('every command', () => {
     assert.deepEqual(Object.keys(tests).sort(), commands.map(({ name }) => name).sort());
   });
 
-  it('has help that names its flags', () => {
+  it('has help that names its flags', async () => {
     for (const { name, flags } of commands) {
-      const help = output(`help ${name}`);
+      const help = await output(`help ${name}`);
       assert.deepEqual(
         flags.filter((flag) => !flag.hidden && !help.includes(`--${flag.name}`)),
         [],

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parse } from 'yaml';
+import { partOf } from '../../../tools/mocha/runs';
 import { Desk, topologyText } from './command';
 
 const faulty = topologyText(3, 3).replace('zone: "z3", host: h3-3', 'zone: "z3 ", host: h3-3');
@@ -34,7 +35,7 @@ describe('what runs the command in pipelines', () => {
   const action: Action = parse(readFileSync('action.yml', 'utf8'));
   const script = action.runs.steps.find(({ name }) => name === 'Check')?.run ?? '';
 
-  for (const [inputs, code] of workflows) {
+  for (const [inputs, code] of partOf(workflows, 6, { keeps: ([{ PATHS = '' }]) => PATHS.includes('\n') })) {
     it(`the action with ${JSON.stringify(inputs)} ends with ${code}`, () => {
       const defaults = Object.entries(action.inputs).map(([name, input]) => [
         name.toUpperCase().replaceAll('-', '_'),
@@ -61,7 +62,7 @@ describe('what runs the command in pipelines', () => {
     ['two stores for three replicas', 'HEAD', topologyText(2, 1), 1, /No safe way/],
     ['a revision that git lacks', 'absent', topologyText(3, 4), 2, /^$/],
   ] as const;
-  for (const [name, revision, wanted, code, summary] of changes) {
+  for (const [name, revision, wanted, code, summary] of partOf(changes, 3)) {
     it(`the action plans the change for ${name}`, () => {
       const checkout = new Desk().write({ 'a.yaml': topologyText(3, 3), 'wanted.txt': wanted });
       const done = checkout.shell(

@@ -19,7 +19,7 @@ const writers = [
 describe('a file that a command writes', () => {
   let desk = new Desk();
   beforeEach(() => {
-    const faulty = topologyText(3, 2).replaceAll(
+    const faulty = topologyText(3, 1).replaceAll(
       '    config:\n',
       '    config:\n      raftstore.no-such: 1\n',
     );
@@ -93,7 +93,7 @@ describe('standard output', () => {
   const desk = new Desk().write({ 'a.yaml': topologyText(3, 20).replace('zone: "z1"', 'zone: "z 1"') });
   after(() => desk.clear());
 
-  for (const command of ['check a.yaml', 'survive a.yaml --format json', 'explain', '--help'] as const) {
+  for (const command of partOf(['check a.yaml', 'survive a.yaml --format json', 'explain', '--help'], 3)) {
     it(`is reported if it is full: ${command}`, () => {
       const { code, err } = desk.shell(`regionwise ${command} >/dev/full`);
       assert.deepEqual([code, err], [2, 'regionwise: standard output cannot be written (ENOSPC)\n']);

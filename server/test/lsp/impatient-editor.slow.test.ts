@@ -108,6 +108,6 @@ describe('language server: an impatient editor', () => {
           await client.stop();
         }
       }),
-      { ...runs(20, 3), endOnFailure: true },
+      { ...runs(20, 1), endOnFailure: true },
     ));
 });

@@ -49,7 +49,7 @@ describe('language server: robustness', () => {
   let client: LanguageClient;
 
   before(async () => {
-    client = await LanguageClient.ready({ alone: true });
+    client = await LanguageClient.ready();
   });
 
   after(async () => {
@@ -124,7 +124,7 @@ describe('language server: an editor out of order', () => {
   for (const pull of [false, true]) {
     for (const [what, change] of Object.entries(changes)) {
       it(`sees the findings of the text: ${what}, in a version that was there${pull ? ', asked for' : ''}`, async () => {
-        const client = await LanguageClient.ready({ alone: true, pull });
+        const client = await LanguageClient.ready({ pull });
         const uri = client.open(misspelt);
         const found = async (count: number) =>
           pull

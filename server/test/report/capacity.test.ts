@@ -4,6 +4,7 @@ import { WhatIf } from '#core/commands/what-if/what-if';
 import { openWorkspace } from '#core/workspace/workspace';
 import { limitChart } from '#server/report/capacity/curve';
 import { reportPage } from '#server/report/page';
+import { size } from '../../../core/test/lazy-size/library';
 import { partOf } from '../../../tools/mocha/runs';
 import { reportData, textOf, topologyText } from './fixture';
 
@@ -24,7 +25,13 @@ describe('the capacity in the report', () => {
     assert.deepEqual(chart.ticks[0], { x: over?.x, label: `month ${curve?.month}` });
   });
 
-  const grown = (workload: string) => dataOf(workload).clusters[0]?.size?.curve ?? undefined;
+  const grown = (workload: string) => {
+    const answer = size([
+      { path: 'topology.yaml', text: topologyText(3, 2) },
+      { path: 'topology.plan.yaml', text: planOf(workload) },
+    ]);
+    return answer.ok ? (answer.result.curve ?? undefined) : assert.fail(answer.problem);
+  };
   const comparisons = [
     ['growth: 10 GB/day', 'growth: 3 GB/day', 'hint dashed, information'],
     ['growth: 3 GB/day', 'growth: 30 GB/day', 'hint dashed, information'],
@@ -128,7 +135,7 @@ describe('the capacity in the report', () => {
   });
 
   it('gives no tick to an objective that has a warning on its line', () => {
-    const plan = 'data: 100 GB, growth: 50 GB/day';
+    const plan = 'data: 100 GB, growth: 5 GB/day';
     assert.match(
       textOf(reportPage(dataOf(plan, 'objectives: { survive: zone }\n'))),
       /Survival ✓ .+ Capacity ▲ /,

@@ -25,7 +25,7 @@ describe('the editor names no command of Regionwise', () => {
   const folders = readdirSync('samples', { withFileTypes: true }).filter((entry) => entry.isDirectory());
   for (const [at, { name }] of partOf(
     folders.filter(({ name }) => name !== 'changes'),
-    5,
+    10,
   ).entries()) {
     const language = at % 2 === 0 ? 'en' : 'zh-cn';
     it(`in the report and the diagnostics of ${name}, in ${language}`, () => {

@@ -31,7 +31,7 @@ function text(object: Json, key: string): string {
   return typeof value === 'string' ? value : '';
 }
 
-const ajv = new Ajv({ strict: false, logger: false, formats: {}, validateFormats: false });
+const ajv = new Ajv({ strict: false, logger: false, formats: {}, validateFormats: false, inlineRefs: false });
 const validators = new Map<Schema, ValidateFunction>();
 
 function validator(schema: Schema): ValidateFunction {
@@ -40,17 +40,29 @@ function validator(schema: Schema): ValidateFunction {
   return known;
 }
 
+const addedRows = new Set<number>();
+
+/** Returns a reference to a row of the table. Many fields share a row, which is then compiled only once. */
+function referenceTo(row: number): object {
+  const $ref = `row-${row}`;
+  if (!addedRows.has(row)) {
+    addedRows.add(row);
+    ajv.addSchema(toJsonSchema(schemaRow(row)), $ref);
+  }
+  return { $ref };
+}
+
 /** A structural schema as JSON Schema. What the schema does not name is refused, unless it is kept. */
 function toJsonSchema(schema: Schema): object {
   const { type, fields, values, items, nullable, anyFields, listMapKeys, set, rules, ...same } = schema;
   const one = type === 'int-or-string' ? ['integer', 'string'] : type === undefined ? [] : [type];
-  const named = Object.entries(fields ?? {}).map(([name, row]) => [name, toJsonSchema(schemaRow(row))]);
+  const named = Object.entries(fields ?? {}).map(([name, row]) => [name, referenceTo(row)]);
   return {
     ...same,
     ...(one.length === 0 ? {} : { type: nullable === true ? [...one, 'null'] : one }),
     ...(fields === undefined ? {} : { properties: Object.fromEntries(named) }),
     ...(fields === undefined || anyFields === true ? {} : { additionalProperties: false }),
-    ...(values === undefined ? {} : { additionalProperties: toJsonSchema(schemaRow(values)) }),
-    ...(items === undefined ? {} : { items: toJsonSchema(schemaRow(items)) }),
+    ...(values === undefined ? {} : { additionalProperties: referenceTo(values) }),
+    ...(items === undefined ? {} : { items: referenceTo(items) }),
   };
 }

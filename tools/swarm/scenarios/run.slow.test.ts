@@ -1,9 +1,10 @@
 import { strict as assert } from 'node:assert';
+import { isExhaustive } from '../../mocha/runs';
 import { runScenarios } from './run';
 
 describe('drawn scenarios keep what every result must keep', () => {
   for (const [name, seed, count] of [
-    ['the first few', 1, 8],
+    ['the first few', 1, isExhaustive ? 8 : 3],
     ['a hot Region moves onto a disk that is full', 264, 1],
     ['copies wait for busy senders, and others overtake them', 471, 1],
     ['stores restart after a table was dropped', 2224, 1],

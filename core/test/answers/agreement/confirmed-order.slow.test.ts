@@ -1,10 +1,11 @@
 import { strict as assert } from 'node:assert';
 import { readFileSync } from 'node:fs';
-import { type InputFile, size } from '#core/index';
+import type { InputFile } from '#core/index';
 import { measurementsOf } from '../../../../tools/conformance/measurements';
 import { quickSize } from '../../../src/answers/size/quick-size';
 import { openCluster } from '../../../src/commands/answer';
 import { describeCluster } from '../../../src/model/description/describe';
+import { size } from '../../lazy-size/library';
 import { filesOf } from '../../model/capacity/clusters';
 
 describe('where PD’s repair fills a disk, size orders nodes that end it', () => {

@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert';
-import { check, type InputFile, type Outcome, simulate, size, survive, why } from '#core/index';
+import { check, type InputFile, type Outcome, simulate, survive, why } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
 import { partOf } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/library';
 import { kubernetesFiles, type Layout, tiupFiles } from './layouts';
 
 /** The warnings and errors of `check`, and the conditions that do not hold in `size` and after a loss. Empty for a tick. */
@@ -71,7 +72,7 @@ function failuresOf(files: readonly InputFile[]): string[] {
 }
 
 describe('the documented layouts, half full and lightly loaded', () => {
-  for (const [turn, [title, layout, marks]] of partOf(rows, 2).entries()) {
+  for (const [turn, [title, layout, marks]] of partOf(rows, 4).entries()) {
     // Kubernetes decides itself which Pods share a Node.
     const platforms = layout.storesEach
       ? { TiUP: tiupFiles }

@@ -1,9 +1,10 @@
 /** `size`, `simulate --writes` and `design` judge the same limits. */
 
 import { strict as assert } from 'node:assert';
-import { design, type InputFile, simulate, size } from '#core/index';
+import { design, type InputFile, simulate } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
 import { partOf } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/library';
 
 function resultOf<Result>(answer: { ok: true; result: Result } | { ok: false; problem: string }): Result {
   return answer.ok ? answer.result : assert.fail(answer.problem);

@@ -5,7 +5,6 @@ import { render } from '#core/base/messages/message';
 import type { Result } from '#core/base/result';
 import { check } from '#core/check/check';
 import { simulate, simulateScenario } from '#core/commands/simulate';
-import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import { why } from '#core/commands/why';
 import { diskFill } from '#core/model/results/disk-fill';
@@ -14,6 +13,7 @@ import type { FailureResult, SimulateResult, SurviveResult } from '#core/model/r
 import type { SizeResult } from '#core/model/results/size-result';
 import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
+import { size } from '../../lazy-size/command';
 import type { Realistic } from './realistic';
 
 const options = { language: 'en' } as const;

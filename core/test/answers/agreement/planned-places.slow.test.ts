@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { change, check, type InputFile, simulate, size, survive } from '#core/index';
+import { change, check, type InputFile, simulate, survive } from '#core/index';
 import { resultOf } from '../../commands/standings/imports';
+import { size } from '../../lazy-size/library';
 
 /** The place of each PD, TiDB and TiKV machine as a letter, or `-` if the plan leaves it out. */
 type Places = `${string} ${string} ${string}`;

@@ -1,10 +1,11 @@
 import { strict as assert } from 'node:assert';
 import { check } from '#core/check/check';
-import { simulate, size, survive } from '#core/index';
+import { simulate, survive } from '#core/index';
 import { statusMarks } from '#core/model/results/outcome';
 import { repairCell } from '#core/present/summaries/failure-cells';
 import { simulateSummary } from '#core/present/summaries/simulate';
 import { byZone, exampleTopology, grid, twoPerMachine, withLabels } from '../../examples/topology';
+import { size } from '../../lazy-size/library';
 
 const language = 'en';
 const apart = { pd: ['10.0.9.1', '10.0.9.2', '10.0.9.3'], tidb: ['10.0.8.1', '10.0.8.2'] };

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { sum } from '#core/base/collections/sum';
-import { type Outcome, simulate, size } from '#core/index';
+import { type Outcome, simulate } from '#core/index';
+import { size } from '../../lazy-size/library';
 
 const options = { language: 'en' } as const;
 

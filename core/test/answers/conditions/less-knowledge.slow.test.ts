@@ -43,7 +43,7 @@ function outcomeOf(command: keyof typeof commands, files: readonly InputFile[]):
 }
 
 describe('a verdict with a hidden fact', () => {
-  for (const command of partOf(Object.keys(commands) as (keyof typeof commands)[], 2)) {
+  for (const command of partOf(Object.keys(commands) as (keyof typeof commands)[], 3, { turn: 2 })) {
     it(`never turns a bad verdict of ${command} into a tick that does not name what was hidden`, () => {
       let turned = 0;
       fc.assert(

@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { sizeLenses } from '#core/editor/lenses/size';
-import { change, check, simulate, size, survive } from '#core/index';
+import { change, check, simulate, survive } from '#core/index';
 import { openWorkspace } from '#core/workspace/workspace';
+import { size } from '../../lazy-size/library';
 import { threeZones } from '../../three-zones';
 
 const healthy = `workload: { data: 500 GB, qps: 5000, growth: 10 %/year }

@@ -36,7 +36,7 @@ describe('every stated fact counts', () => {
   const cases = Object.entries(rows).flatMap(([path, some]) =>
     [some].flat().map((row) => ({ path, ...row })),
   );
-  const part = partOf(cases, 32, { keeps: ({ path }) => onceIgnored.test(path) });
+  const part = partOf(cases, 64, { keeps: ({ path }) => onceIgnored.test(path) });
   for (const { path, from, to, beside, along, layout, up = [], down = [], idle = false } of part)
     it(`${path}: ${to} ${idle ? 'is reported as idle' : 'moves its answers'}`, () => {
       assert.ok(idle || up.length + down.length > 0, 'the row expects nothing');

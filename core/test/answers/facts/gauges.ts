@@ -1,8 +1,9 @@
 /** Asks the six commands about a plan, and reads single numbers, the *gauges*, from their answers. */
 import { strict as assert } from 'node:assert';
 import { sum } from '#core/base/collections/sum';
-import { change, check, design, type Outcome, simulate, size, survive } from '#core/index';
+import { change, check, design, type Outcome, simulate, survive } from '#core/index';
 import type { Warned } from '#core/model/results/results';
+import { size } from '../../lazy-size/library';
 import { type Facts, type Layout, lostStore, lostTiflash, planOf, policy, topologyOf } from './cluster';
 
 function once<Result>(ask: () => Outcome<Result>): () => Result {

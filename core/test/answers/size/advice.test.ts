@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/commands/size';
 import { partOf } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
+import { size } from '../../lazy-size/command';
 
 function sized(plan: string) {
   const files = [

@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/index';
 import { sizeSummary } from '#core/present/summaries/size';
 import { summaryMarkdown } from '#core/present/summary-markdown';
+import { size } from '../../lazy-size/library';
 import { filesOf, type Shape } from '../../model/capacity/clusters';
 
 /** The machines have 10 cores and 1 TB for each store. */
 function sized(shape: Shape, plan: string, set: readonly string[] = []) {
-  const answer = size(filesOf(shape, plan), { skipsFutures: true, flags: { set } });
+  const answer = size(filesOf(shape, plan), { flags: { set } });
   return answer.ok ? answer.result : assert.fail(answer.problem);
 }
 
@@ -114,7 +114,7 @@ describe('the headline', () => {
       ...file,
       text: file.text.replace(/port: 2016(\d), /g, '$&data_dir: /nvme$1/tikv, '),
     }));
-    const answer = size(files, { skipsFutures: true });
+    const answer = size(files);
     assert.match(
       answer.ok ? answer.result.outcome.headline : '',
       /^Does each TiKV have a disk of its own\? If not, add 6/,
@@ -128,7 +128,7 @@ describe('the headline', () => {
       { tikv: [2, 2, 2], storesPerMachine: 2, replicas: 5 },
       'workload: { data: 8 TB }',
     ).map((file) => ({ ...file, text: file.text.replace(/zone: z3, (?=rack: r0, host: h10.0.3.2)/g, '') }));
-    const answer = size(files, { skipsFutures: true });
+    const answer = size(files);
     assert.ok(answer.ok);
     const { outcome, noRemedy, needs, additions } = answer.result;
     assert.deepEqual([outcome.status, needs[0]?.present, additions], ['failed', 12, []]);
@@ -144,7 +144,7 @@ describe('the remedies', () => {
         ? file.text.replace('hardware: { ', '$&monitoring: { disk: 20 GB }, ')
         : `${file.text}monitoring_servers: [{ host: 10.0.9.9 }]\n`,
     }));
-    const answer = size(files, { skipsFutures: true });
+    const answer = size(files);
     const byNodes = answer.ok ? answer.result.remedies.find(({ kind }) => kind === 'nodes') : undefined;
     assert.match(byNodes?.title ?? '', /^Add 3 TiKV and grow the disk of Prometheus/);
     assert.deepEqual(byNodes?.remains, []);

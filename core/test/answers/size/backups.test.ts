@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { check, size } from '#core/index';
+import { check } from '#core/index';
+import { size } from '../../lazy-size/library';
 
 const hourMs = 3_600_000;
 

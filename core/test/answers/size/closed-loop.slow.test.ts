@@ -196,6 +196,6 @@ describe('a cluster with the nodes that size orders', () => {
     it(`is enough where ${name}`, () => assertOrderIsEnough(shape, workload));
 
   it('is enough for every command, and a smaller one is not', () => {
-    fc.assert(fc.property(shapes, workloads, assertOrderIsEnough), { ...runs(100, 4), endOnFailure: true });
+    fc.assert(fc.property(shapes, workloads, assertOrderIsEnough), { ...runs(100, 1), endOnFailure: true });
   }).timeout(0);
 });

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/commands/size';
+import { size } from '../../lazy-size/command';
 
 const hosts = (net: number, count: number) =>
   `[${Array.from({ length: count }, (_, at) => `{ host: 10.0.${net}.${at + 1} }`).join(', ')}]`;

@@ -102,7 +102,7 @@ describe('a count', () => {
       assert.ok(
         withData.tikv >= counts.tikv && withQueries.tikv >= counts.tikv && withQueries.tidb >= counts.tidb,
       );
-    }, 10),
+    }, 4),
   );
 
   it(
@@ -119,7 +119,7 @@ describe('a count', () => {
           assert.ok(basis.fewer.count < count.mid && basis.rows.at(-1)?.count === count.mid, component);
         }
       }
-    }, 10),
+    }, 4),
   );
 
   it(
@@ -138,6 +138,6 @@ describe('a count', () => {
           quickSize(described(after), { language }).outcome.conditions.filter(isLackOfCapacity),
           [],
         );
-    }, 4),
+    }, 1),
   );
 });

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/commands/size';
 import { describeCluster } from '#core/model/description/describe';
 import type { InputFile } from '#core/workspace/files';
 import { openWorkspace } from '#core/workspace/workspace';
+import { size } from '../../lazy-size/command';
 
 const gib = 1024 ** 3;
 

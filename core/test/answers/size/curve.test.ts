@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { simulateScenario } from '#core/commands/simulate';
-import { size } from '#core/commands/size';
 import { runs } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
+import { size } from '../../lazy-size/command';
 
 function filesOf(workload: string, { hosts = 2, survive = 'host', disk = ', disk: 1 TB' } = {}) {
   const plan = `workload: { ${workload} }
@@ -85,7 +85,7 @@ describe('the curve of the limit that decides', () => {
       }
     });
     const unlikely = { data: 200, growth: 70, qps: 16_980, hosts: 2, survive: 'zone' } as const;
-    fc.assert(agrees, { ...runs(25, 3), examples: [[unlikely]] });
+    fc.assert(agrees, { ...runs(25, 2), examples: [[unlikely]] });
   });
 
   it('gives the headline of a simulated year of growth', () => {

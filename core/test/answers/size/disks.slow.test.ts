@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/commands/size';
 import { byZone, exampleTopology, grid, serverAt } from '../../examples/topology';
+import { size } from '../../lazy-size/command';
 
 const nine = { levels: 'zone', pdConfig: ['replication.isolation-level: zone'], tikv: grid(byZone, 3, 3) };
 const measured = 'formulas: { compression_ratio: 0.5, space_amplification: 1.2 }';

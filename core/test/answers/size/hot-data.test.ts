@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { check, size } from '#core/index';
+import { check } from '#core/index';
 import { exampleTopology, serverAt } from '../../examples/topology';
+import { size } from '../../lazy-size/library';
 
 const memory = 'hardware: { tikv: { memory: 100 GB } }\n';
 const filesOf = (workload: string, more = memory, text = exampleTopology({ version: 'v8.5.0' })) => [

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { lacksCapacity } from '#core/answers/size/outcome';
-import { size } from '#core/commands/size';
 import { sizeSummary } from '#core/present/summaries/size';
+import { size } from '../../lazy-size/command';
 
 function sized(tikv: number, tidb: number, plan: string) {
   const hosts = (count: number, net: number) =>

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { sum } from '#core/base/collections/sum';
-import { size } from '#core/commands/size';
 import type { SizeResult } from '#core/model/results/size-result';
+import { size } from '../../lazy-size/command';
 
 function sized(
   workload: string,

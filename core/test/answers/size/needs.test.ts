@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/commands/size';
 import type { SizeResult } from '#core/model/results/size-result';
+import { size } from '../../lazy-size/command';
 
 interface Shape {
   readonly tikv?: number;

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/commands/size';
 import { sizeLenses } from '#core/editor/lenses/size';
 import { statusMarks } from '#core/model/results/outcome';
 import { sizeSummary } from '#core/present/summaries/size';
 import { openWorkspace } from '#core/workspace/workspace';
 import { byZone, exampleTopology, grid } from '../../examples/topology';
+import { size } from '../../lazy-size/command';
 
 /** Four stores of 1 TB in each of three zones. One copy takes half of the data's size. */
 function sized(states: Readonly<Record<string, string>>, workload: string) {

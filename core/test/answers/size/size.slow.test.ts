@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { size } from '#core/commands/size';
 import type { SizeResult } from '#core/model/results/size-result';
 import { runs } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/command';
 
 /** TiKV stores with a zone each where `zones` is given, one a machine. */
 function topology(stores: number, zones = 0, version = 'v8.5.0'): string {
@@ -15,12 +15,12 @@ tikv_servers:
 ${Array.from({ length: stores }, (_, index) => `  - { host: 10.0.1.${index}${labels(index)} }\n`).join('')}`;
 }
 
-function sized(text: string, plan?: string): SizeResult {
+function sized(text: string, plan?: string, horizon?: number): SizeResult {
   const files = [
     { path: 'a.yaml', text },
     ...(plan === undefined ? [] : [{ path: 'a.plan.yaml', text: plan }]),
   ];
-  const answer = size(files, { language: 'en' });
+  const answer = size(files, { language: 'en', horizon });
   assert.ok(answer.ok, JSON.stringify(answer));
   return answer.result;
 }
@@ -283,10 +283,12 @@ describe('queries', () => {
 });
 
 describe('growth', () => {
+  // The months of the limits do not depend on the horizon, and a short one saves the search for thousands of nodes.
   const at = (growth: string) =>
     sized(
       topology(3),
       `workload: { data: 500 GB, growth: ${growth} }\nhardware: { tikv: { disk: 1 TB } }\n${plainFormulas}`,
+      1,
     );
   const rows: readonly (readonly [string, number])[] = [
     // From 500 to 800 GB: 1.6 times. The month is the first one past the limit.

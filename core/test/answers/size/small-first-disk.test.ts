@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/index';
 import { sizeSummary } from '#core/present/summaries/size';
 import { exampleTopology, serverAt } from '../../examples/topology';
+import { size } from '../../lazy-size/library';
 
 describe('size with a small first disk of TiFlash', () => {
   const text = exampleTopology({ tiflash: [serverAt('10.0.7.1', 'data_dir: /fast/a,/big/a')] });

@@ -1,9 +1,10 @@
 import { strict as assert } from 'node:assert';
 import { WhatIf } from '#core/commands/what-if/what-if';
 import { answerForm } from '#core/generate/plan/form';
-import { type SizeOptions, size } from '#core/index';
+import type { SizeOptions } from '#core/index';
 import { sizeSummary } from '#core/present/summaries/size';
 import { openWorkspace } from '#core/workspace/workspace';
+import { size } from '../../lazy-size/library';
 import { threeZones } from '../../three-zones';
 
 const language = 'en';

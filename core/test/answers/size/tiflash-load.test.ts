@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { check } from '#core/check/check';
-import { size } from '#core/commands/size';
+import { size } from '../../lazy-size/command';
 
 const options = { language: 'en', horizon: 12 } as const;
 

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/commands/size';
+import { size } from '../../lazy-size/command';
 
 const stores = `pd_servers: [{ host: 10.0.0.1 }, { host: 10.0.0.2 }, { host: 10.0.0.3 }]
 tikv_servers: [{ host: 10.0.1.1 }, { host: 10.0.1.2 }, { host: 10.0.1.3 }]

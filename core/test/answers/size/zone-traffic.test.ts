@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { size } from '#core/index';
 import { zoned } from '../../cluster-of';
+import { size } from '../../lazy-size/library';
 
 const pods = `apiVersion: pingcap.com/v1alpha1
 kind: TidbCluster

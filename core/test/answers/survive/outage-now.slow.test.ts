@@ -1,8 +1,9 @@
 import { strict as assert } from 'node:assert';
-import { change, check, simulate, size, survive, why } from '#core/index';
+import { change, check, simulate, survive, why } from '#core/index';
 import { formatOutcome, formatShortOutcome } from '#core/model/results/outcome';
 import type { InputFile } from '#core/workspace/files';
 import { zoned } from '../../cluster-of';
+import { size } from '../../lazy-size/library';
 
 /** Six stores: 1 and 2 in z1, 3 and 4 in z2, 5 and 6 in z3. */
 interface State {

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { simulate } from '#core/commands/simulate';
-import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import { formatOutcome } from '#core/model/results/outcome';
 import { failureState } from '#core/model/results/state';
+import { size } from '../../lazy-size/command';
 import { failure } from './print';
 import { placed, resultOf, threeZones } from './three-zones';
 

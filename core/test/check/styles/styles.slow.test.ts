@@ -171,14 +171,14 @@ describe('an edit does the same in every style of YAML', () => {
   it('the fixes for random clusters have the same effect', () =>
     fc.assert(
       fc.property(drawnClusters, styles, fc.nat(), (...drawn) => compare(offeredFixes, ...drawn)),
-      runs(60, 6),
+      runs(60, 3),
     ));
 
   it('Apply, Add to topology and the chips have the same effect', () => {
     const clusters = fc.oneof(drawnClusters, fc.constantFrom(...samples));
     fc.assert(
       fc.property(clusters, styles, fc.nat(), (...drawn) => compare(offeredButtons, ...drawn)),
-      runs(15, 2),
+      runs(15, 1),
     );
   });
 

@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert';
-import { change, check, compare, size } from '#core/index';
+import { change, check, compare } from '#core/index';
 import { inputFiles, storeDump } from '../../answers/change/written';
 import { zoned } from '../../cluster-of';
+import { size } from '../../lazy-size/library';
 import { describedIn } from '../what-if/tried';
 
 const plan = `objectives: { survive: zone }

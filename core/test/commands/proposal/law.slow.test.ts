@@ -3,10 +3,11 @@ import * as fc from 'fast-check';
 import { quickSize } from '#core/answers/size/quick-size';
 import { surviving } from '#core/answers/survive/survive';
 import { toEnd } from '#core/base/steps';
-import { change, check, type InputFile, type Outcome, size, survive } from '#core/index';
+import { change, check, type InputFile, type Outcome, survive } from '#core/index';
 import { describeCluster } from '#core/model/description/describe';
-import { runs } from '../../../../tools/mocha/runs';
+import { isExhaustive, runs } from '../../../../tools/mocha/runs';
 import { opened } from '../../answers/change/written';
+import { size } from '../../lazy-size/library';
 import { type Shape, shapes, type Way, waysOf } from './four-ways';
 
 function resultOf<Result>(outcome: Outcome<Result>): Result {
@@ -70,6 +71,10 @@ function assertLaw(shape: Shape): void {
 describe('a proposal of new nodes', () => {
   it('has the same answers as a scale-out file, as a second topology, by hand and by Apply', function () {
     this.timeout(0);
-    fc.assert(fc.property(shapes, assertLaw), runs(200, 1));
+    // The search for remedies takes seconds on a cluster that is far too small.
+    const drawn = isExhaustive
+      ? shapes
+      : shapes.filter(({ diskUse, cpuUse, growth }) => diskUse < 40 && cpuUse < 85 && growth < 150);
+    fc.assert(fc.property(drawn, assertLaw), runs(200, 1));
   });
 });

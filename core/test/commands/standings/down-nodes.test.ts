@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { type InputFile, simulate, size, survive, why } from '#core/index';
+import { type InputFile, simulate, survive, why } from '#core/index';
+import { size } from '../../lazy-size/library';
 import { codesIn, described, display, edited, file, resultOf, stores, topology, written } from './imports';
 
 describe('a node that a file shows as down', () => {

@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
 import { toEnd } from '#core/base/steps';
-import { size } from '#core/commands/size';
 import type { InputFile } from '#core/workspace/files';
 import { changedFiles } from '#core/workspace/files';
 import { textIn } from '#core/workspace/proposal/proposal';
 import { zoned } from '../../cluster-of';
 import { exampleTopology, twoPerMachine, withLabels } from '../../examples/topology';
+import { size } from '../../lazy-size/command';
 import { opened, today, whatIfOn } from './tried';
 
 interface Dumped {

@@ -9,7 +9,6 @@ import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { groupBy } from '#core/base/collections/maps';
 import { toEnd } from '#core/base/steps';
 import { openCluster } from '#core/commands/answer';
-import { size } from '#core/commands/size';
 import { WhatIf } from '#core/commands/what-if/what-if';
 import { orderEdits } from '#core/generate/what-if/nodes';
 import { withControlEdits } from '#core/generate/what-if/rewrite';
@@ -20,6 +19,7 @@ import type { InputFile } from '#core/workspace/files';
 import { proposalOf } from '#core/workspace/proposal/proposal';
 import { runs } from '../../../../tools/mocha/runs';
 import { filesOf, realistic, usual } from '../../answers/agreement/realistic';
+import { size } from '../../lazy-size/command';
 import { filesOf as filesOfShape } from '../../model/capacity/clusters';
 
 const language = 'en';

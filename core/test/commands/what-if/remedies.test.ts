@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { check, simulate, size, survive, why } from '#core/index';
+import { check, simulate, survive, why } from '#core/index';
+import { size } from '../../lazy-size/library';
 import { threeZones } from '../../three-zones';
 
 // Six stores of 2 TB hold 1 TB each. If one is lost, PD moves its copies to the other store of its zone, which fills.

@@ -3,7 +3,7 @@ import { advisedShapes } from '#core/base/facts/hardware';
 import { awsCatalogue, awsTestMachines } from '#core/generate/design/aws-catalogue';
 import { costOf } from '#core/generate/design/catalogue';
 import { shownDesigns } from '#core/model/results/design-result';
-import { partOf } from '../../../../tools/mocha/runs';
+import { isExhaustive, partOf } from '../../../../tools/mocha/runs';
 import { designed } from './wishes';
 
 describe('catalogue: aws', () => {
@@ -57,19 +57,20 @@ describe('catalogue: aws', () => {
       platform,
     }).result;
 
-  it('recommends EBS on Kubernetes, and names the measurement that saves most', () => {
-    const result = whole('data: 4 TB, qps: 30k', 'zone', 'kubernetes');
-    const [best] = shownDesigns(result);
-    assert.match(best?.nodes[0]?.machine ?? '', /\+gp3-/);
-    const guess = result.guesses.slice(0, 3).find(({ key }) => key === 'workload.costPerQuery');
-    assert.ok(guess);
-    const [measured] = shownDesigns(
-      whole('data: 4 TB, qps: 30k, costPerQuery: simple', 'zone', 'kubernetes'),
-    );
-    const saved = (best?.costPerMonth ?? 0) - (measured?.costPerMonth ?? 0);
-    assert.ok(Math.abs(saved - (guess.savesPerMonth ?? 0)) < 1, `${saved} ${guess.savesPerMonth}`);
-    assert.match(result.notes.join(), /Traffic is uncertain .*formulas\.query_bytes/);
-  });
+  if (isExhaustive)
+    it('recommends EBS on Kubernetes, and names the measurement that saves most', () => {
+      const result = whole('data: 4 TB, qps: 30k', 'zone', 'kubernetes');
+      const [best] = shownDesigns(result);
+      assert.match(best?.nodes[0]?.machine ?? '', /\+gp3-/);
+      const guess = result.guesses.slice(0, 3).find(({ key }) => key === 'workload.costPerQuery');
+      assert.ok(guess);
+      const [measured] = shownDesigns(
+        whole('data: 4 TB, qps: 30k, costPerQuery: simple', 'zone', 'kubernetes'),
+      );
+      const saved = (best?.costPerMonth ?? 0) - (measured?.costPerMonth ?? 0);
+      assert.ok(Math.abs(saved - (guess.savesPerMonth ?? 0)) < 1, `${saved} ${guess.savesPerMonth}`);
+      assert.match(result.notes.join(), /Traffic is uncertain .*formulas\.query_bytes/);
+    });
 
   it('offers smaller layouts for a small workload', () => {
     const { notes } = whole('data: 50 GB, qps: 500', 'host');

@@ -9,9 +9,10 @@ import { type Candidate, candidateOf } from '#core/generate/design/candidate';
 import { describeCandidate } from '#core/generate/design/files';
 import { designNewCluster } from '#core/generate/design/new-cluster';
 import { readWish, type Wish } from '#core/generate/design/wish';
-import { size, survive } from '#core/index';
+import { survive } from '#core/index';
 import type { Design } from '#core/model/results/design-result';
 import { designSummary } from '#core/present/summaries/design';
+import { size } from '../../lazy-size/library';
 import { catalogue, designed, type Options } from './wishes';
 
 const prices = 'prices: { traffic: 0.02 USD/GB, s3: 0.02 USD/GB/month }\n';

@@ -6,10 +6,11 @@ import { Preview } from '#core/base/steps';
 import { printNumber } from '#core/base/units/print';
 import { costLens } from '#core/editor/lenses/cost';
 import { designing } from '#core/generate/design/design';
-import { check, type InputFile, simulate, size, survive } from '#core/index';
+import { check, type InputFile, simulate, survive } from '#core/index';
 import type { Design, DesignResult } from '#core/model/results/design-result';
 import { openWorkspace } from '#core/workspace/workspace';
 import { runs } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/library';
 import { ask } from './wishes';
 
 const levels = ['host', 'zone', 'region'] as const;

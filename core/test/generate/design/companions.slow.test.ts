@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/commands/size';
+import { size } from '../../lazy-size/command';
 import { catalogue, designed, type Options } from './wishes';
 
 function order(plan: string, options?: Options) {

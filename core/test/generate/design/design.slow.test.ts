@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert';
-import { change, check, type InputFile, size, survive } from '#core/index';
+import { change, check, type InputFile, survive } from '#core/index';
 import { designSummary } from '#core/present/summaries/design';
 import { partOf } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/library';
 import { catalogue, designed, type Options } from './wishes';
 
 const workload = 'workload: { data: 2 TB, qps: 10k }\n';

@@ -7,9 +7,10 @@ import { designOutcome } from '#core/generate/design/outcome';
 import { readWish } from '#core/generate/design/wish';
 import { simulatingWorst } from '#core/generate/design/worst-failure';
 import { describeWritten } from '#core/generate/new/cluster-files';
-import { design, type InputFile, size } from '#core/index';
+import { design, type InputFile } from '#core/index';
 import { futuresOf } from '#core/model/sizing/demand';
-import { partOf } from '../../../../tools/mocha/runs';
+import { isExhaustive, partOf } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/library';
 import { ask, catalogue } from './wishes';
 
 const plan = (text: string): InputFile => ({ path: 'shop.plan.yaml', text });
@@ -93,17 +94,18 @@ describe('the futures of design', () => {
       assert.equal(new Set(result.files.map((files) => JSON.stringify(files))).size, 3);
     });
 
-    it('a brief answer lacks the other simulations and the last rejections, and nothing else differs', () => {
-      const [all, few] = [false, true].map((isBrief) => ask(growing, { isBrief, written: 'safer' }));
-      assert.ok(all?.ok && few?.ok);
-      const { result: whole } = all.result;
-      const designs = whole.designs.map((one) =>
-        one.name === 'cheapest' ? { ...one, simulated: null } : one,
-      );
-      const rejected = whole.rejected.slice(0, few.result.result.rejected.length);
-      assert.ok(rejected.length < whole.rejected.length);
-      assert.deepEqual(few.result.result, { ...whole, designs, rejected });
-    });
+    if (isExhaustive)
+      it('a brief answer lacks the other simulations and the last rejections, and nothing else differs', () => {
+        const [all, few] = [false, true].map((isBrief) => ask(growing, { isBrief, written: 'safer' }));
+        assert.ok(all?.ok && few?.ok);
+        const { result: whole } = all.result;
+        const designs = whole.designs.map((one) =>
+          one.name === 'cheapest' ? { ...one, simulated: null } : one,
+        );
+        const rejected = whole.rejected.slice(0, few.result.result.rejected.length);
+        assert.ok(rejected.length < whole.rejected.length);
+        assert.deepEqual(few.result.result, { ...whole, designs, rejected });
+      });
 
     it('a design runs out in the month for which size first orders', () => {
       const sized = size(result.files[1] ?? [], { horizon: 60 });

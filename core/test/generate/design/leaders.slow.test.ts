@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { check } from '#core/check/check';
-import { size } from '#core/commands/size';
 import type { InputFile } from '#core/workspace/files';
+import { size } from '../../lazy-size/command';
 import { catalogue, designed } from './wishes';
 
 const sites = 'sites: [{ zone: e, region: east }, { zone: w, region: west }, { zone: n, region: north }]';

@@ -2,12 +2,12 @@ import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { render } from '#core/base/messages/message';
 import { analyse } from '#core/check/analyse';
-import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import type { Answers } from '#core/generate/new/answers';
 import { type Beginning, beginCluster } from '#core/generate/new/begin';
 import type { Question } from '#core/generate/new/question';
 import { partOf, runs } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/command';
 
 const begin = (answers: Answers, more = {}): Beginning => beginCluster(answers, { language: 'en', ...more });
 

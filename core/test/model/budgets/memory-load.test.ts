@@ -1,10 +1,11 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
+import { cached } from '#core/base/collections/maps';
 import { sum } from '#core/base/collections/sum';
 import { check } from '#core/check/check';
-import { size } from '#core/commands/size';
 import type { Component } from '#core/model/results/resource';
 import { runs } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/command';
 
 const gib = 2 ** 30;
 
@@ -35,8 +36,13 @@ observed: { ${observed} }`;
   ];
 }
 
+const answers = new Map<string, ReturnType<typeof size>>();
+after(() => answers.clear());
+
 function sized(setup: Setup) {
-  const answer = size(filesOf(setup), { language: 'en', horizon: 0 });
+  const answer = cached(answers, JSON.stringify(setup), () =>
+    size(filesOf(setup), { language: 'en', horizon: 0 }),
+  );
   assert.ok(answer.ok);
   return answer.result;
 }

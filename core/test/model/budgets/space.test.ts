@@ -3,7 +3,6 @@ import fc from 'fast-check';
 import { sum } from '#core/base/collections/sum';
 import { analyse } from '#core/check/analyse';
 import { check } from '#core/check/check';
-import { size } from '#core/commands/size';
 import { spaceBudgetsOf } from '#core/model/budgets/disk/space';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity } from '#core/model/capacity/judge';
@@ -19,6 +18,7 @@ import {
   twoPerMachine,
   withLabels,
 } from '../../examples/topology';
+import { size } from '../../lazy-size/command';
 
 const measured = 'formulas: { compression_ratio: 0.5, space_amplification: 1.2 }';
 

@@ -5,7 +5,6 @@ import { sum } from '#core/base/collections/sum';
 import { render } from '#core/base/messages/message';
 import { openCluster } from '#core/commands/answer';
 import { simulate } from '#core/commands/simulate';
-import { size } from '#core/commands/size';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { usagesAllUp } from '#core/model/capacity/judge';
 import { crowdedCopies, proportionalCopies } from '#core/model/capacity/placed-copies';
@@ -13,6 +12,7 @@ import { describeCluster } from '#core/model/description/describe';
 import { runs } from '../../../../tools/mocha/runs';
 import { filesOf as realisticFiles, usual } from '../../answers/agreement/realistic';
 import { resultOf } from '../../answers/survive/three-zones';
+import { size } from '../../lazy-size/command';
 import { filesOf, leadersInFirstZone, type Shape, tiers } from './clusters';
 
 const language = 'en';

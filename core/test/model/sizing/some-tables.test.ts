@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import { describeCluster } from '#core/model/description/describe';
 import type { InputFile } from '#core/workspace/files';
 import { openWorkspace } from '#core/workspace/workspace';
+import { size } from '../../lazy-size/command';
 
 const options = { language: 'en' } as const;
 

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/commands/size';
 import type { SizeResult } from '#core/model/results/size-result';
 import { steadyLsm } from '#core/model/sizing/lsm/steady';
 import { fillLsm } from '../../../../tools/conformance/lsm-filling';
 import { partOf } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/command';
 
 const [mib, gib] = [2 ** 20, 2 ** 30];
 

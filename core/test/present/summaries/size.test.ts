@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/commands/size';
 import { sizeSummary } from '#core/present/summaries/size';
 import { toValue } from '#core/present/summary';
+import { size } from '../../lazy-size/command';
 
 const topology = `pd_servers: [{ host: p }, { host: q }, { host: r }]
 tidb_servers: [{ host: d }, { host: e }]

@@ -2,9 +2,9 @@ import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
 import { randomStream } from '#core/base/random';
 import { simulateScenario } from '#core/commands/simulate';
-import { size } from '#core/commands/size';
 import { partOf } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
+import { size } from '../../lazy-size/command';
 
 const minute = 60_000;
 const monthMs = (365 * 86_400_000) / 12;

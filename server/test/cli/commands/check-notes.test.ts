@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { exampleTopology } from '../../../../core/test/examples/topology';
 import { Desk } from '../command';
+import { runInProcess } from '../in-process';
 
 describe('the notes of check', () => {
   let desk: Desk;
@@ -20,8 +21,12 @@ describe('the notes of check', () => {
     ['--format json', true, 0],
     ['--format sarif', true, 0],
   ] as const)
-    it(`are ${isShown ? 'shown' : 'only counted'} with “${flags}”`, () => {
-      const outcome = desk.run(`check topology.yaml ${flags}`.trim().split(' '));
+    it(`are ${isShown ? 'shown' : 'only counted'} with “${flags}”`, async () => {
+      const outcome = await runInProcess({
+        args: `check topology.yaml ${flags}`.trim().split(' '),
+        cwd: desk.folder,
+        env: {},
+      });
       assert.deepEqual(
         [outcome.out.includes('has 8 GB of disk'), outcome.out.includes('--all shows'), outcome.code],
         [isShown, !isShown, code],

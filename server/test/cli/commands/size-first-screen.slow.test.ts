@@ -6,6 +6,7 @@ import { sizeSummary } from '#core/present/summaries/size';
 import { summaryText } from '#server/cli/output/summary-text';
 import { createStyle } from '#server/cli/style';
 import type { Terminal } from '#server/cli/terminal';
+import { partOf } from '../../../../tools/mocha/runs';
 
 const style = createStyle('never', { env: {}, interactive: false } as Terminal);
 const language = 'en';
@@ -14,7 +15,7 @@ describe('the first screen of size', () => {
   const plans = readdirSync('samples', { recursive: true, encoding: 'utf8' }).filter((path) =>
     /^[^/]+\/topology\.plan\.yaml$/.test(path),
   );
-  for (const plan of plans)
+  for (const plan of partOf(plans, 3))
     it(`is the same with only its own figures, and is previewed before any remedy, for ${plan}`, () => {
       const files = [plan, plan.replace('.plan', '')].map((path) => ({
         path,

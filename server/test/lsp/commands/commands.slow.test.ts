@@ -32,13 +32,13 @@ describe('language server: its commands', () => {
   /** What the reader answers, by the beginning of a title; without one, the question is closed. */
   let answers: string[];
 
-  async function start(showsDocuments: boolean, language = 'en'): Promise<void> {
+  async function start(showsDocuments: boolean, language = 'en', alone = false): Promise<void> {
     [told, shown, asked, answers] = [[], [], [], []];
     const capabilities = {
       window: { showDocument: { support: showsDocuments }, workDoneProgress: true },
       workspace: { workspaceEdit: { documentChanges: true, resourceOperations: ['create' as const] } },
     };
-    client = await LanguageClient.ready({ alone: true, capabilities, initializationOptions: { language } });
+    client = await LanguageClient.ready({ alone, capabilities, initializationOptions: { language } });
     const { connection } = client;
     connection.onNotification('window/showMessage', ({ message }: { message: string }) => {
       told.push(message);
@@ -139,7 +139,7 @@ describe('language server: its commands', () => {
   });
 
   it('ask what fails, and show the outcome', async () => {
-    await start(true);
+    await start(true, 'en', true);
     const uri = client.open(healthy);
     answers = ['Zones', 'Zone z3'];
     const progress: string[] = [];

@@ -77,7 +77,7 @@ describe('language server: a line of lenses has at most 70 columns before those 
     };
 
     const samples = readdirSync('samples').filter((name) => name !== 'README.md');
-    for (const name of partOf(samples, 8, { turn: language === 'en' ? 3 : 0 })) {
+    for (const name of partOf(samples, 11, { turn: language === 'en' ? 8 : 7 })) {
       it(`samples/${name}, with and without its plan (${language})`, async () => {
         const files = filesOf(name);
         await assertFit(files);

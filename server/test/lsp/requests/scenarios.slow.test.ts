@@ -11,6 +11,7 @@ import type {
   SimulateAnswer,
   SimulateParams,
 } from '#server/protocol/requests';
+import { isExhaustive } from '../../../../tools/mocha/runs';
 import { runInThread } from '../../cli/command';
 import { LanguageClient } from '../language-client';
 
@@ -151,34 +152,35 @@ describe('language server: scenarios', () => {
       return scenarios.filter(({ label }) => /^A |peak/.test(label));
     };
 
-    it('simulates a year of growth, a bulk load and a failure at peak load without a file', async () => {
-      const uri = open('writes');
-      const choices = await offered(uri);
-      const wanted = [/^▲ low space in [\d.]+ months/, /^▲ hot/, /^✕/];
-      assert.deepEqual(
-        choices.map(({ label, detail }) => label + detail),
-        ['A year of growth', 'A bulk load…', 'This failure at peak load…'],
-      );
-      for (const [at, { runs }] of choices.entries()) {
-        const { problem, summary, lines, html } = await play({ uri, ...runs[0]?.run });
-        assert.match(problem ?? summary ?? '', /Writes accepted/);
-        assert.ok(
-          lines.some(({ text }) => wanted[at]?.test(text)),
-          lines.map(({ text }) => text).join('\n'),
+    if (isExhaustive)
+      it('simulates a year of growth, a bulk load and a failure at peak load without a file', async () => {
+        const uri = open('writes');
+        const choices = await offered(uri);
+        const wanted = [/^▲ low space in [\d.]+ months/, /^▲ hot/, /^✕/];
+        assert.deepEqual(
+          choices.map(({ label, detail }) => label + detail),
+          ['A year of growth', 'A bulk load…', 'This failure at peak load…'],
         );
-        assert.equal(html.includes('class="heat"'), at > 0, 'an even growth has no heat map');
-      }
-      assert.match((await play({ uri, operation: 'write', rate: '20' })).problem ?? '', /unit/);
-      assert.match((await play({ uri, operation: 'write', table: 'a, b: }' })).problem ?? '', /a, b: }/);
-      const { drafts } = await client.request<NewScenarioAnswer>('regionwise/newScenario', { uri });
-      assert.equal(drafts.length, 7);
-      for (const draft of drafts.slice(5)) {
-        const scenario = client.openAt(draft.uri, draft.text);
-        assert.equal((await play({ scenario, withoutReport: true })).expect?.length, 1);
-        client.close(scenario);
-      }
-      client.close(uri);
-    });
+        for (const [at, { runs }] of choices.entries()) {
+          const { problem, summary, lines, html } = await play({ uri, ...runs[0]?.run });
+          assert.match(problem ?? summary ?? '', /Writes accepted/);
+          assert.ok(
+            lines.some(({ text }) => wanted[at]?.test(text)),
+            lines.map(({ text }) => text).join('\n'),
+          );
+          assert.equal(html.includes('class="heat"'), at > 0, 'an even growth has no heat map');
+        }
+        assert.match((await play({ uri, operation: 'write', rate: '20' })).problem ?? '', /unit/);
+        assert.match((await play({ uri, operation: 'write', table: 'a, b: }' })).problem ?? '', /a, b: }/);
+        const { drafts } = await client.request<NewScenarioAnswer>('regionwise/newScenario', { uri });
+        assert.equal(drafts.length, 7);
+        for (const draft of drafts.slice(5)) {
+          const scenario = client.openAt(draft.uri, draft.text);
+          assert.equal((await play({ scenario, withoutReport: true })).expect?.length, 1);
+          client.close(scenario);
+        }
+        client.close(uri);
+      });
 
     it('says which key the plan lacks', async () => {
       const uri = open('six-stores');

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { SimulateAnswer } from '#server/protocol/requests';
 import { topology } from '../../../../tools/bench/topologies';
+import { partOf } from '../../../../tools/mocha/runs';
 import { runInThread } from '../../cli/command';
 import { LanguageClient } from '../language-client';
 import { healthy } from '../topologies';
@@ -104,7 +105,7 @@ describe('language server: long work', () => {
       writeFileSync(join(folder, 'topology.yaml'), healthy);
       const client = await LanguageClient.ready();
       const uri = client.open(healthy);
-      for (const seed of [1, 7]) {
+      for (const seed of partOf([7, 1], 2)) {
         const args = [
           'simulate',
           'topology.yaml',

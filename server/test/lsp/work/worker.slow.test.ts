@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { resolve } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { CancellationToken } from 'vscode-languageserver';
+import { once } from '#core/base/collections/remembered';
 import { OpenDocument } from '#server/lsp/documents/document';
 import type { Host } from '#server/lsp/host';
 import { JobRunner } from '#server/lsp/work/job-runner';
@@ -112,11 +113,15 @@ describe('the worker of the language server', () => {
       },
     ],
   ];
+  const answerOfWorker = once(async () => {
+    const place = new Place();
+    const answer = await place.play(healthy);
+    place.work.end();
+    return answer;
+  });
   for (const [why, startThread] of without) {
     it(`is not needed: the answer is the same where ${why}`, async () => {
-      const place = new Place();
-      const expected = await place.play(healthy);
-      place.work.end();
+      const expected = await answerOfWorker();
       const alone = new Place(startThread ?? (() => assert.fail('none is there')));
       assert.deepEqual(await alone.play(healthy), expected);
       assert.deepEqual(alone.lost, []);

@@ -1,12 +1,13 @@
 import { strict as assert } from 'node:assert';
-import { check, size } from '#core/index';
+import { check } from '#core/index';
 import { sizeSummary } from '#core/present/summaries/size';
+import { size } from '../../../lazy-size/library';
 import { filesOf } from '../../../model/capacity/clusters';
 
 const filesWith = (plan: string) => filesOf({ tikv: [1, 1, 1], isIsolated: true }, plan);
 
 function sized(plan: string) {
-  const answer = size(filesWith(plan), { skipsFutures: true });
+  const answer = size(filesWith(plan));
   return answer.ok ? answer.result : assert.fail(answer.problem);
 }
 

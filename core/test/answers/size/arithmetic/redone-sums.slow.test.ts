@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/index';
 import type { RemedyKind } from '#core/model/results/remedy';
 import type { InputFile } from '#core/workspace/files';
+import { size } from '../../../lazy-size/library';
 import { filesOf } from '../../../model/capacity/clusters';
 
 const units = new Map([
@@ -133,7 +133,7 @@ const rows: readonly (readonly [string, readonly InputFile[], RemedyKind, RegExp
 describe('a reader can redo the printed arithmetic', () => {
   for (const [name, files, kind, expected] of rows)
     it(`of ${name}`, () => {
-      const answer = size(files, { skipsFutures: true });
+      const answer = size(files);
       assert.ok(answer.ok);
       const { needs, remedies } = answer.result;
       for (const { basis } of needs) {

@@ -1,9 +1,10 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { stringify } from 'yaml';
-import { type SizeCommandOptions, size } from '#core/commands/size';
+import type { SizeCommandOptions } from '#core/commands/size';
 import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../../../tools/mocha/runs';
+import { size } from '../../../lazy-size/command';
 import { bareFiles, bareFilesOf, usualBare } from '../../agreement/bare';
 
 function sized(files: readonly InputFile[], flags: SizeCommandOptions['flags'] = {}) {

@@ -76,7 +76,7 @@ describe('the round trip of a drawn cluster through the output of its programs',
           both(original, found),
         );
       }),
-      runs(250),
+      runs(250, 10),
     );
   });
 
@@ -94,7 +94,7 @@ describe('the round trip of a drawn cluster through the output of its programs',
         const found = outcomeOf(imported(cluster, sourcesOf(cluster)) ?? []);
         assert.equal(found.status, original.status, both(original, found));
       }),
-      runs(100),
+      runs(100, 5),
     );
   });
 });

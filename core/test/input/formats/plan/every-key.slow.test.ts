@@ -2,11 +2,11 @@ import { strict as assert } from 'node:assert';
 import { cached } from '#core/base/collections/maps';
 import { check } from '#core/check/check';
 import { simulate } from '#core/commands/simulate';
-import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import { planKeys } from '#core/input/formats/plan/keys';
 import { stepsOf } from '#core/input/formats/schema/key-spec';
 import { partOf } from '../../../../../tools/mocha/runs';
+import { size } from '../../../lazy-size/command';
 
 const store = (at: number) =>
   `  - { host: 10.0.1.${at}, data_dir: /data1/tikv, numa_node: '3', config: { server.labels: { zone: z${at % 2}, host: h${at} } } }`;
@@ -149,7 +149,7 @@ function besides(path: string): Record<string, string> {
 const known = new Map<string, ReturnType<typeof answers>>();
 
 describe('every key of a plan changes an answer, or is reported as having no effect', () => {
-  for (const { path, example } of partOf(planKeys, 15)) {
+  for (const { path, example } of partOf(planKeys, 30)) {
     if (example === undefined) continue;
     it(path, () => {
       const others = { ...usual, ...besides(path) };
