@@ -37,11 +37,16 @@ function labelCommand(access: ClusterAccess, store: StoreName, args: readonly st
   return pdCommand(`store label ${storeIdsWord(access, [store])} ${args.map(shellWord).join(' ')}`);
 }
 
-function setLabel(store: NodeStore, label: StoreLabel): Action {
+/** Returns an action that sets one label, and keeps the others. */
+export function setLabel(store: NodeStore, label: StoreLabel): Action {
   return {
     commands: (access) => [labelCommand(access, store, [label.key, label.value])],
     apply: (state) => ({ state: withReportedLabels(state, new Map([[store.node, [label]]])) }),
-    undo: (before) => [deleteLabel(store, label.key, labelsOf(before, store.node))],
+    undo: (before) => {
+      const labels = labelsOf(before, store.node);
+      const old = labels.find(({ key }) => key === label.key);
+      return [old === undefined ? deleteLabel(store, label.key, labels) : setLabel(store, old)];
+    },
   };
 }
 

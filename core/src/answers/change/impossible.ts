@@ -17,6 +17,7 @@ import { refuseManualCertificates } from './procedures/certificates';
 import { checkBucketMove } from './procedures/tiflash-bucket';
 import type { Phase, RefusalKind } from './runbook';
 import { runningStateChecks } from './running/whole-change';
+import { ownsDefaultRule } from './state';
 import { isVersionPin } from './tiup';
 
 const refusals = {
@@ -131,7 +132,13 @@ const checkNodeCounts: Phase = (runbook) => {
   ).size;
   if (stores.length < replicas)
     runbook.refuse(refusals.tooFewStores, 'TiKV', { count: stores.length, replicas }, sectionOf('tikv'));
-  else if (levels.length > 0 && locationCount < replicas && wanted.unknownLabels.length === 0)
+  // If rules decide the copies, the setting isolates nothing. The simulation finds a rule that PD cannot meet.
+  else if (
+    !ownsDefaultRule(after) &&
+    levels.length > 0 &&
+    locationCount < replicas &&
+    wanted.unknownLabels.length === 0
+  )
     runbook.refuse(
       refusals.tooFewDomains,
       isolationLevel,

@@ -20,7 +20,7 @@ import { policyEntry, targetEntry } from '../actions/sql';
 import { labelsKey, topologyText, type YamlValues } from '../actions/stored-topology';
 import { unwrittenLabels } from './phases/labels';
 import type { RefusalKind, Runbook } from './runbook';
-import { ruleTexts, sqlEntries, writtenRules } from './state';
+import { followsRules, ruleTexts, sqlEntries, writtenRules } from './state';
 
 const notPlanned: RefusalKind = {
   reason: tr('Not planned: Regionwise knows no safe procedure for {subject}.'),
@@ -89,7 +89,12 @@ function pdLeftovers(runbook: Runbook): string[] {
       labelsText(labels.get(instance.id)) !== labelsText(expectedLabels(instance)),
   );
   return [
-    ...wrongKeys(fileSettings(before), fileSettings(after), stateSettings(start), stateSettings(state)),
+    ...wrongKeys(
+      fileSettings(before),
+      fileSettings(after),
+      stateSettings(start),
+      stateSettings(state),
+    ).filter((key) => key !== 'max-replicas' || !followsRules(runbook.difference)),
     ...mislabelled.map(({ id }) => `${id} > ${labelsKey}`),
   ];
 }

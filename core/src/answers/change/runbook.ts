@@ -70,9 +70,9 @@ export interface Draft {
   readonly operations?: readonly Operation[];
   /**
    * Set if the step changes PD's configuration. With `set` the simulation continues at once, and with `apply` it
-   * waits until the data has moved.
+   * waits until the data has moved. With `along`, the step's own operations start with the new configuration.
    */
-  readonly configures?: 'set' | 'apply';
+  readonly configures?: 'set' | 'apply' | 'along';
   /** The places in the wanted files that cause the step. */
   readonly at?: readonly (Place | undefined)[];
 }
@@ -250,13 +250,9 @@ export class Runbook {
     // settings, so any step that configures PD counts.
     if (draft.configures !== undefined && (rules === undefined || rules !== this.cluster.rules))
       followRules(this.parts, this.cluster, this.sides.wanted.description.unknownLabels);
-    const operations = [
-      ...(draft.operations ?? []),
-      ...(draft.configures === undefined ? [] : [this.configureOperation(draft.configures)]),
-    ];
     this.steps.push({
       ...draft,
-      operations,
+      operations: this.operationsOf(draft),
       access,
       rollback,
       destroys: losses.map(({ destroys }) => destroys),
@@ -269,6 +265,13 @@ export class Runbook {
       for (const node of joins) this.presentNodes.add(node);
       for (const node of leaves) this.presentNodes.delete(node);
     }
+  }
+
+  /** Returns what the simulator runs for a step whose actions have just been applied. */
+  private operationsOf({ operations = [], configures }: Draft): readonly Operation[] {
+    if (configures === 'along')
+      return operations.map((one) => ({ ...this.configureOperation('set'), ...one }));
+    return configures === undefined ? operations : [...operations, this.configureOperation(configures)];
   }
 
   /** Returns a function that discards everything written after this call. The function may be called repeatedly. */

@@ -11,6 +11,7 @@ import type { Difference } from '../../model/difference/difference';
 import { objectsIn } from '../../model/difference/manifests';
 import { isPersistedByPd, valueInForce } from '../../model/difference/settings';
 import type { ClusterState } from '../actions/action';
+import { isDefaultRule } from '../actions/pd-default-rule';
 import { ruleGroupIn, ruleJson, ruleKey } from '../actions/pd-rules';
 import { policyEntry, targetEntry } from '../actions/sql';
 import { storedTopologyOf } from '../actions/stored-topology';
@@ -95,4 +96,18 @@ export function policyOptionsText({ at, end }: PlacementPolicy): string {
     .replace(/("[^"]*"|'[^']*')|(?:--\s|#).*|\/\*[\s\S]*?\*\//g, (_, quoted = ' ') => quoted)
     .replace(/\s+/g, ' ')
     .trim();
+}
+
+/** Returns true if a cluster's rule files rewrite or remove `pd/default`, so that PD's settings place no copies. */
+export function ownsDefaultRule(cluster: Cluster): boolean {
+  const written = cluster.placement?.ruleFiles.flatMap(({ isDump, rules }) => (isDump ? [] : rules)) ?? [];
+  const set = written.length === 0 ? undefined : writtenRules(cluster);
+  return (
+    set !== undefined && (written.some(({ rule }) => isDefaultRule(rule)) || !set.rules.some(isDefaultRule))
+  );
+}
+
+/** Returns true if placement rules decide the copies before or after a change that does not switch them off. */
+export function followsRules({ before, after }: Difference): boolean {
+  return ownsDefaultRule(after) || (ownsDefaultRule(before) && writtenRules(after) !== undefined);
 }

@@ -11,7 +11,7 @@ import { sanitizeLine } from '../../base/messages/sanitize';
 import type { RuleRole } from '../../engines/placement/model/rule';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import type { Description } from '../../model/description/describe';
-import { leaderPrioritiesOf, leaderPriority } from '../../model/description/leader-priorities';
+import { leaderPrioritiesOf, leaderPriority } from '../../model/description/placement/leader-priorities';
 
 const messages = {
   purpose: tr(

@@ -57,6 +57,11 @@ export function changesPlacement(changes: PlacementChanges): boolean {
   return Object.values(changes).some((list) => list.length > 0);
 }
 
+/** Returns true if a policy or its use changes. */
+export function changesPolicies({ policies, droppedPolicies, attached }: PlacementChanges): boolean {
+  return policies.length + droppedPolicies.length + attached.length > 0;
+}
+
 function policiesOf({ placement }: Cluster): Map<string, PlacementPolicy> {
   return new Map(placement?.policies.map((policy) => [policy.name.toLowerCase(), policy]));
 }

@@ -2,9 +2,9 @@
 
 import { render } from '../../../base/messages/message';
 import type { Steps } from '../../../base/steps';
-import type { Node } from '../../../model/description/nodes';
 import type { Phase, Runbook } from '../runbook';
 import { type Flaw, harms } from './flaw';
+import { untimelyRestarts } from './restarts';
 import type { StateJudge } from './state';
 
 /** A group of steps that the search keeps together. `run` writes the steps into the runbook. */
@@ -133,23 +133,8 @@ function obstaclesSince(
     return refused.map(({ reason }) => ({ key: render(reason, 'en'), harm: 'refused' }));
   return [
     ...runbook.states.slice(stepCount, isLast ? -1 : undefined).flatMap(judge),
-    ...(restartsSoleTidb(runbook, stepCount) ? [{ key: 'only TiDB', harm: 'error' } as const] : []),
+    ...untimelyRestarts(runbook, stepCount).map(
+      (role): Obstacle => ({ key: `restart ${role}`, harm: 'error' }),
+    ),
   ];
-}
-
-/**
- * Returns true if a step at or after `fromIndex` restarts TiDB while only one TiDB server runs. This counts only if
- * today's or the wanted cluster has several servers. The search avoids such a restart, but does not report it as a
- * flaw. If no order avoids it, the simulation reports the downtime.
- */
-function restartsSoleTidb({ steps, sides }: Runbook, fromIndex: number): boolean {
-  const tidbCount = (nodes: readonly Node[]) => nodes.filter(({ role }) => role === 'tidb').length;
-  let servers = tidbCount(sides.today.description.nodes);
-  if (Math.max(servers, tidbCount(sides.wanted.description.nodes)) < 2) return false;
-  return steps.some(({ operations = [] }, index) =>
-    operations.some(({ what, nodes, joins, leaves }) => {
-      servers += tidbCount(joins) - tidbCount(leaves);
-      return index >= fromIndex && what === 'restart' && tidbCount(nodes) > 0 && servers < 2;
-    }),
-  );
 }

@@ -139,6 +139,15 @@ function describeState(runbook: Runbook, state: ClusterState, ids: ReadonlySet<s
   return withParts(withStores({ ...cluster, dumps, nodes: [...nodes.values()] }, stores), parts);
 }
 
+/** Returns the cluster after the steps so far. Until a node joins or the rules change, that is today's, with its dumps. */
+export function describeNow(runbook: Runbook): Description {
+  const { sides, start, state, difference } = runbook;
+  const joined = runbook.presentInstances(difference.added);
+  if (joined.length === 0 && state.cluster.rules === start.cluster.rules) return sides.today.description;
+  const present = [...runbook.presentInstances(difference.before.instances), ...joined];
+  return describeState(runbook, state, new Set(present.map(({ id }) => id)));
+}
+
 function labelsIn({ cluster }: ClusterState, id: string): string {
   return JSON.stringify(cluster.stores.find(({ node }) => node.id === id)?.store.labels);
 }

@@ -14,6 +14,7 @@ import { machineOf } from '../../../model/sizing/components';
 import { stopForWork } from '../../actions/processes';
 import { breachesOf } from '../../conditions/breaches';
 import { afterMachineLoss } from '../../survive/take-down';
+import { describeNow } from '../judge/survival';
 import { allHealthy, type Phase, type RefusalKind, type Runbook, type StepKind } from '../runbook';
 import { takeWantedCapacities } from './server-settings';
 
@@ -187,7 +188,7 @@ function addRestartStep(runbook: Runbook, changes: readonly [HardwareChange, ...
 
 /** Asks the judge about a machine with several nodes. They stop together, and the simulation restarts them in turn. */
 function judgeSharedMachine(runbook: Runbook, machine: string, { at }: HardwareChange): void {
-  const { description } = runbook.sides.today;
+  const description = describeNow(runbook);
   const after = afterMachineLoss(description, machine);
   for (const { what, status, why } of after === undefined ? [] : breachesOf(description, after)) {
     if (what === 'quorums' && status === 'failed') runbook.refuse(costsQuorum, machine, { machine, why }, at);

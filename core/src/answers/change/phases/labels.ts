@@ -7,9 +7,11 @@ import { message, tr } from '../../../base/messages/message';
 import type { LabelConstraint, Rule } from '../../../engines/placement/model/rule';
 import type { StoreLabel } from '../../../engines/placement/model/store';
 import { engineKey, labelValueIn } from '../../../engines/placement/store/label';
+import { isWithinZone } from '../../../input/cluster/level-names';
+import { domainOf } from '../../../model/description/nodes';
 import { storeLabels } from '../../../model/description/stores';
 import type { Action } from '../../actions/action';
-import { deleteLabel } from '../../actions/pd-labels';
+import { deleteLabel, setLabel } from '../../actions/pd-labels';
 import { storeNameOf } from '../../actions/tiup';
 import type { Phase, RefusalKind, Runbook } from '../runbook';
 
@@ -41,6 +43,41 @@ export function unwrittenLabels({ start, sides }: Runbook, id: string): StoreLab
   return fileInstance === undefined
     ? []
     : pdLabels.filter(({ key }) => labelValueIn(storeLabels(fileInstance), key) === '');
+}
+
+/** Returns true if the relabelled stores keep all their labels, with the same values. */
+export function onlyAddsLabels(runbook: Runbook): boolean {
+  return relabelledStores(runbook).every(({ described, labels }) =>
+    described.store.labels.every(({ key, value }) => labelValueIn(labels, key) === value),
+  );
+}
+
+/**
+ * Returns the actions that give the stores their new labels with pd-ctl. The wanted files have no labels for a leaving
+ * store. It gets a new label if all relabelled stores agree on the value, as they do on their city.
+ */
+export function setLabelsInPd(runbook: Runbook): Action[] {
+  const staying = relabelledStores(runbook);
+  const common = (staying[0]?.labels ?? []).filter(
+    ({ key, value }) =>
+      !isWithinZone(key) &&
+      staying.every(
+        ({ described, labels }) =>
+          labelValueIn(labels, key) === value && labelValueIn(described.store.labels, key) === '',
+      ),
+  );
+  const leavingIds = new Set(runbook.presentInstances(runbook.difference.removed).map(({ id }) => id));
+  const leaving = runbook.cluster.stores
+    .filter(({ node, state }) => leavingIds.has(node.id) && state === 'Up')
+    .map((described) => ({
+      described,
+      labels: common.map(({ key, value }) => ({ key, value: domainOf(described.node, key) ?? value })),
+    }));
+  return [...staying, ...leaving].flatMap(({ described, labels }) =>
+    labels
+      .filter(({ key, value }) => labelValueIn(described.store.labels, key) !== value)
+      .map((label) => setLabel(storeNameOf(described, runbook.state.topology), label)),
+  );
 }
 
 /** Returns the actions that delete old labels from PD. Removing a label from the file does not remove it from PD. */

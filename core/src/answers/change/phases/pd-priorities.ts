@@ -1,11 +1,8 @@
 /** Writes the step that keeps PD's leader where the placement rules keep TiKV's leaders. */
 
 import { message, tr } from '../../../base/messages/message';
-import {
-  leaderPrioritiesOf,
-  leaderPriority,
-  mainRulesOf,
-} from '../../../model/description/leader-priorities';
+import { leaderPrioritiesOf, leaderPriority } from '../../../model/description/placement/leader-priorities';
+import { mainRulesOf } from '../../../model/description/placement/main-rules';
 import type { Difference } from '../../../model/difference/difference';
 import { pdCommand } from '../../actions/pd-ctl';
 import { setLeaderPriority } from '../../actions/pd-settings';

@@ -3,6 +3,7 @@
 import { message, tr } from '../../../base/messages/message';
 import type { Rule } from '../../../engines/placement/model/rule';
 import type { Action } from '../../actions/action';
+import { isDefaultRule } from '../../actions/pd-default-rule';
 import { ruleGroupIn, ruleKey, saveBundles, saveRules, setRuleGroup } from '../../actions/pd-rules';
 import { attachPolicy, dropPolicy, writePolicy } from '../../actions/sql';
 import type { Runbook } from '../runbook';
@@ -32,24 +33,28 @@ export function ruleCommands(runbook: Runbook): Action[] {
  * Returns the actions for the changed rules, and leaves PD's other rules alone. New and dropped rules go in one
  * request, because PD would reject an intermediate state with no rule or with two leader rules.
  */
-function ruleActions({ difference: { before, after, placement }, cluster, risks }: Runbook): Action[] {
+function ruleActions({ difference: { before, after, placement }, start, cluster, risks }: Runbook): Action[] {
   if (placement.ruleFiles.length + placement.droppedRules.length === 0) return [];
   const [old, wanted] = [writtenRules(before), writtenRules(after)];
   const [oldTexts, wantedTexts, pdTexts] = [ruleTexts(old), ruleTexts(wanted), ruleTexts(cluster.rules)];
-  // A rule needs a change if its wanted form differs both from the old files and from what PD has.
-  const needsChange = (rule: Rule) =>
-    [oldTexts, pdTexts].every((texts) => texts.get(ruleKey(rule)) !== wantedTexts.get(ruleKey(rule)));
+  const startTexts = ruleTexts(start.cluster.rules);
+  // A rule needs a change if PD does not have its wanted form, and the files or an earlier step have changed it.
+  const needsChange = (rule: Rule) => {
+    const [inOld, inWanted, inPd, atStart] = [oldTexts, wantedTexts, pdTexts, startTexts].map((texts) =>
+      texts.get(ruleKey(rule)),
+    );
+    return inPd !== inWanted && (inOld !== inWanted || atStart === inWanted);
+  };
   const changed = wanted?.rules.filter(needsChange) ?? [];
   const dropped = old?.rules.filter((rule) => needsChange(rule) && !wantedTexts.has(ruleKey(rule))) ?? [];
-  const isDefault = (rule: Rule) => ruleKey(rule) === 'pd/default';
   const writesDefault = after.placement?.ruleFiles.some(({ rules }) =>
-    rules.some(({ rule }) => isDefault(rule)),
+    rules.some(({ rule }) => isDefaultRule(rule)),
   );
-  const isNewVoter = (rule: Rule) => rule.role !== 'learner' && !isDefault(rule) && needsChange(rule);
+  const isNewVoter = (rule: Rule) => rule.role !== 'learner' && !isDefaultRule(rule) && needsChange(rule);
   // Warn if new voter rules apply on top of PD's default rule, which the user may have meant to replace.
   if (
     !writesDefault &&
-    wanted?.list.some(({ applied }) => applied.some(isDefault) && applied.some(isNewVoter))
+    wanted?.list.some(({ applied }) => applied.some(isDefaultRule) && applied.some(isNewVoter))
   )
     risks.push(message(keepsDefault));
   const groupIds = [...new Set([old, wanted].flatMap((set) => set?.groups.map(({ id }) => id) ?? []))];

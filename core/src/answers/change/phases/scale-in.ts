@@ -5,7 +5,6 @@
 
 import { atLeast } from '../../../base/facts/versions';
 import { message, tr } from '../../../base/messages/message';
-import { isTombstone } from '../../../input/cluster/as-running';
 import type { Instance } from '../../../input/cluster/cluster';
 import type { Description } from '../../../model/description/describe';
 import type { Action } from '../../actions/action';
@@ -100,9 +99,9 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
   const [first] = instances;
   if (first === undefined) return;
   const { deployer, difference, cluster } = runbook;
-  // On TiUP a Tombstone store only needs `prune`. On Kubernetes its Pod still has to be scaled in.
+  // On TiUP a store that has left already only needs `prune`. On Kubernetes its Pod still has to be scaled in.
   const toScaleIn = instances.filter(
-    (instance) => cluster.isKubernetes || !isTombstone(difference.before, instance),
+    (instance) => cluster.isKubernetes || !runbook.state.topology.leaving.has(instance.id),
   );
   const waves = toScaleIn.length === 0 ? [] : wavesOf(runbook, toScaleIn);
   const isLastCdc =

@@ -3,6 +3,7 @@
 import type { Role } from '../../../base/facts/roles';
 import { type Arguments, type Message, tr, type Wording } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
+import { copiesUnder, mainRulesOf } from '../../../model/description/placement/main-rules';
 import type { Node } from '../../../model/description/nodes';
 import { holdsRegions, refusedLabelKeys } from '../../../model/description/stores';
 import type { Difference } from '../../../model/difference/difference';
@@ -109,6 +110,7 @@ export function obstacleTo(
   const { maxReplicas, strictlyMatchLabel, locationLabels } = cluster.view.config.replication;
   const reducesLiveCopies =
     hasRole('tikv', [...restarts, ...leaves]) ||
+    copiesUnder(mainRulesOf(cluster.rules)) < copiesUnder(mainRulesOf(before.cluster.rules)) ||
     maxReplicas < before.cluster.view.config.replication.maxReplicas;
   // etcd accepts no new member while a member is down ("unhealthy cluster"). A dead member may always leave.
   const needsHealthyPd = hasRole('pd', [...restarts, ...joins, ...leaves.filter((node) => !isDead(node))]);

@@ -3,22 +3,17 @@
  * documentation, three-data-centers-in-two-cities-deployment.
  */
 
-import { matchesConstraint } from '../../engines/placement/label-constraint';
-import type { Rule, RuleRole } from '../../engines/placement/model/rule';
-import { blankStore } from '../../engines/placement/model/store';
-import type { RuleSet } from '../../engines/placement/rules/rule-set';
-import { isWithinZone, rankOf } from '../../input/cluster/level-names';
-import { isForTiflash } from './classes';
-import type { Description } from './describe';
-import { domainOf, type Node } from './nodes';
+import { matchesConstraint } from '../../../engines/placement/label-constraint';
+import type { RuleRole } from '../../../engines/placement/model/rule';
+import { blankStore } from '../../../engines/placement/model/store';
+import type { RuleSet } from '../../../engines/placement/rules/rule-set';
+import { isWithinZone, rankOf } from '../../../input/cluster/level-names';
+import type { Description } from '../describe';
+import { mainRulesOf } from './main-rules';
+import { domainOf, type Node } from '../nodes';
 
 /** A `near` member takes over if those beside the leaders fail. `none` is PD's default. */
 export const leaderPriority = { besideLeaders: 5, near: 3, none: 0 } as const;
-
-/** Returns the rules for TiKV at the start of the key space, which place the data without rules of its own. */
-export function mainRulesOf(set: RuleSet | undefined): Rule[] {
-  return set?.list[0]?.applied.filter((rule) => !isForTiflash(rule)) ?? [];
-}
 
 /**
  * Returns the priority of each PD member, or undefined for a member whose place is unknown. The place of a Pod is never
