@@ -96,6 +96,23 @@ describe('the shell functions that drain stores', () => {
     it(name, () => assert.deepEqual(run(command, text), [wanted, wanted]));
 });
 
+describe('the shell functions that replace Pods', () => {
+  const stores = { count: 1, stores: [{ store: { address: 'db-tikv-10.peer.svc:20160' } }] };
+  const leader = { name: 'db-pd-1.peer.db.svc.cluster.local' };
+  const members = { members: [{ name: 'db-pd-0' }, leader, { name: 'db-pd-10.peer' }], leader };
+  for (const [command, reply, wanted] of [
+    ['store_gone db-tikv-1', stores, '0 '],
+    ['store_gone db-tikv-10', stores, '1 '],
+    ['store_gone db-tikv-1', 'no leader', '1 '],
+    ['member_name db-pd-0', members, '0 db-pd-0'],
+    ['member_name db-pd-1', members, `0 ${leader.name}`],
+  ] as const)
+    it(`${command} gives ${wanted}`, () => {
+      const own = { ...access, platform: 'kubernetes', namespace: 'db' } as const;
+      assert.deepEqual(run(command, JSON.stringify(reply, null, 2), own), [wanted, wanted]);
+    });
+});
+
 describe('the commands of a recovery', () => {
   it('are valid for a shell', () => {
     const { status, stderr } = spawnSync('sh', ['-n'], { input: allLines().join('\n'), encoding: 'utf8' });

@@ -20,6 +20,7 @@ import { why } from '#core/commands/why';
 import type { SimulateResult } from '#core/model/results/results';
 import type { WhyResult } from '#core/model/results/why-result';
 import { filesOf, pairs, runningFilesOf } from '../../core/test/answers/change/drawn';
+import { groups, moves, tidbCluster } from '../../core/test/answers/change/moved-pods';
 import { inputFiles, runbookOf } from '../../core/test/answers/change/written';
 import { collectText } from '../../server/src/cli/output/collect-text';
 
@@ -96,6 +97,16 @@ describe('shellcheck', function () {
       ...drawn.map(([today, wanted]) => runbookOf(runningFilesOf(today), filesOf(wanted))),
     ];
     assertClean(books.flatMap(planScript));
+  });
+
+  it('passes the commands that replace Pods', () => {
+    const lost = [
+      [tidbCluster({}), 'store=orders-tikv-0,pd=orders-pd-0'],
+      [groups({}), 'store=kv-tikv-0'],
+    ] as const;
+    assertClean(Object.values(moves).flatMap(([today, wanted]) => planScript(runbookOf(today, wanted))));
+    for (const [text, fail] of lost)
+      assertClean(nextScripts(simulate(inputFiles(text), { language, fail, seed: 1 })));
   });
 
   it('passes the script of collect', () => {

@@ -10,6 +10,7 @@ import { isToml } from '../base/text/toml/toml-file';
 import type { Directive } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import { hasPrometheusOf } from '../input/formats/operator/monitors';
+import { storageClassesIn } from '../input/formats/operator/volume-kind';
 import type { Scenario } from '../input/formats/scenario/scenario';
 import { isSettings } from '../input/formats/settings/read';
 import { mayBeManifest, mayBeOurs, serverOfFile } from '../input/formats/sniff';
@@ -137,6 +138,7 @@ export function isWorthReading(name: string, text: string): boolean {
     isPlanName(name) ||
     isKustomization(name) ||
     mayBeManifest(text) ||
+    /\bStorageClass\b/.test(text) ||
     /\b[a-z]+_servers["']?[ \t]*:/.test(text)
   );
 }
@@ -144,7 +146,7 @@ export function isWorthReading(name: string, text: string): boolean {
 /**
  * Returns the other files of the folder that concern the cluster of `mainFile`, judging by their content:
  * - the cluster's other manifests, its TidbMonitor, and the base of a scale-out file;
- * - the plans of those files, and `kustomization.yaml`;
+ * - the plans of those files, StorageClasses, and `kustomization.yaml`;
  * - the cluster's rules and policies;
  * - the scale-out files for machines that those plans list, or all of them if `mainFile` has rules or policies.
  */
@@ -160,7 +162,8 @@ export function relatedByContent<F extends ReadFile>(mainFile: ReadFile, others:
     (file) =>
       [clusterFiles, placementFiles, scaleOutFiles].some((files) => files.includes(file)) ||
       planPaths.has(file.parsed.path.toLowerCase()) ||
-      (isKustomization(file.parsed.path) && mainFile.read.clusters.some(({ kubernetes }) => kubernetes)),
+      ((isKustomization(file.parsed.path) || storageClassesIn(file.parsed).length > 0) &&
+        mainFile.read.clusters.some(({ kubernetes }) => kubernetes)),
   );
 }
 

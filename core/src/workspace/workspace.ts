@@ -8,6 +8,7 @@ import type { ParsedFile, YamlNode } from '../base/text/tree/node';
 import type { Cluster } from '../input/cluster/cluster';
 import { isWorse, stateOfWord } from '../input/cluster/shown';
 import { withPrometheus } from '../input/formats/operator/monitors';
+import { storageClassesIn, withStorageClasses } from '../input/formats/operator/volume-kind';
 import { type Dump, readDump } from '../input/formats/pd/dump';
 import { instanceFinder } from '../input/formats/pd/match';
 import { detectRules } from '../input/formats/pd/rules/detect';
@@ -144,7 +145,12 @@ export function openWorkspace(
     ),
   );
   const parsedFiles = analysed.map(({ parsed }) => parsed);
-  const withMonitoring = joined.clusters.map((cluster) => withPrometheus(cluster, parsedFiles));
+  const classFiles = parsedFiles.filter((file) => storageClassesIn(file).length > 0);
+  const classFilesBeside = (cluster: Cluster) =>
+    classFiles.filter(({ path }) => folderOf(path) === folderOf(cluster.path));
+  const withMonitoring = joined.clusters.map((cluster) =>
+    withStorageClasses(withPrometheus(cluster, parsedFiles), classFilesBeside(cluster)),
+  );
   const withVersions = withMonitoring.map((cluster) => {
     const named = options.clusterName === undefined ? cluster : { ...cluster, tiupName: options.clusterName };
     return versioned(withShownStates(named, files), { files: analysed, settings }, options);

@@ -17,8 +17,10 @@ import {
   v2,
   yamlOf,
 } from '../../../core/test/answers/change/manifest-pairs';
+import { moves } from '../../../core/test/answers/change/moved-pods';
 import { partOf } from '../../../tools/mocha/runs';
 import type { ApiServer } from './api-server';
+import { tryReplacingPods } from './moved-pods';
 
 type NamedCheck = readonly [name: string, run: () => Promise<void>];
 
@@ -62,14 +64,14 @@ function plan(from: string, to: string): ChangeResult {
   return answer.result;
 }
 
-/** No Pod runs, so there is no pd-ctl, no SQL and no StatefulSet. The checks set the variables, or leave them out on purpose. */
+/** No Pod runs, so there is no pd-ctl, no SQL, no instance and no StatefulSet. The checks set the variables, or leave them out on purpose. */
 function scriptOf(
   { setup }: ChangeResult,
   steps: readonly { readonly commands: readonly string[] }[],
 ): string {
   const commands = steps
     .flatMap((step) => step.commands)
-    .filter((command) => /^kubectl (?!exec|delete .* statefulset)/m.test(command));
+    .filter((command) => /^kubectl (?!exec|delete .* statefulset|wait .* pd -l)/m.test(command));
   return [...setup.filter((line) => !line.startsWith('export ')), ...commands].join('\n');
 }
 
@@ -200,6 +202,10 @@ export function checks(server: ApiServer): NamedCheck[] {
         [`${generation}: live objects equal their file`, () => tryLive(old).then(() => tryLive(all))],
       ];
     }),
+    ...Object.entries(moves).map(
+      ([name, [from, to]]): NamedCheck => [`moved Pods, ${name}`, () => tryPlan(from, to)],
+    ),
+    ['moved Pods, one at a time', () => tryReplacingPods(server)],
     ['a patch stops without its secret', () => tryWithoutSecret('block cache beside a key')],
     ['a new object stops without its secret', () => tryWithoutSecret('monitor')],
     ['new: one machine', () => tryNew('1', '1', 'nothing')],

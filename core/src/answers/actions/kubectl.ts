@@ -234,7 +234,7 @@ function restartPods(pods: PodWorkload): Action {
  * Returns the label selector of the Pods and their volume claims. Sources: TiDB Operator's pkg/apis/label (v1) and
  * api/core/v1alpha1 (v2).
  */
-function selector({ object: { kind, name }, path: [component] }: PodWorkload): string {
+export function selector({ object: { kind, name }, path: [component] }: PodWorkload): string {
   return shellWord(
     component === undefined
       ? `pingcap.com/group=${name},pingcap.com/component=${kind.replace(/group$/, '')}`

@@ -29,6 +29,9 @@ const messages = {
   untilDrained: tr(
     'waits until these stores are empty, or their Regions have not become fewer for 5 minutes',
   ),
+  storeGone: tr('fails until the store of this Pod is Tombstone'),
+  notGone: tr('PD does not show this store as removed yet:'),
+  memberName: tr('the name of the PD member in this Pod'),
   mustShow: tr('prints its input, and fails unless a line matches'),
   jsonText: tr('escapes a text for a string of JSON or YAML'),
   clusterName: tr('set it as in tiup cluster list, or give regionwise --cluster-name'),
@@ -90,6 +93,22 @@ const shellFunctions: Readonly<
       String.raw`  /"address":/ { for (i in address) if (index($2, "\"" address[i] "${platform === 'kubernetes' ? '.' : '\\"'}") == 1) ids = ids (found++ ? "," : "") id }`,
       '  END { if (found == count) { print ids; exit }',
       `    print "${translate(messages.noStore, language)}", wanted > "/dev/stderr"; print "unknown"; exit 1 }'`,
+    ],
+  },
+  // PD's list leaves out the stores that are Tombstone.
+  store_gone: {
+    about: messages.storeGone,
+    body: (_, language) => [
+      `pd store | awk -F '"' -v pod="$1" '$2 == "count" { ok = 1 } $2 == "address" && index($4, pod ".") == 1 { left = 1 }`,
+      `  END { if (left || !ok) { print "${translate(messages.notGone, language)}", pod > "/dev/stderr"; exit 1 } }'`,
+    ],
+  },
+  // With `clusterDomain` or `acrossK8s`, a member's name is the whole DNS name of its Pod.
+  member_name: {
+    about: messages.memberName,
+    body: () => [
+      `pd member | awk -F '"' -v pod="$1" '$2 == "name" && index($4, pod ".") == 1 && !seen[$4]++ { name = $4; count++ }`,
+      `  END { print (count == 1 ? name : pod) }'`,
     ],
   },
   // pd-ctl exits with 0 even if PD refuses or is unreachable. It prints "Success" or JSON only for status 200, so awk

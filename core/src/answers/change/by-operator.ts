@@ -2,19 +2,21 @@
 
 import { roleName } from '../../base/facts/roles';
 import { atLeast } from '../../base/facts/versions';
+import type { Finding } from '../../base/findings/finding';
 import { message, type Template, tr } from '../../base/messages/message';
-import { asObject, type Json, sameJson } from '../../base/text/json/value';
+import { asObject } from '../../base/text/json/value';
+import { absolute } from '../../base/text/tree/place';
 import { asMap, asSequence, mapAt, textAt } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
-import type { PodSet, Zones } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
 import { effectiveJson } from '../../input/formats/operator/json';
 import { judgeUpdate } from '../../input/formats/operator/judge';
 import { untypedMounts } from '../../input/formats/operator/needs-release';
-import { isZoneSpread, requiredZones, selectedZone } from '../../input/formats/operator/scheduling';
 import { celRules } from '../../input/schemas/operator/cel-rules';
-import { counterpart, manifestsOf } from '../../model/difference/manifests';
-import { podSetsWith } from './kubectl';
+import type { Difference } from '../../model/difference/difference';
+import { counterpart, type Manifest, manifestsOf } from '../../model/difference/manifests';
+import { changesInPlace, podMovesOf } from '../../model/difference/pod-moves';
+import { checkPodScheduling } from './moving-pods/risks';
 import type { Phase, RefusalKind } from './runbook';
 
 /** Uses a finding's message, unchanged, as the reason of a refusal. */
@@ -53,14 +55,6 @@ const refusals = {
       'Compare without the annotation to see whether the rest has room. Then change it and replicas in one patch.',
     ),
   },
-  zones: {
-    reason: tr(
-      'The Pods of {subject} may now run only in {zones}. A Pod whose volume is in another zone would stay Pending after its restart.',
-    ),
-    instead: tr(
-      'Add a new group of Pods there (a second TidbCluster, or a new group), then scale this one in.',
-    ),
-  },
   pdGroup: {
     reason: tr(
       'TiDB Operator v2.0 fails on a cluster with two PDGroups, so one cannot take over from another.',
@@ -85,12 +79,6 @@ const risks = {
   webhook: tr(
     'If TiDB Operator’s webhook is on, it refuses a new [{section}] in the manifest. Then leave that out: what pd-ctl sets is in force.',
   ),
-  bound: tr(
-    'Volumes do not move with their Pods. A Pod of {subject} stays Pending if the new {key} rules out the Node or zone of its volume.',
-  ),
-  scheduling: tr(
-    '{key} decides on which Nodes the Pods of {subject} may run, and no file shows the Nodes. A restarted Pod may stay Pending, or land beside other Pods. Compare it with the labels and taints of the Nodes first.',
-  ),
   storageClass: tr('A new storageClassName applies to new volumes. The data is not moved to other storage.'),
 };
 
@@ -106,13 +94,26 @@ const bootstrapMessages: readonly Template[] = [
   celRules['bootstrapped-stays'].template,
 ];
 
+/** Returns true if a finding is about the old Nodes or volumes of Pods that the change replaces. */
+function isAvoidedByReplacement({ code, at }: Finding, { root }: Manifest, difference: Difference): boolean {
+  return podMovesOf(difference).some(({ object, set, isReplaced }) => {
+    if (!isReplaced || object.root !== root) return false;
+    const [{ from }, pods] = [absolute(at), absolute(set.pods)];
+    const isOfPods =
+      code === 'k8s/local-asks-more' || (code === 'k8s/storage-class-changed' && set.role !== 'pd');
+    return code === 'k8s/policy-moves-nothing' || (isOfPods && pods.from <= from && from < pods.to);
+  });
+}
+
 /** Checks each changed manifest as an update of the old one. Also refuses a scale-in while volumes are being resized. */
 const checkUpdates: Phase = (runbook) => {
   const { before, after, removed } = runbook.difference;
   const isDowngrade = !atLeast(after.version.value, before.version.value);
   for (const manifest of manifestsOf(after)) {
     const old = counterpart(manifest, manifestsOf(before));
-    const findings = old === undefined ? [] : judgeUpdate(manifest.root, old.root);
+    const findings = (old === undefined ? [] : judgeUpdate(manifest.root, old.root)).filter(
+      (finding) => !isAvoidedByReplacement(finding, manifest, runbook.difference),
+    );
     for (const { code, message: problem, at } of findings) {
       // Skip the findings that depend on `bootstrapped`, unless the old manifest explicitly sets it to false. TiDB
       // Operator sets that field when PD first runs, so manifests in git do not have it.
@@ -183,7 +184,8 @@ const checkClusterSwitches: Phase = (runbook) => {
       : what === 'volumes' && isEnabledInSpec(before, 'paused'),
   );
   if (isBlockedByPause) runbook.refuse(refusals.paused, 'paused', {}, placeOf('paused'));
-  if (changes.some(({ changesClass }) => changesClass)) runbook.risks.push(message(risks.storageClass));
+  if (changesInPlace(runbook.difference).some(({ changesClass }) => changesClass))
+    runbook.risks.push(message(risks.storageClass));
 };
 
 /** Checks the objects of TiDB Operator v2. */
@@ -197,65 +199,6 @@ const checkGroups: Phase = (runbook) => {
     if (kind === 'pdgroup' && path.at(-1) === 'mode') runbook.refuse(refusals.pdMode, 'mode', {}, at);
     const writesVolumes = path.length === 0 ? value !== null : path.at(-1) === 'volumes';
     if (writesVolumes) runbook.risks.push(...untypedMounts(root).map((one) => one.message));
-  }
-};
-
-/**
- * Returns the zones to which Kubernetes restricts the Pods. For a v2 group only the Pod overlay counts, because the
- * group's scheduling policy affects only new Pods.
- */
-function allowedZones({ pods, scheduling }: PodSet, kind: string): Zones | undefined {
-  if (kind === 'tidbcluster') return scheduling.zones;
-  const pod = asMap(findPath(pods, 'overlay.pod.spec')?.value);
-  return selectedZone(pod) ?? requiredZones(asMap(findPath(pod, 'affinity')?.value), false);
-}
-
-/** Matches the fields that decide on which Nodes a Pod may run. */
-const schedulingFields =
-  /\b(?:nodeSelector|nodeName|affinity|topologySpreadConstraints|tolerations|schedulerName|schedulingGates|priorityClassName|runtimeClassName)\b/;
-
-/** Returns true if the new list has every item of the old one. */
-function keepsItems(old: Json | undefined, value: Json): boolean {
-  const items = (list: Json | undefined): readonly Json[] => (Array.isArray(list) ? list : []);
-  return items(old).every((item) => items(value).some((other) => sameJson(item, other)));
-}
-
-/** Checks changes to Pod scheduling. A volume is bound to its zone, and a local volume to its Node. */
-const checkPodScheduling: Phase = (runbook) => {
-  const { before, after, kept, manifests: changes } = runbook.difference;
-  const oldPods = podSetsWith(before, kept);
-  for (const { object, set } of podSetsWith(after, kept)) {
-    const oldSet = oldPods.find((one) => one.object.name === object.name && one.set.name === set.name)?.set;
-    if (oldSet === undefined) continue;
-    const schedulingChanges = changes
-      .filter(({ what, sets }) => what === 'pods' && sets.includes(set))
-      .flatMap(({ path, old, value, at }) => {
-        const key = schedulingFields.exec(JSON.stringify([path, old, value]))?.[0];
-        // Another toleration only allows more Nodes.
-        const isWidened = path.at(-1) === 'tolerations' && keepsItems(old, value);
-        return key === undefined || isWidened ? [] : [{ key, at, isRemoved: value === null }];
-      });
-    const schedulingChange = schedulingChanges.find(({ isRemoved }) => !isRemoved) ?? schedulingChanges[0];
-    if (schedulingChange === undefined) continue;
-    const subject = roleName(set.role);
-    const { key, isRemoved } = schedulingChange;
-    const hasVolume = ['pd', 'tikv', 'tiflash', 'pump'].includes(set.role);
-    if (!hasVolume || isRemoved || !/^(?:nodeSelector|affinity|topologySpread)/.test(key)) {
-      runbook.risks.push(message(risks.scheduling, { subject, key }));
-      continue;
-    }
-    const zones = allowedZones(set, object.kind)?.values.map(({ name }) => name);
-    const { zones: oldZones, spread } = oldSet.scheduling;
-    // A Pod is stranded if its zone is no longer allowed. If the old manifest names no zones, the Pods' zones are
-    // unknown. A Pod is then certain to be stranded only if Pods that were spread over zones are now restricted to
-    // one zone.
-    const strandsPods =
-      oldZones === undefined
-        ? zones?.length === 1 && spread.some(isZoneSpread) && oldSet.instances.length > 1
-        : oldZones.values.some(({ name }) => zones?.includes(name) === false);
-    if (strandsPods)
-      runbook.refuse(refusals.zones, subject, { zones: zones?.join(', ') ?? '' }, schedulingChange.at);
-    else runbook.risks.push(message(risks.bound, { subject, key }));
   }
 };
 

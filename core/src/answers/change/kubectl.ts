@@ -204,7 +204,8 @@ function restartsOnConfig({ object, set }: LocatedPodSet): boolean {
     : text('updateStrategy.config') !== 'HotReload';
 }
 
-function patchOf(patches: readonly Patch[]): Json {
+/** Returns one merge patch for changes of the same object. */
+export function patchOf(patches: readonly Patch[]): Json {
   return patches.reduce<Json>((merged, patch) => withValueAt(merged, fullPath(patch), patch.value), {});
 }
 

@@ -10,6 +10,7 @@ import { type Check, trouble, verdictOf } from '../../model/results/verdict';
 import { assumedFacts, roomAssumptions, scaleInAssumptions } from '../conditions/assumptions';
 import { abbreviatedList } from '../conditions/name-lists';
 import { unclassifiedKeys } from './classes/refusals';
+import { unknownVolumes } from './moving-pods/risks';
 import { apiAssumptions } from './procedures/api-version';
 import { getsSmallerDisks } from './replacement/room';
 import type { Runbook } from './runbook';
@@ -86,6 +87,7 @@ export function changeOutcome(
   const conditions: Check[] = [
     {
       what: 'order',
+      trouble: unknownVolumes(difference, summary),
       rests: [...scaleInAssumptions(difference.before, difference.removed), ...apiAssumptions(difference)],
     },
     ...(unclassified.length === 0

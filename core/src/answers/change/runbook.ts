@@ -25,6 +25,7 @@ import { type CommandTarget, commandTargetOf } from '../diagnosis/advice/command
 import type { Deployer } from './deployer';
 import type { TemporaryFlaw } from './judge/flaw';
 import { kubectlDeployer } from './kubectl';
+import { withInterimPods } from './moving-pods/interim';
 import { followRules, type Part, partsOf, withParts, withTiflashSize } from './parts';
 import type { RefusalKind } from './refusal-kind';
 import { type DeadNodes, deadNodesOf } from './running/dead-machines';
@@ -158,7 +159,11 @@ export class Runbook {
     this.parts = partsOf(sides);
     const start = withParts(withTiflashSize(sides), this.parts);
     this.deadNodes = deadNodesOf(sides.today, difference);
-    this.start = startState(withNodesOf(start, sides.wanted.description), difference, this.deadNodes);
+    this.start = startState(
+      withInterimPods(withNodesOf(start, sides.wanted.description), sides.wanted.description, difference),
+      difference,
+      this.deadNodes,
+    );
     this.state = this.start;
     this.scriptStart = { start, cluster: this.cluster };
     this.presentNodes = new Set(start.nodes);

@@ -12,6 +12,7 @@ import { isObsoleteKey, onlyDropping } from './difference/old-keys';
 import { temporaryFlaws } from './judge/passing';
 import { type Task, writingInOrder } from './judge/search';
 import type { StateJudge } from './judge/state';
+import { movePodsPhase, shrinksBeforeMove } from './moving-pods/steps';
 import { largerHardwarePhase, smallerHardwarePhase } from './phases/hardware';
 import { addRevertedLabelsRisk } from './phases/labels';
 import { membersRejoin, pdPrioritiesPhase } from './phases/pd-priorities';
@@ -95,6 +96,7 @@ function tasksOf(runbook: Runbook): Task[] {
     { name: 'volumes', run: volumesPhase },
     { name: 'larger hardware', run: largerHardwarePhase },
     { name: 'shared fields', run: addSharedFieldSteps },
+    ...(shrinksBeforeMove(runbook) ? [] : [{ name: 'move Pods', run: movePodsPhase }]),
     ...configureTasks('first'),
     { name: 'old keys of PD', run: dropOldPdKeys },
     { name: 'upgrade', run: upgradePhase, follows: ['old keys of PD'] },
@@ -123,6 +125,9 @@ function tasksOf(runbook: Runbook): Task[] {
       },
     },
     { name: 'TiFlash', run: tiflashPhase },
+    ...(shrinksBeforeMove(runbook)
+      ? [{ name: 'move Pods', run: movePodsPhase, follows: ['placement', 'TiFlash'] }]
+      : []),
     ...configureTasks('joined'),
     ...removalTasks('remove', retiring),
     { name: 'smaller hardware', run: smallerHardwarePhase },

@@ -24,7 +24,9 @@ import { changed, inTurn, type Step } from './steps';
 const messages = {
   bound: tr('The manifests bind the Pods to {count} zones by name. Change those names by hand.'),
   examples: tr('The zones get example names under `sites` in the plan. Replace them with yours.'),
-  stay: tr('A running Pod stays in the zone of its volume. Only new Pods follow the spread.'),
+  stay: tr(
+    'A running Pod stays in the zone of its volume. The figures hold once the change plan has replaced such Pods.',
+  ),
 };
 
 export function podZones(proposal: Proposal): Result<Proposal> {

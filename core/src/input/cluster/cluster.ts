@@ -168,6 +168,8 @@ export interface KubernetesIdentity {
   readonly podSets: readonly PodSet[];
   /** The TidbMonitors and similar objects that watch the cluster. Only the `change` command fills this field. */
   readonly monitors?: readonly MapNode[];
+  /** The StorageClasses in the folder of the cluster's manifest. */
+  readonly storageClasses?: readonly MapNode[];
   /** The Pods of the cluster's TidbMonitors. They are not nodes of the cluster, and only sizing counts them. */
   readonly prometheus?: readonly MonitorPods[];
 }

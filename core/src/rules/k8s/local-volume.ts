@@ -1,9 +1,5 @@
 import { tr } from '../../base/messages/message';
-import type { MapNode, ScalarNode } from '../../base/text/tree/node';
-import { scalarAt } from '../../base/text/tree/walk';
-import type { PodSet } from '../../input/cluster/pod-set';
-import { isLocalClass } from '../../input/formats/operator/resources';
-import { itemsOf } from '../../input/formats/operator/validate/component';
+import { kindOfClass, volumeClassesOf } from '../../input/formats/operator/volume-kind';
 import type { Rule } from '../rule';
 import { podSetsOf } from './pod-sets';
 
@@ -15,8 +11,7 @@ export const localVolume: Rule = {
   varyingArgs: ['name'],
   check: function* (cluster) {
     for (const set of podSetsOf(cluster, 'pd', 'tikv', 'tiflash')) {
-      // Find the first storage class that looks local. Skip names that contain a template placeholder.
-      const at = storageClassesOf(set).find(({ text, template }) => !template && isLocalClass(text));
+      const at = volumeClassesOf(set).find((name) => name && kindOfClass(name, cluster) === 'local');
       if (at === undefined) continue;
       yield {
         at,
@@ -28,12 +23,3 @@ export const localVolume: Rule = {
     }
   },
 };
-
-/** Returns the storage classes that are set on the component, on its claims and on its volumes. */
-function storageClassesOf({ pods }: PodSet): ScalarNode[] {
-  const maps = [
-    pods,
-    ...['storageClaims', 'volumes'].flatMap((list) => itemsOf(pods, list).map(({ map }) => map)),
-  ];
-  return maps.flatMap((map: MapNode) => scalarAt(map, 'storageClassName') ?? []);
-}

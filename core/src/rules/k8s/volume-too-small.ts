@@ -4,7 +4,7 @@ import { parseReadableSize } from '../../base/units/bytes';
 import type { Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
 import { findPath } from '../../input/formats/keys';
-import { isLocalClass } from '../../input/formats/operator/resources';
+import { isLocalClass } from '../../input/formats/operator/volume-kind';
 import { configKey } from '../../input/schemas/config/catalogue';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';

@@ -10,11 +10,13 @@ import { listOf } from '../../../base/messages/punctuation';
 import { printDuration } from '../../../base/units/print';
 import type { Instance } from '../../../input/cluster/cluster';
 import { type HardwareChange, type HardwareResource, printAmount } from '../../../model/difference/hardware';
+import { replacedPods } from '../../../model/difference/pod-moves';
 import { machineOf } from '../../../model/sizing/components';
 import { stopForWork } from '../../actions/processes';
 import { breachesOf } from '../../conditions/breaches';
 import { afterMachineLoss } from '../../survive/take-down';
 import { describeNow } from '../judge/survival';
+import { addHardwareRisk } from '../moving-pods/risks';
 import { allHealthy, type Phase, type RefusalKind, type Runbook, type StepKind } from '../runbook';
 import { takeWantedCapacities } from './server-settings';
 
@@ -113,7 +115,9 @@ export const largerHardwarePhase: Phase = (runbook) => addSteps(runbook, false);
 export const smallerHardwarePhase: Phase = (runbook) => addSteps(runbook, true);
 
 function addSteps(runbook: Runbook, isSmaller: boolean): void {
-  const changes = ofMachines(runbook);
+  // A replaced Pod starts on the new hardware.
+  const replaced = replacedPods(runbook.difference);
+  const changes = ofMachines(runbook).filter(({ instance }) => !replaced.includes(instance.id));
   const online = changes.filter((change) => !needsStop(change) && shrinks(change) === isSmaller);
   for (const alike of groupBy(online, (one) => `${one.instance.role} ${summaryOf([one])}`).values())
     addOnlineStep(runbook, alike);
@@ -167,6 +171,7 @@ function addRestartStep(runbook: Runbook, changes: readonly [HardwareChange, ...
   const nodes = runbook.nodesOf(stopped);
   const reversed = changes.map(({ from, to, ...change }) => ({ ...change, from: to, to: from }));
   if (!isKubernetes && nodes.length > 1) judgeSharedMachine(runbook, machine, changes[0]);
+  if (isKubernetes) addHardwareRisk(runbook, stopped);
   runbook.add({
     kind: isKubernetes ? podsStep : machineStep,
     args: { machine, role: roleName(first.role), hardware: hardwareText(changes) },

@@ -54,7 +54,7 @@ const removeStoresStep: StepKind = {
   ),
 };
 
-const removeStorePodsStep: StepKind = {
+export const removeStorePodsStep: StepKind = {
   ...removeStoresStep,
   waitFor: tr('The stores are Tombstone and their Pods are gone. The operator removes one at a time.'),
   undo: tr('Wait until the scale-in has ended, then raise replicas again.'),

@@ -5,6 +5,7 @@
 
 import { message, tr } from '../../../base/messages/message';
 import type { Instance, Role } from '../../../input/cluster/cluster';
+import { replacedPods } from '../../../model/difference/pod-moves';
 import { scaleOutEndsWithError } from '../../actions/dead-nodes';
 import { countedNodes } from '../difference/phrases';
 import type { Runbook, StepKind } from '../runbook';
@@ -12,7 +13,7 @@ import { drainedInRollback, isReplacement } from './drain';
 import { restartStep } from './server-settings';
 import { wavesOf } from './waves';
 
-const addServersStep: StepKind = {
+export const addServersStep: StepKind = {
   title: tr('Add {nodes}'),
   before: [],
   waitFor: tr('The state of {names} is Up.'),
@@ -56,11 +57,8 @@ export function isStore({ role }: { readonly role: Role }): boolean {
 }
 
 /** Adds a step that scales out instances of one role. With `waitsForData`, the step lasts until PD has filled the new stores. */
-export function addScaleOutSteps(
-  runbook: Runbook,
-  instances: readonly Instance[],
-  waitsForData = true,
-): void {
+export function addScaleOutSteps(runbook: Runbook, wanted: readonly Instance[], waitsForData = true): void {
+  const instances = withoutMovedPods(runbook, wanted);
   const [first] = instances;
   if (first === undefined) return;
   const { deployer, difference, steps, cluster } = runbook;
@@ -110,4 +108,11 @@ export function addScaleOutSteps(
       commands: deployer.edit({}, tidb),
       operations: runbook.restart(tidb),
     });
+}
+
+/** Leaves out the new Pods that have already joined while their set moved to other Nodes. */
+function withoutMovedPods(runbook: Runbook, instances: readonly Instance[]): readonly Instance[] {
+  const moved = replacedPods(runbook.difference);
+  const joined = runbook.presentInstances(instances.filter(({ id }) => moved.includes(id)));
+  return instances.filter((instance) => !joined.includes(instance));
 }

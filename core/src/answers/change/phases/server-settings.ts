@@ -12,6 +12,7 @@ import { findPath } from '../../../input/formats/keys';
 import { type ConfigKey, configKey } from '../../../input/schemas/config/catalogue';
 import { snapshotKeys } from '../../../model/description/settings/snapshots';
 import { withFigures } from '../../../model/description/with-stores';
+import { changesInPlace } from '../../../model/difference/pod-moves';
 import { isPersistedByPd, type SettingChange, valueInForce } from '../../../model/difference/settings';
 import { deployedAs } from '../../../model/difference/tiup-fields';
 import type { Action, Command } from '../../actions/action';
@@ -63,7 +64,8 @@ const binlogEnds = tr(
 
 /** Adds two steps: one for the fields that need no restart, and one for the fields that restart every component. */
 export function addSharedFieldSteps(runbook: Runbook): void {
-  const { fields, manifests, kept } = runbook.difference;
+  const { fields, kept } = runbook.difference;
+  const manifests = changesInPlace(runbook.difference);
   // `manifests` lists the changes to Kubernetes manifests. In each, `sets` has the affected sets of Pods, and `what` is
   // the effect: `quiet` (no restart), `pods` (a restart) or `config` (a new configuration).
   addEditStep(runbook, noRestartStep, [], {
@@ -103,7 +105,7 @@ export function addServerSettingsStep(runbook: Runbook, role: Role, difference =
   const includesAny = (instances: readonly Instance[], ids: readonly string[] = []) =>
     instances.some(({ id }) => ids.includes(id));
   const configured = settings.flatMap(({ instances }) => instances);
-  const manifests = difference.manifests.filter(
+  const manifests = changesInPlace(runbook.difference, difference.manifests).filter(
     ({ what, sets }) =>
       sets.length === 1 &&
       ((what === 'pods' && includesAny(kept, sets[0]?.instances)) ||

@@ -7,6 +7,7 @@ import { roleName } from '../../../base/facts/roles';
 import { tr } from '../../../base/messages/message';
 import { asSequence, find } from '../../../base/text/tree/walk';
 import { withFigures } from '../../../model/description/with-stores';
+import { changesInPlace } from '../../../model/difference/pod-moves';
 import { deleteStatefulSet, kubectl } from '../../actions/kubectl';
 import { type LocatedPodSet, podSetsWith } from '../kubectl';
 import { allHealthy, type Phase, type StepKind } from '../runbook';
@@ -42,7 +43,7 @@ function volumeCount({ set }: LocatedPodSet): number {
 export const volumesPhase: Phase = (runbook) => {
   const { before, after, kept } = runbook.difference;
   for (const pods of podSetsWith(after, kept)) {
-    const manifests = runbook.difference.manifests.filter(
+    const manifests = changesInPlace(runbook.difference).filter(
       ({ what, sets }) => what === 'volumes' && sets.includes(pods.set),
     );
     const [oldPods] = podSetsWith(

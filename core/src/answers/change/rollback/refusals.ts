@@ -10,6 +10,7 @@ import type { ClusterState } from '../../actions/action';
 import { impossibilityChecks } from '../impossible';
 import { type Checker, storedText } from '../judge/files';
 import { stateJudge } from '../judge/state';
+import { interimInstances } from '../moving-pods/interim';
 import { Runbook, type RunbookRefusal, type WrittenStep } from '../runbook';
 import { obstacleTo } from '../running/obstacles';
 
@@ -115,7 +116,10 @@ function nodesOnly(
 ): Difference {
   const instances = [
     ...new Map(
-      [...forward.before.instances, ...forward.after.instances].map((one) => [one.id, one]),
+      [...forward.before.instances, ...forward.after.instances, ...interimInstances(forward)].map((one) => [
+        one.id,
+        one,
+      ]),
     ).values(),
   ];
   const [instancesBefore, instancesAfter] = [

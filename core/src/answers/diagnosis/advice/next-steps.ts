@@ -14,6 +14,7 @@ import {
   adviseRestoringPdMajority,
   adviseRestoringQuorums,
 } from './cases/bring-back';
+import { adviseReplacingPods } from './cases/lost-pods';
 import { pdMembersStartedEmpty, survivingPdMember } from './cases/pd-rebuild';
 import { adviseLongerDownTime, adviseStoppingOneByOne } from './cases/planned-work';
 import { adviseAfterTotalLoss, adviseRecovery, isAllLost } from './cases/recovery';
@@ -52,6 +53,7 @@ const advisers: readonly Adviser[] = [
   adviseOnTiflashReplicas,
   adviseOnStuckRemoval,
   adviseReplacingNodes,
+  adviseReplacingPods,
 ];
 
 const restoreNetwork = tr('Restore the network to {nodes}. They still run, and rejoin by themselves.');

@@ -6,6 +6,7 @@
 import type { Unrendered } from '../../../base/messages/rendered';
 import { labelValue } from '../../../engines/placement/store/label';
 import { isDisconnected } from '../../../engines/placement/store/state';
+import { volumeKindsByPod } from '../../../input/formats/operator/volume-kind';
 import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import type { Node } from '../../../model/description/nodes';
@@ -66,6 +67,7 @@ export function clusterTroubleOf(reached: ReachedState): ClusterTrouble {
     ...commandTargetOf(cluster, domains),
     ...reached.hindsight,
     ...survivorsOf(reached),
+    volumes: volumeKindsByPod(cluster.demand.subject.cluster),
     wideDomains: wideDomains(domains),
     pd: service.pd,
     tidbLost: service.tidb === 0 && service.tidbUnknown === undefined,

@@ -1,5 +1,6 @@
 /** Defines the input of the advice: which nodes are down, which Regions are affected, and what blocks PD. */
 
+import type { VolumeKind } from '../../../input/formats/operator/volume-kind';
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import type { ClusterAccess } from '../../actions/action';
 import type { NodeName } from '../../actions/processes';
@@ -18,6 +19,8 @@ export interface ClusterTrouble extends ClusterAccess {
   readonly liveNodes: readonly NodeName[];
   /** The nodes that do not answer and that TiUP or TiDB Operator still lists. */
   readonly deadNodes: readonly NodeName[];
+  /** The kind of each Pod's volumes, by the Pod's id. */
+  readonly volumes?: ReadonlyMap<string, VolumeKind>;
   /** The domains above the machine level, such as zones and racks, that have failed as a whole. */
   readonly wideDomains?: readonly FailedDomain[];
   /**

@@ -17,6 +17,7 @@ import { findPath } from '../keys';
 import { readThrottles, throttleOf } from '../throttles';
 import { configTree } from './config/config';
 import { itemsOf, textOf } from './validate/component';
+import { isLocalClass } from './volume-kind';
 
 /**
  * Returns the requests and limits of a TidbCluster's component. They can be overridden in `additionalContainers`, by an
@@ -189,9 +190,4 @@ export function quantityOf(scalar: ScalarNode | undefined): Sourced<number> | un
 
 function findItemByName(map: MapNode | undefined, listKey: string, name: string): MapNode | undefined {
   return itemsOf(map, listKey).find((item) => textOf(item.map, 'name') === name)?.map;
-}
-
-/** Returns whether the name of a storage class suggests local disks. This is only a heuristic. */
-export function isLocalClass(name: string): boolean {
-  return /(?:^|-)(?:local|hostpath|instance-?store|ephemeral)(?:-|$)/i.test(name);
 }

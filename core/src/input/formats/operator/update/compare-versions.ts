@@ -15,8 +15,9 @@ import { findPath } from '../../keys';
 import { configTree } from '../config/config';
 import { podSpec } from '../group';
 import { manifestRisk } from '../problem';
-import { componentContainer, dataVolume, groupContainer, isLocalClass, quantityOf } from '../resources';
+import { componentContainer, dataVolume, groupContainer, quantityOf } from '../resources';
 import { componentOf, textOf } from '../validate/component';
+import { isLocalClass } from '../volume-kind';
 
 const messages = {
   downgrade: tr(

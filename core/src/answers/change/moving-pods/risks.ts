@@ -1,0 +1,95 @@
+/** Says what a new scheduling of Pods depends on. No file shows the Nodes, and often none shows the kind of volume. */
+
+import { groupBy } from '../../../base/collections/maps';
+import { roleName } from '../../../base/facts/roles';
+import { type Message, message, type Template, tr } from '../../../base/messages/message';
+import type { Instance } from '../../../input/cluster/cluster';
+import { volumeKindsByPod } from '../../../input/formats/operator/volume-kind';
+import type { Difference } from '../../../model/difference/difference';
+import { type PodMove, podMovesOf } from '../../../model/difference/pod-moves';
+import { type Check, trouble } from '../../../model/results/verdict';
+import type { Phase, Runbook } from '../runbook';
+
+const risks = {
+  replaced: tr(
+    'A restart does not move the volumes of {subject}, so the Pods are replaced. If they already run where the new {key} wants them, the patch alone is enough.',
+  ),
+  twice: tr(
+    'The data of {subject} is copied twice, because the new file keeps the name of the object. To copy it once, give the new {key} to a second TidbCluster or group, and set the old replicas to 0.',
+  ),
+  unknownInZone: tr(
+    'No file tells the kind of the volumes of {subject}. Local and zonal ones need these steps. For volumes that every zone reaches, a restart is enough.',
+  ),
+  unknownOnNode: tr(
+    'No file tells the kind of the volumes of {subject}. Network volumes follow this restart within their zone. With local ones, the first Pod stays Pending, and the Pods must be replaced instead.',
+  ),
+  tell: tr(
+    'To tell the kind, save the output of `kubectl get storageclass -o yaml` as a YAML file beside the manifests, and plan again.',
+  ),
+  zonal: tr(
+    'The volumes of {subject} follow their Pods only within a zone. The new {key} must allow a Node with room in the zone of each volume.',
+  ),
+  hardware: tr(
+    'The volumes of {subject} are local, so its Pods cannot restart on other Nodes. Change the same machines, or select the new Nodes with a nodeSelector and plan again.',
+  ),
+  bound: tr(
+    'Volumes do not move with their Pods. A Pod of {subject} stays Pending if the new {key} rules out the Node or zone of its volume.',
+  ),
+  scheduling: tr(
+    '{key} decides on which Nodes the Pods of {subject} may run, and no file shows the Nodes. A restarted Pod may stay Pending, or land beside other Pods. Compare it with the labels and taints of the Nodes first.',
+  ),
+};
+
+const headlines = [
+  tr('{verdict}; the kind of volume is unknown'),
+  tr('The steps depend on the kind of volume, which is unknown'),
+];
+
+function dependsOnUnknownKind({ volumes, leaves, isByPolicy }: PodMove): boolean {
+  return volumes === 'unknown' && leaves !== undefined && !isByPolicy;
+}
+
+function risksOf(move: PodMove): Template[] {
+  const { set, changes, key, leaves, volumes, isReplaced } = move;
+  const isUnknown = dependsOnUnknownKind(move);
+  if (isReplaced)
+    return [
+      ...(isUnknown ? [risks.unknownInZone] : []),
+      risks.replaced,
+      ...(set.role === 'pd' ? [] : [risks.twice]),
+    ];
+  // A policy restarts nothing, and the check of the update reports it.
+  if (changes.every(({ what }) => what !== 'pods')) return [];
+  if (volumes === 'none' || volumes === 'shared') return [risks.scheduling];
+  if (leaves === 'node' && volumes !== 'local') return [isUnknown ? risks.unknownOnNode : risks.zonal];
+  const mayKeepApart =
+    /^(?:affinity|topologySpread)/.test(key) && changes.some(({ value }) => value !== null);
+  return [leaves !== undefined || mayKeepApart ? risks.bound : risks.scheduling];
+}
+
+/** Adds the risks of a new scheduling. Components with the same risk share one sentence. */
+export const checkPodScheduling: Phase = (runbook) => {
+  const moves = podMovesOf(runbook.difference);
+  for (const [key, sameKey] of groupBy(moves, (move) => move.key))
+    for (const risk of new Set(sameKey.flatMap(risksOf))) {
+      const roles = sameKey
+        .filter((move) => risksOf(move).includes(risk))
+        .map(({ set }) => roleName(set.role));
+      runbook.risks.push(message(risk, { key, subject: [...new Set(roles)].join(', ') }));
+    }
+  if (moves.some(dependsOnUnknownKind)) runbook.risks.push(message(risks.tell));
+};
+
+/** Returns why the order of the steps is in doubt, if it depends on a kind of volume that no file tells. */
+export function unknownVolumes(difference: Difference, verdict: Message): Check['trouble'] {
+  return podMovesOf(difference).some(dependsOnUnknownKind)
+    ? trouble('unknown', ...headlines.map((headline) => message(headline, { verdict })))
+    : undefined;
+}
+
+/** Adds a risk if the plan gives other hardware to Pods that cannot leave their Nodes. */
+export function addHardwareRisk(runbook: Runbook, pods: readonly Instance[]): void {
+  const kinds = volumeKindsByPod(runbook.difference.before);
+  const bound = pods.find(({ id }) => kinds.get(id) === 'local');
+  if (bound !== undefined) runbook.risks.push(message(risks.hardware, { subject: roleName(bound.role) }));
+}
