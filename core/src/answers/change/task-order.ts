@@ -88,7 +88,7 @@ function tasksOf(runbook: Runbook): Task[] {
   const rejoin = membersRejoin(difference);
   const priorities: Task = {
     name: 'PD priorities',
-    follows: ['add pd', ...(rejoin ? ['placement', 'TLS'] : [])],
+    follows: ['add pd', ...(rejoin ? ['placement', 'move Pods', 'TLS'] : [])],
     run: pdPrioritiesPhase,
   };
   return [

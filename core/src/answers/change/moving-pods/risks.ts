@@ -3,12 +3,10 @@
 import { groupBy } from '../../../base/collections/maps';
 import { roleName } from '../../../base/facts/roles';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
-import type { Instance } from '../../../input/cluster/cluster';
-import { volumeKindsByPod } from '../../../input/formats/operator/volume-kind';
 import type { Difference } from '../../../model/difference/difference';
 import { type PodMove, podMovesOf } from '../../../model/difference/pod-moves';
 import { type Check, trouble } from '../../../model/results/verdict';
-import type { Phase, Runbook } from '../runbook';
+import type { Phase } from '../runbook';
 
 const risks = {
   replaced: tr(
@@ -28,9 +26,6 @@ const risks = {
   ),
   zonal: tr(
     'The volumes of {subject} follow their Pods only within a zone. The new {key} must allow a Node with room in the zone of each volume.',
-  ),
-  hardware: tr(
-    'The volumes of {subject} are local, so its Pods cannot restart on other Nodes. Change the same machines, or select the new Nodes with a nodeSelector and plan again.',
   ),
   bound: tr(
     'Volumes do not move with their Pods. A Pod of {subject} stays Pending if the new {key} rules out the Node or zone of its volume.',
@@ -85,11 +80,4 @@ export function unknownVolumes(difference: Difference, verdict: Message): Check[
   return podMovesOf(difference).some(dependsOnUnknownKind)
     ? trouble('unknown', ...headlines.map((headline) => message(headline, { verdict })))
     : undefined;
-}
-
-/** Adds a risk if the plan gives other hardware to Pods that cannot leave their Nodes. */
-export function addHardwareRisk(runbook: Runbook, pods: readonly Instance[]): void {
-  const kinds = volumeKindsByPod(runbook.difference.before);
-  const bound = pods.find(({ id }) => kinds.get(id) === 'local');
-  if (bound !== undefined) runbook.risks.push(message(risks.hardware, { subject: roleName(bound.role) }));
 }

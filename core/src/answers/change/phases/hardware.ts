@@ -9,6 +9,7 @@ import { type Message, message, type Template, tr } from '../../../base/messages
 import { listOf } from '../../../base/messages/punctuation';
 import { printDuration } from '../../../base/units/print';
 import type { Instance } from '../../../input/cluster/cluster';
+import { volumeKindsByPod } from '../../../input/formats/operator/volume-kind';
 import { type HardwareChange, type HardwareResource, printAmount } from '../../../model/difference/hardware';
 import { replacedPods } from '../../../model/difference/pod-moves';
 import { machineOf } from '../../../model/sizing/components';
@@ -16,7 +17,6 @@ import { stopForWork } from '../../actions/processes';
 import { breachesOf } from '../../conditions/breaches';
 import { afterMachineLoss } from '../../survive/take-down';
 import { describeNow } from '../judge/survival';
-import { addHardwareRisk } from '../moving-pods/risks';
 import { allHealthy, type Phase, type RefusalKind, type Runbook, type StepKind } from '../runbook';
 import { takeWantedCapacities } from './server-settings';
 
@@ -84,6 +84,10 @@ const podsStep: StepKind = {
   ],
   waitFor: tr('All of them have restarted and are Up.'),
 };
+
+const localVolumes = tr(
+  'The volumes of {subject} are local, so its Pods cannot restart on other Nodes. Change the same machines, or select the new Nodes with a nodeSelector and plan again.',
+);
 
 const conditions = {
   downTime: tr(
@@ -171,7 +175,7 @@ function addRestartStep(runbook: Runbook, changes: readonly [HardwareChange, ...
   const nodes = runbook.nodesOf(stopped);
   const reversed = changes.map(({ from, to, ...change }) => ({ ...change, from: to, to: from }));
   if (!isKubernetes && nodes.length > 1) judgeSharedMachine(runbook, machine, changes[0]);
-  if (isKubernetes) addHardwareRisk(runbook, stopped);
+  if (isKubernetes) addLocalVolumesRisk(runbook, stopped);
   runbook.add({
     kind: isKubernetes ? podsStep : machineStep,
     args: { machine, role: roleName(first.role), hardware: hardwareText(changes) },
@@ -229,4 +233,11 @@ function summaryOf(changes: readonly HardwareChange[]): string {
   return distinct(changes)
     .map((change) => `${change.resource} ${printed(change).from} -> ${printed(change).to}`)
     .join(', ');
+}
+
+/** Adds a risk if the plan gives other hardware to Pods that cannot leave their Nodes. */
+function addLocalVolumesRisk(runbook: Runbook, pods: readonly Instance[]): void {
+  const kinds = volumeKindsByPod(runbook.difference.before);
+  const bound = pods.find(({ id }) => kinds.get(id) === 'local');
+  if (bound !== undefined) runbook.risks.push(message(localVolumes, { subject: roleName(bound.role) }));
 }

@@ -4,6 +4,7 @@ import { message, tr } from '../../../base/messages/message';
 import { leaderPrioritiesOf, leaderPriority } from '../../../model/description/placement/leader-priorities';
 import { mainRulesOf } from '../../../model/description/placement/main-rules';
 import type { Difference } from '../../../model/difference/difference';
+import { podMovesOf } from '../../../model/difference/pod-moves';
 import { pdCommand } from '../../actions/pd-ctl';
 import { setLeaderPriority } from '../../actions/pd-settings';
 import type { Phase, StepKind } from '../runbook';
@@ -33,8 +34,10 @@ const unknownPlace = tr(
 );
 
 /** Returns true if members leave PD and join again. PD keeps a priority by the member's id, so they lose theirs. */
-export function membersRejoin({ fields, redeployed }: Difference): boolean {
-  return fields.some(isTlsSwitch) || redeployed.some(([{ role }]) => role === 'pd');
+export function membersRejoin(difference: Difference): boolean {
+  const { fields, redeployed } = difference;
+  const replacesPods = podMovesOf(difference).some(({ set, isReplaced }) => isReplaced && set.role === 'pd');
+  return replacesPods || fields.some(isTlsSwitch) || redeployed.some(([{ role }]) => role === 'pd');
 }
 
 /** Returns the priorities by the members' ids, and the rules behind them as comparable text. */
