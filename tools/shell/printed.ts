@@ -17,11 +17,13 @@ import { parseFile } from '#core/base/text/parse';
 import { collect } from '#core/commands/collect';
 import { simulate } from '#core/commands/simulate';
 import { why } from '#core/commands/why';
+import { leaderScriptText } from '#core/generate/new/leader-files';
 import type { SimulateResult } from '#core/model/results/results';
 import type { WhyResult } from '#core/model/results/why-result';
 import { filesOf, pairs, runningFilesOf } from '../../core/test/answers/change/drawn';
 import { groups, moves, tidbCluster } from '../../core/test/answers/change/moved-pods';
-import { inputFiles, runbookOf } from '../../core/test/answers/change/written';
+import { inputFiles, rule, runbookOf } from '../../core/test/answers/change/written';
+import { describedIn, edited } from '../../core/test/generate/reshape/clusters';
 import { collectText } from '../../server/src/cli/output/collect-text';
 
 const language = 'en';
@@ -107,6 +109,24 @@ describe('shellcheck', function () {
     assertClean(Object.values(moves).flatMap(([today, wanted]) => planScript(runbookOf(today, wanted))));
     for (const [text, fail] of lost)
       assertClean(nextScripts(simulate(inputFiles(text), { language, fail, seed: 1 })));
+  });
+
+  it('passes the way to two cities and back, and leaders.sh', () => {
+    const today = sample('three-zones');
+    const written = edited(inputFiles(today), 'layout two-cities');
+    const wanted = Object.fromEntries(written.map(({ path, text }) => [path, text]));
+    const books = [runbookOf(today, wanted), runbookOf(wanted, today)];
+    const forPods = leaderScriptText(
+      describedIn(
+        inputFiles({
+          ...sample('kubernetes'),
+          'leaders.json': JSON.stringify([rule('leader', 1, ['z1'], 'leader')]),
+        }),
+      ),
+      language,
+    );
+    assert.match(forPods, /NEAR_PD/);
+    assertClean([...books.flatMap(planScript), wanted['leaders.sh'] ?? assert.fail(), forPods]);
   });
 
   it('passes the script of collect', () => {

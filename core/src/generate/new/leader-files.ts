@@ -97,7 +97,7 @@ export function leaderScriptText(cluster: Description, language: Language): stri
   ];
   const file = leaderFileNames.rules;
   const commands = [
-    ...saveRuleFileCommands(access, file, Object.values(leaderRuleIds)),
+    ...saveRuleFileCommands(access, file, [leaderRuleIds.leader, leaderRuleIds.beside, leaderRuleIds.far]),
     ...commandLines(actions, access),
   ].map(sanitizeLine);
   return [

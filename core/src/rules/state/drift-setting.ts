@@ -1,5 +1,6 @@
 /** Reports settings whose value in the dump of PD's configuration differs from the file. */
 
+import { ownsDefaultRule } from '../../answers/change/state';
 import { tr } from '../../base/messages/message';
 import type { MapNode, YamlNode } from '../../base/text/tree/node';
 import { resolve } from '../../base/text/tree/walk';
@@ -12,6 +13,9 @@ import { standingsOf } from '../../model/description/facts';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { sectionKey } from '../settings';
+
+/** The settings that place nothing once rules decide the copies. A change plan then leaves them alone in PD. */
+const outrankedKeys = ['replication.max-replicas', 'replication.isolation-level'];
 
 export const driftSetting: Rule = {
   code: 'state/drift-setting',
@@ -27,6 +31,7 @@ export const driftSetting: Rule = {
       for (const setting of allSettingsOf(map)) {
         const valueInPd = resolve(findPath(config, setting.entry.key)?.value);
         if (valueInPd === undefined || sameValue(setting, valueInPd, map)) continue;
+        if (outrankedKeys.includes(setting.entry.key) && ownsDefaultRule(cluster)) continue;
         yield* differingSetting(setting, valueInPd, map);
       }
     }

@@ -5,10 +5,11 @@
 
 import { tr } from '../../../base/messages/message';
 import type { Rule } from '../../../engines/placement/model/rule';
+import { copiesUnder } from '../../../model/description/placement/main-rules';
 import { hasPdSetting } from '../../../model/description/settings/pd-config';
 import { type ReplicationEdit, setBesideRules } from '../../actions/pd-default-rule';
 import { ruleKey } from '../../actions/pd-rules';
-import type { Runbook, StepKind } from '../runbook';
+import type { RefusalKind, Runbook, StepKind } from '../runbook';
 import { ownsDefaultRule } from '../state';
 import { setInPdStep } from './pd-settings';
 import { changedReplication, setReplication, takeWantedLabels } from './placement-steps';
@@ -30,6 +31,26 @@ const tooFewStores = tr(
 const staysLocked = tr(
   'PD’s settings may differ from the rule pd/default, and PD then refuses to change them.',
 );
+
+const outranked: RefusalKind = {
+  reason: tr('Placement rules decide the copies, so a new {subject} alone changes nothing.'),
+  instead: tr('Change count or isolation_level in the file of the rules too.'),
+};
+
+/** Refuses a new `max-replicas` or `isolation-level` that differs from the `rules`, which the change leaves alone. */
+export function refuseOutranked(runbook: Runbook, rules: readonly Rule[]): void {
+  const valuesInRules = {
+    'max-replicas': [rules, rules.filter(({ role }) => role !== 'learner')].map(
+      (some) => `${copiesUnder(some)}`,
+    ),
+    'isolation-level': rules.map(({ isolationLevel }) => isolationLevel),
+  };
+  for (const [name, values] of Object.entries(valuesInRules)) {
+    const change = runbook.difference.settings.find(({ key }) => key === `replication.${name}`);
+    if (change?.after !== undefined && !change.isInForce && !values.includes(change.after))
+      runbook.refuse(outranked, name, {}, change.at);
+  }
+}
 
 /** Returns the rules as PD has them. The model leaves out an isolation level whose labels are unknown. */
 export function rulesInPd({ start, sides }: Runbook, rules: readonly Rule[]): Rule[] {

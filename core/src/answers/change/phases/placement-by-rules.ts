@@ -19,7 +19,13 @@ import { storeNamesIn } from '../../actions/tiup';
 import { countedNodes } from '../difference/phrases';
 import type { Phase, Runbook, StepKind } from '../runbook';
 import { ruleTexts, writtenRules } from '../state';
-import { followSettingsAgain, lowerMaxReplicas, rulesInPd, setLocationLabels } from './mirrored-settings';
+import {
+  followSettingsAgain,
+  lowerMaxReplicas,
+  refuseOutranked,
+  rulesInPd,
+  setLocationLabels,
+} from './mirrored-settings';
 import { addConfiguringStep, changeRules, rulesDraft, rulesStep } from './placement-steps';
 import { addLabelDeletions, relabel } from './relabel';
 import { extraRulesOf, placesText, rulesNotIn, type Site, sitesOf, withFences } from './rule-stages';
@@ -78,6 +84,7 @@ export const placeByRules: Phase = (runbook) => {
     rulesInPd(runbook, mainRulesOf(runbook.cluster.rules)),
     mainRulesOf(writtenRules(after)),
   ];
+  if (!changesRules) refuseOutranked(runbook, wanted);
   const growth = copiesUnder(wanted) - copiesUnder(old);
   const [arriving, departing] = canBeStaged(runbook, [...old, ...wanted])
     ? [sitesAmong(runbook.cluster, wanted, joining), sitesAmong(runbook.cluster, old, leaving)]
