@@ -64,6 +64,8 @@ export function leaderRulesText(placement: LeaderPlacement): string {
     count,
     label_constraints: constraints,
     location_labels: placement.locationLabels,
+    // A single copy leaves none for `default`, so the leader's rule must disable PD's own.
+    ...(id === leaderRuleIds.leader && copies === 1 && { override: true }),
     // PD never adds the first peer of a rule with an isolation level, and a rule of one peer needs none.
     ...(id === leaderRuleIds.others && { isolation_level: placement.isolationLevel }),
   });

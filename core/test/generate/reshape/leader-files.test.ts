@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { edited, filesOf, threeZones } from './clusters';
+import { copiesUnder, mainRulesOf } from '#core/model/description/placement/main-rules';
+import { describedIn, edited, filesOf, threeZones } from './clusters';
 
 const today = filesOf({ ...threeZones, isExplicit: true }).map(({ path, text }) => ({
   path,
@@ -19,4 +20,12 @@ describe('leaders.sh', () => {
         written().find(({ path }) => path === 'leaders.sh')?.text ?? '',
         /https:.*--cacert.*"id":"far"}.*priority pd-1 0.*priority pd-2 5.*priority pd-3 0/s,
       ));
+});
+
+describe('leaders.json', () => {
+  for (const copies of [1, 3, 5])
+    it(`places exactly ${copies} of each Region`, () => {
+      const { rules } = describedIn(edited(today, 'leaders zone=z1', `replicas ${copies}`));
+      assert.equal(copiesUnder(mainRulesOf(rules)), copies);
+    });
 });
