@@ -3,8 +3,9 @@
 export { changing } from './change';
 export { collect } from './collect';
 export { type Comparison, comparing, comparingVersions } from './compare/compare';
+export { filesToWrite } from './compare/files-to-write';
 export { orderOf, sheetOf } from './compare/sheet';
-export { editedVersion, filesToWrite, otherVersion, type Version } from './compare/versions';
+export { editedVersion, otherVersion, type Version } from './compare/versions';
 export { importWarnings, pastedIn, wholeFiles, withPasted } from './library/pasted';
 export { sizeLazily } from './library/size';
 export { maxHorizonMonths } from './library/validate';

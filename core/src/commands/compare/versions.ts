@@ -3,16 +3,11 @@
 import { remembered } from '../../base/collections/remembered';
 import { type Language, type Message, message, render, tr, translate } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
-import { leaderFileNames } from '../../generate/new/leader-files';
 import { parseEdit } from '../../generate/reshape/cluster-edit';
-import { leaderScriptOf } from '../../generate/reshape/leader-rules';
 import { editableProposal, withEdit } from '../../generate/reshape/reshape';
 import { abbreviatedList, notesBesideAddresses } from '../../generate/what-if/nodes';
 import { isAboutBothSides } from '../../generate/what-if/without-dumps';
-import { planPath } from '../../input/formats/plan/edit';
 import type { InputFile } from '../../workspace/files';
-import { filesAbout } from '../../workspace/files-about';
-import { folderOf } from '../../workspace/paths';
 import { type OpenedCluster, type Proposal, proposalOf } from '../../workspace/proposal/proposal';
 import type { AnswerOptions } from '../answer';
 import { openAlone, openProposal, versionOf } from '../open-proposal';
@@ -101,45 +96,4 @@ export function editedVersion(
 /** Returns the notes of a version in words, each once. */
 export function notesOf({ notes = [] }: Version, language: Language): string[] {
   return [...new Set(notes.map((note) => render(note, language)))];
-}
-
-/**
- * Returns the files of a version for a folder of its own, the topology first and without dumps.
- * The topology and the plan get today's names. A
- * version without a plan or rules of its own has today's, so it gets those files too.
- */
-export function filesToWrite(
-  today: OpenedCluster | undefined,
-  version: OpenedCluster,
-  language: Language,
-): Pick<InputFile, 'path' | 'text'>[] {
-  const { cluster, workspace, plan } = version;
-  const nameOf = (path: string) => path.slice(folderOf(path).length).replace(/^\//, '');
-  // A scale-out file is written beside its base, so both keep their names.
-  const name = nameOf(cluster.base === undefined ? (today ?? version).cluster.path : cluster.path);
-  const textOf = (path: string) =>
-    [...workspace.files, ...(today?.workspace.files ?? [])].find(
-      (file) => file.path === path && file.dump === undefined,
-    )?.parsed.text;
-  const paths = [
-    cluster.path,
-    ...filesAbout(cluster, workspace),
-    ...(cluster.placement?.ruleFiles.map(({ path }) => path) ?? []),
-    ...(cluster.placement?.policies.map(({ at }) => at.block.path) ?? []),
-  ];
-  const files = paths.flatMap((path) => {
-    const text = textOf(path);
-    const written =
-      path === cluster.path
-        ? name
-        : path === plan?.path && cluster.base === undefined
-          ? planPath(name)
-          : nameOf(path);
-    return text === undefined ? [] : [[written, { path: written, text }] as const];
-  });
-  const script = leaderScriptOf(version, language);
-  return [
-    ...new Map(files).values(),
-    ...(script === undefined ? [] : [{ path: leaderFileNames.script, text: script }]),
-  ];
 }

@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { sum } from '#core/base/collections/sum';
 import { change } from '#core/commands/change';
-import { filesToWrite, withEdits } from '#core/commands/compare/versions';
+import { filesToWrite } from '#core/commands/compare/files-to-write';
+import { withEdits } from '#core/commands/compare/versions';
 import { openProposal, openToday } from '#core/commands/open-proposal';
 import { table } from './table';
 import { type Files, inputFiles, opened, storeDump } from './written';

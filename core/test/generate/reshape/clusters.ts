@@ -3,7 +3,8 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
 import type { Result } from '#core/base/result';
-import { filesToWrite, withEdits } from '#core/commands/compare/versions';
+import { filesToWrite } from '#core/commands/compare/files-to-write';
+import { withEdits } from '#core/commands/compare/versions';
 import { openToday } from '#core/commands/open-proposal';
 import { type Description, describeCluster } from '#core/model/description/describe';
 import type { InputFile } from '#core/workspace/files';
