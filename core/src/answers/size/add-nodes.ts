@@ -16,18 +16,18 @@ import { sectionOfRole } from '../../input/schemas/tiup/topology';
 import type { Description } from '../../model/description/describe';
 import type { Component } from '../../model/results/size-result';
 import { instancesOf, roleOf } from '../../model/sizing/components';
+import type { Addressing } from '../../workspace/proposal/proposal';
 import { type NewMachine, type NewProcess, newMachinesOf, type Ordered } from './new-machines';
 import { recordMeasuredOn } from './observed';
 
 /**
  * Returns the edits, which may be in several files; `edit.at.block.path` names the file of each. Returns undefined if
- * the files cannot take the nodes, as with TiUP's own `meta.yaml` or a manifest without Pods of the component. New
- * machines avoid `usedAddresses`, which belong to other clusters.
+ * the files cannot take the nodes, as with TiUP's own `meta.yaml` or a manifest without Pods of the component.
  */
 export function addNodes(
   description: Description,
   orders: Ordered,
-  usedAddresses: readonly string[] = [],
+  addressing: Addressing = { usedAddresses: [] },
 ): Edit[] | undefined {
   const { cluster } = description.demand.subject;
   // Add nothing if the file already has undeployed stores of a role that is being ordered. The order was computed for
@@ -36,7 +36,7 @@ export function addNodes(
     undeployedStores(cluster).some(({ role }) => orders.some(({ component }) => roleOf(component) === role))
   )
     return undefined;
-  return addMachines(description, newMachinesOf(description, orders, usedAddresses));
+  return addMachines(description, newMachinesOf(description, orders, addressing));
 }
 
 /** Works like `addNodes`, for machines that have been made already. */

@@ -1,12 +1,14 @@
-/** Generates the new machines of an order, with unused addresses and names. */
+/** Generates the new machines of an order, with stand-ins for their addresses. */
 
 import { cached, groupBy } from '../../base/collections/maps';
 import type { Instance } from '../../input/cluster/cluster';
-import { isMachineLevel, isWithinZone } from '../../input/cluster/level-names';
+import { isMachineLevel, rankOf } from '../../input/cluster/level-names';
+import { standInGenerator } from '../../input/cluster/stand-ins';
 import type { Description } from '../../model/description/describe';
 import { domainOf, type Node } from '../../model/description/nodes';
 import type { Component, NewNodes } from '../../model/results/size-result';
 import { instancesOf, roleOf } from '../../model/sizing/components';
+import type { Addressing } from '../../workspace/proposal/proposal';
 import type { Order } from './order';
 
 export interface NewProcess {
@@ -30,11 +32,11 @@ export type Ordered = readonly Pick<Order, 'component' | 'add'>[];
 export function newMachinesOf(
   description: Description,
   orders: Ordered,
-  usedAddresses: readonly string[],
+  addressing: Addressing,
 ): NewMachine[] {
   const { levels } = description;
   const { cluster } = description.demand.subject;
-  const newMachine = machineMaker(description, usedAddresses);
+  const newMachine = machineMaker(description, addressing);
   return orders.flatMap(({ component, add }) => {
     const present = instancesOf(cluster, component);
     // Each entry of `add` asks for nodes in one location, modelled on the existing instance `like`.
@@ -60,33 +62,21 @@ export function newMachinesOf(
 }
 
 /**
- * Returns a function that makes a machine with a process for each template, in the location that `labels` give. Its
- * address is counted up from that of an existing machine there, so that it stays in its zone's subnet if possible. A new
- * zone gets a subnet of its own.
+ * Returns a function that makes a machine with a process for each template, in the location that `labels` give. A
+ * stand-in is both its address and its host label. An example address and its label count up from the nearest machine's.
  */
-export function machineMaker(description: Description, usedAddresses: readonly string[]) {
+export function machineMaker(description: Description, { usedAddresses, newAddresses }: Addressing) {
   const { nodes, levels } = description;
   const addresses = [
     ...nodes.map(({ machineName }) => machineName),
     ...(description.demand.subject.plan?.hosts.keys() ?? []),
     ...usedAddresses,
   ];
+  const names = nodes.flatMap(({ name, domains }) => [name, ...domains.values()]);
+  const usesStandIns = newAddresses !== 'examples';
+  const freeStandIn = standInGenerator([...addresses, ...names]);
   const freeAddress = freeNameGenerator(addresses);
-  const freeName = freeNameGenerator(nodes.flatMap(({ name, domains }) => [name, ...domains.values()]));
-  const subnetOf = (address: string) => address.replace(/\.\d+$/, '.0');
-  const usedSubnets = new Set(addresses.map(subnetOf));
-  const subnetOfNewZone = new Map<string, string>();
-  const addressBefore = (address: string, labels: NewNodes['labels']) => {
-    const zone = Object.entries(labels).filter(([key]) => levels.includes(key) && !isWithinZone(key));
-    const isKnown = nodes.some((node) => zone.every(([key, value]) => domainOf(node, key) === value));
-    if (isKnown || !ipv4Pattern.test(address)) return address;
-    return cached(subnetOfNewZone, zone.join(), () => {
-      let subnet = subnetOf(address);
-      while (usedSubnets.has(subnet)) subnet = subnetOf(successor(subnet.replace(/0$/, '254')));
-      usedSubnets.add(subnet);
-      return subnet;
-    });
-  };
+  const freeName = freeNameGenerator(names);
   const hostKey = levels.find(isMachineLevel) ?? levels.at(-1);
   const nearestByLocation = new Map<string, Node | undefined>();
   return (
@@ -97,21 +87,32 @@ export function machineMaker(description: Description, usedAddresses: readonly s
     const nearest = cached(nearestByLocation, JSON.stringify([component, labels]), () =>
       nearestNode(description, component, labels),
     );
-    const address = freeAddress(addressBefore(nearest?.machineName ?? '10.0.1.1', labels));
-    // If the nearest machine has a host label, the new machine needs one too, and follows the same naming.
+    const address = usesStandIns ? freeStandIn(component) : freeAddress(nearest?.machineName ?? '10.0.1.1');
+    // If the nearest machine has a host label, the new machine needs one too.
     const nearestHostLabel =
       hostKey === undefined || hostKey in labels || nearest === undefined
         ? undefined
         : domainOf(nearest, hostKey);
+    const isAddress = (key: string) =>
+      nearestHostLabel === nearest?.address ||
+      (usesStandIns && (isMachineLevel(key) || rankOf(key) === undefined));
     const hostLabels =
       hostKey === undefined || nearestHostLabel === undefined
         ? {}
-        : { [hostKey]: nearestHostLabel === nearest?.address ? address : freeName(nearestHostLabel) };
-    const processes = templates.map((template) => ({
-      like: template,
-      labels: { ...labels, ...hostLabels },
-      name: template?.name && freeName(template.name.value),
-    }));
+        : { [hostKey]: isAddress(hostKey) ? address : freeName(nearestHostLabel) };
+    const processes = templates.map((template) => {
+      // A template may have a host label although PD has no such level, or the nearest machine has none.
+      const ownKey = template?.labels.find(({ key }) => isMachineLevel(key))?.key;
+      const all = { ...labels, ...hostLabels };
+      return {
+        like: template,
+        labels:
+          !usesStandIns || ownKey === undefined || Object.keys(all).some(isMachineLevel)
+            ? all
+            : { ...all, [ownKey]: address },
+        name: template?.name && freeName(template.name.value),
+      };
+    });
     return { component, address, processes };
   };
 }
@@ -133,7 +134,7 @@ function nearestNode({ nodes }: Description, component: Component, labels: NewNo
 }
 
 /** Returns a function that counts up from a name to the next free name, and never returns a name twice. */
-export function freeNameGenerator(used: readonly string[]): (after: string) => string {
+function freeNameGenerator(used: readonly string[]): (after: string) => string {
   const taken = new Set(used.map((name) => name.toLowerCase()));
   return (after) => {
     let name = successor(after);

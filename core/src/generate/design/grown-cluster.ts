@@ -160,7 +160,10 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
   const edits =
     ordersWithShortage.length === 0
       ? []
-      : addNodes(describeFiles(startFiles) ?? todaysDescription, ordersWithShortage);
+      : addNodes(describeFiles(startFiles) ?? todaysDescription, ordersWithShortage, {
+          usedAddresses: [],
+          newAddresses: 'examples',
+        });
   if (edits === undefined) return reject('other', message(messages.cannotAdd));
   const checked = checkEdits(
     edits,

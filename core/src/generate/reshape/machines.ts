@@ -25,11 +25,11 @@ export interface WantedMachine {
   readonly like?: readonly Instance[];
 }
 
-/** Returns the step that adds machines. They get example addresses. */
+/** Returns the step that adds machines. They get stand-ins. */
 export function adding(wanted: readonly WantedMachine[]): Step {
   return (proposal) => {
     const cluster = described(proposal);
-    const newMachine = machineMaker(cluster, proposal.usedAddresses);
+    const newMachine = machineMaker(cluster, proposal);
     const pickers = new Map<Component, ReturnType<typeof locationPicker>>();
     const templates = new Map<string, readonly (Instance | undefined)[]>();
     const machines = wanted.map(({ component, place, like }): NewMachine => {

@@ -113,8 +113,8 @@ function editsToAdd(proposal: Proposal, component: Component, counts: Counts): C
 /** Returns the changes that add the nodes of some orders, or undefined if the files cannot take them. */
 export function orderEdits(proposal: Proposal, orders: Ordered): ControlEdits | undefined {
   const described = describeCluster(proposal.cluster, proposal.plan);
-  const edits = addNodes(described, orders, proposal.usedAddresses);
-  return edits && withLocations(proposal, edits, newMachinesOf(described, orders, proposal.usedAddresses));
+  const edits = addNodes(described, orders, proposal);
+  return edits && withLocations(proposal, edits, newMachinesOf(described, orders, proposal));
 }
 
 /** Completes the edits that add machines with the locations that only a new plan can state, and with a note. */

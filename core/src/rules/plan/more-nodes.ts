@@ -19,8 +19,7 @@ type Needed = Pick<Order, 'component' | 'add' | 'short' | 'because' | 'count' | 
 
 /**
  * Returns the fix, or undefined if no node is missing, new stores would cost a quorum, or the files cannot be edited.
- * The new nodes have example
- * addresses that none of `clusters` uses. The editor also offers the fix on the topology's sections that get new
+ * The new nodes have stand-ins that none of `clusters` uses. The editor also offers the fix on the topology's sections that get new
  * nodes, such as `tikv_servers`.
  */
 export function moreNodesFix(
@@ -34,8 +33,10 @@ export function moreNodesFix(
   if (orders.some(({ costsQuorum }) => costsQuorum)) return undefined;
   const missingCount = ({ count, present }: Needed) => count.mid - present;
   if (orders.length === 0 || sum(orders.map(missingCount)) > maxAddedNodes) return undefined;
-  const usedHosts = clusters.flatMap(({ instances }) => instances.flatMap(({ host }) => host?.value ?? []));
-  const edits = addNodes(cluster, orders, usedHosts);
+  const usedAddresses = clusters.flatMap(({ instances }) =>
+    instances.flatMap(({ host }) => host?.value ?? []),
+  );
+  const edits = addNodes(cluster, orders, { usedAddresses });
   if (edits === undefined) return undefined;
   const nodesText = orders
     .map((order) => `${missingCount(order)} ${componentNames[order.component]}`)

@@ -25,16 +25,22 @@ export interface OpenedCluster extends PlannedCluster {
   readonly workspace: Workspace;
 }
 
-/** The inherited fields are those of the proposed cluster, so every command can answer for it. */
-export interface Proposal extends OpenedCluster {
+/** How new machines get their addresses. */
+export interface Addressing {
+  /** The addresses of all machines in the workspace. A new node never uses one of them. */
+  readonly usedAddresses: readonly string[];
+  /** The default is `stand-ins`. With `examples`, the addresses continue those of the present machines. */
+  readonly newAddresses?: 'stand-ins' | 'examples';
+}
+
+/** The fields of `OpenedCluster` are those of the proposed cluster, so every command can answer for it. */
+export interface Proposal extends OpenedCluster, Addressing {
   /** The cluster as it is deployed. Before any change, it equals the proposed cluster. */
   readonly today: OpenedCluster;
   /** The files of the proposed cluster. */
   readonly files: readonly InputFile[];
   /** What the user has set outside the files, such as the version. It applies each time the files are read. */
   readonly options: WorkspaceOptions;
-  /** The addresses of all machines in the workspace. A new node never uses one of them. */
-  readonly usedAddresses: readonly string[];
   /** The edits of the files so far, in the order in which they were made. */
   readonly changes: readonly FileChange[];
   /** Notes for the user on the side effects of those edits. */

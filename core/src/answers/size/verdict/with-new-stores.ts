@@ -15,7 +15,7 @@ export function withNewStores(described: Description, add: readonly NewNodes[]):
   const runningIds = new Set(described.nodes.map(({ id }) => id));
   const instances = [
     ...written.instances.filter(({ id, role }) => role !== 'tikv' || runningIds.has(id)),
-    ...newMachinesOf(described, [{ component: 'tikv', add }], []).flatMap((machine) =>
+    ...newMachinesOf(described, [{ component: 'tikv', add }], { usedAddresses: [] }).flatMap((machine) =>
       machine.processes.flatMap((process) => newStore(machine, process)),
     ),
   ];
