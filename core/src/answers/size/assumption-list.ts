@@ -150,7 +150,9 @@ function cpuAndLatencyNotes(subject: Subject, sheet: Sheet): Message[] {
   if (tikvCpu !== undefined) notes.push(...measuredCpuNotes(sheet, 'TiKV'));
   const latencyNote = subject.application?.areLeadersNear
     ? assumptionTexts.nearLatency
-    : assumptionTexts.latency;
+    : subject.leaderDistance === undefined
+      ? assumptionTexts.latency
+      : assumptionTexts.ruledLatency;
   return wantedP99 === undefined || !workload.knowsQueries
     ? notes
     : [...notes, message(latencyNote), message(assumptionTexts.latencyGuide)];

@@ -4,6 +4,7 @@
  * figure.
  */
 
+import { lazyFields } from '../../base/collections/lazy-fields';
 import { cached } from '../../base/collections/maps';
 import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { fleetInService } from '../../model/capacity/in-service';
@@ -39,21 +40,25 @@ export const headroomOf = remembered((cluster: Description): Headroom => {
   const knowsCpu = (role: 'tidb' | 'tikv') =>
     plan?.observed[`${role}Cpu`] === undefined ? shapes[role].cpuCores !== undefined : hasMeasuredLoad;
   const canScaleQps = plan !== undefined && knowsCpu('tikv') && (subject.isTikvAlone || knowsCpu('tidb'));
-  return {
-    data: canScaleData
-      ? limitOf(cluster, sheet.value('data')?.mid, startDataBytes, (bytes) => withData(cluster.demand, bytes))
-      : null,
+  return lazyFields<Headroom>({
+    data: () =>
+      canScaleData
+        ? limitOf(cluster, sheet.value('data')?.mid, startDataBytes, (bytes) =>
+            withData(cluster.demand, bytes),
+          )
+        : null,
     // Writes leave old versions on the disks, but a disk that is past its headroom still serves queries.
-    qps: canScaleQps
-      ? limitOf(
-          cluster,
-          sheet.value('qps')?.mid,
-          startQps,
-          (qps) => withQps(subject, plan, qps),
-          'disk-space',
-        )
-      : null,
-  };
+    qps: () =>
+      canScaleQps
+        ? limitOf(
+            cluster,
+            sheet.value('qps')?.mid,
+            startQps,
+            (qps) => withQps(subject, plan, qps),
+            'disk-space',
+          )
+        : null,
+  });
 });
 
 /**

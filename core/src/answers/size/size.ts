@@ -237,7 +237,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
       problem || unread
         ? []
         : rendered<SizeResult['measureNext']>(measureNext(described, needs, horizon), language),
-    headroom: () => headroomOf(described),
+    headroom: () => ({ ...headroomOf(described) }),
     holds: () => holdsOf(described),
     figures,
   });
@@ -253,14 +253,17 @@ type EagerFields = Omit<SizeResult, keyof LazyFields | 'needs'> & {
   readonly needs: readonly Omit<Need, 'safeCount'>[];
 };
 
-/** Returns the 99th percentile of a write's latency, without deriving the other figures. */
-export function writeLatencyOf(
+/** Returns the 99th percentiles of a write's and a read's latency, without deriving the other figures. */
+export function latenciesOf(
   described: Description,
   { language, horizon = defaultHorizon }: SizeOptions,
-): Figure | undefined {
+): (Figure | undefined)[] {
   const { sheet } = countedSheet(described, described.demand, horizon);
-  const row = figureRows.find(({ name }) => name === 'latency.writeP99');
-  return row && figureOf(figureContextOf(described, language), sheet, row, '')[0];
+  const context = figureContextOf(described, language);
+  return ['latency.writeP99', 'latency.readP99'].map((wanted) => {
+    const row = figureRows.find(({ name }) => name === wanted);
+    return row && figureOf(context, sheet, row, '')[0];
+  });
 }
 
 /** Returns the assumptions behind the figures of `size`. */

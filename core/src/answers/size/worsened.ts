@@ -6,6 +6,7 @@
 import { lazyFields, withFields } from '../../base/collections/lazy-fields';
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
+import { rankOf } from '../../input/cluster/level-names';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
 import type { Description } from '../../model/description/describe';
 import type { FailureLevel } from '../../model/description/failures/levels';
@@ -88,8 +89,13 @@ export function* worsening(earlier: Description, later: Description): Steps<Comp
   }
   yield* comparing(allUpFaults);
   const levelNames = new Set([later, earlier].flatMap((cluster) => judgedLevels(cluster).map(nameOf)));
+  // A cluster that spreads to a second region loses nothing if the first one fails: that stopped it before, too.
+  const isNewRegion = (one: FailureLevel) =>
+    rankOf(one.level) === 0 &&
+    one !== requiredLevel(later) &&
+    !judgedLevels(earlier).some(({ level }) => rankOf(level) === 0);
   for (const level of [...levelNames].reverse())
-    if (levelsOf(later).some((one) => nameOf(one) === level))
+    if (levelsOf(later).some((one) => nameOf(one) === level && !isNewRegion(one)))
       yield* comparing((cluster) => lossFaults(cluster, level));
   yield* comparing(objectiveFaults);
   yield* comparing(sizeFaults);

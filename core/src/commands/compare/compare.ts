@@ -16,6 +16,7 @@ import type { AnswerOptions } from '../answer';
 import { changingTo } from '../change';
 import { isDump, openToday } from '../open-proposal';
 import type { ProspectOptions } from '../what-if/prospects';
+import { againstToday, likeToday } from './against-today';
 import { compareHeadline } from './headline';
 import { type Depth, figuresOf, unreadFigures } from './option';
 import { editedVersion, notesOf, otherVersion, type Version, withEdits } from './versions';
@@ -82,14 +83,25 @@ export function* comparingVersions(
       ? yield* figuresOf(opened.result, options, depth === 'change' ? 'figures' : depth)
       : unreadFigures(opened.problem, language);
   }
-  const first: ComparedOption = { name, ...(yield* figures(today)), change: null };
+  const first: ComparedOption = { name, ...(yield* figures(today)), ...likeToday, change: null };
   const compared = [first];
   for (const version of versions) {
     const { opened, proposal, edits } = version;
+    const own = yield* figures(opened);
+    const { notes, ...differences } =
+      today.ok && opened.ok
+        ? againstToday(
+            { opened: today.result, figures: first },
+            { name: version.name, opened: opened.result, figures: own },
+            language,
+          )
+        : { ...likeToday, notes: [] };
     const option = {
       name: version.name,
-      ...(edits && { edits, notes: notesOf(version, language) }),
-      ...(yield* figures(opened)),
+      ...(edits && { edits }),
+      ...((edits || notes.length > 0) && { notes: [...notesOf(version, language), ...notes] }),
+      ...own,
+      ...differences,
       change: null,
     };
     const planned = proposal.ok ? yield* changeOf(proposal.result, language, depth === 'change') : proposal;

@@ -3,9 +3,10 @@
 import { survivalWanted } from '../../answers/judge/losses';
 import { timingCrash } from '../../answers/simulate/crash-times';
 import { defaultHorizon } from '../../answers/size/count-nodes';
+import { headroomOf } from '../../answers/size/headroom';
 import { billOf, totalOf } from '../../answers/size/prices/bill';
 import { quickSizing } from '../../answers/size/quick-size';
-import { writeLatencyOf } from '../../answers/size/size';
+import { latenciesOf } from '../../answers/size/size';
 import { judgingEffects } from '../../answers/survive/effects';
 import { safetyQuestion } from '../../answers/survive/question';
 import { answeringSafetyWithReasons } from '../../answers/survive/survive';
@@ -37,7 +38,10 @@ import type { ProspectOptions } from '../what-if/prospects';
 
 const unreadable = tr('The files cannot be read');
 
-export type OptionFigures = Omit<ComparedOption, 'name' | 'change' | 'noChange'>;
+export type OptionFigures = Omit<
+  ComparedOption,
+  'name' | 'change' | 'noChange' | 'added' | 'removed' | 'gains' | 'drawbacks'
+>;
 
 /** The parts of the figures, from quick to slow. `figures` has all of them. */
 export type Depth = 'drawing' | 'survival' | 'figures';
@@ -110,14 +114,18 @@ function* laterFigures({ workspace, cluster, plan }: OpenedCluster, options: Pro
     ({ component }) => component !== 'pd' && knowsLoad(described.demand, component),
   );
   const { month, when } = size && hasLoad ? lastingOf({ size }, language) : { month: undefined, when: '' };
-  const write = size && writeLatencyOf(described, options);
+  const [writeMs = null, readMs = null] = (size ? latenciesOf(described, options) : []).map(
+    (figure) => figure && { low: figure.low, mid: figure.value, high: figure.high },
+  );
   const bill = billOf(described, defaultHorizon);
   const warnings = unreadParts(cluster, workspace).map((part) => render(part, language));
   return {
     outcome,
     ...(warnings.length > 0 && { warnings }),
     downtimeMs: yield* downtimeOf(described),
-    writeMs: write ? { low: write.low, mid: write.value, high: write.high } : null,
+    writeMs,
+    readMs,
+    mostQps: writeMs && (headroomOf(described).qps?.most.mid ?? null),
     untilMonth: month !== undefined && Number.isFinite(month) ? month : null,
     until: when,
     costPerMonth: bill.length === 0 ? null : totalOf(bill),
@@ -128,6 +136,7 @@ function* laterFigures({ workspace, cluster, plan }: OpenedCluster, options: Pro
 
 const noFigures = {
   ...{ replicas: null, machines: null, nodes: [], survives: [], losses: [], downtimeMs: null, writeMs: null },
+  ...{ readMs: null, mostQps: null },
   ...{ untilMonth: null, until: '', costPerMonth: null, currency: currencyOf(undefined), errors: null },
 } as const;
 

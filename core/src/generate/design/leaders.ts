@@ -82,7 +82,8 @@ function p99Of(cluster: Description): number | null {
  */
 export function leaderNotes({ leaders }: Pick<Design, 'leaders'>, cluster: Description): Message[] {
   const { subject } = cluster.demand;
-  if (!leaders) return widestLevel(subject) === 'region' ? [crossRegionNote(cluster)] : [];
+  if (!leaders)
+    return (subject.leaderDistance ?? widestLevel(subject)) === 'region' ? [crossRegionNote(cluster)] : [];
   const { zone, p99Ms, spreadP99Ms } = leaders;
   return [
     message(messages.runScript, { script: leaderFileNames.script, zone }),
@@ -101,7 +102,7 @@ function crossRegionNote(cluster: Description): Message {
   const p99 = p99Of(cluster);
   return p99 === null
     ? message(messages.trip, {
-        trip: printDuration(cluster.demand.sheet.value('widest_trip')?.mid ?? 0, 'exact'),
+        trip: printDuration(cluster.demand.sheet.value('leader_trip')?.mid ?? 0, 'exact'),
       })
     : message(messages.crossRegionP99, { p99: printDuration(p99, 'exact') });
 }

@@ -6,7 +6,7 @@ import type { Rule } from '../../engines/placement/model/rule';
 import { blankStore } from '../../engines/placement/model/store';
 import { isWithinZone, isZoneLevel, rankOf } from '../../input/cluster/level-names';
 import type { Plan } from '../../input/formats/plan/plan';
-import type { Application } from '../sizing/subject';
+import type { Application, Subject } from '../sizing/subject';
 import { type DataClass, isForTiflash } from './classes';
 import type { Node } from './nodes';
 
@@ -21,19 +21,12 @@ export function applicationOf(
 ): Application | undefined {
   const zone = plan?.workload.zone?.value.toLowerCase();
   if (zone === undefined) return undefined;
-  const isInApplicationZone = ({ domains }: Node) =>
-    [...domains].some(([key, value]) => isZoneLevel(key) && value.toLowerCase() === zone);
+  const isInApplicationZone = (node: Node) => isInZone(node, zone);
   const server = nodes.find((node) => node.role === 'tidb' && isInApplicationZone(node));
   if (server === undefined) return undefined;
   const stores = nodes.filter(({ role }) => role === 'tikv');
-  // Returns true if all stores that may lead a data class are in the zone. If the class has rules with the role
-  // `leader`, only their stores may lead.
-  const areLeadersInZone = ({ rules }: DataClass) => {
-    const tikvRules = rules.filter((rule) => !isForTiflash(rule));
-    const role = tikvRules.some((rule) => rule.role === 'leader') ? 'leader' : 'voter';
-    const storesThatMayLead = tikvRules.flatMap((rule) =>
-      rule.role === role ? storesOfRule(rule, stores) : [],
-    );
+  const areLeadersInZone = (dataClass: DataClass) => {
+    const storesThatMayLead = leadingStores(dataClass, stores);
     return storesThatMayLead.length > 0 && storesThatMayLead.every(isInApplicationZone);
   };
   return {
@@ -43,6 +36,66 @@ export function applicationOf(
       nodes.some((node) => node.role === 'pd' && isInApplicationZone(node)) &&
       classes.every((dataClass) => dataClass.share === 0 || areLeadersInZone(dataClass)),
   };
+}
+
+function isInZone({ domains }: Node, zone: string): boolean {
+  return [...domains].some(([key, value]) => isZoneLevel(key) && value.toLowerCase() === zone);
+}
+
+/** Returns the stores that may lead. If there are rules with the role `leader`, only their stores may. */
+function leadingStores({ rules }: Pick<DataClass, 'rules'>, stores: readonly Node[]): Node[] {
+  const tikvRules = rules.filter((rule) => !isForTiflash(rule));
+  const role = tikvRules.some((rule) => rule.role === 'leader') ? 'leader' : 'voter';
+  return tikvRules.flatMap((rule) => (rule.role === role ? storesOfRule(rule, stores) : []));
+}
+
+/**
+ * Returns the widest level that a query crosses on its way to a leader, or undefined if any store may lead. Without
+ * `workload.zone`, the application is taken to run where the leaders are. So is PD's leader.
+ */
+export function leaderDistanceOf(
+  plan: Plan | undefined,
+  nodes: readonly Node[],
+  classes: readonly DataClass[],
+): Subject['leaderDistance'] {
+  if (!hasConstraints(classes)) return undefined;
+  const stores = nodes.filter(({ role }) => role === 'tikv');
+  const leaders = classes.flatMap((dataClass) =>
+    dataClass.share === 0 ? [] : leadingStores(dataClass, stores),
+  );
+  const zone = plan?.workload.zone?.value.toLowerCase();
+  const beside = zone === undefined ? leaders : nodes.filter((node) => isInZone(node, zone));
+  if (leaders.length === 0 || beside.length === 0) return undefined;
+  // A query passes through TiDB and asks PD, so the nearest of each count too.
+  const places = [...new Map([...leaders, ...beside].map((node) => [placesOf(node).join(), node])).values()];
+  const distances = ['tidb', 'pd'].map((role) => {
+    const levels = nodes.flatMap((node) => (node.role === role ? widestLevelAmong([...places, node]) : []));
+    return distanceLevels.find((level) => levels.includes(level)) ?? widestLevelAmong(places);
+  });
+  return distanceLevels.findLast((level) => distances.includes(level));
+}
+
+const distanceLevels = ['host', 'zone', 'region'] as const;
+
+/** Returns the labels of a node that name a region or a zone. */
+function placesOf({ domains }: Node): [key: string, value: string][] {
+  return [...domains].filter(([key]) => rankOf(key) === 0 || isZoneLevel(key));
+}
+
+/** Returns the widest level on which the known places of these nodes differ. */
+export function widestLevelAmong(nodes: readonly Node[]): (typeof distanceLevels)[number] {
+  const places = nodes.flatMap(placesOf);
+  const lastValues = new Map(places);
+  const keys = places.flatMap(([key, value]) =>
+    value.toLowerCase() === lastValues.get(key)?.toLowerCase() ? [] : key,
+  );
+  return keys.length === 0 ? 'host' : keys.every(isZoneLevel) ? 'zone' : 'region';
+}
+
+function hasConstraints(classes: readonly DataClass[]): boolean {
+  return classes.some(({ rules }) =>
+    rules.some((rule) => !isForTiflash(rule) && rule.labelConstraints.length > 0),
+  );
 }
 
 function storesOfRule({ labelConstraints }: Rule, stores: readonly Node[]): Node[] {
@@ -60,19 +113,12 @@ function storesOfRule({ labelConstraints }: Rule, stores: readonly Node[]): Node
  */
 export function commitsInOneRegion(nodes: readonly Node[], classes: readonly DataClass[]): boolean {
   // Without constraints, the copies are spread over all regions.
-  if (
-    classes.every(({ rules }) =>
-      rules.every((rule) => isForTiflash(rule) || rule.labelConstraints.length === 0),
-    )
-  )
-    return false;
+  if (!hasConstraints(classes)) return false;
   const stores = nodes.filter(({ role }) => role === 'tikv');
   const regionOf = ({ domains }: Node) => [...domains].find(([key]) => rankOf(key) === 0)?.[1].toLowerCase();
   return classes.every(({ rules, share }) => {
     const voting = rules.filter((rule) => !isForTiflash(rule) && rule.role !== 'learner');
-    const leadingRole = voting.some(({ role }) => role === 'leader') ? 'leader' : 'voter';
-    const leaders = voting.flatMap((rule) => (rule.role === leadingRole ? storesOfRule(rule, stores) : []));
-    const [region, otherRegion] = new Set(leaders.map(regionOf));
+    const [region, otherRegion] = new Set(leadingStores({ rules }, stores).map(regionOf));
     const near = voting.filter((rule) =>
       storesOfRule(rule, stores).every((store) => regionOf(store) === region),
     );

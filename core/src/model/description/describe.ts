@@ -27,7 +27,7 @@ import { measuredOnOf } from '../sizing/measured/measured-on';
 import { subjectOf } from '../sizing/subject';
 import { tableBytes } from '../sizing/tables/bytes';
 import { logicalData } from '../sizing/workload';
-import { applicationOf, commitsInOneRegion } from './application';
+import { applicationOf, commitsInOneRegion, leaderDistanceOf } from './application';
 import { classesOf, type DataClass } from './classes';
 import { type ColocatedBytes, colocatedBytesOf, withColocatedBytes } from './colocated';
 import { type FewCopies, fewCopiesOf } from './counted-copies';
@@ -214,6 +214,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
     measuredUnder(classes),
     {
       application: applicationOf(plan, nodes, classes),
+      leaderDistance: leaderDistanceOf(plan, nodes, classes),
       commitsInOneRegion: commitsInOneRegion(nodes, classes),
     },
   );

@@ -66,6 +66,9 @@ export const assumptionTexts = {
   nearLatency: tr(
     'The p99 is that of one statement on the nodes present, with no lock conflicts and no waiting for disks. PD’s leader is taken to be in the application’s zone: give that member the highest leader_priority.',
   ),
+  ruledLatency: tr(
+    'The p99 is that of one statement on the nodes present, with no lock conflicts and no waiting for disks. PD’s leader is taken to be beside the stores that may lead. So is the application, unless workload.zone names its zone.',
+  ),
   noLatency: tr('The textbook profile has no latency: compare objectives.p99 with latency.p99@physical.'),
   textbookMistake: tr(
     'The capacity-planning text itself adds its example up to 66 cores and 312 GB. That is a mistake: three TiDB of 16 cores and 32 GB, three TiKV of 16 cores and 64 GB and three PD of 4 cores and 16 GB are 108 cores and 336 GB.',

@@ -21,13 +21,7 @@ export function roundTripInputs(subject: Subject): [string, GivenValue][] {
   const widest = widestLevel(subject);
   return [
     ['host_trip', roundTripOn()],
-    [
-      'leaders_near',
-      subject.application?.areLeadersNear
-        ? givenValue(1, sources.topology)
-        : givenValue(0, sources.assumption),
-    ],
-    ['widest_trip', roundTripOn(widest)],
+    ['leader_trip', roundTripOn(subject.leaderDistance ?? widest)],
     ['commit_trip', roundTripOn(widest === 'region' && subject.commitsInOneRegion ? 'zone' : widest)],
   ];
 }

@@ -50,6 +50,8 @@ export interface Subject {
   readonly statesRegionSize: boolean;
   readonly workload: WorkloadInputs;
   readonly application: Application | undefined;
+  /** The widest level between the application and a store that may lead. Undefined if any store may lead. */
+  readonly leaderDistance?: 'host' | 'zone' | 'region' | undefined;
   /** True if each leader has a majority in its own cloud region. */
   readonly commitsInOneRegion: boolean;
   /** True if the clients use TiKV's own API, as JuiceFS does, so the cluster needs no TiDB. */
@@ -80,7 +82,7 @@ export function subjectOf(
   plan: Plan | undefined,
   copies: Copies,
   measuredOn: MeasuredOn,
-  distances: Pick<Subject, 'application' | 'commitsInOneRegion'>,
+  distances: Pick<Subject, 'application' | 'leaderDistance' | 'commitsInOneRegion'>,
 ): Subject {
   const shapes = statedShapes(cluster, plan);
   const replicas = Math.max(1, copies.wanted);

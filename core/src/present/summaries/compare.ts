@@ -18,7 +18,11 @@ const messages = {
   replicas: tr('Replicas'),
   one: tr('One {level} fails'),
   two: tr('Two {level}s fail'),
-  back: tr('back in {time}'),
+  pause: tr('Pause if a {level} fails'),
+  machineCount: tr('Machines'),
+  exchanged: tr('{count} ({added} new, {removed} removed)'),
+  read: tr('A read takes (p99)'),
+  mostQps: tr('Highest QPS'),
   write: tr('A write takes (p99)'),
   until: tr('Capacity lasts until'),
   shortNow: tr('too little today'),
@@ -65,10 +69,23 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
     mainComponents,
     ...components.flatMap((one) => (mainComponents.includes(one) ? [] : [[one]])),
   ];
+  // A manifest has machines only if it spreads its Pods over them. Both share a row, unless one option has both.
+  const has = (option: ComparedOption, name: string) => option.losses.some(({ level }) => level === name);
+  const joinsPods =
+    options.some((one) => has(one, 'Pod')) && !options.some((one) => has(one, 'Pod') && has(one, 'machine'));
+  const rowLevel = (level: string) => (joinsPods && level === 'machine' ? 'Pod' : level);
   const losses = new Map(
-    options.flatMap((option) => option.losses).map((loss) => [`${loss.count} ${loss.level}`, loss]),
+    options
+      .flatMap((option) => option.losses)
+      .map(({ count, level }) => [`${count} ${rowLevel(level)}`, { count, level: rowLevel(level) }]),
   );
+  const planned = options.flatMap((option) => option.losses).find(({ isPlanned }) => isPlanned);
   const rows = [
+    ...row(messages.machineCount, ({ machines, added, removed }) =>
+      added + removed > 0
+        ? format(messages.exchanged, { count: machines ?? 0, added, removed })
+        : machines?.toString(),
+    ),
     ...componentRows.flatMap((inRow) =>
       row(inRow.map((component) => componentNames[component]).join(', '), ({ nodes }) =>
         inRow.map((component) => nodes.find((one) => one.component === component)?.count ?? 0).join(', '),
@@ -79,14 +96,26 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
       .sort((a, b) => a.count - b.count)
       .flatMap(({ level, count }) =>
         row(format(count === 1 ? messages.one : messages.two, { level: levelWord(level) }), (option) => {
-          const loss = option.losses.find((one) => one.level === level && one.count === count);
-          const downtimeMs = loss?.isPlanned && loss.status === 'ok' ? option.downtimeMs?.mid : undefined;
-          if (downtimeMs) return markedValue('ok', format(messages.back, { time: time(downtimeMs) }));
+          const loss = option.losses.find((one) => rowLevel(one.level) === level && one.count === count);
           const byDomain = loss?.domains?.map(({ name, status }) => `${statusMarks[status]} ${name}`);
           return loss && { text: byDomain?.join('  ') ?? loss.effect, status: loss.status };
         }),
       ),
+    ...row(
+      format(messages.pause, { level: levelWord(rowLevel(planned?.level ?? 'machine')) }),
+      ({ downtimeMs, losses: own }) =>
+        downtimeMs?.mid &&
+        own.some(
+          ({ isPlanned, level }) => isPlanned && planned && rowLevel(level) === rowLevel(planned.level),
+        )
+          ? time(downtimeMs.mid)
+          : undefined,
+    ),
     ...row(messages.write, ({ writeMs }) => (writeMs ? time(writeMs.mid) : undefined)),
+    ...row(messages.read, ({ readMs }) => (readMs ? time(readMs.mid) : undefined)),
+    ...row(messages.mostQps, ({ mostQps }) =>
+      mostQps === null ? undefined : printNumber(Number(mostQps.toPrecision(2))),
+    ),
     ...row(messages.until, ({ untilMonth, until }) =>
       untilMonth === 0 ? format(messages.shortNow) : until || undefined,
     ),

@@ -49,16 +49,11 @@ const inputList: readonly Input[] = [
   { name: 'major_version', unit: 'count', title: tr('Major version of TiDB') },
   { name: 'host_trip', unit: 'ms', title: tr('Round trip within a zone') },
   {
-    name: 'widest_trip',
+    name: 'leader_trip',
     unit: 'ms',
-    title: tr('Longest round trip between stores'),
+    title: tr('Round trip to a leader of TiKV or PD'),
   },
   { name: 'commit_trip', unit: 'ms', title: tr('Longest round trip within a majority') },
-  {
-    name: 'leaders_near',
-    unit: 'count',
-    title: tr('Whether all leaders are in the application’s zone'),
-  },
   { name: 'point_share', unit: 'share', title: tr('Share of point gets') },
   { name: 'range_share', unit: 'share', title: tr('Share of range scans') },
   {

@@ -52,16 +52,6 @@ export const latencyFormulas: readonly Formula[] = [
     source: fittedSource,
   },
   {
-    name: 'leader_trip',
-    unit: 'ms',
-    expression: 'leaders_near > 0 ? host_trip : widest_trip',
-    title: tr('Round trip to a leader of TiKV or PD'),
-    explanation: tr(
-      'The slowest queries find their leader in another place, unless rules keep the leaders in the application’s zone.',
-    ),
-    source: assumedSource,
-  },
-  {
     name: 'majority_trip',
     unit: 'ms',
     expression: 'replicas > 1 ? commit_trip : 0 ms',

@@ -6,17 +6,27 @@ import type { Component } from '../resource';
 
 export interface CompareResult {
   readonly schema: 'regionwise/compare/1';
-  /** The mark of the last option, with a headline that names its main difference from today. */
+  /**
+   * The mark of the last option, with its largest gain and its largest drawback. A tick becomes a warning if the option
+   * has no safe way, or survives less than today.
+   */
   readonly outcome: Headline;
   /** Today's cluster, and then the other options in the order in which they were given. */
   readonly options: readonly ComparedOption[];
+}
+
+/** One way in which an option is better or worse than today. */
+export interface OptionDifference {
+  readonly what: 'survival' | 'capacity' | 'latency' | 'cost' | 'component';
+  /** Words that can follow the option's name, such as `costs 35 % more`. */
+  readonly text: string;
 }
 
 export interface ComparedOption {
   readonly name: string;
   /** The edits that lead from today's files to this option, in their order. */
   readonly edits?: readonly string[];
-  /** What those edits change besides, and what is left to do by hand. */
+  /** What those edits change besides, what is left to do by hand, and what limits the comparison. */
   readonly notes?: readonly string[];
   /** Set in an editor while some figures are still being worked out. They are null or empty until then. */
   readonly isPending?: true;
@@ -29,6 +39,12 @@ export interface ComparedOption {
   readonly replicas: number | null;
   /** The number of machines. A Pod counts as one. */
   readonly machines: number | null;
+  /** The numbers of machines that today lacks, and that only today has. */
+  readonly added: number;
+  readonly removed: number;
+  /** Survival comes first in both lists, then a component, and then the largest ratio. */
+  readonly gains: readonly OptionDifference[];
+  readonly drawbacks: readonly OptionDifference[];
   /** `byZone` leaves out the nodes whose zone no file gives. */
   readonly nodes: readonly {
     readonly component: Component;
@@ -55,6 +71,9 @@ export interface ComparedOption {
   readonly downtimeMs: Interval | null;
   /** The p99 of a write. Null without a known QPS. */
   readonly writeMs: Interval | null;
+  readonly readMs: Interval | null;
+  /** The middle estimate of the highest QPS. Null without a known QPS and known cores. */
+  readonly mostQps: number | null;
   /** The first month with too little capacity; 0 is today. Null if it is unknown, or beyond eight years. */
   readonly untilMonth: number | null;
   /** That month in words, such as `March 2028` or `over 8 years`. Empty if it is today or unknown. */

@@ -1,0 +1,94 @@
+/** Puts an option beside today's cluster: the machines that come and go, what it gains, and what cannot be compared. */
+
+import { formatIn, type Language, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
+import { widestLevelAmong } from '../../model/description/application';
+import { type Description, describeCluster } from '../../model/description/describe';
+import type { ComparedOption } from '../../model/results/proposal/compare-result';
+import { widestLevel } from '../../model/sizing/round-trips';
+import type { OpenedCluster } from '../../workspace/proposal/proposal';
+import { differencesOf } from './differences';
+import type { OptionFigures } from './option';
+
+const messages = {
+  workload: tr('{name} has another workload than today ({keys}), so its figures are for a different load.'),
+  distances: tr(
+    'Today’s files do not say how far apart the machines are. So today’s latency is too low, and is not compared.',
+  ),
+  farCommits: tr('While a near zone is down, commits may have to wait for the far city.'),
+};
+
+interface Side {
+  readonly opened: OpenedCluster;
+  readonly figures: OptionFigures;
+}
+
+export type AgainstToday = Pick<ComparedOption, 'added' | 'removed' | 'gains' | 'drawbacks'>;
+
+/** The fields of today itself, and of an option that cannot be read. */
+export const likeToday: AgainstToday = { added: 0, removed: 0, gains: [], drawbacks: [] };
+
+/** Returns the fields that depend on both clusters, with the notes that a reader of the table needs. */
+export function againstToday(
+  today: Side,
+  option: Side & { readonly name: string },
+  language: Language,
+): AgainstToday & { readonly notes: readonly string[] } {
+  const format = formatIn(language);
+  const before = describeCluster(today.opened.cluster, today.opened.plan);
+  const after = describeCluster(option.opened.cluster, option.opened.plan);
+  const hidesDistances = today.figures.writeMs !== null && showsWiderDistances(before, after);
+  const keys = otherWorkloadKeys(today.opened, option.opened);
+  return {
+    added: machinesOnlyIn(after, before),
+    removed: machinesOnlyIn(before, after),
+    ...differencesOf(
+      { ...today.figures, ...(hidesDistances && { writeMs: null, readMs: null }) },
+      option.figures,
+      language,
+    ),
+    notes: [
+      ...(keys.length > 0 ? [format(messages.workload, { name: option.name, keys: listOf(keys) })] : []),
+      ...(hidesDistances ? [format(messages.distances)] : []),
+      ...(hasFarMinority(after) && !hasFarMinority(before) ? [format(messages.farCommits)] : []),
+    ],
+  };
+}
+
+/** A machine is known by its address, because labels may change. A Pod counts as a machine. */
+function machinesOnlyIn(one: Description, other: Description): number {
+  const namesIn = ({ nodes, isKubernetes }: Description) =>
+    new Set(nodes.map(({ id, machineName }) => (isKubernetes ? id : machineName)));
+  const known = namesIn(other);
+  return [...namesIn(one)].filter((name) => !known.has(name)).length;
+}
+
+/** Returns true if the option shows that stores which run today are farther apart than today's files say. */
+function showsWiderDistances(before: Description, after: Description): boolean {
+  // A Pod keeps its name when it is replaced in another zone.
+  if (after.isKubernetes) return false;
+  const ids = new Set(before.nodes.flatMap(({ role, id }) => (role === 'tikv' ? id : [])));
+  const [stated, shown] = [before, after].map(({ nodes }) =>
+    widestLevelAmong(nodes.filter(({ id }) => ids.has(id))),
+  );
+  return shown !== stated && shown !== 'host' && stated !== 'region';
+}
+
+function hasFarMinority({ demand: { subject } }: Description): boolean {
+  return subject.commitsInOneRegion && widestLevel(subject) === 'region';
+}
+
+/** Returns the keys of the load whose values differ. The spelling and the position of a value do not count. */
+function otherWorkloadKeys(today: OpenedCluster, option: OpenedCluster): string[] {
+  const valuesOf = ({ plan }: OpenedCluster) =>
+    new Map(
+      Object.entries(plan?.workload ?? {}).flatMap(([key, value]) => {
+        const text = JSON.stringify(value, (_, inner) => (inner?.block ? undefined : (inner?.mid ?? inner)));
+        return [undefined, '[]', '{}'].includes(text) ? [] : [[key, text] as const];
+      }),
+    );
+  const [before, after] = [valuesOf(today), valuesOf(option)];
+  return [...new Set([...before.keys(), ...after.keys()])].filter(
+    (key) => key !== 'dataFrom' && before.get(key) !== after.get(key),
+  );
+}

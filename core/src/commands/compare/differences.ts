@@ -1,0 +1,192 @@
+/** Weighs the figures of an option against today's, and lists its gains and its drawbacks. */
+
+import { type Arguments, formatIn, type Language, type Template, tr } from '../../base/messages/message';
+import { printDuration, printShare } from '../../base/units/print';
+import { levelWord } from '../../model/results/names';
+import type { ComparedOption, OptionDifference } from '../../model/results/proposal/compare-result';
+import { componentNames } from '../../model/sizing/components';
+import type { OptionFigures } from './option';
+
+/** Each text continues a sentence that begins with the option's name. */
+const messages = {
+  gainsLevel: tr('also survives any one {level}'),
+  gainsPair: tr('also survives any two {level}s'),
+  losesLevel: tr('no longer survives the loss of one {level}'),
+  losesPair: tr('no longer survives the loss of two {level}s'),
+  gainsComponent: tr('also has {component}'),
+  losesComponent: tr('has no {component} left'),
+  endsShortage: tr('ends the shortage of capacity'),
+  isShort: tr('has too little capacity today'),
+  longer: tr('lasts {months} months longer'),
+  shorter: tr('lasts {months} months less'),
+  forYears: tr('lasts {until}'),
+  onlyUntil: tr('lasts only until {until}'),
+  moreQps: tr('can serve {share} more QPS'),
+  fewerQps: tr('can serve {share} fewer QPS'),
+  write: tr('writes in {time} instead of {before}'),
+  read: tr('reads in {time} instead of {before}'),
+  cheaper: tr('costs {share} less'),
+  dearer: tr('costs {share} more'),
+};
+
+/** Smaller differences are within the error of the estimates. */
+const least = { share: 0.1, months: 3 };
+
+/** No date is sought beyond eight years. */
+const lastMonth = 96;
+
+interface Weighed {
+  readonly what: OptionDifference['what'];
+  readonly isGain: boolean;
+  readonly template: Template;
+  readonly args: Arguments;
+  /** The larger of the two figures, divided by the smaller one. */
+  readonly ratio?: number;
+}
+
+/** Returns both lists. Survival comes first in each, then a component, and then the largest ratio. */
+export function differencesOf(
+  today: OptionFigures,
+  option: OptionFigures,
+  language: Language,
+): Pick<ComparedOption, 'gains' | 'drawbacks'> {
+  if ([today, option].some(({ problem, isPending }) => problem !== undefined || isPending))
+    return { gains: [], drawbacks: [] };
+  const figures = [
+    lasting(today, option) ?? throughput(today, option),
+    latency(today, option),
+    cost(today, option),
+  ];
+  const all = [
+    ...onlyIn(option, today, true),
+    ...onlyIn(today, option, false),
+    ...figures.flatMap((one) => one ?? []).sort((a, b) => (b.ratio ?? 0) - (a.ratio ?? 0)),
+  ];
+  const listOf = (areGains: boolean) =>
+    all.flatMap(({ what, isGain, template, args }) =>
+      isGain === areGains ? { what, text: formatIn(language)(template, args) } : [],
+    );
+  return { gains: listOf(true), drawbacks: listOf(false) };
+}
+
+/** Returns the losses that only `one` survives, the widest first, and then the components that only `one` has. */
+function onlyIn(one: OptionFigures, other: OptionFigures, isGain: boolean): Weighed[] {
+  const [single, pair, component] = isGain
+    ? [messages.gainsLevel, messages.gainsPair, messages.gainsComponent]
+    : [messages.losesLevel, messages.losesPair, messages.losesComponent];
+  // TiFlash on S3 takes the place of coupled TiFlash, so no component is lost with that change.
+  const has = (name: string) =>
+    other.nodes.some((node) =>
+      isGain ? node.component === name : node.component.split('-')[0] === name.split('-')[0],
+    );
+  return [
+    ...survivedOnlyBy(one, other).map(
+      ({ level, count }): Weighed => ({
+        what: 'survival',
+        isGain,
+        template: count === 1 ? single : pair,
+        args: { level: levelWord(level) },
+      }),
+    ),
+    ...one.nodes
+      .filter((node) => !has(node.component))
+      .map(
+        (node): Weighed => ({
+          what: 'component',
+          isGain,
+          template: component,
+          args: { component: componentNames[node.component] },
+        }),
+      ),
+  ];
+}
+
+function survivedOnlyBy(one: OptionFigures, other: OptionFigures): OptionFigures['losses'] {
+  const statusInOther = ({ level, count }: OptionFigures['losses'][number]) =>
+    other.losses.find((loss) => loss.level === level && loss.count === count)?.status;
+  // The losses of one domain are listed from the finest level to the widest.
+  return one.losses
+    .filter((loss, index) => {
+      if (loss.status !== 'ok' && loss.status !== 'warning') return false;
+      if (statusInOther(loss) !== undefined) return statusInOther(loss) === 'failed';
+      // A cluster that lacks a level is in one domain of it, unless that level lies inside one that it may survive.
+      const isInside = one.losses
+        .slice(index + 1)
+        .some((wider) => wider.count === 1 && (statusInOther(wider) ?? 'failed') !== 'failed');
+      return !isInside && !['store', 'machine', 'Pod'].includes(loss.level);
+    })
+    .reverse()
+    .sort((a, b) => a.count - b.count);
+}
+
+function lasting(today: OptionFigures, option: OptionFigures): Weighed | undefined {
+  const [before, after] = [today, option].map(
+    ({ untilMonth, until }) => untilMonth ?? (until === '' ? undefined : lastMonth),
+  );
+  const what = 'capacity';
+  // A shortage outweighs every ratio. Without growth, a cluster that is enough has no date.
+  const shortage = { what, args: {}, ratio: Number.MAX_VALUE } as const;
+  if (after === 0 && before !== 0) return { ...shortage, isGain: false, template: messages.isShort };
+  if (before === 0 && after !== 0 && option.outcome.status === 'ok')
+    return { ...shortage, isGain: true, template: messages.endsShortage };
+  if (before === undefined || after === undefined || Math.abs(after - before) < least.months)
+    return undefined;
+  const isGain = after > before;
+  const [ifGain, ifDrawback] =
+    today.untilMonth === null || option.untilMonth === null
+      ? [messages.forYears, messages.onlyUntil]
+      : [messages.longer, messages.shorter];
+  return {
+    ...{ what, isGain, template: isGain ? ifGain : ifDrawback },
+    args: { months: Math.abs(after - before), until: option.until },
+    ratio: Math.max(before, after) / Math.max(1, Math.min(before, after)),
+  };
+}
+
+/** Returns how a figure moves, or undefined if a side is unknown or the difference is too small. */
+function movement(before: number | null | undefined, after: number | null | undefined) {
+  if (!before || !after) return undefined;
+  const share = Math.abs(after - before) / before;
+  const ratio = Math.max(after / before, before / after);
+  return share < least.share
+    ? undefined
+    : { rises: after > before, ratio, args: { share: printShare(Math.round(100 * share) / 100) } };
+}
+
+function throughput(today: OptionFigures, option: OptionFigures): Weighed | undefined {
+  const moved = movement(today.mostQps, option.mostQps);
+  return (
+    moved && {
+      ...moved,
+      what: 'capacity',
+      isGain: moved.rises,
+      template: moved.rises ? messages.moreQps : messages.fewerQps,
+    }
+  );
+}
+
+function cost(today: OptionFigures, option: OptionFigures): Weighed | undefined {
+  const moved =
+    today.currency === option.currency ? movement(today.costPerMonth, option.costPerMonth) : undefined;
+  return (
+    moved && {
+      ...moved,
+      what: 'cost',
+      isGain: !moved.rises,
+      template: moved.rises ? messages.dearer : messages.cheaper,
+    }
+  );
+}
+
+/** Reads are named only if they do not move with the writes. */
+function latency(today: OptionFigures, option: OptionFigures): Weighed[] {
+  const [write, read] = (['write', 'read'] as const).map((kind): Weighed | undefined => {
+    const [before = 0, after = 0] = [today, option].map((one) => one[`${kind}Ms`]?.mid);
+    const moved = movement(before, after);
+    const args = { time: printDuration(after), before: printDuration(before) };
+    return (
+      moved && { what: 'latency', isGain: !moved.rises, ratio: moved.ratio, template: messages[kind], args }
+    );
+  });
+  return [write ?? [], read && read.isGain !== write?.isGain ? read : []].flat();
+}

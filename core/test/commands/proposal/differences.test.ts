@@ -1,0 +1,80 @@
+import { strict as assert } from 'node:assert';
+import { message, verbatim } from '#core/base/messages/message';
+import { rendered } from '#core/base/messages/rendered';
+import { exactly } from '#core/base/units/quantity';
+import { differencesOf } from '#core/commands/compare/differences';
+import { compareHeadline } from '#core/commands/compare/headline';
+import { type OptionFigures, unreadFigures } from '#core/commands/compare/option';
+import { formatOutcome, type Headline } from '#core/model/results/outcome';
+
+/** Reads losses such as `machine ✓, zone ?, 2 machine ✕`. */
+const lossesOf = (text: string): OptionFigures['losses'] =>
+  text.split(', ').map((one) => ({
+    level: one.split(' ').at(-2) ?? '',
+    count: one.startsWith('2') ? 2 : 1,
+    status: one.endsWith('✓') ? 'ok' : one.endsWith('?') ? 'unknown' : 'failed',
+    effect: '',
+  }));
+
+const { problem: _, ...empty } = unreadFigures(message(verbatim('')), 'en');
+const today: OptionFigures = {
+  ...empty,
+  outcome: { status: 'ok', headline: '' },
+  nodes: [{ component: 'tiflash', count: 2, byZone: {} }],
+  losses: lossesOf('machine ✓, zone ✓, 2 machine ✓'),
+  ...{ writeMs: exactly(10), costPerMonth: 1000, untilMonth: 20, until: 'in 20 months' },
+};
+
+describe('the gains and drawbacks of an option', () => {
+  for (const [before, after, ...expected] of [
+    ['machine ✓, zone ✓', 'machine ✓, rack ✓, zone ✓'],
+    ['machine ✓, rack ✓, zone ✓', 'machine ✓, zone ✓'],
+    ['machine ✓, zone ?', 'machine ✓, zone ✓'],
+    ['machine ✓, zone ✓', 'machine ✓, zone ✓, region ✕'],
+    ['Pod ✓', 'machine ✓'],
+    ['machine ✓, zone ✕', 'machine ✓, rack ✓, zone ✕', 'also survives any one rack'],
+    [
+      'machine ✓, 2 machine ✕',
+      'machine ✓, zone ✓, 2 machine ✓',
+      'also survives any one zone',
+      'also survives any two machines',
+    ],
+    ['machine ✓, zone ✓', 'machine ✓', 'no longer survives the loss of one zone'],
+  ] as const)
+    it(`from ${before} to ${after}`, () => {
+      const { gains, drawbacks } = differencesOf(
+        { ...today, losses: lossesOf(before) },
+        { ...today, losses: lossesOf(after) },
+        'en',
+      );
+      assert.deepEqual(
+        [...gains, ...drawbacks].map(({ text }) => text),
+        expected,
+      );
+    });
+
+  const rows: readonly (readonly [Partial<OptionFigures>, string, hasWay?: false])[] = [
+    [
+      { costPerMonth: 1099, writeMs: exactly(9.1), untilMonth: 22 },
+      '✓ B has as many nodes as today, and survives the same',
+    ],
+    [{ costPerMonth: 1100, untilMonth: 23 }, '✓ B lasts 3 months longer, but costs 10 % more'],
+    [{ costPerMonth: 2000, writeMs: exactly(30) }, '✓ B writes in 30 ms instead of 10 ms'],
+    [{ costPerMonth: 500, nodes: [], untilMonth: 2 }, '✓ B costs 50 % less, but has no TiFlash left'],
+    [
+      { losses: lossesOf('machine ✓, zone ✓, 2 machine ✕') },
+      '▲ B no longer survives the loss of two machines',
+    ],
+    [{ costPerMonth: 500 }, '▲ B costs 50 % less, but has no safe way from today', false],
+  ];
+  for (const [changed, headline, ok = true] of rows)
+    it(`make the headline ${headline}`, () => {
+      const optionOf = (figures: OptionFigures) => ({
+        ...{ ...figures, name: 'B', added: 0, removed: 0 },
+        ...differencesOf(today, figures, 'en'),
+        change: { ok, steps: 0, minutes: null, outcome: today.outcome },
+      });
+      const outcome = compareHeadline(optionOf(today), optionOf({ ...today, ...changed }));
+      assert.equal(formatOutcome(rendered<Headline>(outcome, 'en')), headline);
+    });
+});
