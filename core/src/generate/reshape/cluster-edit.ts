@@ -5,6 +5,7 @@ import { type Result, refused } from '../../base/result';
 import { partName } from '../../model/results/names';
 import type { Component } from '../../model/results/resource';
 import { componentNames, countedName } from '../../model/sizing/components';
+import { type PlaceEdit, parsePlace } from './place';
 
 export const layoutNames = ['three-zones', 'three-regions', 'two-cities'] as const;
 export type LayoutName = (typeof layoutNames)[number];
@@ -14,6 +15,7 @@ export type ClusterEdit =
   | { readonly kind: 'add'; readonly count: number; readonly component: Component; readonly place?: string }
   | { readonly kind: 'remove'; readonly domain: string }
   | { readonly kind: 'move'; readonly domain: string; readonly place: string }
+  | PlaceEdit
   | { readonly kind: 'replicas' | 'racks' | 'stores-per-machine'; readonly count: number }
   | { readonly kind: 'leaders'; readonly place: string }
   | { readonly kind: 'layout'; readonly name: LayoutName }
@@ -24,6 +26,7 @@ const forms: Readonly<Record<ClusterEdit['kind'], readonly [form: string, exampl
   add: ['add [N] ROLE [zone=Z]', 'add 3 tikv'],
   remove: ['remove DOMAIN', 'remove zone=z3'],
   move: ['move DOMAIN zone=Z', 'move machine=10.0.1.1 zone=z3'],
+  place: ['place MACHINES zone=Z[,Z…]', 'place all zone=a,b,c'],
   replicas: ['replicas N', 'replicas 5'],
   leaders: ['leaders zone=Z', 'leaders zone=z1'],
   racks: ['racks N', 'racks 2'],
@@ -53,6 +56,7 @@ const titles = {
   addIn: tr('Add {count} {name} in {place}'),
   remove: tr('Remove {domain}'),
   move: tr('Move {domain} to {place}'),
+  place: tr('Place {machines} in {place}'),
   replicas: tr('Replicas: {count}'),
   leaders: tr('Leaders in {place}'),
   racks: tr('Racks in each zone: {count}'),
@@ -86,6 +90,8 @@ export function parseEdit(text: string): Result<ClusterEdit> {
       return second !== undefined && words.length === 2
         ? accepted({ kind, domain: first, place: second })
         : malformed;
+    case 'place':
+      return parsePlace(words) ?? malformed;
     case 'leaders':
       return second === undefined ? accepted({ kind, place: first }) : malformed;
     case 'layout': {
@@ -139,6 +145,11 @@ export function editTitle(edit: ClusterEdit): Message {
       return message(titles.remove, { domain: domainName(edit.domain) });
     case 'move':
       return message(titles.move, { domain: domainName(edit.domain), place: lastValue(edit.place) });
+    case 'place':
+      return message(titles.place, {
+        machines: domainName(edit.machines),
+        place: edit.places.map(lastValue).join(' / '),
+      });
     case 'leaders':
       return message(titles.leaders, { place: lastValue(edit.place) });
     case 'layout':

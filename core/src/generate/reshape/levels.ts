@@ -1,21 +1,28 @@
 /** Adds a level to PD's location labels, and gives each machine its value. */
 
 import { groupBy } from '../../base/collections/maps';
-import { insertItem, lineBreakOf, replaceScalar } from '../../base/text/edit/edit';
+import { message, tr } from '../../base/messages/message';
+import { insertItem, lineBreakOf, replaceScalar, setPath } from '../../base/text/edit/edit';
 import { stringText } from '../../base/text/edit/render';
 import type { Edit } from '../../base/text/tree/node';
 import { resolve } from '../../base/text/tree/walk';
 import { lineStart } from '../../base/text/yaml/lexical';
-import { type Cluster, isStore } from '../../input/cluster/cluster';
+import { type Cluster, type Instance, isStore, isTiKV } from '../../input/cluster/cluster';
 import { isMachineLevel, rankOf } from '../../input/cluster/level-names';
 import { labelValue } from '../../input/cluster/location';
 import { componentMaps } from '../../input/config/component-maps';
 import { findAll } from '../../input/formats/keys';
+import type { PlanEntry } from '../../input/formats/plan/entries';
 import type { Node } from '../../model/description/nodes';
 import { machineOf } from '../../model/sizing/components';
-import { addLabels, hostLabelOf, setLocationLabels } from '../../rules/label-edits';
+import { addLabels, hostLabelOf, setLabelValue, setLocationLabels } from '../../rules/label-edits';
+import type { Proposal } from '../../workspace/proposal/proposal';
 import { machinesOf, placeLevelsOf } from './locations';
-import { changed, described, type Step, unusualStyle } from './steps';
+import { changed, described, inTurn, type Step, unusualStyle, withNotes } from './steps';
+
+const relabelled = tr(
+  'The stores of {address} now have the same value for {levels}, so that PD knows that they share a machine.',
+);
 
 /**
  * Returns the step that adds a level. `valueFor` gives the value of a machine, or undefined if that is unknown. Stores get
@@ -49,6 +56,67 @@ export function addingLevel(
         : { path: ['hosts', address, 'labels', level], yaml: stringText(value) },
     );
     return changed(proposal, { edits: editLists.flat(), entries });
+  };
+}
+
+/**
+ * Returns the step that gives machines their value of a level, wherever the files state one. Stores without that label
+ * get it, and other machines get an entry in the plan. With the `home` `plan`, all machines get that entry instead.
+ */
+export function labelling(
+  level: string,
+  valueFor: (address: string) => string | undefined,
+  home: 'stores' | 'plan' = 'stores',
+): Step {
+  return (proposal) => {
+    const isLevel = ({ key }: { readonly key: string }) => key.toLowerCase() === level.toLowerCase();
+    const editLists: (readonly Edit[])[] = [];
+    const entries: PlanEntry[] = [];
+    for (const [address, instances] of groupBy(proposal.cluster.instances, machineOf)) {
+      const value = valueFor(address);
+      if (value === undefined) continue;
+      for (const instance of instances) {
+        const label = instance.labels.find((one) => isLevel(one) && one.where !== 'plan');
+        if (label ? label.value === value : home === 'plan') continue;
+        if (label && label.where !== 'server-configs') editLists.push([setLabelValue(label, value)]);
+        else if (isStore(instance)) editLists.push(addLabels(instance, { [level]: value }));
+        else if (label) editLists.push(setOwn(instance, `labels.${label.key}`, value));
+      }
+      const planned = proposal.plan?.hosts.get(address)?.labels.find(isLevel);
+      if (planned ? planned.value !== value : home === 'plan' || !instances.some(isStore))
+        entries.push({ path: ['hosts', address, 'labels', planned?.key ?? level], yaml: stringText(value) });
+    }
+    return editLists.some((edits) => edits.length === 0)
+      ? unusualStyle
+      : changed(proposal, { edits: editLists.flat(), entries });
+  };
+}
+
+function setOwn({ node }: Instance, key: string, value: string): readonly Edit[] {
+  return node?.kind === 'map' ? setPath(node, ['config', key], value) : [];
+}
+
+/**
+ * Returns `step` for a trial whose stores imitate several machines by their labels. Such labels would mislead PD once
+ * there are more machines, so all stores then get the labels of the first.
+ */
+export function endingImitation(step: Step): Step {
+  return (proposal) => {
+    const machinesIn = ({ cluster }: Proposal) => [...groupBy(cluster.instances.filter(isStore), machineOf)];
+    const [[address, stores] = ['', []], ...others] = machinesIn(proposal);
+    const valuesOf = (level: string) => [
+      ...new Set(stores.filter(isTiKV).flatMap((store) => labelValue(store, level) || [])),
+    ];
+    const split = proposal.cluster.replication.locationLabels.value.filter(
+      (level) => rankOf(level) !== undefined && valuesOf(level).length > 1,
+    );
+    const after = step(proposal);
+    if (others.length > 0 || split.length === 0 || (after.ok && machinesIn(after.result).length === 1))
+      return after;
+    return inTurn(
+      ...split.map((level) => labelling(level, (one) => (one === address ? valuesOf(level)[0] : undefined))),
+      step,
+    )(withNotes(proposal, message(relabelled, { address, levels: split.join(', ') })));
   };
 }
 

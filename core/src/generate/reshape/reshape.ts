@@ -14,7 +14,9 @@ import type { ClusterEdit } from './cluster-edit';
 import { layout } from './layout';
 import { renewingScript, withRenewedRules } from './leader-rules';
 import { leaders } from './leaders';
+import { endingImitation } from './levels';
 import { move } from './move';
+import { place } from './place';
 import { podZones } from './pod-zones';
 import { racks } from './racks';
 import { remove } from './remove';
@@ -87,7 +89,7 @@ export function withEdit(proposal: Proposal, edit: ClusterEdit, language: Langua
   const problem = kindRefusal(proposal, edit);
   if (problem !== undefined) return { ok: false, problem };
   const after = inTurn(
-    (one) => made(one, edit),
+    endingImitation((one) => made(one, edit)),
     withFittingIsolation,
     withRenewedRules,
     renewingScript(proposal, language),
@@ -116,6 +118,8 @@ function made(proposal: Proposal, edit: ClusterEdit): Result<Proposal> {
       return remove(proposal, edit.domain);
     case 'move':
       return move(proposal, edit.domain, edit.place);
+    case 'place':
+      return place(proposal, edit);
     case 'replicas':
       return replicas(proposal, edit.count);
     case 'leaders':
