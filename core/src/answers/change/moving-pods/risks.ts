@@ -16,10 +16,10 @@ const risks = {
     'The data of {subject} is copied twice, because the new file keeps the name of the object. To copy it once, give the new {key} to a second TidbCluster or group, and set the old replicas to 0.',
   ),
   unknownInZone: tr(
-    'No file tells the kind of the volumes of {subject}. Local and zonal ones need these steps. For volumes that every zone reaches, a restart is enough.',
+    'The kind of the volumes of {subject} is unknown. Local and zonal ones need these steps. For volumes that every zone reaches, a restart is enough.',
   ),
   unknownOnNode: tr(
-    'No file tells the kind of the volumes of {subject}. Network volumes follow this restart within their zone. With local ones, the first Pod stays Pending, and the Pods must be replaced instead.',
+    'The kind of the volumes of {subject} is unknown. Network volumes follow this restart within their zone. With local ones, the first Pod stays Pending, and the Pods must be replaced instead.',
   ),
   tell: tr(
     'To tell the kind, save the output of `kubectl get storageclass -o yaml` as a YAML file beside the manifests, and plan again.',

@@ -47,7 +47,7 @@ const scheduleStep: StepKind = {
   before: [allHealthy],
   waitFor: tr('The change is saved.'),
   ifSkipped: tr('New Pods would start on the old Nodes again.'),
-  undo: tr('None: plan the way back as a change of its own.'),
+  undo: tr('None: plan a new change that leads to the old manifests.'),
   isFinal: true,
   minutes: 2,
 };

@@ -35,7 +35,7 @@ const messages = {
   ),
   deletesData: tr('Removing a node deletes its data.'),
   unknown: tr(
-    'No file tells the kind of volume. A local one is lost with its Node. A network volume follows its Pod within the zone once you delete the Node.',
+    'The kind of volume is unknown. A local one is lost with its Node. A network volume follows its Pod within the zone once you delete the Node.',
   ),
 };
 
