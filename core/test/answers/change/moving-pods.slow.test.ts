@@ -130,7 +130,7 @@ describe('Pods with a new scheduling', () => {
     it(`get no tick for ${Object.keys(pod)} if the kind of volume is unknown`, () => {
       const { outcome, risks } = plan(tidbCluster({}), tidbCluster({ pod }));
       assert.equal(outcome.status, 'unknown');
-      assert.match(`${risks}`, /No file tells the kind.*kubectl get storageclass/);
+      assert.match(`${risks}`, /The kind of .*volume.* is unknown.*kubectl get storageclass/);
     });
 
   it('reach other hardware with local volumes only by being replaced', () => {
@@ -164,7 +164,7 @@ describe('the next steps for the Pod of a lost Node', () => {
       'pd=orders-pd-0',
       /PD=orders-pd-1.*member delete.*delete pvc.*delete pod/s,
     ],
-    [tidbCluster, undefined, 'store=orders-tikv-1', /No file tells the kind.*delete pvc/s],
+    [tidbCluster, undefined, 'store=orders-tikv-1', /The kind of .*volume.* is unknown.*delete pvc/s],
     [tidbCluster, 'gp3', 'store=orders-tikv-1', /^(?!.*delete pvc).*delete node/s],
     [groups, 'local-storage', 'store=kv-tikv-1', /^(?!.*delete pvc).*delete .* tikv \$\{TIKV_INSTANCE/s],
   ] as const)
