@@ -36,7 +36,7 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     await tab.getByRole('button', { name: /^TiDB 10\.1\.1\./ }).press('Delete');
     await counts(/9, 3, 310, 2, 3/);
     assert.equal(await tab.locator('.shape :focus').count(), 1, 'the focus stays in the drawing');
-    await button('Take back: Add 1 TiKV in z2').press('Enter');
+    await button('Take back: Add 1 TiKV machine in z2').press('Enter');
     await counts(/9, 3, 39, 2, 3/);
     assert.equal(await tab.locator(':focus').count(), 1, 'the focus stays in the tab');
     await button('Increase: Replicas').press('Enter');

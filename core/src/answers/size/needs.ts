@@ -25,9 +25,9 @@ import { diskBytesReader } from '../../model/sizing/disk-parts';
 import { median, memoryOf } from '../../model/sizing/hardware';
 import { listsOnlyStores } from '../../model/sizing/subject';
 import { type Counter, countedInputs, countersOf, defaultHorizon } from './count-nodes';
-import { countsWithExtraNodes, newNodesOf } from './new-nodes';
+import { extraNodes, newNodesOf } from './new-nodes';
 import { needSentence, type Order } from './order';
-import { type Counts, sitesOf } from './sites';
+import type { Counts } from './sites';
 import { type DiskOrder, diskOrdersOf } from './verdict/disks';
 import { withOutOfService } from './verdict/out-of-service';
 
@@ -208,14 +208,7 @@ function fixedOrder(
     component,
     present,
     count,
-    add:
-      missingCount > 0
-        ? newNodesOf(
-            cluster,
-            countsWithExtraNodes(sitesOf(placedFleetOf(cluster), component), missingCount),
-            component,
-          )
-        : [],
+    add: extraNodes(cluster, component, missingCount),
     each: nodeHardwareOf(demand, component),
     because: null,
     short: missingCount > 0 ? { month: 0, allUp: false } : null,

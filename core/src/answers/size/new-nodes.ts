@@ -1,12 +1,13 @@
 /** Turns the wanted number of machines at each site into the new nodes of an order. */
 
 import { groupBy } from '../../base/collections/maps';
-import { isAssumedDomain } from '../../model/capacity/assumed-domains';
-import { pathOf, processesOf, uniqueLabelValue } from '../../model/capacity/fleet';
+import { isAssumedDomain, placedFleetOf } from '../../model/capacity/assumed-domains';
+import { pathOf, uniqueLabelValue } from '../../model/capacity/fleet';
 import type { Description } from '../../model/description/describe';
 import type { Component, NewNodes } from '../../model/results/size-result';
+import { machineSteps } from './choice/steps';
 import { maxMachines } from './search';
-import type { Counts, Site } from './sites';
+import { type Counts, sitesOf } from './sites';
 
 /** Returns the new nodes, grouped by their location and their other labels. Label keys keep the cluster's spelling. */
 export function newNodesOf(cluster: Description, counts: Counts, component: Component): NewNodes[] {
@@ -41,16 +42,11 @@ export function newNodesOf(cluster: Description, counts: Counts, component: Comp
     );
 }
 
-/**
- * Returns the number of machines for each site after at least `extraNodes` nodes are added. Each new machine goes to
- * the site that has the fewest machines.
- */
-export function countsWithExtraNodes(sites: readonly Site[], extraNodes: number): Counts {
-  const counts = new Map(sites.map((site) => [site, site.present]));
-  for (let nodesLeft = Math.min(extraNodes, maxMachines); nodesLeft > 0 && sites.length > 0; ) {
-    const [site, count] = [...counts].reduce((a, b) => (b[1] < a[1] ? b : a));
-    counts.set(site, count + 1);
-    nodesLeft -= processesOf(site.model, site.component).length;
-  }
-  return counts;
+/** Returns at least `count` new nodes, for an order whose number does not come from a search. */
+export function extraNodes(cluster: Description, component: Component, count: number): NewNodes[] {
+  if (count <= 0) return [];
+  const fleet = placedFleetOf(cluster);
+  for (const { nodeDelta, counts } of machineSteps(fleet, sitesOf(fleet, component), 1, maxMachines))
+    if (nodeDelta >= Math.min(count, maxMachines)) return newNodesOf(cluster, counts, component);
+  return [];
 }

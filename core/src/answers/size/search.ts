@@ -309,7 +309,7 @@ export class Search {
 }
 
 /** Returns a key that is equal for sites with equal disks, which grow together. */
-function hardwareKey({ component, tier, groups }: Site): string {
+export function hardwareKey({ component, tier, groups }: Site): string {
   const disks = groups.map((group) =>
     sum(processesOf(group, 'tikv').map((one) => diskOf(group, one))).toPrecision(2),
   );

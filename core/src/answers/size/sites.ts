@@ -102,7 +102,7 @@ export function sitesOf(fleet: Fleet, component: Component): Site[] {
 }
 
 /** Returns a function that gives a location's zone. "Zone" means the coarsest label on which the TiKV stores differ. */
-function zoneReader(tikvGroups: readonly Group[]): (location: Labels) => string {
+export function zoneReader(tikvGroups: readonly Group[]): (location: Labels) => string {
   const key = [...(tikvGroups[0]?.location.keys() ?? [])].find(
     (level) => new Set(tikvGroups.map(({ location }) => location.get(level))).size > 1,
   );

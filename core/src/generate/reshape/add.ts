@@ -9,7 +9,7 @@ import { componentNames, componentOf, instancesOf } from '../../model/sizing/com
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { kubernetesSize } from '../what-if/sizes';
 import { type Location, nodesIn, readPlace } from './locations';
-import { adding, times } from './machines';
+import { adding, chosenMachines, podZoneRefusal } from './machines';
 import { changed, described } from './steps';
 
 const messages = {
@@ -17,7 +17,6 @@ const messages = {
     'The first {name} needs the settings of an S3 bucket. `regionwise design` writes them, and further nodes can then be added.',
   ),
   firstPods: tr('The manifests have no {name} that new Pods could copy. Write its section first.'),
-  podZone: tr('Kubernetes chooses the zones of these Pods. Leave out the zone.'),
 };
 
 export function add(
@@ -33,15 +32,15 @@ export function add(
   const place: Result<Location> =
     placeText === undefined ? { ok: true, result: {} } : readPlace(described(proposal), placeText);
   if (cluster.kubernetes === undefined)
-    return place.ok ? adding(times(count, component, place.result))(proposal) : place;
-  if (!place.ok) return refused(messages.podZone);
+    return place.ok ? adding(chosenMachines(proposal, count, component, place.result))(proposal) : place;
+  if (!place.ok) return podZoneRefusal;
   const after = isFirst
     ? withFirstPods(proposal, count, component)
-    : adding(times(count, component, place.result))(proposal);
+    : adding(chosenMachines(proposal, count, component, place.result))(proposal);
   // Pods go to a chosen zone only if a set of Pods is bound to it.
   const countIn = (one: Proposal) =>
     nodesIn(described(one), place.result).filter((node) => componentOf(node) === component).length;
-  return !after.ok || countIn(after.result) === countIn(proposal) + count ? after : refused(messages.podZone);
+  return !after.ok || countIn(after.result) === countIn(proposal) + count ? after : podZoneRefusal;
 }
 
 /** Writes the section of a TidbCluster for a component that it lacks. Its Pods request the advised hardware. */

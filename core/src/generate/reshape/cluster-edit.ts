@@ -4,7 +4,7 @@ import { type Message, message, type Template, tr, verbatim } from '../../base/m
 import { type Result, refused } from '../../base/result';
 import { partName } from '../../model/results/names';
 import type { Component } from '../../model/results/resource';
-import { componentNames, countedName } from '../../model/sizing/components';
+import { componentNames } from '../../model/sizing/components';
 import { type PlaceEdit, parsePlace } from './place';
 
 export const layoutNames = ['three-zones', 'three-regions', 'two-cities'] as const;
@@ -12,7 +12,12 @@ export type LayoutName = (typeof layoutNames)[number];
 
 /** `place` is a location such as `zone=z1`, and `domain` is a failure domain as `--fail` names it. */
 export type ClusterEdit =
-  | { readonly kind: 'add'; readonly count: number; readonly component: Component; readonly place?: string }
+  | {
+      readonly kind: 'add' | 'remove-count';
+      readonly count: number;
+      readonly component: Component;
+      readonly place?: string;
+    }
   | { readonly kind: 'remove'; readonly domain: string }
   | { readonly kind: 'move'; readonly domain: string; readonly place: string }
   | PlaceEdit
@@ -25,6 +30,7 @@ export type ClusterEdit =
 const forms: Readonly<Record<ClusterEdit['kind'], readonly [form: string, example: string]>> = {
   add: ['add [N] ROLE [zone=Z]', 'add 3 tikv'],
   remove: ['remove DOMAIN', 'remove zone=z3'],
+  'remove-count': ['remove N ROLE [zone=Z]', 'remove 3 tikv'],
   move: ['move DOMAIN zone=Z', 'move machine=10.0.1.1 zone=z3'],
   place: ['place MACHINES zone=Z[,Z…]', 'place all zone=a,b,c'],
   replicas: ['replicas N', 'replicas 5'],
@@ -52,8 +58,12 @@ export const layoutTitles: Readonly<Record<LayoutName, Template>> = {
 };
 
 const titles = {
-  add: tr('Add {count} {name}'),
-  addIn: tr('Add {count} {name} in {place}'),
+  add: tr('Add {machines}'),
+  addIn: tr('Add {machines} in {place}'),
+  'remove-count': tr('Remove {machines}'),
+  removeIn: tr('Remove {machines} in {place}'),
+  machine: tr('1 {name} machine'),
+  machines: tr('{count} {name} machines'),
   remove: tr('Remove {domain}'),
   move: tr('Move {domain} to {place}'),
   place: tr('Place {machines} in {place}'),
@@ -69,7 +79,10 @@ export function parseEdit(text: string): Result<ClusterEdit> {
     .trim()
     .replace(/\s*=\s*/g, '=')
     .split(/\s+/);
-  const kind = (Object.keys(forms) as ClusterEdit['kind'][]).find((one) => one === word.toLowerCase());
+  // A number after `remove` is a count, unless it stands alone as the name of a failure domain.
+  const isCounted = /^-?\d+(\.\d+)?$/.test(words[0] ?? '') && words.length > 1;
+  const verb = word.toLowerCase() === 'remove' && isCounted ? 'remove-count' : word.toLowerCase();
+  const kind = (Object.keys(forms) as ClusterEdit['kind'][]).find((one) => one === verb);
   if (kind === undefined)
     return refused(messages.unknown, {
       forms: Object.values(forms)
@@ -83,7 +96,8 @@ export function parseEdit(text: string): Result<ClusterEdit> {
   if (first === undefined) return malformed;
   switch (kind) {
     case 'add':
-      return parseAdd(words) ?? malformed;
+    case 'remove-count':
+      return parseCounted(kind, words) ?? malformed;
     case 'remove':
       return accepted({ kind, domain: words.join(',') });
     case 'move':
@@ -107,7 +121,10 @@ export function parseEdit(text: string): Result<ClusterEdit> {
   }
 }
 
-function parseAdd(words: readonly string[]): Result<ClusterEdit> | undefined {
+function parseCounted(
+  kind: 'add' | 'remove-count',
+  words: readonly string[],
+): Result<ClusterEdit> | undefined {
   const [countText = '', role, place, ...rest] = /^[-\d]/.test(words[0] ?? '') ? words : ['1', ...words];
   if (role === undefined || rest.length > 0) return undefined;
   const components = Object.keys(componentNames) as Component[];
@@ -115,7 +132,7 @@ function parseAdd(words: readonly string[]): Result<ClusterEdit> | undefined {
   if (component === undefined) return refused(messages.role, { role, roles: components.join(', ') });
   const count = countOf(countText, maxCounts.add);
   return count.ok
-    ? { ok: true, result: { kind: 'add', count: count.result, component, ...(place && { place }) } }
+    ? { ok: true, result: { kind, count: count.result, component, ...(place && { place }) } }
     : count;
 }
 
@@ -126,7 +143,7 @@ function countOf(text: string, most: number): Result<number> {
     : refused(messages.count, { most });
 }
 
-/** Returns a few words for an edit, such as `Add 1 TiDB in z2`. */
+/** Returns a few words for an edit, such as `Add 1 TiDB machine in z2`. */
 export function editTitle(edit: ClusterEdit): Message {
   const lastValue = (path: string) => path.slice(path.lastIndexOf('=') + 1);
   const domainName = (domain: string) =>
@@ -136,11 +153,17 @@ export function editTitle(edit: ClusterEdit): Message {
       .join(', ');
   switch (edit.kind) {
     case 'add':
-      return message(edit.place === undefined ? titles.add : titles.addIn, {
-        count: edit.count,
-        name: countedName(edit.component, edit.count),
-        place: lastValue(edit.place ?? ''),
+    case 'remove-count': {
+      const { kind, count, component, place } = edit;
+      const inPlace = kind === 'add' ? titles.addIn : titles.removeIn;
+      return message(place === undefined ? titles[kind] : inPlace, {
+        machines: message(count === 1 ? titles.machine : titles.machines, {
+          count,
+          name: componentNames[component],
+        }),
+        place: lastValue(place ?? ''),
       });
+    }
     case 'remove':
       return message(titles.remove, { domain: domainName(edit.domain) });
     case 'move':

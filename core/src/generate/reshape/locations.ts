@@ -157,8 +157,8 @@ function locationsIn(cluster: Description, place: Location): Location[] {
 }
 
 /**
- * Returns a function that gives the location of the next new machine in a place, or anywhere for `{}`. It picks the zone
- * with the fewest of `peers` and of its earlier picks, and then the rack. Of two cities, each keeps its share of TiKV.
+ * Returns a function that completes the place of a new machine with the levels that it leaves open, such as the rack.
+ * It picks the location with the fewest of `peers` and of its earlier picks. The place need not exist yet.
  */
 export function locationPicker(cluster: Description, peers: readonly Node[]): (place: Location) => Location {
   const levels = placeLevelsOf(cluster);
@@ -174,29 +174,21 @@ export function locationPicker(cluster: Description, peers: readonly Node[]): (p
   const count = (location: Location) => {
     for (const path of pathsOf(location)) counts.set(path, (counts.get(path) ?? 0) + 1);
   };
-  const present = machinesOf(peers).map(([node]) => locationOf(node, levels));
-  present.forEach(count);
-  const cities = groupBy(
-    zoneIndex > 0 && peers[0]?.role === 'tikv' ? present : [],
-    (location) => pathsOf(location)[0],
-  );
-  const weightOf = (location: Location) => {
-    const city = (cities.size === 2 && cities.get(pathsOf(location)[0])) || [];
-    return city.length / new Set(city.map((one) => pathsOf(one)[zoneIndex])).size || 1;
-  };
-  const candidates = new Map<string, readonly { location: Location; paths: string[]; weight: number }[]>();
+  for (const [node] of machinesOf(peers)) count(locationOf(node, levels));
+  const candidates = new Map<string, readonly { location: Location; paths: string[] }[]>();
   return (place) => {
     const key = JSON.stringify(place);
     const choices =
       candidates.get(key) ??
-      locationsIn(cluster, place).map((location) => ({
+      locationsIn(
+        cluster,
+        Object.fromEntries(Object.entries(place).filter(([level]) => levels.includes(level))),
+      ).map((location) => ({
         location,
         paths: pathsOf(location).slice(zoneIndex),
-        weight: weightOf(location),
       }));
     candidates.set(key, choices);
-    const fullness = ({ paths, weight }: (typeof choices)[number]) =>
-      paths.map((path, depth) => ((counts.get(path) ?? 0) + 1) / (depth === 0 ? weight : 1));
+    const fullness = ({ paths }: (typeof choices)[number]) => paths.map((path) => counts.get(path) ?? 0);
     const [best] = choices.toSorted((a, b) => {
       const other = fullness(b);
       return (
@@ -205,7 +197,9 @@ export function locationPicker(cluster: Description, peers: readonly Node[]): (p
           .find((difference) => difference !== 0) ?? 0
       );
     });
-    const location = best?.location ?? place;
+    // Only the plan knows these levels.
+    const planned = Object.entries(place).filter(([level]) => !levels.includes(level));
+    const location = { ...Object.fromEntries(planned), ...(best?.location ?? place) };
     count(location);
     return location;
   };

@@ -1,11 +1,14 @@
 /** Adds and removes the machines of an edit. */
 
 import { addMachines } from '../../answers/size/add-nodes';
+import { growingSteps } from '../../answers/size/choice/resizing';
 import { machineMaker, type NewMachine } from '../../answers/size/new-machines';
+import type { Site } from '../../answers/size/sites';
 import { cached, groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import type { Instance } from '../../input/cluster/cluster';
+import { isAssumedDomain } from '../../model/capacity/assumed-domains';
 import { asLikely } from '../../model/description/failures/failed-domain';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
 import type { Node } from '../../model/description/nodes';
@@ -13,10 +16,15 @@ import type { Component } from '../../model/results/resource';
 import { componentNames, componentOf, instancesOf, machineOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { removeNodes, withLocations } from '../what-if/nodes';
-import { type Location, locationPicker, nodesIn } from './locations';
+import { isIn, type Location, locationPicker, nodesIn } from './locations';
 import { changed, described, type Step, unusualStyle } from './steps';
 
 const lastNode = tr('A cluster needs at least one {name}. Add another one first.');
+
+/** The refusal of a zone for Pods that are not bound to one. */
+export const podZoneRefusal: Result<never> = refused(
+  tr('Kubernetes chooses the zones of these Pods. Leave out the zone.'),
+);
 
 /** A machine to add in a place. It copies the processes `like`, or else a present machine of its component. */
 export interface WantedMachine {
@@ -47,6 +55,35 @@ export function adding(wanted: readonly WantedMachine[]): Step {
   };
 }
 
+/** Returns `count` more machines, of the kinds and in the locations that `size` would order. They stay within `place`. */
+export function chosenMachines(
+  proposal: Proposal,
+  count: number,
+  component: Component,
+  place: Location = {},
+): WantedMachine[] {
+  if (count <= 0) return [];
+  const cluster = described(proposal);
+  const ids = new Set(nodesIn(cluster, place).map(({ id }) => id));
+  const isInPlace = ({ groups }: Site) =>
+    Object.keys(place).length === 0 || groups.some(({ machines }) => ids.has(machines[0]?.[0]?.id ?? ''));
+  const counts = growingSteps(cluster, component, count, isInPlace).at(-1)?.counts ?? [];
+  const spelled = (key: string) => cluster.levels.find((level) => level.toLowerCase() === key) ?? key;
+  return [...counts].flatMap(([{ added, present, model, groups }, wanted]) => {
+    const ofKind = [model, ...groups.filter(({ kind }) => kind === model.kind)];
+    const templates = new Set(ofKind.flatMap(({ machines }) => machines.flat().map(({ id }) => id)));
+    return added(wanted - present).flatMap((group) => {
+      const labels = [...group.location].filter(([, value]) => !isAssumedDomain(value));
+      const chosen = Object.fromEntries(labels.map(([key, value]) => [spelled(key), value]));
+      const location = isIn(chosen, place) ? chosen : place;
+      const like = typicalProcesses(proposal, component, location, templates).filter(
+        (one) => one !== undefined,
+      );
+      return times(group.count, component, location).map((one) => (like.length > 0 ? { ...one, like } : one));
+    });
+  });
+}
+
 /** Returns `count` machines of a component that are wanted in a place. */
 export function times(count: number, component: Component, place: Location = {}): WantedMachine[] {
   return Array.from({ length: Math.max(0, count) }, () => ({ component, place }));
@@ -54,19 +91,21 @@ export function times(count: number, component: Component, place: Location = {})
 
 /**
  * Returns the component's processes on the machine that a new one copies. That is the last machine in the same location,
- * or else in the cluster. Machines whose hardware the plan states separately come last.
+ * or else in the cluster. Machines whose hardware the plan states separately come last. `among` has the ids to choose from.
  */
 function typicalProcesses(
   proposal: Proposal,
   component: Component,
   location: Location,
+  among?: ReadonlySet<string>,
 ): readonly (Instance | undefined)[] {
   const near = new Set(nodesIn(described(proposal), location).map(({ id }) => id));
   const rankOf = ([first]: readonly [Instance, ...Instance[]]) => {
     const own = proposal.plan?.hosts.get(machineOf(first));
     return 2 * Number((own?.cpu ?? own?.memory ?? own?.disks[0]) === undefined) + Number(near.has(first.id));
   };
-  const machines = [...groupBy(instancesOf(proposal.cluster, component), machineOf).values()];
+  const instances = instancesOf(proposal.cluster, component).filter(({ id }) => among?.has(id) ?? true);
+  const machines = [...groupBy(instances, machineOf).values()];
   return machines.sort((a, b) => rankOf(a) - rankOf(b)).at(-1) ?? [undefined];
 }
 

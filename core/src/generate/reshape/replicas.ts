@@ -7,7 +7,7 @@ import { setReplication } from '../../rules/set-replication';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { hasOwnRules } from './leader-rules';
 import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
-import { adding, times } from './machines';
+import { adding, chosenMachines } from './machines';
 import { changed, described, inTurn, type Step, unusualStyle } from './steps';
 
 const messages = {
@@ -58,5 +58,5 @@ const withMachineForEachCopy: Step = (proposal) => {
   const level = zoneLevelOf(cluster) ?? '';
   const zoneCount = new Set(machines.map(([store]) => locationOf(store, [level])[level])).size;
   const wanted = machines.length < copies ? zoneCount * Math.ceil(copies / zoneCount) : 0;
-  return adding(times(wanted - machines.length, 'tikv'))(proposal);
+  return adding(chosenMachines(proposal, wanted - machines.length, 'tikv'))(proposal);
 };

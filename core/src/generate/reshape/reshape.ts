@@ -20,6 +20,7 @@ import { place } from './place';
 import { podZones } from './pod-zones';
 import { racks } from './racks';
 import { remove } from './remove';
+import { removeCount } from './remove-count';
 import { replicas } from './replicas';
 import { set } from './set';
 import { changed, described, inTurn, type Step } from './steps';
@@ -28,7 +29,7 @@ import { storesPerMachine } from './stores-per-machine';
 const messages = {
   part: tr('This file describes only a part of a cluster. Edit its whole topology.'),
   manifest: tr(
-    'A manifest has no single machines, so it takes only `add`, `replicas`, `set` and `layout three-zones`.',
+    'A manifest has no single machines, so it takes only `add`, `remove N`, `replicas`, `set` and `layout three-zones`.',
   ),
   error: tr('{path} would get an error: {error}'),
   lowered: tr('isolation-level is lowered to {value}, the highest level with a place for each copy.'),
@@ -76,6 +77,7 @@ export function kindRefusal({ cluster }: Pick<Proposal, 'cluster'>, edit: Cluste
   if (edit.kind === 'set') return undefined;
   const fitsManifest =
     edit.kind === 'add' ||
+    edit.kind === 'remove-count' ||
     edit.kind === 'replicas' ||
     (edit.kind === 'layout' && edit.name === 'three-zones');
   return cluster.kubernetes && !fitsManifest ? message(messages.manifest) : ownedByTiUP(cluster);
@@ -116,6 +118,8 @@ function made(proposal: Proposal, edit: ClusterEdit): Result<Proposal> {
       return add(proposal, edit.count, edit.component, edit.place);
     case 'remove':
       return remove(proposal, edit.domain);
+    case 'remove-count':
+      return removeCount(proposal, edit.count, edit.component, edit.place);
     case 'move':
       return move(proposal, edit.domain, edit.place);
     case 'place':

@@ -1,10 +1,12 @@
 /** Defines the control for the number of nodes of a component. New nodes go where the `size` command would put them. */
 
 import { addNodes, isStoreComponent, scalePodSet } from '../../answers/size/add-nodes';
+import { growingSteps, nodesToRemove, shrinkingSteps } from '../../answers/size/choice/resizing';
 import { type NewMachine, newMachinesOf, type Ordered } from '../../answers/size/new-machines';
 import { newNodesOf } from '../../answers/size/new-nodes';
 import { recordMeasuredOn } from '../../answers/size/observed';
 import { type Counts, sitesOf } from '../../answers/size/sites';
+import { maxTriedNodes, ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { groupBy } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
 import { type Message, message, tr, verbatim } from '../../base/messages/message';
@@ -27,7 +29,6 @@ import {
   type ControlEdits,
   type nodeKeys,
 } from './control-definition';
-import { type NodeStep, nodeSteps, nodesToRemove } from './node-steps';
 import { overriddenByDump, ownedByTiUP, placeInStoresDump } from './refusals';
 
 const messages = {
@@ -56,11 +57,20 @@ export function nodeControl(
   const name = componentNames[component];
   const isForTikv = component === 'tikv';
   const sites = once(() => sitesOf(placedFleetOf(described), component));
-  const steps = once((): NodeStep[] =>
-    ([-1, 1] as const)
-      .flatMap((sign) => nodeSteps(sites(), sign, Math.max(2 * presentCount, 12 * sites().length), isForTikv))
-      .filter(({ nodeDelta }) => presentCount + nodeDelta > 0),
+  const fewer = once(() =>
+    shrinkingSteps(described, component).filter(({ nodeDelta, counts }) =>
+      isForTikv ? [...counts.values()].every((count) => count > 0) : presentCount + nodeDelta > 0,
+    ),
   );
+  // The slider reaches three times the present count, and further if the order or a wanted count lies beyond that.
+  const more = (
+    wanted = ordersOf(described).find((order) => order.component === component)?.count.mid ?? 0,
+  ) =>
+    growingSteps(
+      described,
+      component,
+      Math.max(2 * presentCount, 12 * sites().length, Math.min(wanted - presentCount, maxTriedNodes)),
+    );
   // Returns true if the slider should offer only counts that keep the sites equal in size. If TiKV has no more zones
   // than replicas, every zone holds a full copy of the data. The smallest zone then limits the capacity, so uneven
   // growth gains nothing. Zones are counted per tier, which is a set of stores under the same placement rules.
@@ -74,7 +84,7 @@ export function nodeControl(
     label: verbatim(name),
     present: presentCount,
     steps: () =>
-      steps().flatMap(({ nodeDelta, isEven }) =>
+      [...fewer(), ...more()].flatMap(({ nodeDelta, isEven }) =>
         isEven || !needsEvenSites() ? presentCount + nodeDelta : [],
       ),
     print: (count) => message(verbatim(String(count))),
@@ -87,7 +97,9 @@ export function nodeControl(
       ) ??
       (isScheduled ? message(messages.scheduled) : undefined),
     write: (count) => {
-      const step = steps().find(({ nodeDelta }) => presentCount + nodeDelta === count);
+      const step = (count < presentCount ? fewer() : more(count)).find(
+        ({ nodeDelta }) => presentCount + nodeDelta === count,
+      );
       if (step === undefined) return refused(messages.noCount, { count, name });
       const role = component === 'tikv' || component === 'tidb' ? component : 'tiflash';
       const measuredCpuShare = plan?.observed[`${role}Cpu`]?.value.high ?? 0;
@@ -147,7 +159,7 @@ export function withLocations(
 }
 
 function editsToRemove(proposal: Proposal, component: Component, counts: Counts): ControlEdits | undefined {
-  const ids = [...counts].flatMap(([site, count]) => nodesToRemove(site, count).map(({ id }) => id));
+  const ids = nodesToRemove(counts).map(({ id }) => id);
   const edits = removeNodes(proposal, new Set(ids));
   // Kubernetes chooses which Pods are removed, so no note names them.
   if (edits === undefined || proposal.cluster.kubernetes !== undefined) return edits && { edits };

@@ -1,0 +1,88 @@
+/** Chooses the machines that a cluster gains or loses. The sliders, the edits and the saving all ask here. */
+
+import { groupBy } from '../../../base/collections/maps';
+import { compareNatural } from '../../../base/collections/natural';
+import { remembered } from '../../../base/collections/remembered';
+import { placedFleetOf } from '../../../model/capacity/assumed-domains';
+import { type Fleet, groupsWith, pathOf, processesOf } from '../../../model/capacity/fleet';
+import type { Description } from '../../../model/description/describe';
+import { atLikelyLocation, type Node } from '../../../model/description/nodes';
+import type { Component } from '../../../model/results/resource';
+import { countersOf, defaultHorizon } from '../count-nodes';
+import { hardwareKey } from '../search';
+import { type Counts, type Site, sitesOf } from '../sites';
+import { orderedCountsOf, ordersOf } from '../verdict/accepted-orders';
+import { intendedShares, type MachineStep, machineSteps } from './steps';
+
+/**
+ * Returns `limit` steps that each add a machine. If `size` orders machines, the first steps add exactly those. Only the
+ * sites that `isWanted` accepts grow, unless it accepts none.
+ */
+export function growingSteps(
+  cluster: Description,
+  component: Component,
+  limit: number,
+  isWanted = (_: Site) => true,
+): MachineStep[] {
+  const fleet = likelyFleetOf(cluster);
+  const present = sitesOf(fleet, component);
+  // The search for an order fills equal sites as the steps do, so its time can be saved.
+  const areAlike =
+    fleet === placedFleetOf(cluster) &&
+    new Set(present.map(hardwareKey)).size === 1 &&
+    intendedShares(fleet, present) === undefined;
+  const ordered = areAlike ? undefined : searchedOrder(cluster, component);
+  const sites = ordered ? [...ordered.keys()].filter((site) => site.component === component) : present;
+  return [...machineSteps(fleet, sites.some(isWanted) ? sites.filter(isWanted) : sites, 1, limit, ordered)];
+}
+
+/** Returns the counts that the load needs, or undefined if it needs no more machines of the component. */
+function searchedOrder(cluster: Description, component: Component): Counts | undefined {
+  const counter = countersOf(cluster, cluster.demand).find((one) => one.component === component);
+  const order = counter && ordersOf(cluster).find((one) => one.component === component);
+  return counter && order?.short && order.because
+    ? orderedCountsOf(cluster, counter, defaultHorizon)
+    : undefined;
+}
+
+/** Returns the steps that each take a component off one more machine, until none of the nodes `among` is left. */
+export function shrinkingSteps(
+  cluster: Description,
+  component: Component,
+  among?: readonly Node[],
+): MachineStep[] {
+  const whole = likelyFleetOf(cluster);
+  const fleet = among ? { ...whole, groups: groupsWith(whole.groups, among) } : whole;
+  const sites = sitesOf(fleet, component).filter(({ present }) => present > 0);
+  return [...machineSteps(fleet, sites, -1, Number.POSITIVE_INFINITY)];
+}
+
+/** Returns the nodes that must go to reach some counts. Of equal machines, those whose names sort last go. */
+export function nodesToRemove(counts: Counts): Node[] {
+  return [...counts].flatMap(([site, count]) =>
+    [...site.removed(Math.max(0, site.present - count))].flatMap(([group, removedCount]) =>
+      group.machines
+        .toSorted(([a], [b]) => compareNatural(a?.id ?? '', b?.id ?? ''))
+        .slice(-removedCount)
+        .flatMap((nodes) => processesOf(group, site.component).flatMap(({ index }) => nodes[index] ?? [])),
+    ),
+  );
+}
+
+/** Returns the fleet as the drawing shows it: a machine without a zone is with the stores of its subnet. */
+const likelyFleetOf = remembered((cluster: Description): Fleet => {
+  const fleet = placedFleetOf(cluster);
+  const guessOf = ([node]: readonly Node[]) =>
+    node ? [...atLikelyLocation(node).domains].filter(([key]) => !node.domains.has(key)) : [];
+  if (fleet.groups.every(({ machines }) => machines.every((nodes) => guessOf(nodes).length === 0)))
+    return fleet;
+  const groups = fleet.groups.flatMap((group) =>
+    [...groupBy(group.machines, (nodes) => pathOf(guessOf(nodes))).values()].map((machines) => ({
+      ...group,
+      machines,
+      count: machines.length,
+      location: new Map([...group.location, ...guessOf(machines[0])]),
+    })),
+  );
+  return { ...fleet, groups };
+});

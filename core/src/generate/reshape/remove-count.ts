@@ -1,0 +1,84 @@
+/** The edit `remove N ROLE [zone=Z]`: a component leaves N machines, and the places keep their shares. */
+
+import { nodesToRemove, shrinkingSteps } from '../../answers/size/choice/resizing';
+import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
+import { tr } from '../../base/messages/message';
+import { type Result, refused } from '../../base/result';
+import { type Fleet, fleetOf, type Group, groupsWith, storesMatching } from '../../model/capacity/fleet';
+import type { Description } from '../../model/description/describe';
+import type { Node } from '../../model/description/nodes';
+import type { Component } from '../../model/results/resource';
+import { componentNames, componentOf } from '../../model/sizing/components';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import { type Location, machinesOf, nodesIn, readPlace } from './locations';
+import { podZoneRefusal, removing } from './machines';
+import { described } from './steps';
+
+const messages = {
+  none: tr('The cluster has no {name}.'),
+  noneIn: tr('No {name} is known to be in {place}. Leave out the zone, or state it with the edit `place`.'),
+  tooMany: tr('There are not that many {name} to spare. The most is `{edit}`.'),
+  copies: tr('Each copy of the data needs a {name} of its own. The most is `{edit}`.'),
+  noSpare: tr('Each copy of the data needs a {name} of its own, so none can go. Use `{edit}` first.'),
+};
+
+export function removeCount(
+  proposal: Proposal,
+  count: number,
+  component: Component,
+  placeText: string | undefined,
+): Result<Proposal> {
+  const cluster = described(proposal);
+  const name = componentNames[component];
+  const ofComponent = (nodes: readonly Node[]) => nodes.filter((node) => componentOf(node) === component);
+  const all = ofComponent(cluster.nodes);
+  if (all.length === 0) return refused(messages.none, { name });
+  const place: Result<Location> =
+    placeText === undefined ? { ok: true, result: {} } : readPlace(cluster, placeText);
+  if (!place.ok) return cluster.isKubernetes ? podZoneRefusal : place;
+  const among = nodesIn(cluster, place.result);
+  const candidates = ofComponent(among);
+  if (candidates.length === 0)
+    return cluster.isKubernetes ? podZoneRefusal : refused(messages.noneIn, { name, place: placeText ?? '' });
+  const machines = machinesOf(candidates);
+  const steps = shrinkingSteps(cluster, component, among);
+  // A component that carries no load, such as monitoring, has no steps.
+  const nodesOf = (machineCount: number) => {
+    const step = steps[machineCount - 1];
+    return step ? nodesToRemove(step.counts) : machines.slice(-machineCount).flat();
+  };
+  const keepsOne = (component === 'pd' || component === 'tidb') && candidates.length === all.length;
+  // If only one is left, `removing` refuses.
+  if (keepsOne && machines.length === 1) return removing(all)(proposal);
+  const available = Math.min(count, machines.length - Number(keepsOne));
+  let most = available;
+  while (most > 0 && leavesTooFewStores(cluster, nodesOf(most))) most--;
+  if (most === 0) return refused(messages.noSpare, { name, edit: `add ${component}` });
+  if (most < count)
+    return refused(most < available ? messages.copies : messages.tooMany, {
+      name,
+      edit: `remove ${most} ${component} ${placeText ?? ''}`.trim(),
+    });
+  const removed = nodesOf(count);
+  // Pods leave a chosen zone only if their whole set is there.
+  const isAmong = (id: string) => candidates.some((node) => node.id === id);
+  const isUpToKubernetes = proposal.cluster.kubernetes?.podSets.some(
+    ({ instances }) => removed.some(({ id }) => instances.includes(id)) && !instances.every(isAmong),
+  );
+  return isUpToKubernetes ? podZoneRefusal : removing(removed)(proposal);
+}
+
+/** Returns true if a placement rule, or all rules of some data together, would lose a store that a copy needs. */
+function leavesTooFewStores(cluster: Description, removed: readonly Node[]): boolean {
+  const { groups, rules } = fleetOf(cluster);
+  const leaving = groupsWith(groups, removed);
+  const storeCount = (some: readonly Group[], ruleSet: Fleet['rules']) =>
+    sum(some.map((group) => group.count * storesMatching(group, ruleSet, rules)));
+  const known = rules.filter(({ merged }) => merged.length > 0);
+  const byData = groupBy(known, ({ component, dataClass }) => `${component} ${dataClass}`);
+  return [...known.map((rule) => [rule]), ...byData.values()].some((ruleSet) => {
+    const lost = storeCount(leaving, ruleSet);
+    return lost > 0 && storeCount(groups, ruleSet) - lost < sum(ruleSet.map(({ count }) => count));
+  });
+}
