@@ -17,6 +17,7 @@ export { type Imported, importFiles } from './import/import';
 export { updatePlan } from './import/update';
 export { beginCluster, type NewFiles, type StarterOptions } from './new/begin';
 export { failureDraft } from './new/failure-draft';
+export { type LayoutName, namedLayouts } from './new/named-layouts';
 export { type ScenarioDraft, scenarioDrafts } from './new/scenario-drafts';
 export { type Platform, platforms, survivals } from './new/wishes';
 export {
@@ -34,7 +35,6 @@ export type { AnswerField } from './plan/field';
 export type { PlanFlags } from './plan/flags';
 export { answerForm } from './plan/form';
 export { editsAt, type ReshapeChoices, reshapeChoices } from './reshape/choices';
-export { type LayoutName, layoutTitles } from './reshape/cluster-edit';
 export {
   nodeKeys,
   type Wanted,

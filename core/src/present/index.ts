@@ -4,7 +4,14 @@ export { type Baseline, baselineOf, readBaseline, withoutBaselineFindings } from
 export { changeDocument, changeHeadings, maxLinksPerStep, stepFacts } from './change-document';
 export { sarif } from './sarif';
 export { changeSummary } from './summaries/change';
-export { compareCost, compareNotes, compareSummary, compareTable, pendingFigure } from './summaries/compare';
+export {
+  compareCaveats,
+  compareCost,
+  compareNotes,
+  compareSummary,
+  compareTable,
+  pendingFigure,
+} from './summaries/compare';
 export { type DesignSummaryOptions, designSummary, machineSize, priceSourceText } from './summaries/design';
 export { purchaseNotes, serviceCosts } from './summaries/design/bill';
 export { designComparisonFigures, designNames, designTitle } from './summaries/design-comparison';

@@ -100,6 +100,7 @@ export function* comparingVersions(
       name: version.name,
       ...(edits && { edits }),
       ...((edits || notes.length > 0) && { notes: [...notesOf(version, language), ...notes] }),
+      ...(version.caveats?.length && { caveats: version.caveats.map((one) => render(one, language)) }),
       ...own,
       ...differences,
       change: null,

@@ -3,6 +3,7 @@
 import { remembered } from '../../base/collections/remembered';
 import { type Language, type Message, message, render, tr, translate } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
+import { caveatsOf } from '../../generate/reshape/caveats';
 import { parseEdit } from '../../generate/reshape/cluster-edit';
 import { editableProposal, withEdit } from '../../generate/reshape/reshape';
 import { abbreviatedList, notesBesideAddresses } from '../../generate/what-if/nodes';
@@ -28,6 +29,7 @@ export interface Version {
   /** The edits that were made, and the notes on them. */
   readonly edits?: readonly string[];
   readonly notes?: readonly Message[];
+  readonly caveats?: readonly Message[];
 }
 
 /** Opens other files. A different cluster stands on its own. */
@@ -84,6 +86,7 @@ export function editedVersion(
     opened: proposal,
     proposal,
     edits,
+    caveats: caveatsOf(edited),
     notes: [
       ...(addresses.size > 0
         ? [message(messages.examples, { addresses: abbreviatedList([...addresses]) })]

@@ -19,6 +19,7 @@ import { firstPlanError, readPlan } from '../../input/formats/plan/read';
 import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { InputFile } from '../../workspace/files';
 import { readPlatform } from '../new/answers';
+import { namedLayouts } from '../new/named-layouts';
 import { choice } from '../new/question';
 import { type Platform, platforms } from '../new/wishes';
 import { type AnswerField, type FieldDefinition, toField } from '../plan/field';
@@ -26,7 +27,6 @@ import { acceptWithEntries, acceptWithKey, type KeyQuestion } from '../plan/ques
 import { amountTable, copiedTables, replicasFor, tiflashReplicas, tiflashWords } from '../plan/tiflash-data';
 import { dataQuestion, platformQuestion } from '../plan/workload';
 import { surviveField, workloadFields } from '../plan/workload-fields';
-import { layoutTitles } from '../reshape/cluster-edit';
 import { changesOf, type PlanChanges, planLines } from './plan-lines';
 
 export interface AnsweredPlan {
@@ -143,9 +143,9 @@ const [layoutId, twoCities] = ['objectives.survive', 'two-cities'] as const;
 const layouts = {
   none: [tr('One copy'), tr('Survives no failure.')],
   host: [tr('One zone'), tr('Survives any one machine.')],
-  zone: [layoutTitles['three-zones'], tr('Survives any one zone.')],
-  [twoCities]: [layoutTitles[twoCities], tr('Five copies. Survives any one zone, and the far city.')],
-  region: [layoutTitles['three-regions'], tr('Survives any one region.')],
+  zone: [namedLayouts['three-zones'].title, tr('Survives any one zone.')],
+  [twoCities]: [namedLayouts[twoCities].title, tr('Five copies. Survives any one zone, and the far city.')],
+  region: [namedLayouts['three-regions'].title, tr('Survives any one region.')],
 } as const;
 
 /** Returns the field for the layout, which the form shows as pictures. */

@@ -9,7 +9,7 @@ import { atLeast, newestLts } from '../../base/facts/versions';
 import type { PlannedZone } from '../../input/formats/plan/plan';
 import { requestedCompanions } from '../../model/sizing/companions';
 import { hasTiFlashTables } from '../../model/sizing/subject';
-import { exampleRegions } from '../new/layout';
+import { exampleRegions, type NamedLayout, namedLayouts } from '../new/named-layouts';
 import { defaultCopies } from '../new/wishes';
 import { exampleZones, sitesInOrder } from './application-zone';
 import type { Role } from './catalogue';
@@ -91,22 +91,22 @@ export function domainsOf(wish: Wish, level: Arrangement['level']): readonly Dom
  */
 export function arrangementsOf(wish: Wish, replicaCounts: readonly number[]): Arrangement[] {
   const level = spreadLevel(wish) ?? 'host';
-  const isTwoCities = wish.options.layout === 'two-cities';
-  const domains = isTwoCities
-    ? twoCitiesOf(wish)
+  const layout = wish.options.layout && namedLayouts[wish.options.layout];
+  const domains = layout
+    ? domainsByShare(wish, layout)
     : level === 'rack'
       ? racksOf(wish)
       : domainsOf(wish, level).slice(0, maxDomains);
   const domainCounts = domains
     .map((_, index) => index + 1)
-    .filter((count) => (isTwoCities ? count === domains.length : level === 'host' || count >= defaultCopies));
+    .filter((count) => (layout ? count === domains.length : level === 'host' || count >= defaultCopies));
   const tiflashSetups = tiflashOf(wish).map((tiflash) => ({ tiflash }));
   const variants = [{}, ...(mayShare(wish, 'pd') ? [{ isPdShared: true }] : [])].flatMap((variant) =>
     tiflashSetups.length === 0 ? [variant] : tiflashSetups.map((one) => ({ ...variant, ...one })),
   );
   const companions = requestedCompanions(wish.plan);
   return replicaCounts
-    .filter((count) => !isTwoCities || count === domains.length)
+    .filter((count) => !layout || count === domains.length)
     .flatMap((replicaCount) =>
       domainCounts.flatMap((count) =>
         variants.map((variant) => ({
@@ -114,21 +114,24 @@ export function arrangementsOf(wish: Wish, replicaCounts: readonly number[]): Ar
           domains: domains.slice(0, count),
           replicas: replicaCount,
           companions,
-          ...(isTwoCities && { isIsolatedByHost: true }),
+          ...(layout && { isIsolatedByHost: true }),
           ...variant,
         })),
       ),
     );
 }
 
-/** Returns a domain for each of the five copies of two cities. Each near zone is listed twice, so it gets two shares. */
-function twoCitiesOf(wish: Wish): Domain[] {
-  const [near, far] = exampleRegions;
-  const zones = exampleZones(wish, defaultCopies).map((zone, index) => ({
-    zone,
-    region: index < 2 ? near : far,
-  }));
-  return [...zones, ...zones.slice(0, 2)];
+/** Returns a domain for each copy of a layout. A site with two shares is listed a second time, after all sites. */
+function domainsByShare(wish: Wish, { regions }: NamedLayout): Domain[] {
+  const sites = regions.flatMap((shares, index) =>
+    shares.map((share) => ({ share, region: exampleRegions[index] ?? '' })),
+  );
+  const zones = exampleZones(wish, sites.length);
+  const domains = sites.map(({ region }, index) => ({ zone: zones[index] ?? '', region }));
+  return [
+    ...domains,
+    ...domains.flatMap((domain, index) => Array<Domain>((sites[index]?.share ?? 1) - 1).fill(domain)),
+  ];
 }
 
 /** Returns three racks in the first zone. */

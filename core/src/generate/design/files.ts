@@ -14,6 +14,7 @@ import type { InputFile } from '../../workspace/files';
 import { clusterFiles, describeWritten } from '../new/cluster-files';
 import { evenShare, exampleAddress, type Layout } from '../new/layout';
 import { explanationLines } from '../new/messages';
+import { isolatesSites, namedLayouts } from '../new/named-layouts';
 import { bucketPolicy, isOnS3, policyFileName } from '../new/tiflash-s3';
 import { versionOf } from './arrangements';
 import { usesCloseReads } from './bill/close-reads';
@@ -174,16 +175,22 @@ function layoutOf(wish: Wish, candidate: Candidate): Layout {
   const monitoringIndex = machines.findLastIndex(({ tidb, monitoring }) =>
     nodes.monitoring ? monitoring : tidb,
   );
+  const zones = [...new Set(domains.map(({ zone }) => zone))];
+  const hasZones = level === 'zone' || level === 'region';
+  const named = namedLayouts[wish.options.layout ?? (hasRegions ? 'three-regions' : 'three-zones')];
   return {
     machines: machines.map((machine, index) => ({ ...machine, monitoring: index === monitoringIndex })),
-    zones: [...new Set(domains.map(({ zone }) => zone))],
-    hasZones: level === 'zone' || level === 'region',
+    zones,
+    hasZones,
+    // The application's zone is listed first, and the far city last.
+    leaderZone: wish.plan.workload.zone && hasZones ? zones[0] : undefined,
+    farRegion: named.hasFarCity && hasRegions ? [...regions].at(-1) : undefined,
+    tikvSettings: named.tikvSettings,
     readsClose: usesCloseReads(wish),
     isShared: false,
     stores: nodes.tikv.count,
     copies: replicas,
-    // Without isolation, PD rebuilds the copies of a lost zone in the other zones, which would need room for them.
-    isolation: domains.length >= replicas && !isIsolatedByHost ? level : 'host',
+    isolation: isolatesSites(domains.length, replicas) && !isIsolatedByHost ? level : 'host',
     version: versionOf(wish),
     split: storesPerMachine > 1 ? { ...nodes.tikv.machine, stores: storesPerMachine } : undefined,
     tidbMemoryBytes: isPdShared ? tidbMemoryBesidePd(nodes.tidb.machine) : undefined,

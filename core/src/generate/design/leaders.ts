@@ -11,6 +11,7 @@ import { describeWritten } from '../new/cluster-files';
 import { storeLabel } from '../new/kubernetes-file';
 import type { Layout } from '../new/layout';
 import { leaderFileNames, leaderRulesText, leaderScriptText } from '../new/leader-files';
+import { levelsOf } from '../new/tiup-file';
 import type { Wish } from './wish';
 
 const messages = {
@@ -35,29 +36,24 @@ export function leaderFiles(
   layout: Layout,
   written: readonly InputFile[],
 ): InputFile[] {
-  // The layout lists the application's zone first.
-  const zone = plan.workload.zone && layout.hasZones ? layout.zones[0] : undefined;
-  const farRegion =
-    options.layout && layout.machines.find((one) => one.region !== layout.machines[0]?.region)?.region;
-  if ((zone ?? farRegion) === undefined) return [];
+  const { leaderZone, farRegion } = layout;
+  if ((leaderZone ?? farRegion) === undefined) return [];
   const { platform, language } = options;
-  const labelKeyOf = (level: string) => (platform === 'tiup' ? level : storeLabel(layout, level));
-  const region = layout.machines[0]?.region;
-  const rules = leaderRulesText({
-    copies: layout.copies,
-    locationLabels: [...(region === undefined ? [] : ['region']), 'zone', 'host'].map(labelKeyOf),
-    isolationLevel: labelKeyOf(layout.isolation),
-    ...(zone !== undefined && { leader: { key: labelKeyOf('zone'), value: zone } }),
-    ...(farRegion && {
-      far: { key: labelKeyOf('region'), value: farRegion },
-      besideLeader: Number(zone !== undefined),
-    }),
-    // To survive the loss of a cloud region, the other voters must be outside the leader's region, not only its zone.
-    ...(region !== undefined &&
-      plan.objectives.survive?.value.endsWith('region') && {
-        leaderArea: { key: labelKeyOf('region'), value: region },
-      }),
-  });
+  const keyOf = (level: string) => (platform === 'tiup' ? level : storeLabel(layout, level));
+  const labelOf = (level: string, value: string | undefined) =>
+    value === undefined ? undefined : { key: keyOf(level), value };
+  const rules = leaderRulesText(
+    {
+      copies: layout.copies,
+      locationLabels: levelsOf(layout).map(keyOf),
+      isolationLevel: keyOf(layout.isolation),
+      stores: layout.machines
+        .filter(({ tikv }) => tikv)
+        .map(({ region, zone }) => ({ [keyOf('region')]: region, [keyOf('zone')]: zone })),
+      survived: plan.objectives.survive?.value,
+    },
+    { leader: labelOf('zone', leaderZone), far: labelOf('region', farRegion) },
+  );
   const rulesFile = { path: leaderFileNames.rules, text: rules };
   const script = leaderScriptText(describeWritten([...written, rulesFile]), language);
   return [rulesFile, { path: leaderFileNames.script, text: script }];

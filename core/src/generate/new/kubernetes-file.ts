@@ -5,7 +5,7 @@ import type { SizedRole } from '../../base/facts/hardware';
 import type { Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import type { TiFlashMode } from '../../input/cluster/cluster';
-import { gracefulSeconds, type Layout } from './layout';
+import { gracefulSeconds, type Layout, mustEnableRules } from './layout';
 import { explanationLines, survivalCommentKeys } from './messages';
 import { componentHead, objectHead } from './sections';
 import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
@@ -76,6 +76,11 @@ export function kubernetesFile(
       : []),
     ...(isOnS3(layout) ? ['      disaggregated-tiflash = true'] : []),
   ];
+  // TiDB Operator 1 does not read dotted keys.
+  const tikvConfig = Object.entries(layout.tikvSettings ?? {}).flatMap(([key, value]) => {
+    const [table, name] = key.split('.');
+    return [`      [${table}]`, `      ${name} = ${JSON.stringify(value)}`];
+  });
   const tiflashComment = commentLines('tiflash', 4, {
     labels: locationLabels.map((key) => JSON.stringify(key)).join(', '),
   });
@@ -110,11 +115,14 @@ export function kubernetesFile(
     ...(isolation === 'host'
       ? []
       : [...commentLines('isolation', 6), `      isolation-level = "${storeLabel(layout, isolation)}"`]),
+    ...(mustEnableRules(layout) ? ['      enable-placement-rules = true'] : []),
     ...componentHead('tikv', stores),
     '    maxFailoverCount: 0',
     ...commentLines('memoryLimit', 4),
     ...resources(pods.tikv),
-    '    config: {}',
+    ...(tikvConfig.length === 0
+      ? ['    config: {}']
+      : ['    config: |', ...commentLines('acrossRegions', 6), ...tikvConfig]),
     ...componentHead('tidb', count('tidb')),
     '    maxFailoverCount: 0',
     '    service:',

@@ -2,6 +2,8 @@
 import { newestLts } from '../../base/facts/versions';
 import type { TiFlashMode } from '../../input/cluster/cluster';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
+import { pdHas } from '../../model/facts/pd-versions';
+import type { NamedLayout } from './named-layouts';
 import { defaultCopies, type StarterRequirements } from './wishes';
 
 export interface Machine {
@@ -40,6 +42,12 @@ export interface Layout {
   /** The level at which PD never puts two copies together. */
   readonly isolation: 'host' | 'rack' | 'zone' | 'region';
   readonly version: string;
+  /** The zone in which placement rules keep the leaders. */
+  readonly leaderZone?: string | undefined;
+  /** The far one of two cities. */
+  readonly farRegion?: string | undefined;
+  /** The settings of all stores, from the table of layouts. */
+  readonly tikvSettings?: NamedLayout['tikvSettings'];
   /** Set only if each TiKV machine runs several stores: the machine's hardware, and its number of stores. */
   readonly split?: (Omit<CatalogueMachine, 'name'> & { readonly stores: number }) | undefined;
   /** The memory limit of a TiDB server on a machine that also runs PD. */
@@ -112,8 +120,10 @@ export function exampleAddress(zoneIndex: number, indexInZone: number): string {
   return `10.${Math.floor(indexInZone / 254)}.${zoneIndex + 1}.${(indexInZone % 254) + 1}`;
 }
 
-/** Example names for the regions of a cluster that has none. */
-export const exampleRegions = ['east', 'west', 'north'] as const;
+/** Returns true if the cluster gets rules for its leaders, and its version has placement rules off by default. */
+export function mustEnableRules({ leaderZone, farRegion, version }: Layout): boolean {
+  return (leaderZone ?? farRegion) !== undefined && !pdHas('placementRules', version);
+}
 
 /** Returns an example name for the zone with this index. */
 export function exampleZone(platform: StarterRequirements['platform'], index: number): string {

@@ -12,6 +12,7 @@ import type { RuleRole } from '../../engines/placement/model/rule';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import type { Description } from '../../model/description/describe';
 import { leaderPrioritiesOf, leaderPriority } from '../../model/description/placement/leader-priorities';
+import { type LeaderPlaces, leaderPlacementOf, type RuledCluster } from './leader-placement';
 
 const messages = {
   purpose: tr(
@@ -35,24 +36,10 @@ export const leaderRuleIds = {
   far: 'far',
 } as const;
 
-/** Where the copies of each Region go. */
-export interface LeaderPlacement {
-  readonly copies: number;
-  readonly locationLabels: readonly string[];
-  readonly isolationLevel: string;
-  /** The failure domain of the leader. */
-  readonly leader?: StoreLabel | undefined;
-  /** The domain around the leader that the other voters stay out of. The default is the leader's own. */
-  readonly leaderArea?: StoreLabel | undefined;
-  /** The number of voters that share the leader's domain, because the other domains would hold a majority otherwise. */
-  readonly besideLeader?: number;
-  /** A far city. It has one copy, which votes but does not lead. */
-  readonly far?: StoreLabel | undefined;
-}
-
 /** Returns the text of the rules, for `pd-ctl config placement-rules save`. */
-export function leaderRulesText(placement: LeaderPlacement): string {
-  const { copies, leader, leaderArea = leader, besideLeader = 0, far } = placement;
+export function leaderRulesText(cluster: RuledCluster, places: LeaderPlaces): string {
+  const { copies } = cluster;
+  const { leader, leaderArea, besideLeader, far } = leaderPlacementOf(cluster, places);
   const constraint = (op: 'in' | 'notIn', label: StoreLabel | undefined) =>
     label === undefined ? [] : [{ key: label.key, op, values: [label.value] }];
   const rule = (id: string, role: RuleRole, count: number, constraints: readonly object[]) => ({
@@ -63,11 +50,11 @@ export function leaderRulesText(placement: LeaderPlacement): string {
     role,
     count,
     label_constraints: constraints,
-    location_labels: placement.locationLabels,
+    location_labels: cluster.locationLabels,
     // A single copy leaves none for `default`, so the leader's rule must disable PD's own.
     ...(id === leaderRuleIds.leader && copies === 1 && { override: true }),
     // PD never adds the first peer of a rule with an isolation level, and a rule of one peer needs none.
-    ...(id === leaderRuleIds.others && { isolation_level: placement.isolationLevel }),
+    ...(id === leaderRuleIds.others && { isolation_level: cluster.isolationLevel }),
   });
   const [leaders, farCopies] = [Number(leader !== undefined), Number(far !== undefined)];
   const rules = [

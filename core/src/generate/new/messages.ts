@@ -29,6 +29,8 @@ const commentTexts = {
   ),
   isolation: tr('PD never puts two copies in one place of this level, even while others are down.'),
   sharedMemory: tr('TiKV takes 45 % of the memory by default. Here it shares the machine with TiDB and PD.'),
+  acrossRegions: tr('The stores compress their messages, because these travel between regions.'),
+  farStore: tr('A far store waits longer before it campaigns, so near stores win elections.'),
   members: tr('A majority of the PD must survive a failure.'),
   tidb: tr('SQL. Put a load balancer in front of them.'),
   behindProxy: tr('SQL. Clients reach them through TiProxy.'),

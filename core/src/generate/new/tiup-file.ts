@@ -9,8 +9,9 @@ import type { Role } from '../../base/facts/roles';
 import type { Arguments, Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { defaultCacheShare } from '../../model/sizing/memory/cache-bytes';
-import { gracefulSeconds, type Layout, type Machine } from './layout';
+import { gracefulSeconds, type Layout, type Machine, mustEnableRules } from './layout';
 import { explanationLines, survivalCommentKeys } from './messages';
+import { farStoreSettings } from './named-layouts';
 import { hostLine, serverSection } from './sections';
 import { cacheCapacity, isOnS3, policyFileName, s3Settings } from './tiflash-s3';
 import { defaultCopies, type Purpose } from './wishes';
@@ -36,6 +37,24 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
   // Returns TiDB's memory limit if the machine also runs TiKV or PD. Otherwise returns a falsy value.
   const tidbMemoryLimit = ({ tikv, pd }: Machine) =>
     tikv ? '24G' : pd && tidbMemoryBytes !== undefined && `${Math.floor(tidbMemoryBytes / mib)}M`;
+  const settingLines = (key: 'acrossRegions' | 'farStore', column: number, settings: object = {}) =>
+    Object.entries(settings).flatMap(([name, value], index) => [
+      ...(index === 0 ? commentLines(key, column) : []),
+      `${' '.repeat(column)}${name}: ${value}`,
+    ]);
+  const tikvLines = [
+    // `isShared` means that TiKV shares its machines with TiDB.
+    ...(layout.isShared
+      ? [...commentLines('sharedMemory', 4), '    storage.block-cache.capacity: 20GiB']
+      : []),
+    ...(splitMachine
+      ? [
+          ...commentLines('severalStores', 4, { stores: splitMachine.stores }),
+          ...storeShareLines(splitMachine),
+        ]
+      : []),
+    ...settingLines('acrossRegions', 4, layout.tikvSettings),
+  ];
   return [
     ...commentLines(survivalCommentKeys[purpose.survive], 0, {
       machines: machines.length,
@@ -56,17 +75,8 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
     'server_configs:',
     '  pd:',
     ...replicationLines(layout, commentLines),
-    // `isShared` means that TiKV shares its machines with TiDB.
-    ...(layout.isShared
-      ? ['  tikv:', ...commentLines('sharedMemory', 4), '    storage.block-cache.capacity: 20GiB']
-      : []),
-    ...(splitMachine === undefined
-      ? []
-      : [
-          '  tikv:',
-          ...commentLines('severalStores', 4, { stores: splitMachine.stores }),
-          ...storeShareLines(splitMachine),
-        ]),
+    ...(mustEnableRules(layout) ? ['    replication.enable-placement-rules: true'] : []),
+    ...(tikvLines.length === 0 ? [] : ['  tikv:', ...tikvLines]),
     ...(isOnS3(layout) || hasProxy ? ['  tidb:'] : []),
     ...(hasProxy
       ? [...commentLines('graceful', 4), `    graceful-wait-before-shutdown: ${gracefulSeconds}`]
@@ -108,6 +118,9 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
               : [`    port: ${20160 + storeIndex}`, `    status_port: ${20180 + storeIndex}`]),
             '    config:',
             labelsLine(machine, `h${index + 1}`),
+            ...(machine.region && machine.region === layout.farRegion
+              ? settingLines('farStore', 6, farStoreSettings)
+              : []),
           ]).flat(),
     ),
     '',

@@ -11,7 +11,8 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { Component } from '../../model/results/resource';
 import { componentNames, componentOf, instancesOf, machineOf } from '../../model/sizing/components';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
-import { type LayoutName, layoutNames, layoutTitles, parseEdit } from './cluster-edit';
+import { type LayoutName, layoutNames, namedLayouts } from '../new/named-layouts';
+import { parseEdit } from './cluster-edit';
 import { leaderPlacesOf } from './leader-rules';
 import { locationOf, machinesOf, newDomainName, placeLevelsOf, storesOf, zoneLevelOf } from './locations';
 import { kindRefusal } from './reshape';
@@ -156,7 +157,10 @@ export function editsAt(opened: OpenedCluster, isHere: (place: Place) => boolean
     ...(isAtLevels || isAtStores ? layouts : []).flatMap((name) =>
       name === layout
         ? []
-        : { edit: `layout ${name}`, title: message(titles.layout, { name: message(layoutTitles[name]) }) },
+        : {
+            edit: `layout ${name}`,
+            title: message(titles.layout, { name: message(namedLayouts[name].title) }),
+          },
     ),
   ];
 }

@@ -1,14 +1,13 @@
 /** Defines the edits of a cluster, such as `add 3 tikv zone=z1`. It reads them from text, and gives each a title. */
 
-import { type Message, message, type Template, tr, verbatim } from '../../base/messages/message';
+import { type Message, message, tr, verbatim } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { partName } from '../../model/results/names';
 import type { Component } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
+import { layoutNames, namedLayouts } from '../new/named-layouts';
+import { type LayoutEdit, parseLayout } from './layout';
 import { type PlaceEdit, parsePlace } from './place';
-
-export const layoutNames = ['three-zones', 'three-regions', 'two-cities'] as const;
-export type LayoutName = (typeof layoutNames)[number];
 
 /** `place` is a location such as `zone=z1`, and `domain` is a failure domain as `--fail` names it. */
 export type ClusterEdit =
@@ -23,7 +22,7 @@ export type ClusterEdit =
   | PlaceEdit
   | { readonly kind: 'replicas' | 'racks' | 'stores-per-machine'; readonly count: number }
   | { readonly kind: 'leaders'; readonly place: string }
-  | { readonly kind: 'layout'; readonly name: LayoutName }
+  | LayoutEdit
   | { readonly kind: 'set'; readonly assignment: string };
 
 /** The form of each edit, with an example. */
@@ -37,7 +36,7 @@ const forms: Readonly<Record<ClusterEdit['kind'], readonly [form: string, exampl
   leaders: ['leaders zone=Z', 'leaders zone=z1'],
   racks: ['racks N', 'racks 2'],
   'stores-per-machine': ['stores-per-machine N', 'stores-per-machine 2'],
-  layout: [`layout ${layoutNames.join('|')}`, 'layout two-cities'],
+  layout: [`layout ${layoutNames.join('|')} [far=Z]`, 'layout two-cities'],
   set: ['set KEY=VALUE', 'set workload.data=3TB'],
 };
 
@@ -49,12 +48,6 @@ const messages = {
   form: tr('Write it as `{form}`, such as `{example}`.'),
   count: tr('N must be a whole number from 1 to {most}.'),
   role: tr('“{role}” is no component. Use one of: {roles}.'),
-};
-
-export const layoutTitles: Readonly<Record<LayoutName, Template>> = {
-  'three-zones': tr('Three zones'),
-  'three-regions': tr('Three regions'),
-  'two-cities': tr('Two cities'),
 };
 
 const titles = {
@@ -69,6 +62,7 @@ const titles = {
   place: tr('Place {machines} in {place}'),
   replicas: tr('Replicas: {count}'),
   leaders: tr('Leaders in {place}'),
+  far: tr('Two cities, with {place} far'),
   racks: tr('Racks in each zone: {count}'),
   'stores-per-machine': tr('{count} TiKV on each machine'),
 };
@@ -108,10 +102,8 @@ export function parseEdit(text: string): Result<ClusterEdit> {
       return parsePlace(words) ?? malformed;
     case 'leaders':
       return second === undefined ? accepted({ kind, place: first }) : malformed;
-    case 'layout': {
-      const name = layoutNames.find((one) => one === words.join('-').toLowerCase());
-      return name === undefined ? malformed : accepted({ kind, name });
-    }
+    case 'layout':
+      return parseLayout(words) ?? malformed;
     case 'set':
       return first.includes('=') ? accepted({ kind, assignment: words.join(' ') }) : malformed;
     default: {
@@ -176,7 +168,9 @@ export function editTitle(edit: ClusterEdit): Message {
     case 'leaders':
       return message(titles.leaders, { place: lastValue(edit.place) });
     case 'layout':
-      return message(layoutTitles[edit.name]);
+      return edit.far === undefined
+        ? message(namedLayouts[edit.name].title)
+        : message(titles.far, { place: edit.far });
     case 'set':
       return message(verbatim('{assignment}'), { assignment: edit.assignment });
     default:

@@ -1,5 +1,6 @@
 /** Reads and rewrites `leaders.json`, the placement rules that the edits and `design` write beside a topology. */
 
+import { atLeast } from '../../base/facts/versions';
 import { type Language, message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { changeBetween } from '../../base/text/edit/checked-edits';
@@ -7,20 +8,16 @@ import type { Rule } from '../../engines/placement/model/rule';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { isForTiflash } from '../../model/description/classes';
 import { describeCluster } from '../../model/description/describe';
-import { nodesByDomain } from '../../model/description/failures/levels';
 import { domainOf } from '../../model/description/nodes';
+import { pdHas } from '../../model/facts/pd-versions';
 import { fittingIsolation } from '../../rules/labels/lower-isolation';
+import { setReplication } from '../../rules/set-replication';
 import { resolvePath } from '../../workspace/paths';
 import { type OpenedCluster, type Proposal, textIn, withChanges } from '../../workspace/proposal/proposal';
-import {
-  type LeaderPlacement,
-  leaderFileNames,
-  leaderRuleIds,
-  leaderRulesText,
-  leaderScriptText,
-} from '../new/leader-files';
-import { nodesIn, storesOf } from './locations';
-import { changed, described, type Step } from './steps';
+import { leaderFileNames, leaderRuleIds, leaderRulesText, leaderScriptText } from '../new/leader-files';
+import type { LeaderPlaces } from '../new/leader-placement';
+import { locationOf, nodesIn, storesOf } from './locations';
+import { changed, described, inTurn, type Step } from './steps';
 
 const messages = {
   ownRules: tr(
@@ -29,6 +26,8 @@ const messages = {
   notRead: tr(
     '{file} would not be read, because its folder has several clusters or placement rules are off.',
   ),
+  tooOld: tr('PD {version} has no placement rules. Upgrade the cluster first.'),
+  enabled: tr('enable-placement-rules is switched on, because it is off by default in {version}.'),
   run: tr(
     'The change plan gives PD the rules in {file}, and the priorities of its members. {script} does that for a new cluster.',
   ),
@@ -36,9 +35,6 @@ const messages = {
     '{file} no longer keeps the leaders in {place}, because that place now has no TiKV or all of them.',
   ),
 };
-
-/** The places that the rules name. */
-export type LeaderPlaces = Pick<LeaderPlacement, 'leader' | 'far'>;
 
 const rulesPathOf = ({ cluster }: OpenedCluster) => resolvePath(cluster.path, leaderFileNames.rules);
 
@@ -87,34 +83,16 @@ function rulesTextOf(proposal: Proposal, places: LeaderPlaces): string {
   const { levels } = cluster;
   const { maxReplicas, isolationLevel } = proposal.cluster.replication;
   const copies = maxReplicas.value;
-  const stores = storesOf(cluster);
-  const storesAt = (label: StoreLabel | undefined) =>
-    label ? nodesIn({ nodes: stores }, { [label.key]: label.value }) : [];
-  const ifUsable = (label: StoreLabel | undefined) =>
-    storesAt(label).length > 0 && storesAt(label).length < stores.length ? label : undefined;
-  const far = copies >= 3 ? ifUsable(places.far) : undefined;
-  const leader = ifUsable(places.leader);
-  const farStores = new Set(storesAt(far));
-  const [leaderStore] = storesAt(leader);
-  const survived = proposal.plan?.objectives.survive?.value;
-  const areaKey = levels.find(
-    (level, index) => level === survived && index < levels.indexOf(leader?.key ?? ''),
+  return leaderRulesText(
+    {
+      copies,
+      locationLabels: levels,
+      isolationLevel: fittingIsolation(cluster, isolationLevel.value, copies),
+      stores: storesOf(cluster).map((store) => locationOf(store, levels)),
+      survived: proposal.plan?.objectives.survive?.value,
+    },
+    places,
   );
-  const areaValue = areaKey && leaderStore?.domains.get(areaKey.toLowerCase());
-  const leaderArea = (areaKey && areaValue && !far && ifUsable({ key: areaKey, value: areaValue })) || leader;
-  // The leader's domain takes further copies until no other domain holds a majority, as far as that can be had.
-  const domainCount = nodesByDomain(
-    levels.slice(0, levels.indexOf(leaderArea?.key ?? '') + 1),
-    stores.filter((store) => !farStores.has(store)),
-  ).length;
-  const nearCopies = copies - Number(far !== undefined);
-  const besideLeader = leader === undefined ? 0 : Math.max(1, Math.floor(nearCopies / domainCount)) - 1;
-  return leaderRulesText({
-    copies,
-    locationLabels: levels,
-    isolationLevel: fittingIsolation(cluster, isolationLevel.value, copies),
-    ...{ leader, leaderArea, far, besideLeader },
-  });
 }
 
 /** Brings `leaders.json` in line with the replicas, the levels and the stores, if the cluster has that file. */
@@ -176,6 +154,19 @@ function withRulesText(proposal: Proposal, places: LeaderPlaces): Result<Proposa
   return isSame ? changed(proposal, {}) : withChanges(proposal, [changeBetween(path, before, after)]);
 }
 
+/** Switches placement rules on in a version that has them off by default. */
+const withRulesEnabled: Step = (proposal) => {
+  const { cluster } = proposal;
+  const version = cluster.version.value;
+  if (!atLeast(version, 'v4.0.0')) return refused(messages.tooOld, { version });
+  if (pdHas('placementRules', version) || cluster.replication.enablePlacementRules.origin !== 'default')
+    return changed(proposal, {});
+  return changed(proposal, {
+    edits: setReplication(cluster, 'enable-placement-rules', true),
+    notes: [message(messages.enabled, { version })],
+  });
+};
+
 /** Returns the step that writes the rules for these places. */
 export function placingLeaders(places: LeaderPlaces): Step {
   return (proposal) => {
@@ -183,7 +174,7 @@ export function placingLeaders(places: LeaderPlaces): Step {
     if (isNew && (places.leader ?? places.far) === undefined) return changed(proposal, {});
     if (isNew && textIn(proposal.files, rulesPathOf(proposal)) !== '') return contradictsRules;
     const file = leaderFileNames.rules;
-    const withRules = withRulesText(proposal, places);
+    const withRules = inTurn(withRulesEnabled, (one) => withRulesText(one, places))(proposal);
     if (!withRules.ok) return withRules;
     if (generatedRulesOf(withRules.result) === undefined || described(withRules.result).rules === undefined)
       return refused(messages.notRead, { file });

@@ -12,6 +12,7 @@ import { withoutDumps } from '../what-if/without-dumps';
 import { add } from './add';
 import type { ClusterEdit } from './cluster-edit';
 import { layout } from './layout';
+import { withFarTimeouts } from './layouts/settings';
 import { renewingScript, withRenewedRules } from './leader-rules';
 import { leaders } from './leaders';
 import { endingImitation } from './levels';
@@ -23,6 +24,7 @@ import { remove } from './remove';
 import { removeCount } from './remove-count';
 import { replicas } from './replicas';
 import { set } from './set';
+import { withoutStaleComments } from './stale-comments';
 import { changed, described, inTurn, type Step } from './steps';
 import { storesPerMachine } from './stores-per-machine';
 
@@ -94,6 +96,8 @@ export function withEdit(proposal: Proposal, edit: ClusterEdit, language: Langua
     endingImitation((one) => made(one, edit)),
     withFittingIsolation,
     withRenewedRules,
+    withFarTimeouts(proposal),
+    withoutStaleComments(proposal),
     renewingScript(proposal, language),
   )(proposal);
   if (!after.ok) return after;
@@ -133,7 +137,7 @@ function made(proposal: Proposal, edit: ClusterEdit): Result<Proposal> {
     case 'stores-per-machine':
       return storesPerMachine(proposal, edit.count);
     case 'layout':
-      return proposal.cluster.kubernetes ? podZones(proposal) : layout(proposal, edit.name);
+      return proposal.cluster.kubernetes ? podZones(proposal) : layout(proposal, edit);
     case 'set':
       return set(proposal, edit.assignment);
   }

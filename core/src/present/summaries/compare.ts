@@ -166,6 +166,7 @@ export function compareSummary(
   const next = writeFiles || seeSteps;
   return {
     outcome,
+    explanation: compareCaveats(result, language),
     subject: options.flatMap(({ name, edits }) => edits ?? name),
     figures: [],
     ...(table.rows.length > 0 && { table }),
@@ -173,6 +174,11 @@ export function compareSummary(
     next: next ? [next] : [],
     sections: [],
   };
+}
+
+/** Returns the sentences that stand directly under the headline, or undefined if the edits assumed nothing. */
+export function compareCaveats({ options }: CompareResult, language: Language): string | undefined {
+  return options.at(-1)?.caveats?.join(punctuation(language).sentence);
 }
 
 /** Returns the verdict of each option, and then the notes on the edits. */

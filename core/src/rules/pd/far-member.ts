@@ -50,7 +50,7 @@ function hasRaisedTimeouts({ stores }: Domain): boolean {
 }
 
 /** Returns the place of a store's minimum election timeout if it exceeds the default of 10 ticks. */
-function raisedTimeoutPlace({ config }: Instance): Place | undefined {
+export function raisedTimeoutPlace({ config }: Instance): Place | undefined {
   const ticks = asScalar(findPath(asMap(config), 'raftstore.raft-min-election-timeout-ticks')?.value);
   return ticks !== undefined && Number(ticks.text) > 10 ? ticks : undefined;
 }

@@ -45,6 +45,10 @@ export interface Proposal extends OpenedCluster, Addressing {
   readonly changes: readonly FileChange[];
   /** Notes for the user on the side effects of those edits. */
   readonly notes: readonly Message[];
+  /** What the edits had to assume. Another reading would give another cluster. */
+  readonly caveats?: readonly Message[];
+  /** Set after a layout: the location label of its zones, on which each machine needs a place. */
+  readonly siteLevel?: string;
 }
 
 /** Returns a cluster of a workspace as a proposal without edits. Today's cluster is its base, or else the cluster itself. */

@@ -1,14 +1,15 @@
 /** Draws the small pictures of the layouts, which the form for a new cluster offers. A square is one copy of the data. */
 
+import { namedLayouts } from '#core/generate';
 import { html, type Markup } from '../markup';
 
 /** Each layout lists its regions. A region lists the number of copies in each of its zones. */
 const regionsByLayout: Readonly<Record<string, readonly (readonly number[])[]>> = {
   none: [[1]],
   host: [[3]],
-  zone: [[1, 1, 1]],
-  'two-cities': [[2, 2], [1]],
-  region: [[1], [1], [1]],
+  zone: namedLayouts['three-zones'].regions,
+  'two-cities': namedLayouts['two-cities'].regions,
+  region: namedLayouts['three-regions'].regions,
 };
 
 export const layoutPictureStyle = `

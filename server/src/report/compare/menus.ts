@@ -5,7 +5,7 @@
  */
 
 import { formatIn, render, tr, trAs } from '#core/base';
-import { layoutTitles, type ReshapeChoices } from '#core/generate';
+import { namedLayouts, type ReshapeChoices } from '#core/generate';
 import { componentName } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
@@ -52,7 +52,7 @@ export function toolbar(choices: ReshapeChoices, today: ReshapeChoices, view: Vi
     menu(
       'layouts',
       layouts.map((name) =>
-        item(`layout ${name}`, format(layoutTitles[name]), undoesIf(name === today.layout)),
+        item(`layout ${name}`, format(namedLayouts[name].title), undoesIf(name === today.layout)),
       ),
     ),
     menu(
@@ -74,7 +74,7 @@ export function toolbar(choices: ReshapeChoices, today: ReshapeChoices, view: Vi
       item('remove {}', format(messages.removePlace)),
     ]),
   ];
-  return html`<div class="tools">${opener('layouts', layout ? format(messages.layoutIs, { name: format(layoutTitles[layout]) }) : format(messages.layout))}
+  return html`<div class="tools">${opener('layouts', layout ? format(messages.layoutIs, { name: format(namedLayouts[layout].title) }) : format(messages.layout))}
 <span class="tool steps">${format(messages.replicas)} ${step(
     'less',
     replicaSteps.findLast((count) => count < replicas),

@@ -2,7 +2,7 @@
 
 import { formatIn, type Language, punctuation, tr, trAs } from '#core/base';
 import { type Comparison, orderOf, sheetOf } from '#core/commands';
-import { compareCost, compareNotes, compareTable, toValue } from '#core/present';
+import { compareCaveats, compareCost, compareNotes, compareTable, toValue } from '#core/present';
 import { version } from '../../version';
 import { html, type Markup, prose } from '../markup';
 import { wholePage } from '../page';
@@ -86,7 +86,13 @@ export function comparePage({ result, today, versions }: Comparison, options: Co
   const title = format(messages.title, {
     cluster: today.ok ? today.result.cluster.name : (result.options[0]?.name ?? ''),
   });
-  const about = [title + punctuation(language).stop, compareCost(result, language)].filter(Boolean).join(' ');
+  const about = [
+    title + punctuation(language).stop,
+    compareCaveats(result, language),
+    compareCost(result, language),
+  ]
+    .filter(Boolean)
+    .join(' ');
   const body = html`<main>${verdictHeading(result.outcome, 1)}<p class="about">${prose(about)}</p>
 <div class="drawings">${drawings}</div>${optionsTable(result, language, { subtitles })}<ul class="notes">${notes}</ul>${orders}
 ${assumptions.length > 0 ? html`<h2>${format(messages.assumptions)}</h2><ul class="items assumes">${assumptions}</ul>` : undefined}

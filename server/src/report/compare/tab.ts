@@ -7,7 +7,7 @@ import { formatIn, type Language, printShare, render, tr, trAs, translate } from
 import type { ProposalPart } from '#core/commands';
 import type { ReshapeChoices } from '#core/generate';
 import type { CompareResult, OptionSheet, TopologyNode } from '#core/model';
-import { compareCost, compareNotes, toValue } from '#core/present';
+import { compareCaveats, compareCost, compareNotes, toValue } from '#core/present';
 import { drawZones, fillLevelOf, instancesIn, isMachine, type PartButtons } from '../drawing';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
@@ -68,7 +68,7 @@ export function designParts(
   const format = formatIn(language);
   const hasProposal = result.options.at(-1)?.edits !== undefined;
   const about = hasProposal
-    ? [compareCost(result, language), format(messages.unchanged)]
+    ? [compareCaveats(result, language), compareCost(result, language), format(messages.unchanged)]
     : [format(messages.start)];
   const isPending = result.options.some((option) => option.isPending);
   const heading = isPending

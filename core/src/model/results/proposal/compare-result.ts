@@ -28,6 +28,8 @@ export interface ComparedOption {
   readonly edits?: readonly string[];
   /** What those edits change besides, what is left to do by hand, and what limits the comparison. */
   readonly notes?: readonly string[];
+  /** What those edits had to assume or leave open, each with the edit that settles it. */
+  readonly caveats?: readonly string[];
   /** Set in an editor while some figures are still being worked out. They are null or empty until then. */
   readonly isPending?: true;
   /** The overall verdict, which the first lens of the cluster's file shows too. */

@@ -1,0 +1,83 @@
+/** Collects the caveats of the edits: what they had to assume or leave open, with the edit that settles it. */
+
+import { groupBy } from '../../base/collections/maps';
+import { type Message, message, tr } from '../../base/messages/message';
+import { describeCluster } from '../../model/description/describe';
+import { domainOf, type Node } from '../../model/description/nodes';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import { abbreviatedList } from '../what-if/nodes';
+import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
+import { described } from './steps';
+
+const messages = {
+  unplaced: tr(
+    'No file says where these machines are, so they stay: {addresses}. State their places before the layout, with an edit such as `{edit}`.',
+  ),
+  pdMajority: tr(
+    'The new zone {zone} has no PD, so the loss of {crowded} still stops the cluster. The edit `{edit}` spreads PD too.',
+  ),
+};
+
+/** Returns the proposal with one more caveat. */
+export function withCaveat(proposal: Proposal, caveat: Message): Proposal {
+  return { ...proposal, caveats: [...(proposal.caveats ?? []), caveat] };
+}
+
+/** Returns the caveats that hold after all edits of a proposal. */
+export function caveatsOf(proposal: Proposal): Message[] {
+  return [...(proposal.caveats ?? []), ...unplacedMachines(proposal), ...zoneWithoutPd(proposal)];
+}
+
+function valuesOn(nodes: readonly Node[], level: string): string[] {
+  return [...new Set(nodes.flatMap((node) => domainOf(node, level) ?? []))];
+}
+
+/** Returns the stores that the cluster has today too. */
+function oldStores(proposal: Proposal): Node[] {
+  const ids = new Set(proposal.today.cluster.instances.map(({ id }) => id));
+  return storesOf(described(proposal)).filter(({ id }) => ids.has(id));
+}
+
+/** Asks for the places of the machines that a layout has counted without knowing where they are. */
+function unplacedMachines(proposal: Proposal): Message[] {
+  const level = proposal.siteLevel;
+  if (level === undefined) return [];
+  const { cluster, plan } = proposal.today;
+  const unplaced = machinesOf(described(proposal).nodes)
+    .filter((nodes) => valuesOn(nodes, level).length === 0)
+    .flat();
+  const asked = ['tikv', 'pd', 'tidb', 'tiflash'].flatMap((role) =>
+    unplaced.filter((node) => node.role === role),
+  );
+  const [first] = asked;
+  if (first === undefined) return [];
+  const todaysNodes = describeCluster(cluster, plan).nodes;
+  const peers = asked.filter(({ role }) => role === first.role);
+  const isWholeRole = peers.length === todaysNodes.filter(({ role }) => role === first.role).length;
+  const named = isWholeRole ? peers : [first];
+  const zones = valuesOn([...storesOf({ nodes: todaysNodes }), ...oldStores(proposal)], level);
+  const values = named.map((node, index) => locationOf(node, [level])[level] ?? zones[index % zones.length]);
+  const edit = `place ${isWholeRole ? first.role : `machine=${first.machineName}`} ${level}=${values.join(',')}`;
+  return [
+    message(messages.unplaced, {
+      addresses: abbreviatedList([...new Set(asked.map(({ machineName }) => machineName))]),
+      edit,
+    }),
+  ];
+}
+
+/** Points to PD if the edits have made a third zone of stores, but one zone still has half of PD's members or more. */
+function zoneWithoutPd(proposal: Proposal): Message[] {
+  const cluster = described(proposal);
+  const level = zoneLevelOf(cluster);
+  if (level === undefined || cluster.isKubernetes || proposal.siteLevel !== undefined) return [];
+  const [zones, oldZones] = [valuesOn(storesOf(cluster), level), valuesOn(oldStores(proposal), level)];
+  const members = cluster.nodes.filter(({ role }) => role === 'pd');
+  const byZone = groupBy(members, (member) => locationOf(member, [level])[level]);
+  const zone = zones.find((name) => !oldZones.includes(name) && !byZone.has(name));
+  const [crowded, inside = []] = [...byZone].find(([, { length }]) => 2 * length >= members.length) ?? [];
+  if (zones.length < 3 || zone === undefined || crowded === undefined) return [];
+  const isOneMove = byZone.size > 1 && members.length % 2 === 1 && 2 * (inside.length - 1) < members.length;
+  const edit = isOneMove ? `move pd=${inside.at(-1)?.id} ${level}=${zone}` : 'layout three-zones';
+  return [message(messages.pdMajority, { zone, crowded, edit })];
+}

@@ -1,0 +1,156 @@
+/** Finds the location labels that a layout uses as regions and as zones, and adds those that are missing. */
+
+import { message, tr } from '../../../base/messages/message';
+import { isZoneLevel, levelNamed } from '../../../input/cluster/level-names';
+import type { Description } from '../../../model/description/describe';
+import { domainOf, type Node } from '../../../model/description/nodes';
+import { exampleRegions, type NamedLayout } from '../../new/named-layouts';
+import { withCaveat } from '../caveats';
+import { addingLevel, labelling } from '../levels';
+import { machinesOf, placeLevelsOf, storesOf } from '../locations';
+import { changed, described, inTurn, type Step, withNotes } from '../steps';
+
+const messages = {
+  oneZone: tr(
+    'No file gives zones, so today’s machines are taken to be in one, named {name}. If they are in three already, put the edit `{edit}` first.',
+  ),
+  zoneByRegion: tr('No file gives zones, so each region is taken to have one.'),
+  oneRegion: tr('No file gives regions, so today’s zones are taken to be in one, which is named {name}.'),
+  ownRegion: tr(
+    'The labels put all zones into one region. {zone} is far, so its region is now named {name}.',
+  ),
+  twoRegions: tr(
+    'No file gives regions, so the near city is named {near}, and the city of {zone} is named {far}.',
+  ),
+};
+
+/** The cluster's own names of the two levels. */
+export interface SiteLevels {
+  readonly region: string | undefined;
+  readonly zone: string | undefined;
+}
+
+/** Returns the number of values that TiKV's stores have on a level. */
+function valueCount(cluster: Description, level: string): number {
+  return new Set(storesOf(cluster).flatMap((store) => domainOf(store, level)?.toLowerCase() ?? [])).size;
+}
+
+/**
+ * Returns the levels of a layout. A level above the zones, as in `[zone, dc]`, is that of the cities, unless it has more
+ * values than the layout has regions.
+ */
+export function siteLevelsOf(cluster: Description, { regions }: NamedLayout): SiteLevels {
+  const levels = placeLevelsOf(cluster);
+  const region = levelNamed(levels, 'region');
+  const [upper = '', lower = ''] = levels;
+  const hasCities =
+    region === undefined && isZoneLevel(lower) && valueCount(cluster, upper) <= regions.length;
+  // Where both levels have one value, three zones are made on the upper one.
+  return hasCities && (regions.length > 1 || valueCount(cluster, lower) > 1)
+    ? { region: upper, zone: lower }
+    : { region, zone: levels.find(isZoneLevel) };
+}
+
+/** Returns the key under which labels or the plan give the stores a level, whether or not PD knows of it. */
+function statedKey(cluster: Description, level: keyof SiteLevels): string {
+  return (
+    levelNamed(
+      storesOf(cluster).flatMap(({ domains }) => [...domains.keys()]),
+      level,
+    ) ?? level
+  );
+}
+
+function valueOn(machine: readonly Node[], level: string): string | undefined {
+  return machine.flatMap((node) => domainOf(node, level) ?? [])[0];
+}
+
+/** Works like `addingLevel`, also for a level that PD has already. */
+function givingValues(level: string, valueFor: (machine: readonly Node[]) => string | undefined): Step {
+  return (proposal) => {
+    const { levels, nodes } = described(proposal);
+    if (!levels.includes(level)) return addingLevel(level, valueFor)(proposal);
+    const values = new Map(machinesOf(nodes).map((machine) => [machine[0].machineName, valueFor(machine)]));
+    return labelling(level, (address) => values.get(address))(proposal);
+  };
+}
+
+/** Returns the step that gives the cluster the levels of a layout. `far` is the name of the far site. */
+export function withSiteLevels(layout: NamedLayout, far: string | undefined): Step {
+  const withLevel =
+    (level: keyof SiteLevels, assuming: (key: string, levels: SiteLevels, far?: string) => Step): Step =>
+    (proposal) => {
+      const cluster = described(proposal);
+      const levels = siteLevelsOf(cluster, layout);
+      const key = levels[level] ?? statedKey(cluster, level);
+      if (valueCount(cluster, key) === 0) return assuming(key, levels, far?.toLowerCase())(proposal);
+      return levels[level] === undefined
+        ? addingLevel(key, (machine) => valueOn(machine, key))(proposal)
+        : changed(proposal, {});
+    };
+  return inTurn(
+    withLevel('zone', assumingZones),
+    ...(layout.regions.length > 1
+      ? [withLevel('region', assumingRegions), separatingFarZone(layout, far)]
+      : []),
+  );
+}
+
+/** Returns the step that puts all machines into one zone. A zone cannot span regions, so each region gets its own. */
+function assumingZones(key: string, levels: SiteLevels, far?: string): Step {
+  return (proposal) => {
+    const cluster = described(proposal);
+    const name = far === 'z1' ? 'z2' : 'z1';
+    const regionKey = levels.region ?? statedKey(cluster, 'region');
+    const hasRegions = valueCount(cluster, regionKey) > 1;
+    const caveat = message(hasRegions ? messages.zoneByRegion : messages.oneZone, {
+      name,
+      edit: `place all ${key}=z1,z2,z3`,
+    });
+    return givingValues(key, (machine) => {
+      const region = valueOn(machine, regionKey);
+      return valueOn(machine, key) ?? (hasRegions ? region && `${region}-${name}` : name);
+    })(withCaveat(proposal, caveat));
+  };
+}
+
+/** Returns the step that puts all zones but the far one into one region. A machine of an unknown zone gets none. */
+function assumingRegions(key: string, { zone: zoneKey = '' }: SiteLevels, far?: string): Step {
+  return (proposal) => {
+    const [nearName = '', farName = ''] = exampleRegions.filter((name) => name !== far);
+    const isFar = (zone: string | undefined) => far !== undefined && zone?.toLowerCase() === far;
+    const farZone = described(proposal)
+      .nodes.map((node) => domainOf(node, zoneKey))
+      .find(isFar);
+    const note = farZone
+      ? message(messages.twoRegions, { near: nearName, far: farName, zone: farZone })
+      : message(messages.oneRegion, { name: nearName });
+    return givingValues(key, (machine) => {
+      const zone = valueOn(machine, zoneKey);
+      return zone && (isFar(zone) ? farName : nearName);
+    })(withNotes(proposal, note));
+  };
+}
+
+/** Returns the step that gives the far zone a region of its own, if the labels put all zones into one. */
+function separatingFarZone(layout: NamedLayout, far: string | undefined): Step {
+  return (proposal) => {
+    const cluster = described(proposal);
+    const { region = '', zone = '' } = siteLevelsOf(cluster, layout);
+    const isFar = (machine: readonly Node[]) =>
+      far !== undefined && valueOn(machine, zone)?.toLowerCase() === far.toLowerCase();
+    const farRegion = valueOn(machinesOf(cluster.nodes).filter(isFar).flat(), region)?.toLowerCase();
+    const near = storesOf(cluster).filter((store) => !isFar([store]));
+    if (
+      !far ||
+      !farRegion ||
+      valueCount(cluster, region) > 1 ||
+      valueOn(near, region)?.toLowerCase() !== farRegion
+    )
+      return changed(proposal, {});
+    const name = exampleRegions.slice(1).find((one) => one !== farRegion) ?? '';
+    return givingValues(region, (machine) => (isFar(machine) ? name : undefined))(
+      withNotes(proposal, message(messages.ownRegion, { zone: far, name })),
+    );
+  };
+}
