@@ -1,4 +1,5 @@
 import { type ExtensionContext, commands as editorCommands, l10n, type Uri, workspace } from 'vscode';
+import { askEditCommand, type EditQuestion } from '../../server/src/protocol/report-action';
 import { commands, readTab } from '../../server/src/protocol/requests';
 import { editorHost } from '../webview/acts/editor-host';
 import { ChangePanels } from '../webview/change-panels';
@@ -7,6 +8,7 @@ import { ImportPanel } from '../webview/import-panel';
 import { ReportPanel } from '../webview/panel';
 import { type CreateClient, Session } from './client';
 import { ClusterView } from './cluster-view/cluster-view';
+import { askEdit } from './commands/ask-edit';
 import { askValue } from './commands/ask-value';
 import { compareDeployed } from './commands/compare-deployed';
 import { createPlan } from './commands/create-plan';
@@ -137,6 +139,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     registerForCluster('regionwise.openDesign', (uri) => reports.open(uri, { tab: 'design' })),
     registerForCluster(commands.createPlan, (uri) => createPlan(session, uri)),
     registerForCluster(commands.newScenario, (uri) => newScenario(session, uri), 'scenario'),
+    register(askEditCommand, (question) => askEdit(editorHost(session, changes), question as EditQuestion)),
     register(commands.newTopology, (uri) => newTopology(session, uri)),
     register(commands.design, (uri) => design(session, uri)),
     register(commands.explainRule, explainRule),

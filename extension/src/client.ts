@@ -211,6 +211,7 @@ export class Session implements Disposable {
       readsFiles: true,
       listsFolders: true,
       runsCommands: true,
+      asksEdits: true,
       untrusted: !workspace.isTrusted,
     };
     return {

@@ -34,7 +34,8 @@ export { planDraft } from './plan/draft';
 export type { AnswerField } from './plan/field';
 export type { PlanFlags } from './plan/flags';
 export { answerForm } from './plan/form';
-export { editsAt, type ReshapeChoices, reshapeChoices } from './reshape/choices';
+export { type ReshapeChoices, reshapeChoices } from './reshape/choices';
+export { editsAt } from './reshape/line-choices';
 export {
   nodeKeys,
   type Wanted,

@@ -26,6 +26,8 @@ export interface Client {
   readonly listsFolders: boolean;
   /** True if the client itself runs the commands of lenses and quick fixes. */
   readonly runsCommands: boolean;
+  /** True if the client can ask for the values of an edit. */
+  readonly asksEdits: boolean;
   /** True if the workspace was not trusted when the server started. */
   readonly isUntrusted: boolean;
   /** True if the client can open a file on request, in the editor or in a browser. */
@@ -79,6 +81,7 @@ export function readClient(params: InitializeParams): Client {
       watchCapabilities?.dynamicRegistration === true && watchCapabilities.relativePatternSupport === true,
     readsFiles: options.readsFiles === true,
     listsFolders: options.listsFolders === true,
+    asksEdits: options.asksEdits === true,
     runsCommands: options.runsCommands === true,
     isUntrusted: options.untrusted === true,
     showsDocuments: window?.showDocument?.support === true,
@@ -120,6 +123,7 @@ function readOptions(rawOptions: unknown): InitializationOptions {
   return {
     readsFiles: Reflect.get(rawOptions, 'readsFiles') === true,
     listsFolders: Reflect.get(rawOptions, 'listsFolders') === true,
+    asksEdits: Reflect.get(rawOptions, 'asksEdits') === true,
     runsCommands: Reflect.get(rawOptions, 'runsCommands') === true,
     untrusted: Reflect.get(rawOptions, 'untrusted') === true,
     ...(language === undefined ? {} : { language }),

@@ -65,6 +65,14 @@ export interface AskAction {
   readonly keys?: readonly string[];
 }
 
+/** The client's command that asks for the values of an edit of the cluster. It takes `[question: EditQuestion]`. */
+export const askEditCommand = '_regionwise.askEdit';
+
+/** The user types a text like `example`. Between `before` and `after`, it gives the `edits` of a `what-if` action. */
+export type EditQuestion = Readonly<
+  Record<'uri' | 'cluster' | 'title' | 'prompt' | 'before' | 'example' | 'after', string>
+>;
+
 /** A page for the client to save. `name` is a suggestion for its file. */
 export interface SavedPage {
   readonly name: string;

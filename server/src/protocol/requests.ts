@@ -389,11 +389,10 @@ export interface InitializationOptions {
   readonly readsFiles?: boolean;
   /** True if the client answers `regionwise/listFolder`. */
   readonly listsFolders?: boolean;
-  /**
-   * True if the client runs `commands` itself. The server then does not offer them, because VS Code refuses duplicate
-   * commands.
-   */
+  /** True if the client runs `commands` itself. The server then offers none, because VS Code refuses duplicates. */
   readonly runsCommands?: boolean;
+  /** True if the client has `askEditCommand`. */
+  readonly asksEdits?: boolean;
   /** True if the workspace is not trusted. The server then does not run git until it receives `regionwise/trust`. */
   readonly untrusted?: boolean;
 }

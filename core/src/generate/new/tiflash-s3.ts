@@ -23,7 +23,7 @@ export function isOnS3({ machines }: Layout): boolean {
  * Returns the cache size of a Compute Node in bytes, rounded down to whole MB. A fifth of the disk is left for logs
  * and for queries that spill to disk.
  */
-export function cacheCapacity({ tiflashDiskBytes = 0 }: Layout): number {
+export function cacheCapacity({ tiflashDiskBytes = 0 }: Pick<Layout, 'tiflashDiskBytes'>): number {
   return Math.floor((0.8 * tiflashDiskBytes) / 1e6) * 1e6;
 }
 

@@ -14,7 +14,7 @@ import { changed, described } from './steps';
 
 const messages = {
   needsBucket: tr(
-    'The first {name} needs the settings of an S3 bucket. `regionwise design` writes them, and further nodes can then be added.',
+    'The first {name} needs the settings of an S3 bucket. The edit `tiflash-s3` writes them, and further nodes can then be added.',
   ),
   firstPods: tr('The manifests have no {name} that new Pods could copy. Write its section first.'),
 };

@@ -1,17 +1,14 @@
-/** Lists the edits that an editor offers for a cluster: in the tab *Design*, and at a line of the topology. */
+/** Lists the edits that an editor offers for a cluster as a whole. */
 
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, tr } from '../../base/messages/message';
-import type { Place } from '../../base/text/tree/node';
-import type { Instance } from '../../input/cluster/cluster';
 import { isZoneLevel, levelNamed } from '../../input/cluster/level-names';
-import { domainNameOfProcess } from '../../input/cluster/location';
 import { voterCount } from '../../model/description/classes';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { Component } from '../../model/results/resource';
-import { componentNames, componentOf, instancesOf, machineOf } from '../../model/sizing/components';
+import { componentNames, instancesOf } from '../../model/sizing/components';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
-import { type LayoutName, layoutNames, namedLayouts } from '../new/named-layouts';
+import { type LayoutName, layoutNames } from '../new/named-layouts';
 import { parseEdit } from './cluster-edit';
 import { leaderPlacesOf } from './leader-rules';
 import { locationOf, machinesOf, newDomainName, placeLevelsOf, storesOf, zoneLevelOf } from './locations';
@@ -21,17 +18,8 @@ const titles = {
   racks: tr('Divide each zone into {count} racks'),
   racksAlone: tr('Divide the machines into {count} racks'),
   stores: tr('Run {count} TiKV on each machine'),
-  replicas: tr('Keep {count} replicas'),
-  layout: tr('Change the layout: {name}'),
-  leaders: tr('Keep the leaders in {zone}'),
-  moveMachine: tr('Move this machine to {zone}'),
-  moveNode: tr('Move this {name} to {zone}'),
-  addLike: tr('Add a {name} in {zone}'),
-  add: tr('Add a {name}'),
   addEvenly: tr('Add {count} TiKV evenly'),
   addPair: tr('Add 2 {name}'),
-  removeMachine: tr('Remove this machine'),
-  removeNode: tr('Remove this {name}'),
 };
 
 /** An edit as text, with the words that offer it. */
@@ -64,10 +52,6 @@ export interface ReshapeChoices {
 export function reshapeChoices(opened: OpenedCluster): ReshapeChoices {
   const { cluster, plan } = opened;
   const described = describeCluster(cluster, plan);
-  const fits = (text: string) => {
-    const edit = parseEdit(text);
-    return edit.ok && kindRefusal(opened, edit.result) === undefined;
-  };
   const level = zoneLevelOf(described) ?? '';
   const names = described.nodes.flatMap((node) => locationOf(node, [level])[level] ?? []);
   const zones = [...groupBy(cluster.kubernetes ? [] : names, (name) => name.toLowerCase()).values()].map(
@@ -103,7 +87,7 @@ export function reshapeChoices(opened: OpenedCluster): ReshapeChoices {
   ];
   return {
     layout: leaderPlacesOf(opened).far ? 'two-cities' : evenLayoutOf(described),
-    layouts: layoutNames.filter((name) => fits(`layout ${name}`)),
+    layouts: layoutNames.filter((name) => takes(opened, `layout ${name}`)),
     replicas: voterCount(described.classes[0]?.rules ?? []),
     zones,
     addZone:
@@ -111,7 +95,7 @@ export function reshapeChoices(opened: OpenedCluster): ReshapeChoices {
         ? `add ${Math.ceil(machines.length / zones.length)} tikv ${level}=${newDomainName(described, level)}`
         : undefined,
     components: components.filter(has),
-    others: others.filter(({ edit }) => fits(edit)),
+    others: others.filter(({ edit }) => takes(opened, edit)),
   };
 }
 
@@ -126,85 +110,8 @@ function evenLayoutOf(described: Description): LayoutName | undefined {
   return countOf('region') <= 1 && countOf('zone') === 3 ? 'three-zones' : undefined;
 }
 
-/** A menu offers moves to at most this many zones. */
-const maxZones = 5;
-
-/** Returns the edits that fit the line of a topology at which `isHere` finds a place. */
-export function editsAt(opened: OpenedCluster, isHere: (place: Place) => boolean): EditChoice[] {
-  const { cluster } = opened;
-  const { maxReplicas, isolationLevel, locationLabels } = cluster.replication;
-  const isAt = (...places: readonly (Place | undefined)[]) => places.some((place) => place && isHere(place));
-  const section = cluster.sections.find(({ key }) => isHere(key));
-  const instance = cluster.instances.find(({ place }) => cluster.kubernetes === undefined && isHere(place));
-  const isAtReplicas = isAt(maxReplicas.at, isolationLevel.at);
-  const isAtLevels = isAt(locationLabels.at, isolationLevel.at);
-  const role = (instance ?? section)?.role;
-  if (role === undefined && !isAtReplicas && !isAtLevels) return [];
-  const { layout, layouts, replicas, others } = reshapeChoices(opened);
-  const isAtStores = section?.role === 'tikv';
-  const component = section && componentOf(section);
-  return [
-    ...(instance ? instanceEdits(opened, instance) : []),
-    ...(component && instancesOf(cluster, component).length > 0
-      ? [{ edit: `add 1 ${component}`, title: message(titles.add, { name: componentNames[component] }) }]
-      : []),
-    ...(isAtReplicas || isAtStores ? [3, 5] : []).flatMap((count) =>
-      count === replicas ? [] : { edit: `replicas ${count}`, title: message(titles.replicas, { count }) },
-    ),
-    ...others.filter(({ edit }) =>
-      edit.startsWith('add') ? isAtStores : role === 'tikv' || (isAtLevels && edit.startsWith('racks')),
-    ),
-    ...(isAtLevels || isAtStores ? layouts : []).flatMap((name) =>
-      name === layout
-        ? []
-        : {
-            edit: `layout ${name}`,
-            title: message(titles.layout, { name: message(namedLayouts[name].title) }),
-          },
-    ),
-  ];
-}
-
-function instanceEdits(opened: OpenedCluster, instance: Instance): EditChoice[] {
-  const { cluster, plan } = opened;
-  const described = describeCluster(cluster, plan);
-  const component = componentOf(instance);
-  const node = described.nodes.find(({ id }) => id === instance.id);
-  if (component === undefined || node === undefined) return [];
-  const level = zoneLevelOf(described) ?? '';
-  const { zones } = reshapeChoices(opened);
-  const zone = zones.find(
-    ({ name }) => name.toLowerCase() === locationOf(node, [level])[level]?.toLowerCase(),
-  );
-  const name = componentNames[component];
-  // On a shared machine, an edit is about this process alone, if a failure domain can name it.
-  const isAlone =
-    !['tikv', 'tiflash', 'pd', 'tidb', 'tiproxy'].includes(instance.role) ||
-    cluster.instances.every((other) => other === instance || machineOf(other) !== machineOf(instance));
-  const domain = isAlone ? `machine=${machineOf(instance)}` : domainNameOfProcess(instance.role, instance.id);
-  const canLead =
-    zone &&
-    zones.length > 1 &&
-    instance.role === 'tikv' &&
-    leaderPlacesOf(opened).leader?.value !== zone.name;
-  return [
-    ...zones
-      .filter((other) => other !== zone)
-      .slice(0, maxZones)
-      .map((other) => ({
-        edit: `move ${domain} ${other.place}`,
-        title: message(isAlone ? titles.moveMachine : titles.moveNode, { name, zone: other.name }),
-      })),
-    {
-      edit: `add 1 ${component} ${zone?.place ?? ''}`.trim(),
-      title: message(zone ? titles.addLike : titles.add, { name, zone: zone?.name ?? '' }),
-    },
-    {
-      edit: `remove ${domain}`,
-      title: message(isAlone ? titles.removeMachine : titles.removeNode, { name }),
-    },
-    ...(canLead
-      ? [{ edit: `leaders ${zone.place}`, title: message(titles.leaders, { zone: zone.name }) }]
-      : []),
-  ];
+/** Returns true if a text is an edit of a kind that the cluster takes. */
+export function takes(opened: OpenedCluster, text: string): boolean {
+  const edit = parseEdit(text);
+  return edit.ok && kindRefusal(opened, edit.result) === undefined;
 }

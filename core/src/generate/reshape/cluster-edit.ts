@@ -7,7 +7,11 @@ import type { Component } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
 import { layoutNames, namedLayouts } from '../new/named-layouts';
 import { type LayoutEdit, parseLayout } from './layout';
+import { hardwareKeys, hardwareText } from './new-hardware';
+import { countOf, maxMachines } from './operands';
 import { type PlaceEdit, parsePlace } from './place';
+import { parseReplace, type ReplaceEdit } from './replace';
+import { parseTiflashS3, type TiflashS3Edit } from './tiflash-s3';
 
 /** `place` is a location such as `zone=z1`, and `domain` is a failure domain as `--fail` names it. */
 export type ClusterEdit =
@@ -20,6 +24,8 @@ export type ClusterEdit =
   | { readonly kind: 'remove'; readonly domain: string }
   | { readonly kind: 'move'; readonly domain: string; readonly place: string }
   | PlaceEdit
+  | ReplaceEdit
+  | TiflashS3Edit
   | { readonly kind: 'replicas' | 'racks' | 'stores-per-machine'; readonly count: number }
   | { readonly kind: 'leaders'; readonly place: string }
   | LayoutEdit
@@ -32,6 +38,11 @@ const forms: Readonly<Record<ClusterEdit['kind'], readonly [form: string, exampl
   'remove-count': ['remove N ROLE [zone=Z]', 'remove 3 tikv'],
   move: ['move DOMAIN zone=Z', 'move machine=10.0.1.1 zone=z3'],
   place: ['place MACHINES zone=Z[,Z…]', 'place all zone=a,b,c'],
+  replace: ['replace MACHINES [count=N] [cpu=] [memory=] [disk=]', 'replace tikv count=6 disk=3TB'],
+  'tiflash-s3': [
+    'tiflash-s3 bucket=B endpoint=URL [write=N] [compute=N]',
+    'tiflash-s3 bucket=orders-lake endpoint=https://s3.us-east-1.amazonaws.com',
+  ],
   replicas: ['replicas N', 'replicas 5'],
   leaders: ['leaders zone=Z', 'leaders zone=z1'],
   racks: ['racks N', 'racks 2'],
@@ -41,12 +52,14 @@ const forms: Readonly<Record<ClusterEdit['kind'], readonly [form: string, exampl
 };
 
 /** The largest N of each edit. The ports of more than 20 stores on a machine would run into their status ports. */
-const maxCounts = { add: 500, replicas: 9, racks: 100, 'stores-per-machine': 20 } as const;
+const maxCounts = { add: maxMachines, replicas: 9, racks: 100, 'stores-per-machine': 20 } as const;
 
 const messages = {
-  unknown: tr('There is no such edit. Use one of: {forms}.'),
+  unknown: tr('There is no such edit. Use one of: {forms}. For any other change, compare a second topology.'),
   form: tr('Write it as `{form}`, such as `{example}`.'),
-  count: tr('N must be a whole number from 1 to {most}.'),
+  noEdit: tr(
+    'DR auto-sync, learners and tiers of disks have no edit. Write them into a second topology, and compare the two: `regionwise compare today/ wanted/`.',
+  ),
   role: tr('“{role}” is no component. Use one of: {roles}.'),
 };
 
@@ -60,6 +73,9 @@ const titles = {
   remove: tr('Remove {domain}'),
   move: tr('Move {domain} to {place}'),
   place: tr('Place {machines} in {place}'),
+  replace: tr('Replace {machines}'),
+  replaceWith: tr('Replace {machines}: {values}'),
+  'tiflash-s3': tr('TiFlash on S3'),
   replicas: tr('Replicas: {count}'),
   leaders: tr('Leaders in {place}'),
   far: tr('Two cities, with {place} far'),
@@ -67,8 +83,17 @@ const titles = {
   'stores-per-machine': tr('{count} TiKV on each machine'),
 };
 
+/** Matches the words of the wishes that no edit expresses. A word after `=` is a name. */
+const otherWishes =
+  /(?:^|\s)(?:dr|(?:dr[-_]?)?auto[-_]?sync|learners?|(?:disk-)?tier(?:s|ed)?|cold|hdd)(?:[\s=-]|$)/i;
+
 /** Reads an edit. Refuses with the form that the edit should have. */
 export function parseEdit(text: string): Result<ClusterEdit> {
+  const edit = parseWords(text);
+  return !edit.ok && otherWishes.test(text) ? refused(messages.noEdit) : edit;
+}
+
+function parseWords(text: string): Result<ClusterEdit> {
   const [word = '', ...words] = text
     .trim()
     .replace(/\s*=\s*/g, '=')
@@ -95,9 +120,14 @@ export function parseEdit(text: string): Result<ClusterEdit> {
     case 'remove':
       return accepted({ kind, domain: words.join(',') });
     case 'move':
-      return second !== undefined && words.length === 2
-        ? accepted({ kind, domain: first, place: second })
+      return second !== undefined &&
+        (words.length === 2 || words.slice(1).every((pair) => pair.includes('=')))
+        ? accepted({ kind, domain: first, place: words.slice(1).join('/') })
         : malformed;
+    case 'replace':
+      return parseReplace(words) ?? malformed;
+    case 'tiflash-s3':
+      return parseTiflashS3(words) ?? malformed;
     case 'place':
       return parsePlace(words) ?? malformed;
     case 'leaders':
@@ -128,13 +158,6 @@ function parseCounted(
     : count;
 }
 
-function countOf(text: string, most: number): Result<number> {
-  const count = Number(text);
-  return /^\d+$/.test(text) && count >= 1 && count <= most
-    ? { ok: true, result: count }
-    : refused(messages.count, { most });
-}
-
 /** Returns a few words for an edit, such as `Add 1 TiDB machine in z2`. */
 export function editTitle(edit: ClusterEdit): Message {
   const lastValue = (path: string) => path.slice(path.lastIndexOf('=') + 1);
@@ -160,6 +183,18 @@ export function editTitle(edit: ClusterEdit): Message {
       return message(titles.remove, { domain: domainName(edit.domain) });
     case 'move':
       return message(titles.move, { domain: domainName(edit.domain), place: lastValue(edit.place) });
+    case 'replace': {
+      const values = [
+        ...(edit.count ? [`count=${edit.count}`] : []),
+        ...hardwareKeys.flatMap((key) => (edit[key] ? `${key}=${hardwareText(key, edit[key])}` : [])),
+      ].join(', ');
+      return message(values ? titles.replaceWith : titles.replace, {
+        machines: domainName(edit.machines),
+        values,
+      });
+    }
+    case 'tiflash-s3':
+      return message(titles[edit.kind]);
     case 'place':
       return message(titles.place, {
         machines: domainName(edit.machines),

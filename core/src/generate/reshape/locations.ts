@@ -21,9 +21,11 @@ export type Location = Readonly<Record<string, string>>;
 
 const messages = {
   noLevels: tr(
-    'The stores have no location labels. Give them zones first, with the edit `layout three-zones`.',
+    'The stores have no location labels. Say where they are with `place all zone=a,b,c`, or use `layout three-zones`.',
   ),
-  noLevel: tr('“{key}” is not a location label of this cluster. Use one of: {levels}.'),
+  noLevel: tr(
+    '“{key}” is not a location label of this cluster. Use one of: {levels}. For other labels, such as tiers of disks, compare a second topology.',
+  ),
 };
 
 /** Returns the location labels above the machine, from coarse to fine. */

@@ -30,6 +30,8 @@ export const podZoneRefusal: Result<never> = refused(
 export interface WantedMachine {
   readonly component: Component;
   readonly place: Location;
+  /** True if `place` is all that is known of the location, so that no zone or rack is chosen. */
+  readonly isPlaced?: boolean;
   readonly like?: readonly Instance[];
 }
 
@@ -40,9 +42,11 @@ export function adding(wanted: readonly WantedMachine[]): Step {
     const newMachine = machineMaker(cluster, proposal);
     const pickers = new Map<Component, ReturnType<typeof locationPicker>>();
     const templates = new Map<string, readonly (Instance | undefined)[]>();
-    const machines = wanted.map(({ component, place, like }): NewMachine => {
+    const machines = wanted.map(({ component, place, isPlaced, like }): NewMachine => {
       const peers = () => cluster.nodes.filter((node) => componentOf(node) === component);
-      const location = cached(pickers, component, () => locationPicker(cluster, peers()))(place);
+      const location = isPlaced
+        ? place
+        : cached(pickers, component, () => locationPicker(cluster, peers()))(place);
       const typical = () =>
         cached(templates, JSON.stringify([component, location]), () =>
           typicalProcesses(proposal, component, location),

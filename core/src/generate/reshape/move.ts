@@ -2,9 +2,12 @@
 
 import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
+import { isWithinZone } from '../../input/cluster/level-names';
+import type { Description } from '../../model/description/describe';
+import type { Node } from '../../model/description/nodes';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { followingMove } from './leader-rules';
-import { nodesIn, readPlace } from './locations';
+import { type Location, locationOf, machinesOf, nodesIn, placeLevelsOf, readPlace } from './locations';
 import { adding, copiesOf, nodesOfDomain, removing } from './machines';
 import { described, inTurn } from './steps';
 
@@ -19,8 +22,25 @@ export function move(proposal: Proposal, domain: string, placeText: string): Res
   const moved = nodes.result.filter((node) => !staying.has(node));
   if (moved.length === 0) return refused(alreadyThere, { domain, place: placeText });
   return inTurn(
-    adding(copiesOf(proposal, moved, place.result)),
+    adding(
+      machinesOf(moved).flatMap((machine) =>
+        copiesOf(proposal, machine, destinationOf(described(proposal), machine[0], place.result)),
+      ),
+    ),
     removing(moved),
     followingMove(proposal),
   )(proposal);
+}
+
+/** Returns where a node goes. A rack without a zone is in the node's own zone, unless just one zone has that rack. */
+function destinationOf(cluster: Description, node: Node, place: Location): Location {
+  const levels = placeLevelsOf(cluster);
+  const coarser = levels.slice(
+    0,
+    levels.findIndex((level) => level in place),
+  );
+  const zones = new Set(nodesIn(cluster, place).map((one) => JSON.stringify(locationOf(one, coarser))));
+  return Object.keys(place).every(isWithinZone) && zones.size !== 1
+    ? { ...locationOf(node, coarser), ...place }
+    : place;
 }

@@ -25,7 +25,9 @@ export interface PlaceEdit {
 }
 
 const messages = {
-  noLevel: tr('“{key}” is not a location label of this cluster. Use one of: {levels}.'),
+  noLevel: tr(
+    '“{key}” is not a location label of this cluster. Use one of: {levels}. For other labels, such as tiers of disks, compare a second topology.',
+  ),
   twice: tr('The edit names {level} twice. Write its values with commas, as in `{level}=a,b`.'),
   placed: tr('These machines are in {place}: {addresses}.'),
   waiting: tr(
@@ -129,7 +131,7 @@ function dealtLocations(nodes: readonly Node[], values: ReadonlyMap<string, read
  * Deals machines out to `count` places, role by role and TiKV first. Returns the index of each address's place. A shared
  * machine keeps the place that its first role got, and counts there for its other roles.
  */
-export function dealtOut(nodes: readonly Node[], count: number): Map<string, number> {
+function dealtOut(nodes: readonly Node[], count: number): Map<string, number> {
   const turns = new Map<string, number>();
   const ordered = [...storesOf({ nodes }), ...nodes.filter(({ role }) => role === 'pd'), ...nodes];
   for (const peers of groupBy(ordered, (node) => componentOf(node) ?? node.role).values()) {

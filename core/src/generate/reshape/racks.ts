@@ -12,7 +12,7 @@ import { described, inTurn, withNotes } from './steps';
 
 const messages = {
   exists: tr(
-    'The cluster has the level {level} already, and a machine never changes its place. Use `move` or `add`.',
+    'The cluster has the level {level} already. Use `place` to correct a machine’s rack, or `move` for a new machine in another one.',
   ),
   dealt: tr(
     'The machines are dealt out to the racks in the order of the file. Correct any that stands elsewhere.',

@@ -22,16 +22,18 @@ import { podZones } from './pod-zones';
 import { racks } from './racks';
 import { remove } from './remove';
 import { removeCount } from './remove-count';
+import { replace } from './replace';
 import { replicas } from './replicas';
 import { set } from './set';
 import { withoutStaleComments } from './stale-comments';
 import { changed, described, inTurn, type Step } from './steps';
 import { storesPerMachine } from './stores-per-machine';
+import { tiflashS3 } from './tiflash-s3';
 
 const messages = {
   part: tr('This file describes only a part of a cluster. Edit its whole topology.'),
   manifest: tr(
-    'A manifest has no single machines, so it takes only `add`, `remove N`, `replicas`, `set` and `layout three-zones`.',
+    'A manifest has no single machines, so it takes only `add`, `remove N`, `replicas`, `set` and `layout three-zones`. For any other change, edit a copy and run `regionwise compare today/ wanted/`.',
   ),
   error: tr('{path} would get an error: {error}'),
   lowered: tr('isolation-level is lowered to {value}, the highest level with a place for each copy.'),
@@ -128,6 +130,10 @@ function made(proposal: Proposal, edit: ClusterEdit): Result<Proposal> {
       return move(proposal, edit.domain, edit.place);
     case 'place':
       return place(proposal, edit);
+    case 'replace':
+      return replace(proposal, edit);
+    case 'tiflash-s3':
+      return tiflashS3(proposal, edit);
     case 'replicas':
       return replicas(proposal, edit.count);
     case 'leaders':

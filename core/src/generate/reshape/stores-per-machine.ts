@@ -31,6 +31,7 @@ import { readThreadsKey, readThreadsOf } from '../new/tiup-file';
 import { diskYaml } from '../what-if/planned-sizes';
 import { withHostLevel } from './levels';
 import { removing } from './machines';
+import { readPoolKeys } from './new-hardware';
 import { changed, described, inTurn, type Step, unusualStyle, withNotes } from './steps';
 
 const messages = {
@@ -232,7 +233,9 @@ function dividingMachines(before: Proposal): Step {
       if (old.length === stores.length) return [];
       const { machineCores, machineMemoryBytes, memoryBytes } = old[0].resources;
       const oldCacheBytes = sum(old.map((store) => oldNeeds.get(store)?.cacheBytes ?? 0));
-      isAssumed ||= machineCores === undefined || oldCacheBytes === 0;
+      const oldThreads = (key: string) =>
+        sum(old.map((store) => Number(scalarSetting(before.cluster, store, key)?.text)));
+      isAssumed ||= (machineCores === undefined && !oldThreads(readThreadsKey)) || oldCacheBytes === 0;
       // Stores that had default caches each took those of the whole machine, which was too much already.
       const maxCacheBytes = defaultCacheShare() * (machineMemoryBytes?.value ?? advised.memoryBytes);
       const isStated = scalarSetting(before.cluster, old[0], cacheKey) !== undefined;
@@ -241,10 +244,16 @@ function dividingMachines(before: Proposal): Step {
         scalarSetting(before.cluster, old[0], usageLimitKey) && oldNeeds.get(old[0])?.limitBytes;
       const capBytes = memoryBytes?.origin === 'plan' ? undefined : memoryBytes?.value;
       const share = old.length / stores.length;
-      const count = readThreadsOf(machineCores?.value ?? advised.cpuCores, stores.length);
+      const pools = readPoolKeys.flatMap((key) => {
+        if (oldThreads(key) > 0)
+          return { key, count: Math.max(1, Math.floor(oldThreads(key) / stores.length)) };
+        return key === readThreadsKey
+          ? { key, count: readThreadsOf(machineCores?.value ?? advised.cpuCores, stores.length) }
+          : [];
+      });
       return stores.flatMap((instance) => [
         { instance, key: cacheKey, bytes: cacheBytes / stores.length },
-        { instance, key: readThreadsKey, bytes: 0, count },
+        ...pools.map((pool) => ({ instance, bytes: 0, ...pool })),
         ...(limitBytes ? [{ instance, key: usageLimitKey, bytes: limitBytes * share }] : []),
         ...(capBytes ? [{ instance, key: processLimitKey, bytes: capBytes * share }] : []),
       ]);

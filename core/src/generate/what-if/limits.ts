@@ -18,7 +18,7 @@ import { kubernetesSize } from './sizes';
 const scaledSettingsNote = tr('These settings of TiKV are scaled along: {keys}.');
 
 /** The settings that are scaled with the hardware. Unscaled, they would waste new hardware or ask for more than exists. */
-const settingKeys: Readonly<Record<SizedResource, readonly string[]>> = {
+export const settingKeys: Readonly<Record<SizedResource, readonly string[]>> = {
   disk: ['raftstore.capacity'],
   memory: [...cacheKeys, 'memory-usage-limit'],
 };

@@ -16,7 +16,7 @@ import { setShared } from '../set-shared';
 import { isTiUP, scalarSetting, sectionKey, settingOf } from '../settings';
 import { tiflashNodes } from './disaggregation';
 
-const switchKey = 'disaggregated-tiflash';
+export const switchKey = 'disaggregated-tiflash';
 
 export const tidbSwitch: Rule = {
   code: 'tiflash/tidb-switch',

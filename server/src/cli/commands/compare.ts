@@ -39,6 +39,10 @@ export const compare: Command = {
       about: tr('another shape of today’s cluster, as a page'),
     },
     {
+      line: "regionwise compare topology.yaml --edit 'replace tikv count=6 disk=3TB' --output wanted",
+      about: tr('fewer and larger machines, as files'),
+    },
+    {
       line: 'regionwise compare HEAD:topology.yaml topology.yaml',
       about: tr('what you have not committed yet'),
     },
@@ -54,7 +58,7 @@ export const compare: Command = {
       repeatable: true,
       placeholder: 'EDIT',
       about: tr(
-        'change a copy of today’s files: add [N] ROLE [zone=Z], remove DOMAIN, move DOMAIN zone=Z, replicas N, leaders zone=Z, racks N, stores-per-machine N, layout three-zones|three-regions|two-cities, set KEY=VALUE',
+        'change a copy of today’s files: add [N] ROLE [zone=Z], remove N ROLE [zone=Z], remove DOMAIN, move DOMAIN zone=Z, place MACHINES zone=Z[,Z…], replace MACHINES [count=N] [cpu=] [memory=] [disk=], rename OLD NEW, tiflash-s3 bucket=B endpoint=URL [write=N] [compute=N], replicas N, leaders zone=Z, racks N, stores-per-machine N, layout three-zones|three-regions|two-cities [far=Z], set KEY=VALUE. MACHINES is a DOMAIN, a ROLE or all',
       ),
     },
     {

@@ -89,10 +89,11 @@ async function reshapeActions(
   params: CodeActionParams,
 ): Promise<CodeAction[]> {
   const { uri, revision } = document;
-  return (await editsAtLine(session, document, params)).flatMap(({ title, problem, ...reshape }) => {
+  return (await editsAtLine(session, document, params)).flatMap(({ title, problem, command, ...reshape }) => {
     const action = { title, kind: CodeActionKind.Refactor };
     if (problem !== null)
       return session.client.showsDisabledActions ? { ...action, disabled: { reason: problem } } : [];
+    if (command !== undefined) return { ...action, command };
     const data: FixReference = { uri, revision, reshape };
     return deferred(session, { ...action, data });
   });

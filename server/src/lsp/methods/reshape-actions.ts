@@ -1,11 +1,12 @@
 /** Offers the edits of a cluster that fit a line of its topology, as refactorings. */
 
-import type { CodeActionParams } from 'vscode-languageserver';
-import { type FileChange, type Place, render } from '#core/base';
+import type { CodeActionParams, Command } from 'vscode-languageserver';
+import { type FileChange, formatIn, type Place, render, tr } from '#core/base';
 import { WhatIf } from '#core/commands';
 import { editsAt } from '#core/generate';
 import { clusterId, isIn } from '#core/input';
 import { unanswerable } from '#core/workspace';
+import { askEditCommand, type EditQuestion } from '../../protocol/report-action';
 import { toRange } from '../convert';
 import { fileHasSyntaxError, type OpenDocument } from '../documents/document';
 import { languageOf, type Session } from '../session';
@@ -19,12 +20,21 @@ export interface EditReference {
   readonly edit: string;
 }
 
+interface OfferedEdit extends EditReference {
+  readonly title: string;
+  readonly problem: string | null;
+  /** The command that asks for the edit's values, if it needs any. */
+  readonly command?: Command;
+}
+
+const cannotAsk = tr('This editor cannot ask for values. Give yours to `regionwise compare`, as in {flags}.');
+
 /** Returns the edits that can be made at a line. Each is tried first, so they are offered only if the user asks. */
 export async function editsAtLine(
   session: Session,
   document: OpenDocument,
   { range, context }: CodeActionParams,
-): Promise<(EditReference & { readonly title: string; readonly problem: string | null })[]> {
+): Promise<OfferedEdit[]> {
   const { analysis, clusters, lines } = session.documents.read(document);
   const isAsked =
     context.triggerKind === undefined ? context.only !== undefined : context.triggerKind === invoked;
@@ -54,14 +64,30 @@ export async function editsAtLine(
       path: cluster.path,
       language,
       cluster: clusterId(cluster),
-      edits: choices.map(({ edit }) => edit),
+      edits: choices.flatMap(({ edit, asks }) => (asks ? [] : edit)),
     };
     const problems = (await session.jobRunner.run({ job: 'editProblems', params, document })) ?? [];
-    return choices.flatMap(({ edit, title }, index) => {
-      const problem = problems[index];
-      return problem === undefined
-        ? []
-        : { cluster: params.cluster, edit, title: render(title, language), problem };
+    return choices.flatMap(({ edit, asks, ...choice }): OfferedEdit[] => {
+      const title = render(choice.title, language);
+      const offered = { cluster: params.cluster, edit, title };
+      const problem = problems[params.edits.indexOf(edit)];
+      if (asks === undefined) return problem === undefined ? [] : [{ ...offered, problem }];
+      const flags = edit
+        .split('\n')
+        .map((one) => `--edit '${one}'`)
+        .join(' ');
+      if (!session.client.asksEdits)
+        return [{ ...offered, problem: formatIn(language)(cannotAsk, { flags }) }];
+      const question: EditQuestion = {
+        ...asks,
+        uri: document.uri,
+        cluster: params.cluster,
+        title,
+        prompt: render(asks.prompt, language),
+      };
+      return [
+        { ...offered, problem: null, command: { title, command: askEditCommand, arguments: [question] } },
+      ];
     });
   }
   return [];

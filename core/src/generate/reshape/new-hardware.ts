@@ -1,0 +1,266 @@
+/** Gives new machines their hardware in the plan, and scales the settings that their processes have copied. */
+
+import { recordMeasuredOn, scaleObserved } from '../../answers/size/observed';
+import { followsHardware } from '../../answers/size/prices/bill';
+import { groupBy } from '../../base/collections/maps';
+import { sum } from '../../base/collections/sum';
+import { message, tr } from '../../base/messages/message';
+import { type Result, refused } from '../../base/result';
+import { replaceScalar, setPath } from '../../base/text/edit/edit';
+import type { Edit } from '../../base/text/tree/node';
+import { asMap, asScalar, asSequence } from '../../base/text/tree/walk';
+import { parseQuantity } from '../../base/units/parse-quantity';
+import { mountOf } from '../../input/cluster/apply-plan';
+import { type Cluster, type Instance, isStore, isTiKV, type Role } from '../../input/cluster/cluster';
+import { dataDirOf } from '../../input/cluster/data-dir';
+import { amountIn } from '../../input/config/instance-settings';
+import { findPath } from '../../input/formats/keys';
+import type { PlanEntry } from '../../input/formats/plan/entries';
+import { measuredRoles } from '../../input/formats/plan/plan';
+import { machineOf } from '../../model/sizing/components';
+import { defaultCacheShare } from '../../model/sizing/memory/cache-bytes';
+import { cacheKey, limitKeys } from '../../rules/resources/memory/settings';
+import { type NewSize, processLimitKey, writeSizes } from '../../rules/resources/memory/write-sizes';
+import { scalarSetting, settingOf } from '../../rules/settings';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import { readThreadsKey, readThreadsOf } from '../new/tiup-file';
+import { limitOf, settingKeys } from '../what-if/limits';
+import { diskYaml, plannedSize } from '../what-if/planned-sizes';
+import { sizeYaml } from '../what-if/sizes';
+import { changed, described, inTurn, type Step } from './steps';
+
+export const hardwareKeys = ['cpu', 'memory', 'disk'] as const;
+type Resource = (typeof hardwareKeys)[number];
+
+/** The cores, and the bytes of the memory and of each data disk. What is left out stays as on the old machine. */
+export type NewHardware = Readonly<Partial<Record<Resource, number>>>;
+
+const messages = {
+  figure: tr('No machine has “{text}”. Write one figure, as in `{example}`.'),
+  scaled: tr('These settings follow the new hardware: {keys}.'),
+  unknown: tr(
+    'The plan has no {resource} for the old machines. Check that the settings of the new ones fit.',
+  ),
+  price: tr(
+    'The plan’s price of a machine stays the same. Change it under `prices` to see what the new hardware costs.',
+  ),
+};
+
+const figures = {
+  cpu: { example: 'cpu=16', least: 1, most: 4096 },
+  memory: { example: 'memory=64GiB', least: 1e9, most: 1e14 },
+  disk: { example: 'disk=3TB', least: 1e9, most: 1e16 },
+} as const;
+
+/** Reads the typed figures of a machine. */
+export function readHardware(texts: Partial<Record<Resource, string>>): Result<NewHardware> {
+  const hardware: Partial<Record<Resource, number>> = {};
+  for (const key of hardwareKeys) {
+    const [text, { example, least, most }] = [texts[key], figures[key]];
+    if (text === undefined) continue;
+    const figure = parseQuantity(text, key === 'cpu' ? 'cores' : 'bytes', key === 'memory' ? key : undefined);
+    if (
+      !figure.ok ||
+      figure.value.low !== figure.value.high ||
+      figure.value.mid < least ||
+      figure.value.mid > most
+    )
+      return refused(messages.figure, { text: `${key}=${text}`, example });
+    hardware[key] = figure.value.mid;
+  }
+  return { ok: true, result: hardware };
+}
+
+/** Returns a figure as the plan spells it. */
+export function hardwareText(resource: Resource, amount: number): string {
+  return resource === 'cpu' ? String(amount) : sizeYaml(amount);
+}
+
+/** Returns the step that keeps a measured share of the cores or the disks true when these change. */
+export function keepingMeasurements(changes: Partial<Record<Resource, unknown>>): Step {
+  return (proposal) => {
+    const cluster = described(proposal);
+    const isShareOfDisk = proposal.plan?.observed.storeUsed?.value.dimension === 'share';
+    return changed(proposal, {
+      edits: [
+        ...(changes.cpu ? recordMeasuredOn(cluster, measuredRoles) : []),
+        ...(changes.disk && isShareOfDisk ? scaleObserved(cluster, 'storeUsed', 1) : []),
+      ],
+    });
+  };
+}
+
+/** The sizes of TiKV's read pools. */
+export const readPoolKeys = [
+  readThreadsKey,
+  'readpool.unified.min-thread-count',
+  ...['storage', 'coprocessor'].flatMap((pool) =>
+    ['high', 'normal', 'low'].map((priority) => `readpool.${pool}.${priority}-concurrency`),
+  ),
+];
+
+/** The settings that are chosen for the size of a machine. */
+const scaledKeys: Readonly<Record<Resource, Partial<Record<Role, readonly (string | undefined)[]>>>> = {
+  cpu: {
+    tikv: [
+      ...readPoolKeys,
+      'server.grpc-concurrency',
+      'storage.scheduler-worker-pool-size',
+      'raftstore.store-pool-size',
+      'raftstore.apply-pool-size',
+    ],
+    tidb: ['performance.max-procs'],
+    tiflash: ['profiles.default.max_threads'],
+  },
+  memory: { tikv: settingKeys.memory, tidb: [limitKeys.tidb], tiflash: [limitKeys.tiflash] },
+  disk: { tikv: settingKeys.disk, tiflash: ['storage.remote.cache.capacity'] },
+};
+
+type Machine = readonly [Instance, ...Instance[]];
+
+/**
+ * Returns the step that gives the machines of the new instances other hardware. The instances that they copy must still
+ * be in the file, so that the settings go into each new `config`: a scale-out ignores `server_configs`.
+ */
+export function equipping(isNew: (instance: Instance) => boolean, hardware: NewHardware): Step {
+  const machinesIn = ({ cluster }: Proposal) => [
+    ...groupBy(cluster.instances.filter(isNew), machineOf).values(),
+  ];
+  const changing =
+    (resource: Resource, amount: number): Step =>
+    (start) => {
+      const factors = new Map(
+        machinesIn(start).map((machine) => [
+          machineOf(machine[0]),
+          factorOf(start.cluster, machine, resource, amount),
+        ]),
+      );
+      const eachScaled = <Item>({ cluster }: Proposal, make: Scale<Item>) =>
+        cluster.instances.flatMap((instance) => {
+          const factor = factors.get(machineOf(instance)) ?? 1;
+          return factor === 1 ? [] : make(cluster, instance, resource, factor);
+        });
+      const sizes = eachScaled(start, scaledSettings);
+      const keys = [...new Set(sizes.map(({ key }) => key))].join(', ');
+      const instances = machinesIn(start).flat();
+      const isGuessed = instances.some(
+        (one) =>
+          plannedAmount(one, resource) === undefined &&
+          scaledSettings(start.cluster, one, resource, 1).length > 0,
+      );
+      const hasOldPrice =
+        Boolean(start.plan?.prices.nodes.size) &&
+        machinesIn(start).some(([{ role }]) => !followsHardware(start.plan, role));
+      const notes = [
+        ...(keys === '' ? [] : [message(messages.scaled, { keys })]),
+        ...(isGuessed ? [message(messages.unknown, { resource })] : []),
+        ...(hasOldPrice ? [message(messages.price)] : []),
+      ];
+      return inTurn(
+        (one) => changed(one, { edits: writeSizes(one.cluster, sizes), notes }),
+        (one) =>
+          changed(one, {
+            edits: eachScaled(one, scaledLimit),
+            entries: machinesIn(one).map((machine) => planEntry(one, machine, resource, amount)),
+          }),
+      )(start);
+    };
+  return inTurn(
+    ...hardwareKeys.flatMap((key) => (hardware[key] === undefined ? [] : changing(key, hardware[key]))),
+  );
+}
+
+function plannedAmount(instance: Instance, resource: Resource): number | undefined {
+  return resource === 'cpu' ? instance.resources.machineCores?.value : plannedSize(instance, resource);
+}
+
+function statedAmount(cluster: Cluster, instance: Instance, key: string): number {
+  return amountIn(scalarSetting(cluster, instance, key)?.text) ?? 0;
+}
+
+/**
+ * Returns the ratio of the new hardware to the old. If the old is unknown, the ratio gives the stores TiKV's default
+ * share of the machine, or half of it beside TiDB or TiFlash.
+ */
+function factorOf(cluster: Cluster, machine: Machine, resource: Resource, amount: number): number {
+  const old = plannedAmount(machine.find(isStore) ?? machine[0], resource);
+  if (old !== undefined) return amount / old;
+  const defaults = {
+    cpu: [readThreadsKey, readThreadsOf(amount, 1)],
+    memory: [cacheKey, defaultCacheShare() * amount],
+    disk: ['raftstore.capacity', amount],
+  } as const;
+  const [key, whole] = defaults[resource];
+  const stated = sum(machine.filter(isTiKV).map((store) => statedAmount(cluster, store, key)));
+  const isShared = machine.some(({ role }) => role === 'tiflash' || (role === 'tidb' && resource !== 'disk'));
+  return stated === 0 ? 1 : whole / stated / (isShared ? 2 : 1);
+}
+
+type Scale<Item> = (
+  cluster: Cluster,
+  instance: Instance,
+  resource: Resource,
+  factor: number,
+) => readonly Item[];
+
+const scaledSettings: Scale<NewSize> = (cluster, instance, resource, factor) =>
+  (scaledKeys[resource][instance.role] ?? []).flatMap((key = '') => {
+    const amount = statedAmount(cluster, instance, key);
+    // Zero means no limit, and a fraction is a share of the machine already.
+    if (amount < 1) return [];
+    return {
+      instance,
+      key,
+      bytes: amount * factor,
+      ...(resource === 'cpu' && { count: Math.max(1, Math.floor(amount * factor + 1e-9)) }),
+    };
+  });
+
+/** Returns the edits that scale a limit of `resource_control`, or the capacities of TiFlash's folders. */
+const scaledLimit: Scale<Edit> = (cluster, instance, resource, factor) => {
+  const map = asMap(instance.node);
+  if (map === undefined) return [];
+  if (resource === 'memory') {
+    const bytes = limitOf(cluster, instance, resource);
+    return bytes ? writeSizes(cluster, [{ instance, key: processLimitKey, bytes: bytes * factor }]) : [];
+  }
+  if (resource === 'cpu') {
+    const key = 'resource_control.cpu_quota';
+    const quota = findPath(map, key) ?? findPath(asMap(cluster.root), `global.${key}`);
+    const percent = Number.parseFloat(asScalar(quota?.value)?.text ?? '');
+    return percent > 0 ? setPath(map, key.split('.'), `${Math.round(percent * factor)}%`) : [];
+  }
+  const key = 'storage.main.capacity';
+  const items =
+    asSequence(settingOf(cluster, instance, key)?.value)?.items.flatMap((item) => asScalar(item) ?? []) ?? [];
+  const scaled = ({ text }: (typeof items)[number]) => Math.floor((amountIn(text) ?? 0) * factor);
+  return items.length === 0 || findPath(asMap(instance.config), key)
+    ? items.flatMap((item) => replaceScalar(item, scaled(item)))
+    : setPath(map, ['config', key], items.map(scaled));
+};
+
+/** Returns a machine's entry under `hosts`. Of listed disks, those with data get the size, and all keep their paths and speeds. */
+function planEntry({ plan }: Proposal, machine: Machine, resource: Resource, amount: number): PlanEntry {
+  const [address, yaml] = [machineOf(machine[0]), hardwareText(resource, amount)];
+  const users = machine.some(isStore) ? machine.filter(isStore) : machine;
+  const sections = [
+    plan?.hosts.get(address),
+    plan?.hardware.get((users[0] ?? machine[0]).role),
+    plan?.hardware.get('default'),
+  ];
+  const disks = sections.find((section) => section?.disks.some(({ size }) => size))?.disks ?? [];
+  const isList =
+    disks.length > 1 || disks.some((disk) => (disk.path ?? disk.iops ?? disk.bandwidth) !== undefined);
+  if (resource !== 'disk' || !isList)
+    return { path: ['hosts', address, resource], yaml, ...(resource === 'disk' && { insteadOf: 'disks' }) };
+  const mounts = disks.flatMap((disk) =>
+    disk.size ? { disk, ...(disk.path && { path: disk.path.value }) } : [],
+  );
+  const used = users.flatMap((one) =>
+    (one.storageDirs ?? dataDirOf(one) ?? '')
+      .split(',')
+      .map((folder) => mountOf(folder.trim(), mounts)?.disk),
+  );
+  const list = disks.map((disk) => diskYaml(disk, used.includes(disk) ? yaml : undefined));
+  return { path: ['hosts', address, 'disks'], yaml: `[${list.join(', ')}]`, insteadOf: 'disk' };
+}
