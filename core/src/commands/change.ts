@@ -24,6 +24,7 @@ import { absolute } from '../base/text/tree/place';
 import { errorsFirst } from '../check/errors-first';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
+import { standInsOf } from '../input/cluster/stand-ins';
 import { withMonitors } from '../input/formats/operator/monitors';
 import { planPath } from '../input/formats/plan/edit';
 import { describeCluster } from '../model/description/describe';
@@ -31,6 +32,7 @@ import type { AnswerOutcome } from '../model/results/outcome';
 import type { ChangeResult } from '../model/results/proposal/change-result';
 import { catalogue } from '../rules/catalogue';
 import { runRulesOn } from '../rules/run';
+import { standIn } from '../rules/tiup/stand-in';
 import { withDriftedNodes } from '../workspace/proposal/drifted-nodes';
 import { droppedValueCode } from '../workspace/proposal/dropped-values';
 import { todayUnder } from '../workspace/proposal/inherit';
@@ -58,6 +60,9 @@ const messages = {
   ),
   inTurn: tr(
     'The stores leave and join again one by one, which copies their data twice. New stores cannot run beside them: {why}',
+  ),
+  standIns: tr(
+    'The new machines still have stand-ins: {names}. Rename each to the machine’s address, and plan the change again before you run a command.',
   ),
   drift: tr('Drift, which this plan does not correct unless the new file asks for it: {what}'),
 };
@@ -94,7 +99,12 @@ export function* changing(
   options: AnswerOptions,
 ): Generator<unknown, Result<ChangeResult>> {
   const proposal = openProposal(files, options);
-  return proposal.ok ? yield* changingTo(proposal.result, options.language) : proposal;
+  if (!proposal.ok) return proposal;
+  // Stand-ins only keep the commands from running. So they are no risk for `compare`, which prints none.
+  const standIns = standInsOf(proposal.result.cluster);
+  const risks =
+    standIns.length === 0 ? [] : [message(messages.standIns, { names: abbreviatedList(standIns) })];
+  return yield* changingTo(proposal.result, options.language, risks);
 }
 
 /**
@@ -102,22 +112,27 @@ export function* changing(
  * each is tried if the other is refused. New stores on other ports copy the data once. A store that leaves and joins
  * again copies it twice, but keeps its ports, so a single store tries that first.
  */
-export function* changingTo(wanted: Proposal, language: Language): Generator<unknown, Result<ChangeResult>> {
+export function* changingTo(
+  wanted: Proposal,
+  language: Language,
+  risks: readonly Message[] = [],
+): Generator<unknown, Result<ChangeResult>> {
   const moved = withOtherPorts(wanted);
-  if (moved === undefined) return yield* planning(wanted, language);
+  if (moved === undefined) return yield* planning(wanted, language, risks);
   const isPlan = (answer: Result<ChangeResult>) => answer.ok && answer.result.ok;
-  const single = moved.stores.length === 1 ? yield* planning(wanted, language) : undefined;
+  const single = moved.stores.length === 1 ? yield* planning(wanted, language, risks) : undefined;
   if (single !== undefined && isPlan(single)) return single;
   const beside = yield* planning(
     moved.proposal,
     language,
-    portRisks(moved),
+    [...risks, ...portRisks(moved)],
     lineFinder(wanted.workspace, moved.changes),
   );
   const [refusal] = beside.ok ? beside.result.refused : [];
   if (refusal === undefined) return beside;
   const inTurn =
-    single ?? (yield* planning(wanted, language, [message(messages.inTurn, { why: refusal.reason })]));
+    single ??
+    (yield* planning(wanted, language, [...risks, message(messages.inTurn, { why: refusal.reason })]));
   return isPlan(inTurn) ? inTurn : beside;
 }
 
@@ -273,7 +288,9 @@ function newErrorReporter(today: OpenedCluster, wanted: OpenedCluster, sides: Si
       ),
       ...runRulesOn(cluster, { clusters: [cluster], plan: undefined }),
     ]
-      .filter(({ severity }) => severity === 'error' || severity === 'warning')
+      .filter(
+        ({ severity, code }) => severity === 'error' || (severity === 'warning' && code !== standIn.code),
+      )
       .map((finding) =>
         workspace.files.reduce((masked, { parsed }) => withoutSecrets(masked, parsed), finding),
       );

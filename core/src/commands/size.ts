@@ -8,7 +8,7 @@ import type { Result } from '../base/result';
 import { type Steps, toEnd } from '../base/steps';
 import type { PlanFlags } from '../generate/plan/flags';
 import { withFlags } from '../generate/what-if/flags';
-import { withoutDumps } from '../generate/what-if/without-dumps';
+import { withoutDumps, withoutDumpsCaveat } from '../generate/what-if/without-dumps';
 import type { Cluster } from '../input/cluster/cluster';
 import type { Plan } from '../input/formats/plan/plan';
 import { describeCluster } from '../model/description/describe';
@@ -70,7 +70,8 @@ export function sizeProposal(
 
 /** Returns the answer of `size` for the proposed cluster as it is before any remedy is tried. */
 export function sizeWithoutRemedies(proposal: Proposal, options: SizeOptions): Result<SizeResult> {
-  const { workspace, cluster, plan, notes } = proposal;
+  const { workspace, cluster, plan } = proposal;
+  const notes = [...(proposal.lacksDumps ? [withoutDumpsCaveat] : []), ...proposal.notes];
   const { language } = options;
   const answer = answerOn(workspace, cluster, language, () => ({
     ok: true,

@@ -30,6 +30,5 @@ export { planHover } from './plan/formulas';
 export { planOffers } from './plan/offers';
 export { planValueHover } from './plan/values';
 export { policySummary } from './policy-summary';
-export { renameRefusal } from './rename';
 export { placesAround } from './selection';
 export { clusterTree, type TreeOptions } from './tree/cluster-tree';

@@ -219,6 +219,8 @@ export { resourceControl } from './tiup/resource-control';
 export { retention } from './tiup/retention';
 export { severalPrometheus } from './tiup/several-prometheus';
 export { sharedDeployDir } from './tiup/shared-deploy-dir';
+export { standIn } from './tiup/stand-in';
+export { standInLeft } from './tiup/stand-in-left';
 export { tiflashConfig } from './tiup/tiflash-config';
 export { tiflashNestedStorage } from './tiup/tiflash-nested-storage';
 export { tiflashStorageRelative } from './tiup/tiflash-storage-relative';

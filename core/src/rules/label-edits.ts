@@ -34,11 +34,6 @@ export function replaceWord(at: Place, oldName: string, newName: string): Edit {
   return { at: { block, from: from + start, to: from + start + oldName.length }, newText: newName };
 }
 
-/** Returns a `host` label for a machine: its address, which is unique and familiar, without what TiKV rejects. */
-export function hostLabelOf(address: string): string {
-  return address.replace(/[^-\w./]/g, '-');
-}
-
 /** Returns edits that add labels to a store. Returns none if its configuration is shared through an alias. */
 export function addLabels(store: Instance, labels: Readonly<Record<string, string>>): readonly Edit[] {
   const storeMap = store.node?.kind === 'map' ? store.node : undefined;

@@ -43,10 +43,10 @@ export function choiceFix(template: Template, args: Arguments, edits: readonly E
 }
 
 /** Returns a `choiceFix` whose edits are computed on demand, because they are too slow for every keystroke. */
-export function deferredFix(template: Template, makeEdits: () => readonly Edit[]): Fix {
+export function deferredFix(template: Template, makeEdits: () => readonly Edit[], args: Arguments = {}): Fix {
   let edits: readonly Edit[] | undefined;
   return {
-    title: message(template),
+    title: message(template, args),
     safe: false,
     isDeferred: true,
     get edits() {

@@ -4,7 +4,7 @@ export { isClusterFile } from './cluster-file';
 export type { Governed, InputFile } from './files';
 export { filesAbout } from './files-about';
 export { withScenarioInstances } from './joining';
-export { isValidNameFor, type NameUse, namesAround, nameWithin, renamedText, sameName } from './names';
+export { type NameUse, namesAround, nameWithin, sameName } from './names';
 export {
   baseInOtherFolder,
   isDumpName,
@@ -23,6 +23,7 @@ export {
 export { resolvePath, sameFolder } from './paths';
 export { planPath } from './plans';
 export { differenceIn, type Proposal, proposalOf } from './proposal/proposal';
+export { type Renaming, renamingOf } from './rename/rename';
 export { nearestSetting, type SettingsByPath, settingsAmong } from './settings';
 export { unanswerable } from './unanswerable';
 export { templateRefusal } from './unfilled';

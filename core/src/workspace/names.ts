@@ -4,7 +4,7 @@
  */
 
 import { doubleQuoted, stringText } from '../base/text/edit/render';
-import type { Place } from '../base/text/tree/node';
+import type { Edit, Place } from '../base/text/tree/node';
 import { absolute } from '../base/text/tree/place';
 import { asMap, asScalar, asSequence, itemsAt, mapAt, scalarAt } from '../base/text/tree/walk';
 import type { Cluster } from '../input/cluster/cluster';
@@ -12,7 +12,7 @@ import type { WrittenLabel } from '../input/cluster/label';
 import { isZoneLevel } from '../input/cluster/level-names';
 import type { LabelWord } from '../input/cluster/placement';
 import { configMapsOf } from '../input/config/maps';
-import { findBelow } from '../input/formats/keys';
+import { findAll, findBelow } from '../input/formats/keys';
 import type { Plan } from '../input/formats/plan/plan';
 import { tiflashWords } from '../input/formats/sql/label-words';
 import type { Workspace } from './workspace';
@@ -33,14 +33,18 @@ export interface NameUse {
 }
 
 /** Returns all occurrences of names in a cluster and its plan. If a place is found twice, the first occurrence is kept. */
-function namesOf(cluster: Cluster, plan: Plan | undefined): NameUse[] {
+export function namesOf(cluster: Cluster, plan: Plan | undefined): NameUse[] {
+  const written = cluster.proposed?.written ?? cluster.running?.written ?? cluster;
   const uses = [
     ...planHosts(plan),
     ...levelNames(cluster),
     ...storeLabels(cluster),
     ...instanceNames(cluster),
+    // A dump overrides the labels of the files, and hides the stores that do not run yet.
+    ...(written === cluster ? [] : [...levelNames(written), ...instanceNames(written)]),
     ...planLabels(cluster, plan),
     ...labelProperties(cluster),
+    ...drSites(cluster),
     ...labelWordsOf(cluster).flatMap(toUse),
   ];
   return eachPlaceOnce(uses);
@@ -153,6 +157,22 @@ function* labelProperties(cluster: Cluster): Iterable<NameUse> {
   }
 }
 
+/** Yields the label and the two sites that PD's settings for DR auto-sync name. */
+function* drSites(cluster: Cluster): Iterable<NameUse> {
+  const scalarsOf = (name: string) =>
+    configMapsOf(cluster)
+      .flatMap(({ component, map }) =>
+        component === 'pd' ? findAll(map, `replication-mode.dr-auto-sync.${name}`) : [],
+      )
+      .flatMap(({ value }) => asScalar(value) ?? [])
+      .filter(({ text }) => text !== '');
+  for (const key of scalarsOf('label-key')) {
+    yield { kind: 'label-key', name: key.text, at: key, defines: false };
+    for (const at of ['primary', 'dr'].flatMap(scalarsOf))
+      yield { kind: 'label-value', name: at.text, of: key.text, at, defines: false };
+  }
+}
+
 function* instanceNames({ instances }: Cluster): Iterable<NameUse> {
   for (const { host, name, labels } of instances) {
     if (host?.at !== undefined) yield { kind: 'host', name: host.value, at: host.at, defines: false };
@@ -191,8 +211,14 @@ export function nameWithin({ name, at }: NameUse): Place | undefined {
     : undefined;
 }
 
+/** Returns the edit that gives an occurrence a new name, or none if the name is not found in it. */
+export function renameEdit(use: NameUse, newName: string): Edit[] {
+  const newText = renamedText(use, newName);
+  return newText === undefined ? [] : [{ at: use.at, newText }];
+}
+
 /** Returns the text of an occurrence with a new name, quoted if necessary. Undefined if the name is not found in it. */
-export function renamedText(use: NameUse, newName: string): string | undefined {
+function renamedText(use: NameUse, newName: string): string | undefined {
   const namePlace = nameWithin(use);
   if (namePlace === undefined) return undefined;
   const { block, from, to } = use.at;

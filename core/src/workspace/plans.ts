@@ -18,6 +18,7 @@ import { isStore } from '../input/cluster/cluster';
 import { baseOf, filesOf } from '../input/cluster/described-in';
 import { fullLevelName } from '../input/cluster/level-names';
 import type { Sourced } from '../input/cluster/source';
+import { isStandIn } from '../input/cluster/stand-ins';
 import { isRegionKey, withSites } from '../input/formats/operator/domains';
 import { planPath } from '../input/formats/plan/edit';
 import {
@@ -160,7 +161,8 @@ function unknownHosts(plan: Plan, clustersOfPlan: readonly Cluster[]): Finding[]
     '';
   return [...plan.hosts].flatMap(([host, { key }]): Finding[] => {
     if (hosts.has(host) || hosts.size === 0) return [];
-    const nearestHost = nearest(host, [...hosts]);
+    // Stand-ins look alike, but are different machines. `tiup/stand-in-left` finds the address of this one.
+    const nearestHost = isStandIn(host) ? undefined : nearest(host, [...hosts]);
     const template = withParts(messages.unknownHost, {
       near: nearestHost === undefined ? '' : messages.near,
     });

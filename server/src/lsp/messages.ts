@@ -21,7 +21,6 @@ export const messages = {
   changeInAll: tr('Δ {change}; overall: {tag}'),
   oneChange: tr('1 change'),
   changes: tr('{count} changes'),
-  badName: tr('“{name}” cannot be a name here'),
   folderTooLarge: tr(
     'More than {most} files in this folder may use this name, and not all were read. Rename it in a folder with fewer files.',
   ),

@@ -79,8 +79,6 @@ export interface EditedFile {
 export interface Rollout {
   readonly cluster: string;
   readonly edited: readonly EditedFile[];
-  /** Warnings to read before running the commands that deploy the edit. */
-  readonly warnings?: readonly string[];
 }
 
 export interface RolloutParams extends ChangeParams {

@@ -2,7 +2,7 @@
 
 import { cached, groupBy } from '../../base/collections/maps';
 import type { Instance } from '../../input/cluster/cluster';
-import { isMachineLevel, rankOf } from '../../input/cluster/level-names';
+import { isMachineLevel, mayNameMachines } from '../../input/cluster/level-names';
 import { standInGenerator } from '../../input/cluster/stand-ins';
 import type { Description } from '../../model/description/describe';
 import { domainOf, type Node } from '../../model/description/nodes';
@@ -94,8 +94,7 @@ export function machineMaker(description: Description, { usedAddresses, newAddre
         ? undefined
         : domainOf(nearest, hostKey);
     const isAddress = (key: string) =>
-      nearestHostLabel === nearest?.address ||
-      (usesStandIns && (isMachineLevel(key) || rankOf(key) === undefined));
+      nearestHostLabel === nearest?.address || (usesStandIns && mayNameMachines(key));
     const hostLabels =
       hostKey === undefined || nearestHostLabel === undefined
         ? {}

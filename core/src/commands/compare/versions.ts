@@ -1,22 +1,20 @@
 /** Opens the versions of a cluster that `compare` puts beside today's: other files, or today's files after some edits. */
 
 import { remembered } from '../../base/collections/remembered';
-import { type Language, type Message, message, render, tr, translate } from '../../base/messages/message';
+import { type Language, type Message, render, tr, translate } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { caveatsOf } from '../../generate/reshape/caveats';
 import { parseEdit } from '../../generate/reshape/cluster-edit';
 import { editableProposal, withEdit } from '../../generate/reshape/reshape';
-import { abbreviatedList, notesBesideAddresses } from '../../generate/what-if/nodes';
-import { isAboutBothSides } from '../../generate/what-if/without-dumps';
 import type { InputFile } from '../../workspace/files';
 import { type OpenedCluster, type Proposal, proposalOf } from '../../workspace/proposal/proposal';
 import type { AnswerOptions } from '../answer';
 import { openAlone, openProposal, versionOf } from '../open-proposal';
+import { addressNotes } from '../what-if/machine-notes';
 
 const messages = {
   proposal: tr('Proposal'),
   badEdit: tr('The edit `{edit}` cannot be made. {problem}'),
-  examples: tr('The new machines have example addresses: {addresses}. Replace them with yours.'),
 };
 
 /** One column of a comparison. */
@@ -77,22 +75,13 @@ export function editedVersion(
   language: Language,
 ): Version {
   const proposal = { ok: true, result: proposalsOf(edited)(today) } as const;
-  const oldAddresses = new Set(today.cluster.instances.map(({ host }) => host?.value));
-  const addresses = new Set(
-    edited.cluster.instances.flatMap(({ host }) => (host && !oldAddresses.has(host.value) ? host.value : [])),
-  );
   return {
     name: translate(messages.proposal, language),
     opened: proposal,
     proposal,
     edits,
     caveats: caveatsOf(edited),
-    notes: [
-      ...(addresses.size > 0
-        ? [message(messages.examples, { addresses: abbreviatedList([...addresses]) })]
-        : []),
-      ...notesBesideAddresses(edited).filter((note) => !isAboutBothSides(note)),
-    ],
+    notes: [...addressNotes(edited), ...edited.notes],
   };
 }
 

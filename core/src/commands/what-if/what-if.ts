@@ -14,12 +14,12 @@ import { clusterErrorsAndWarnings } from '../../check/analyse';
 import { replicasRefusal } from '../../generate/reshape/replicas';
 import type { Wanted } from '../../generate/what-if/control-definition';
 import { controlsOf, type WhatIfControl } from '../../generate/what-if/controls';
-import { hasOldPrice } from '../../generate/what-if/hardware';
-import { hasExampleAddresses } from '../../generate/what-if/nodes';
+import { withoutDumpsCaveat } from '../../generate/what-if/without-dumps';
 import type { Cluster } from '../../input/cluster/cluster';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { describeCluster } from '../../model/description/describe';
 import type { Budget } from '../../model/results/budget';
+import { standIn } from '../../rules/tiup/stand-in';
 import {
   asToday,
   differenceIn,
@@ -31,6 +31,7 @@ import {
 import { unanswerable } from '../../workspace/unanswerable';
 import type { Workspace } from '../../workspace/workspace';
 import { type CapacityHeadline, filesHeadline, triedHeadline } from './headline';
+import { addressNotes, removalNotes } from './machine-notes';
 import { type Proposed, Proposer } from './proposing';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
 import { type Remedies, remediesOf } from './remedies';
@@ -101,13 +102,10 @@ export class WhatIf {
     return this.remedyCache;
   }
 
-  /** Says whether the wanted values add machines whose addresses the user must still replace, and whether they change hardware. */
-  sideEffects(wanted: Wanted): { readonly hasExampleAddresses: boolean; readonly changesHardware: boolean } {
+  /** Returns true if the wanted values change the hardware of a machine. */
+  changesHardware(wanted: Wanted): boolean {
     const proposed = toEnd(this.proposing(wanted));
-    return {
-      hasExampleAddresses: proposed.ok && hasExampleAddresses(proposed.result),
-      changesHardware: proposed.ok && differenceIn(proposed.result).hardware.length > 0,
-    };
+    return proposed.ok && differenceIn(proposed.result).hardware.length > 0;
   }
 
   /** Returns the changes that the *Apply* button makes, one for each file. The list is empty if no value differs. */
@@ -140,11 +138,14 @@ export class WhatIf {
     const before = yield* this.cachedProspects(today, { ...options, withSequel: true });
     const after = yield* this.cachedProspects(proposal, options);
     const findings = isChanged ? newFindings(today, proposal, options) : [];
-    const noteTexts = [...new Set(proposal.notes.map((note) => render(note, language)))];
-    // If the dumps were removed, the first note says so.
+    const machineNotes = isChanged ? [...addressNotes(proposal), ...removalNotes(proposal)] : [];
+    const notes = [...new Set([...proposal.notes, ...machineNotes].map((note) => render(note, language)))];
     const lacksDumps = today.cluster !== this.uneditedProposal().cluster;
-    const [caveat, notes] = lacksDumps ? [noteTexts[0], noteTexts.slice(1)] : [undefined, noteTexts];
-    const sideEffects = { hasNewError: findings[0]?.severity === 'error', isPriceOld: hasOldPrice(proposal) };
+    const caveat = lacksDumps ? render(withoutDumpsCaveat, language) : undefined;
+    const sideEffects = {
+      hasNewError: findings[0]?.severity === 'error',
+      isPriceOld: proposal.hasOldPrice === true,
+    };
     const verdict = isChanged
       ? triedHeadline(before, after, sideEffects, language)
       : filesHeadline(before, language);
@@ -192,7 +193,7 @@ const errorsAndWarningsOf = remembered(({ cluster, workspace }: OpenedCluster, t
 
 /**
  * Returns one finding for each rule that reports only in `after`, or with a higher severity there. A finding is not new
- * just because the numbers in its message changed.
+ * just because the numbers in its message changed. Stand-ins have a note instead.
  */
 function newFindings(
   before: OpenedCluster,
@@ -207,7 +208,9 @@ function newFindings(
       kindOf({ ...finding, severity: 'warning' }),
     ]),
   );
-  const added = errorsAndWarningsOf(after, today).filter((finding) => !oldKinds.has(kindOf(finding)));
+  const added = errorsAndWarningsOf(after, today).filter(
+    (finding) => !oldKinds.has(kindOf(finding)) && finding.code !== standIn.code,
+  );
   return [...groupBy(added, kindOf).values()]
     .map(([{ severity, code, message }]) => ({ severity, code, message: render(message, language) }))
     .sort((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'));

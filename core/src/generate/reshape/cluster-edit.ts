@@ -10,6 +10,7 @@ import { type LayoutEdit, parseLayout } from './layout';
 import { hardwareKeys, hardwareText } from './new-hardware';
 import { countOf, maxMachines } from './operands';
 import { type PlaceEdit, parsePlace } from './place';
+import { parseRename, type RenameEdit } from './rename';
 import { parseReplace, type ReplaceEdit } from './replace';
 import { parseTiflashS3, type TiflashS3Edit } from './tiflash-s3';
 
@@ -29,6 +30,7 @@ export type ClusterEdit =
   | { readonly kind: 'replicas' | 'racks' | 'stores-per-machine'; readonly count: number }
   | { readonly kind: 'leaders'; readonly place: string }
   | LayoutEdit
+  | RenameEdit
   | { readonly kind: 'set'; readonly assignment: string };
 
 /** The form of each edit, with an example. */
@@ -48,6 +50,7 @@ const forms: Readonly<Record<ClusterEdit['kind'], readonly [form: string, exampl
   racks: ['racks N', 'racks 2'],
   'stores-per-machine': ['stores-per-machine N', 'stores-per-machine 2'],
   layout: [`layout ${layoutNames.join('|')} [far=Z]`, 'layout two-cities'],
+  rename: ['rename OLD NEW', 'rename new-tikv-1.invalid 10.0.1.7'],
   set: ['set KEY=VALUE', 'set workload.data=3TB'],
 };
 
@@ -79,6 +82,7 @@ const titles = {
   replicas: tr('Replicas: {count}'),
   leaders: tr('Leaders in {place}'),
   far: tr('Two cities, with {place} far'),
+  rename: tr('Rename {key} to {to}'),
   racks: tr('Racks in each zone: {count}'),
   'stores-per-machine': tr('{count} TiKV on each machine'),
 };
@@ -134,6 +138,8 @@ function parseWords(text: string): Result<ClusterEdit> {
       return second === undefined ? accepted({ kind, place: first }) : malformed;
     case 'layout':
       return parseLayout(words) ?? malformed;
+    case 'rename':
+      return parseRename(words) ?? malformed;
     case 'set':
       return first.includes('=') ? accepted({ kind, assignment: words.join(' ') }) : malformed;
     default: {
@@ -206,6 +212,8 @@ export function editTitle(edit: ClusterEdit): Message {
       return edit.far === undefined
         ? message(namedLayouts[edit.name].title)
         : message(titles.far, { place: edit.far });
+    case 'rename':
+      return message(titles.rename, { key: edit.from, to: edit.to });
     case 'set':
       return message(verbatim('{assignment}'), { assignment: edit.assignment });
     default:

@@ -22,6 +22,7 @@ import { podZones } from './pod-zones';
 import { racks } from './racks';
 import { remove } from './remove';
 import { removeCount } from './remove-count';
+import { rename } from './rename';
 import { replace } from './replace';
 import { replicas } from './replicas';
 import { set } from './set';
@@ -144,6 +145,8 @@ function made(proposal: Proposal, edit: ClusterEdit): Result<Proposal> {
       return storesPerMachine(proposal, edit.count);
     case 'layout':
       return proposal.cluster.kubernetes ? podZones(proposal) : layout(proposal, edit);
+    case 'rename':
+      return rename(proposal, edit);
     case 'set':
       return set(proposal, edit.assignment);
   }

@@ -33,6 +33,8 @@ export interface ControlEdits {
   readonly entries?: readonly PlanEntry[];
   /** Notes on what else is changed, or must be done by hand. */
   readonly notes?: readonly Message[];
+  /** True if the edits change TiKV's hardware, but not its price. */
+  readonly hasOldPrice?: boolean;
 }
 
 export interface ControlDefinition {

@@ -32,14 +32,6 @@ const messages = {
   ),
 };
 
-/**
- * Returns true if the proposal (the files as edited so far) has new TiKV hardware, but still the price of the old
- * hardware.
- */
-export function hasOldPrice({ notes }: Proposal): boolean {
-  return notes.some(({ template }) => template === messages.priceUnchanged);
-}
-
 /** The steps of the two controls, in GB or GiB. */
 const diskSteps = [100, 200, 300, 500, 750, 1000, 1500, 2000, 3000, 4000, 6000, 8000, 12_000, 16_000];
 const memorySteps = [8, 16, 24, 32, 48, 64, 96, 128, 192, 256, 384, 512];
@@ -110,14 +102,13 @@ function sizeControl(
       const planChanges = writePlannedSize(proposal, resource, storesToEditInPlan, sizeYaml(bytes));
       const shrinks =
         resource === 'disk' && cluster.kubernetes !== undefined && distinctSizes.some((size) => size > bytes);
+      const hasOldPrice =
+        distinctSizes.length > 0 && (plan?.prices.nodes.size ?? 0) > 0 && !followsHardware(plan, 'tikv');
       const notes: (Message | false)[] = [
         range !== undefined && message(messages[resource]),
         ...limitChanges.notes,
         shrinks && message(messages.shrinks),
-        distinctSizes.length > 0 &&
-          (plan?.prices.nodes.size ?? 0) > 0 &&
-          !followsHardware(plan, 'tikv') &&
-          message(messages.priceUnchanged),
+        hasOldPrice && message(messages.priceUnchanged),
       ];
       // A measured share of today's disks becomes bytes, so that larger disks do not seem to hold more data.
       const isUseRelative = resource === 'disk' && plan?.observed.storeUsed?.value.dimension === 'share';
@@ -126,6 +117,7 @@ function sizeControl(
         edits: [...useEdits, ...limitChanges.edits, ...planChanges.edits],
         entries: planChanges.entries,
         notes: notes.filter((note) => note !== false),
+        hasOldPrice,
       });
     },
   };

@@ -10,7 +10,6 @@ import { maxTriedNodes, ordersOf } from '../../answers/size/verdict/accepted-ord
 import { groupBy } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
 import { type Message, message, tr, verbatim } from '../../base/messages/message';
-import { listOf } from '../../base/messages/punctuation';
 import { refused } from '../../base/result';
 import { removeEntries } from '../../base/text/edit/remove-entries';
 import { flowText } from '../../base/text/edit/render';
@@ -40,8 +39,6 @@ const messages = {
     'The plan has measured {share} of the CPUs of {name}. That load does not fit on {count} of these nodes.',
   ),
   scheduled: tr('The plan’s computeNodes give the number for each hour of the day. Change them there.'),
-  examples: tr('The new {name} get example addresses: {addresses}. Replace them with yours.'),
-  removed: tr('These {name} are removed: {addresses}.'),
   more: tr('{names} and {count} more'),
 };
 
@@ -110,7 +107,10 @@ export function nodeControl(
       // Refuse if the measured load would exceed 100 % of the CPUs of the new number of nodes.
       if (count < presentCount && busyNodes > count && component !== 'tiflash-write')
         return refused(messages.overloaded, { share: printShare(measuredCpuShare), name, count });
-      const changes = (count > presentCount ? editsToAdd : editsToRemove)(proposal, component, step.counts);
+      const changes =
+        count > presentCount
+          ? editsToAdd(proposal, component, step.counts)
+          : editsToRemove(proposal, step.counts);
       return changes === undefined ? refused(messages.notEditable, { name }) : acceptedEdits(changes);
     },
   };
@@ -129,7 +129,7 @@ export function orderEdits(proposal: Proposal, orders: Ordered): ControlEdits | 
   return edits && withLocations(proposal, edits, newMachinesOf(described, orders, proposal));
 }
 
-/** Completes the edits that add machines with the locations that only a new plan can state, and with a note. */
+/** Completes the edits that add machines with the locations that only a new plan can state. */
 export function withLocations(
   { cluster, plan }: Proposal,
   edits: readonly Edit[],
@@ -145,28 +145,13 @@ export function withLocations(
       ? []
       : { path: ['hosts', address], yaml: flowText({ labels: first.labels }) },
   );
-  const addresses = abbreviatedList(machines.map(({ address }) => address));
-  return {
-    edits,
-    entries,
-    notes: [
-      message(messages.examples, {
-        name: listOf([...new Set(machines.map(({ component }) => componentNames[component]))]),
-        addresses,
-      }),
-    ],
-  };
+  return { edits, entries };
 }
 
-function editsToRemove(proposal: Proposal, component: Component, counts: Counts): ControlEdits | undefined {
+function editsToRemove(proposal: Proposal, counts: Counts): ControlEdits | undefined {
   const ids = nodesToRemove(counts).map(({ id }) => id);
   const edits = removeNodes(proposal, new Set(ids));
-  // Kubernetes chooses which Pods are removed, so no note names them.
-  if (edits === undefined || proposal.cluster.kubernetes !== undefined) return edits && { edits };
-  return {
-    edits,
-    notes: [message(messages.removed, { name: componentNames[component], addresses: abbreviatedList(ids) })],
-  };
+  return edits && { edits };
 }
 
 const maxListedNames = 6;
@@ -225,14 +210,4 @@ function removeHosts({ cluster, plan, files }: Proposal, ids: ReadonlySet<string
   const machines = groupBy(cluster.instances, ({ host }) => host?.value);
   const empty = hosts.pairs.filter(({ key }) => machines.get(key.text)?.every(({ id }) => ids.has(id)));
   return removeEntries(textIn(files, hosts.block.path), hosts, new Set(empty));
-}
-
-/** Returns a proposal's notes without those that list the addresses of new and removed nodes. */
-export function notesBesideAddresses({ notes }: Proposal): Message[] {
-  return notes.filter(({ template }) => template !== messages.examples && template !== messages.removed);
-}
-
-/** Returns true if a proposal has new machines whose addresses are only examples. */
-export function hasExampleAddresses({ notes }: Proposal): boolean {
-  return notes.some(({ template }) => template === messages.examples);
 }

@@ -58,7 +58,7 @@ export function withControlValue(proposal: Proposal, [key, value]: ControlValue)
  * file, and `entries` set keys in the plan.
  */
 export function withControlEdits(proposal: Proposal, changes: ControlEdits): Result<Proposal> {
-  const { entries = [], notes = [] } = changes;
+  const { entries = [], notes = [], hasOldPrice } = changes;
   const textChanges = changesOf(proposal, changes.edits ?? []);
   if (!textChanges.ok) return textChanges;
   const editedFiles = changedFiles(proposal.files, textChanges.result);
@@ -69,7 +69,16 @@ export function withControlEdits(proposal: Proposal, changes: ControlEdits): Res
   );
   if (!entryChanges.ok) return entryChanges;
   const after = withChanges(proposal, [...textChanges.result, ...entryChanges.result]);
-  return after.ok ? { ok: true, result: { ...after.result, notes: [...proposal.notes, ...notes] } } : after;
+  return after.ok
+    ? {
+        ok: true,
+        result: {
+          ...after.result,
+          notes: [...proposal.notes, ...notes],
+          ...(hasOldPrice && { hasOldPrice }),
+        },
+      }
+    : after;
 }
 
 function planChanges(

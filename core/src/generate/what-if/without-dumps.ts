@@ -6,7 +6,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
-import { type Message, message, tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
@@ -21,17 +21,14 @@ import { isCloseTo, newError } from './read-back';
 import { withControlEdits } from './rewrite';
 import { sizeYaml } from './sizes';
 
-const messages = {
-  balanced: tr(
+/** The caveat of an answer for which neither today's cluster nor the proposed one has the dumps. */
+export const withoutDumpsCaveat = message(
+  tr(
     'Before and after have the stores of the files, all up and evenly filled. Other answers follow the dumps until you renew them.',
   ),
-  moved: tr('The plan gets the data and the disks that the dumps measured.'),
-};
+);
 
-/** Returns true for the note which says that *What if* leaves out the dumps on both sides. */
-export function isAboutBothSides({ template }: Message): boolean {
-  return template === messages.balanced;
-}
+const moved = tr('The plan gets the data and the disks that the dumps measured.');
 
 /** The controls whose values a dump of the stores overrides. */
 export const dumpedKeys: readonly WhatIfKey[] = [
@@ -64,14 +61,10 @@ export function withoutDumps(proposal: Proposal): Proposal | undefined {
   ];
   const diskChanges = diskSizeChanges(pairsOf(running, stated), proposalWithoutDumps);
   const entries = [...amountEntries(running, stated), ...diskChanges.entries];
-  const notes = [
-    messages.balanced,
-    ...(entries.length + diskChanges.edits.length > 0 ? [messages.moved] : []),
-  ];
   const measuredProposal = withControlEdits(proposalWithoutDumps, {
     entries,
     edits: diskChanges.edits,
-    notes: notes.map((note) => message(note)),
+    notes: entries.length + diskChanges.edits.length > 0 ? [message(moved)] : [],
   });
   if (!measuredProposal.ok || newError(proposalWithoutDumps, measuredProposal.result) !== undefined)
     return undefined;
@@ -82,7 +75,7 @@ export function withoutDumps(proposal: Proposal): Proposal | undefined {
     hasSameDisks(pairs) &&
     pairs.every(hasSameLocationAndState) &&
     !hasOtherData(running, readBack);
-  return matchesDump ? asToday(measuredProposal.result) : undefined;
+  return matchesDump ? { ...asToday(measuredProposal.result), lacksDumps: true } : undefined;
 }
 
 /** Returns the proposal without the dumps of stores and Regions. Keeps the cluster version if it came from a dump. */

@@ -243,6 +243,11 @@ export interface Cluster {
   readonly base?: string;
   /** Set if this cluster is a proposal: what it takes over from the cluster that runs today. */
   readonly proposed?: Proposed;
+  /**
+   * Set if a proposal removes stores: the labels that each of their subnets suggests today. They are empty for a subnet
+   * that suggests none.
+   */
+  readonly formerSubnets?: ReadonlyMap<string, ReadonlyMap<string, string>>;
 }
 
 /** The link from a proposed cluster to today's, on which the plan's measurements and the dumps were made. */

@@ -59,3 +59,8 @@ export function levelNamed(levels: readonly string[], planName: string): string 
     sameName ?? levels.find((level) => rankOf(level) !== undefined && rankOf(level) === rankOf(planName))
   );
 }
+
+/** Returns true for a level such as `host`, and for one with a custom name, whose values may be those of single machines. */
+export function mayNameMachines(level: string): boolean {
+  return isMachineLevel(level) || rankOf(level) === undefined;
+}

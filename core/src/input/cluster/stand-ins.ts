@@ -27,3 +27,8 @@ export function standInGenerator(used: readonly string[]): (role: string) => str
     return standIn(number);
   };
 }
+
+/** Returns the role in a stand-in's name. */
+export function roleOfStandIn(standIn: string): string {
+  return standIn.slice('new-'.length, standIn.lastIndexOf('-'));
+}

@@ -1,10 +1,11 @@
 /** Guesses the location of an unlabelled machine from the TiKV stores in its subnet. */
 
 import { groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/collections/remembered';
+import { once, remembered } from '../../base/collections/remembered';
 import { type Cluster, type Instance, isTiKV } from './cluster';
 import { isMachineLevel } from './level-names';
-import { type InstanceLocation, instanceLocations } from './location';
+import { type InstanceLocation, instanceLocations, labelValue } from './location';
+import { isStandIn } from './stand-ins';
 
 /** Values of location labels by their keys, coarse to fine. */
 export type Location = ReadonlyMap<string, string>;
@@ -24,20 +25,28 @@ export function statedValue(
   return located?.value(level) ?? instance.plannedDomains?.find(isLevel)?.value;
 }
 
+/** Returns the number of TiKV stores whose machines have their real addresses. */
+const addressedStoreCount = remembered(
+  ({ instances }: Cluster) => instances.filter((one) => isTiKV(one) && !isStandIn(one.host?.value)).length,
+);
+
 /**
- * Returns the labels that all `stores` of one subnet have in common, from the coarsest level down to the first
- * disagreement. A subnet that contains all `storeCount` stores of the cluster says nothing about location, so it gives
- * no labels.
+ * Returns the labels that all `stores` of a subnet have in common, from the coarsest level down to the first
+ * disagreement. A subnet that contains all stores of the cluster says nothing about location, so it gives no labels.
+ * Stores that a proposal removes still count, and stand-ins do not.
  */
 export function sharedLocation(
+  cluster: Cluster,
+  subnet: string,
   stores: readonly Instance[],
-  storeCount: number,
-  levels: readonly string[],
   locationOf: (store: Instance) => InstanceLocation | undefined,
 ): Location {
+  const levels = cluster.replication.locationLabels.value;
   const shared = new Map<string, string>();
   const [first] = stores;
-  if (first === undefined || stores.length === storeCount) return shared;
+  const former = cluster.formerSubnets?.get(subnet);
+  if (first === undefined || former?.size === 0) return former ?? shared;
+  if (cluster.formerSubnets === undefined && stores.length === addressedStoreCount(cluster)) return shared;
   for (const level of levels.filter((name) => !isMachineLevel(name))) {
     const value = locationOf(first)?.value(level);
     if (
@@ -60,13 +69,11 @@ function equalsIgnoringCase(one: string | undefined, other: string): boolean {
  */
 export const locationsBySubnet = remembered((cluster: Cluster): ReadonlyMap<string, Location> => {
   const locations = instanceLocations(cluster);
-  const levels = cluster.replication.locationLabels.value;
-  const storeCount = cluster.instances.filter(isTiKV).length;
   const guesses = new Map<string, Location>();
   for (const [subnet, subnetInstances] of groupBy(cluster.instances, subnetOf)) {
     if (subnet === undefined) continue;
     const sharedLabels = [
-      ...sharedLocation(subnetInstances.filter(isTiKV), storeCount, levels, (one) => locations.get(one)),
+      ...sharedLocation(cluster, subnet, subnetInstances.filter(isTiKV), (one) => locations.get(one)),
     ];
     const nonTikvInstances = subnetInstances.filter((one) => !isTiKV(one));
     for (const [host, hostInstances] of groupBy(nonTikvInstances, (one) => one.host?.value ?? '')) {
@@ -81,3 +88,38 @@ export const locationsBySubnet = remembered((cluster: Cluster): ReadonlyMap<stri
   }
   return guesses;
 });
+
+/** Returns a proposed cluster that keeps what today's stores say about their subnets, although it removes some of them. */
+export function withFormerSubnets(cluster: Cluster, today: Cluster): Cluster {
+  const ids = new Set(cluster.instances.map(({ id }) => id));
+  const formerSubnets = new Map<string, Location>();
+  const locations = once(() => instanceLocations(today));
+  for (const [subnet, stores] of groupBy(today.instances.filter(isTiKV), subnetOf)) {
+    if (subnet === undefined || stores.every(({ id }) => ids.has(id))) continue;
+    // Stores without labels say nothing, for or against a guess.
+    if (stores.every(({ labels }) => labels.length === 0)) continue;
+    const location = sharedLocation(today, subnet, stores, (one) => locations().get(one));
+    if (![...location].some(([level, value]) => mayBeRenamed(level, value, today, cluster)))
+      formerSubnets.set(subnet, location);
+  }
+  return formerSubnets.size === 0 ? cluster : { ...cluster, formerSubnets };
+}
+
+const valuesOfStores = remembered(
+  ({ instances }: Cluster, level: string) =>
+    new Set(instances.filter(isTiKV).map((store) => labelValue(store, level))),
+);
+
+/** Returns true if no store has a value any more, while its level has a new one. */
+function mayBeRenamed(level: string, value: string, today: Cluster, proposed: Cluster): boolean {
+  const [before, after] = [valuesOfStores(today, level), valuesOfStores(proposed, level)];
+  return !after.has(value) && [...after].some((other) => !before.has(other));
+}
+
+/** Returns the machines of a proposal for which its files alone would give no guess. */
+export function guessedOnlyToday(cluster: Cluster): string[] {
+  const { formerSubnets, ...alone } = cluster;
+  return formerSubnets === undefined
+    ? []
+    : [...locationsBySubnet(cluster).keys()].filter((address) => !locationsBySubnet(alone).has(address));
+}

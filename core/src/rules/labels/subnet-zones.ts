@@ -32,12 +32,10 @@ export function subnetFix(
   unlocated: readonly Instance[],
 ): Fix[] {
   const storesBySubnet = tikvBySubnet(context.tikv);
-  const levels = cluster.replication.locationLabels.value;
-  const locatesAnyInstance = unlocatedBySubnet(unlocated).all.some(([instance]) =>
-    sharedLocation(storesBySubnet.get(subnetOf(instance) ?? '') ?? [], context.tikv.length, levels, (store) =>
-      context.locationOf(store),
-    ).has(level),
-  );
+  const locatesAnyInstance = unlocatedBySubnet(unlocated).all.some(([instance]) => {
+    const subnet = subnetOf(instance) ?? '';
+    return sharedLocation(cluster, subnet, storesBySubnet.get(subnet) ?? [], context.locationOf).has(level);
+  });
   return locatesAnyInstance ? [deferredFix(title, () => subnetEdits(cluster, context.plan))] : [];
 }
 

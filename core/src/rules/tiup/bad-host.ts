@@ -2,6 +2,7 @@
 
 import { tr } from '../../base/messages/message';
 import type { ScalarNode } from '../../base/text/tree/node';
+import { hostProblemOf } from '../../input/cluster/address';
 import { choiceFix, safeFix } from '../messages';
 import type { Fix, Rule } from '../rule';
 import { onEachInstance, writtenScalarAt } from './instances';
@@ -14,22 +15,11 @@ export const badHost: Rule = {
   varyingArgs: ['host'],
   check: onEachInstance(function* ({ node }) {
     const at = writtenScalarAt(node, 'host');
-    const problem = at === undefined ? undefined : problemOf(at.text);
+    const problem = at === undefined ? undefined : hostProblemOf(at.text);
     if (at === undefined || problem === undefined) return;
     yield { at, template: messages[problem], args: { host: at.text }, fixes: bareHostFix(at) };
   }),
 };
-
-/** What is wrong with a host. Each kind has its own message. */
-type HostProblem = keyof typeof messages;
-
-function problemOf(host: string): HostProblem | undefined {
-  if (/^[a-z][a-z0-9+.-]*:\/\//i.test(host)) return 'scheme';
-  if (/^[^:\s/]+:\d+$/.test(host)) return 'port';
-  if (/[\s/@,]/.test(host)) return 'characters';
-  const looksLikeIpv4 = /^\d+(?:\.\d+){3}$/.test(host);
-  return looksLikeIpv4 && host.split('.').some((part) => Number(part) > 255) ? 'octet' : undefined;
-}
 
 /**
  * Returns a fix that removes the scheme and the port. A fix that removes a port is not marked as safe, because the port
@@ -37,7 +27,7 @@ function problemOf(host: string): HostProblem | undefined {
  */
 function bareHostFix(at: ScalarNode): readonly Fix[] {
   const [, scheme, host, port] = /^([a-z]+:\/\/)?([\w.-]+)(:\d+)?\/?$/i.exec(at.text) ?? [];
-  if (host === undefined || problemOf(host) !== undefined) return [];
+  if (host === undefined || hostProblemOf(host) !== undefined) return [];
   if (scheme === undefined && port === undefined) return [];
   const makeFix = port === undefined ? safeFix : choiceFix;
   return makeFix(tr('Write only {host}'), { host }, [{ at, newText: host }]);

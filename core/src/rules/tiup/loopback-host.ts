@@ -3,6 +3,7 @@
 import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import type { Role } from '../../input/cluster/cluster';
+import { isStandIn } from '../../input/cluster/stand-ins';
 import { type EffectiveInstance, hostOf, idOf } from '../../input/formats/tiup/effective';
 import { related } from '../messages';
 import type { Rule } from '../rule';
@@ -23,7 +24,7 @@ export const loopbackHost: Rule = {
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
     const remoteInstance = instances.find(
-      (instance) => hostOf(instance) !== '' && !isLoopback(hostOf(instance)),
+      (instance) => hostOf(instance) !== '' && !isLoopback(hostOf(instance)) && !isStandIn(hostOf(instance)),
     );
     if (remoteInstance === undefined) return;
     for (const instance of instancesOnLoopback(instances)) {

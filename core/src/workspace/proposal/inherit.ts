@@ -4,6 +4,7 @@ import { asRunning, undeployedStores } from '../../input/cluster/as-running';
 import type { Cluster, Role } from '../../input/cluster/cluster';
 import { baseOf } from '../../input/cluster/described-in';
 import type { Placement } from '../../input/cluster/placement';
+import { withFormerSubnets } from '../../input/cluster/subnets';
 import { whyTooLarge } from '../../input/formats/count-limits';
 import { withTodaysPodLocations } from '../../input/formats/operator/domains';
 import type { Plan } from '../../input/formats/plan/plan';
@@ -53,7 +54,7 @@ function withAddedStores(today: PlannedCluster): Cluster {
 export function asProposed(today: PlannedCluster, stated: PlannedCluster): Cluster {
   const running = todayUnder(today, stated.plan);
   const { version, tenants, tiflashStatements } = running.cluster;
-  const own = stated.cluster;
+  const own = withFormerSubnets(stated.cluster, running.cluster);
   const placement = isCopy(own, today.cluster)
     ? own.placement
     : proposedPlacement(running.cluster.placement, own.placement);

@@ -10,6 +10,7 @@ import { checkEdits, type FileChange } from '../../base/text/edit/checked-edits'
 import type { Edit } from '../../base/text/tree/node';
 import type { Cluster } from '../../input/cluster/cluster';
 import { baseOf } from '../../input/cluster/described-in';
+import { withFormerSubnets } from '../../input/cluster/subnets';
 import { type Difference, differenceOf } from '../../model/difference/difference';
 import { changedFiles, type InputFile } from '../files';
 import { filesAbout } from '../files-about';
@@ -49,6 +50,10 @@ export interface Proposal extends OpenedCluster, Addressing {
   readonly caveats?: readonly Message[];
   /** Set after a layout: the location label of its zones, on which each machine needs a place. */
   readonly siteLevel?: string;
+  /** True if TiKV has new hardware, but still the price of the old one. */
+  readonly hasOldPrice?: true;
+  /** True if the dump of the stores was left out, and the plan has what it measured. */
+  readonly lacksDumps?: true;
 }
 
 /** Returns a cluster of a workspace as a proposal without edits. Today's cluster is its base, or else the cluster itself. */
@@ -88,9 +93,9 @@ export function proposalBetween(today: OpenedCluster, stated: OpenedCluster): Pr
     cluster: borrowsPlan ? withBorrowedPlan(written, plan) : written,
     plan,
   });
-  const { files, clusters, plans } = stated.workspace;
+  const { files } = stated.workspace;
   const workspace: Workspace = {
-    ...stated.workspace,
+    ...withCluster(stated.workspace, stated.cluster, { cluster, plan }),
     // With the file of a borrowed plan, the errors in that plan count for the proposal too.
     files: [
       ...files,
@@ -98,8 +103,6 @@ export function proposalBetween(today: OpenedCluster, stated: OpenedCluster): Pr
         ({ path }) => borrowsPlan && path === plan.path && files.every((own) => own.path !== path),
       ),
     ],
-    clusters: clusters.map((one) => (one === stated.cluster ? cluster : one)),
-    plans: plan === undefined ? plans : new Map(plans).set(cluster, plan),
   };
   return { ...proposalOf(workspace, cluster), today };
 }
@@ -184,8 +187,28 @@ export function reopened(
 ): Proposal | undefined {
   const unchanged = parsedBefore.filter(({ path, parsed }) => parsed.text === textIn(files, path));
   const workspace = openWorkspace(files, proposal.options, { ...proposal.workspace, files: unchanged });
-  const cluster = workspace.clusters.find(
+  const read = workspace.clusters.find(
     ({ path, name }) => path === proposal.cluster.path && name === proposal.cluster.name,
   );
-  return cluster && { ...proposal, files, workspace, cluster, plan: workspace.plans.get(cluster) };
+  if (read === undefined) return undefined;
+  const planned = {
+    cluster: withFormerSubnets(read, proposal.today.cluster),
+    plan: workspace.plans.get(read),
+  };
+  return {
+    ...proposal,
+    ...planned,
+    files,
+    workspace: planned.cluster === read ? workspace : withCluster(workspace, read, planned),
+  };
+}
+
+/** Returns the workspace with a cluster and its plan in the place of `old`. */
+function withCluster(workspace: Workspace, old: Cluster, { cluster, plan }: PlannedCluster): Workspace {
+  const { clusters, plans } = workspace;
+  return {
+    ...workspace,
+    clusters: clusters.map((one) => (one === old ? cluster : one)),
+    plans: plan === undefined ? plans : new Map(plans).set(cluster, plan),
+  };
 }

@@ -5,9 +5,8 @@ import type {
   RenameParams,
   WorkspaceEdit,
 } from 'vscode-languageserver';
-import { checkEdits, type Edit, type Message, message, render } from '#core/base';
-import { renameRefusal } from '#core/editor';
-import { isValidNameFor, nameWithin, renamedText } from '#core/workspace';
+import { type Message, message, render } from '#core/base';
+import { nameWithin, type Renaming, renamingOf } from '#core/workspace';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { whyNotEditable } from '../documents/editable';
@@ -45,20 +44,8 @@ export async function rename(
   const target = document && (await findRenameTarget(session, document, position));
   if (document === undefined || target === undefined) return null;
   if ('problem' in target) return refuse(session, document, target.problem);
-  const { scope, uses } = target;
-  if (!isValidNameFor(uses.atCursor.kind, newName)) {
-    return refuse(session, document, message(messages.badName, { name: newName }));
-  }
-  const edits: Edit[] = [];
-  for (const use of uses.all) {
-    const newText = renamedText(use, newName);
-    if (newText === undefined) return null;
-    edits.push({ at: use.at, newText });
-  }
-  const checked = checkEdits(
-    edits,
-    scope.analysis.files.map(({ parsed }) => parsed),
-  );
+  const { scope, renaming } = target;
+  const checked = renaming.to(newName);
   if (!checked.ok) return refuse(session, document, checked.problem);
   return toWorkspaceEdit(session, checked.result, scope.uriOf) ?? null;
 }
@@ -66,6 +53,7 @@ export async function rename(
 interface RenameTarget {
   readonly scope: NameScope;
   readonly uses: NameUses;
+  readonly renaming: Renaming;
 }
 
 /**
@@ -80,14 +68,16 @@ async function findRenameTarget(
   const scope = await folderScope(session, document);
   const uses = nameUses(scope, document, position);
   if (uses === undefined) return undefined;
-  const otherPaths = uses.all.map(({ at }) => at.block.path).filter((path) => path !== document.path);
-  const refusal =
-    whyNotEditable(scope.analysis, otherPaths) ??
-    renameRefusal(uses.atCursor, uses.all, uses.cluster, scope.analysis);
+  const renaming = renamingOf(uses.atCursor, uses.cluster, scope.analysis);
+  const otherPaths = (renaming.ok ? renaming.result.uses : uses.all)
+    .map(({ at }) => at.block.path)
+    .filter((path) => path !== document.path);
+  const refusal = whyNotEditable(scope.analysis, otherPaths);
   if (refusal !== undefined) return { problem: refusal };
+  if (!renaming.ok) return renaming;
   if (scope.skippedFileCount > 0)
     return { problem: message(messages.folderTooLarge, { most: maxScopeFiles }) };
-  return { scope, uses };
+  return { scope, uses, renaming: renaming.result };
 }
 
 function refuse(session: Session, document: OpenDocument, why: Message): RenameError {

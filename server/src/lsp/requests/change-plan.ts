@@ -63,7 +63,6 @@ export async function answerChange(
   compareSoon(session, document);
   const result = {
     ...planned,
-    ...(rollout?.warnings && { warnings: [...rollout.warnings, ...(planned.warnings ?? [])] }),
     from: rollout ? translate(beforeApplyLabel, language) : deployedName(session, deployed),
   };
   const urisByPath = fileUrisByPath(session, document);

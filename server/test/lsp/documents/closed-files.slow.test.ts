@@ -61,6 +61,45 @@ describe('language server: closed files on a disk', () => {
     assert.match((await lensTitles(open()))[0] ?? '', /^✓/);
   });
 
+  for (const address of ['10.1.1.11', '10.1.2.2'])
+    it(`get the address of a stand-in, by F2 or by the fix after typing: ${address}`, async () => {
+      const standIn = `new-${address === '10.1.2.2' ? 'tidb' : 'tikv'}-1.invalid`;
+      const wanted = [
+        healthy.replace(/(10\.1\.1\.11)([^}]*host: )[^ }]+/, '$1$2$1'),
+        `${planText}  10.1.1.11: { cpu: 32 }\n`,
+      ];
+      const [topology = '', closed = ''] = wanted.map((text) => text.replaceAll(address, standIn));
+      desk.write({ [plan]: closed });
+      const uri = open(topology);
+      const applied = (edit: WorkspaceEdit | undefined, text: string) =>
+        Object.entries({ [uri]: text, [uri.replace('topology.yaml', plan)]: closed }).map(([file, before]) =>
+          TextDocument.applyEdits(
+            TextDocument.create(file, 'yaml', 0, before),
+            edit?.changes?.[file] ??
+              edit?.documentChanges?.flatMap((one) =>
+                'edits' in one && one.textDocument.uri === file
+                  ? one.edits.filter((each) => 'newText' in each)
+                  : [],
+              ) ??
+              [],
+          ),
+        );
+      const position = client.position(uri, standIn);
+      const renamed = await client.ask<WorkspaceEdit>('textDocument/rename', uri, {
+        position,
+        newName: address,
+      });
+      assert.deepEqual(applied(renamed, topology), wanted);
+      client.edit(uri, standIn, address);
+      const [fix] = await client.ask<CodeAction[]>('textDocument/codeAction', uri, {
+        range: { start: position, end: position },
+        context: { diagnostics: [], only: ['quickfix'] },
+      });
+      const { edit } = await client.request<CodeAction>('codeAction/resolve', fix ?? {});
+      assert.deepEqual(applied(edit, topology.replace(standIn, address)), wanted);
+      client.close(uri);
+    });
+
   for (const [path, what, spoil, cause] of unreadableFiles) {
     it(`are named everywhere, without a tick: ${path} ${what}`, async () => {
       spoil(join(desk.folder, path));

@@ -5,8 +5,9 @@ import { rememberedEach } from '../../../base/collections/remembered';
 import type { Cluster, Instance, Label } from '../cluster';
 import { isMachineLevel } from '../level-names';
 import { likelyLevels } from '../likely-levels';
+import { isStandIn } from '../stand-ins';
 import { subnetOf } from '../subnets';
-import { type LabelSlip, type Sighting, SlipJudge } from './judge';
+import { domainOf, type LabelSlip, type Sighting, SlipJudge } from './judge';
 import { spellingPoints } from './spelling';
 
 /** Returns the slips, those of the coarsest level first. TiKV's values are the measure for those of the other roles. */
@@ -77,7 +78,7 @@ function sightingsOf(
   for (const instance of instances) {
     const coarser = path.map((level) => labelFor(instance, level));
     const label = coarser.pop();
-    if (label === undefined) continue;
+    if (label === undefined || isStandIn(label.value)) continue;
     const name = label.value.toLowerCase();
     const parent = coarser.includes(undefined)
       ? (
@@ -96,7 +97,18 @@ function sightingsOf(
         earlier?.name === name ? { ...earlier, labels: [...earlier.labels, label] } : undefined,
       );
   }
-  return [...byMachine.values()].filter((sighting) => sighting !== undefined);
+  const sightings = [...byMachine.values()].filter((sighting) => sighting !== undefined);
+  if (![...byMachine.keys()].some(isStandIn)) return sightings;
+  // A stand-in is taken to be in the subnet of its domain, and a new domain to have a subnet of its own.
+  const addressed = groupBy(
+    [...stores, ...sightings].filter(({ subnet }) => subnet),
+    domainOf,
+  );
+  return [...byMachine].flatMap(([machine, one]) =>
+    one !== undefined && isStandIn(machine)
+      ? { ...one, subnet: addressed.get(domainOf(one))?.[0].subnet ?? domainOf(one) }
+      : (one ?? []),
+  );
 }
 
 function labelFor(instance: Instance, level: string): Label | undefined {

@@ -34,7 +34,8 @@ const pointsForSlip = 2;
 /** Three domains are what a cluster needs, so the third one is likely to be real however small it is. */
 const usualDomains = 3;
 
-const domainOf = ({ parent, name }: Sighting) => `${parent}\n${name}`;
+/** Returns a key that is equal for the machines of one domain. */
+export const domainOf = ({ parent, name }: Sighting) => `${parent}\n${name}`;
 
 export class SlipJudge {
   private readonly byName: ReadonlyMap<string, Sightings>;

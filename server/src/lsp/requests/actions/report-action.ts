@@ -103,7 +103,9 @@ function fixAction(target: ActionTarget, { path, code, digest }: FixAction): Rep
   return { message: translate(pageOutdatedText, target.language) };
 }
 
-const exampleAddressesText = tr('The new nodes have example addresses. Replace them in {files}.');
+const standInsText = tr(
+  'The new machines in {files} have stand-ins. Rename each to the machine’s address with F2.',
+);
 
 /**
  * Returns the edit of *Add to topology*. `digest` is the hash of the edits that the report offers. The current files
@@ -114,8 +116,8 @@ function orderAction(target: ActionTarget, { digest }: OrderAction): ReportActio
   const order = cluster && orderFix(cluster, reading.analysis);
   if (cluster === undefined || order === undefined || editsDigest(order.fix) !== digest)
     return { message: translate(pageOutdatedText, language) };
-  const answer = editAnswer(target, order.changes, cluster.kubernetes ? {} : { done: exampleAddressesText });
-  return 'edit' in answer ? { ...answer, rollout: rolloutOf(target, cluster, order.changes, true) } : answer;
+  const answer = editAnswer(target, order.changes, cluster.kubernetes ? {} : { done: standInsText });
+  return 'edit' in answer ? { ...answer, rollout: rolloutOf(target, cluster, order.changes) } : answer;
 }
 
 const zonesWrittenTexts = {

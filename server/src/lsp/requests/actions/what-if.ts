@@ -15,9 +15,6 @@ const messages = {
   plan: tr(
     'Only the plan has changed, and no machine is known to differ from it, so there is nothing to roll out.',
   ),
-  examples: tr(
-    'The new nodes have example addresses. Put yours into the topology, and plan the change again before you run a command.',
-  ),
 };
 
 /**
@@ -41,13 +38,11 @@ export function whatIfAction(
   if (!changes.ok) return { message: render(changes.problem, language) };
   if (changes.result.length === 0) return { message: translate(messages.same, language) };
   if (action.kind === 'keep') return keepAction(target, whatIf, wanted);
-  const { hasExampleAddresses, changesHardware } = whatIf.sideEffects(wanted);
-  if (action.kind === 'steps')
-    return { rollout: editedFilesOf(target, cluster, changes.result, hasExampleAddresses) };
+  if (action.kind === 'steps') return { rollout: editedFilesOf(target, cluster, changes.result) };
   const answer = editAnswer(target, changes.result);
   if (!('edit' in answer)) return answer;
-  if (changesHardware || changes.result.some(({ path }) => !isPlanName(path)))
-    return { ...answer, rollout: rolloutOf(target, cluster, changes.result, hasExampleAddresses) };
+  if (whatIf.changesHardware(wanted) || changes.result.some(({ path }) => !isPlanName(path)))
+    return { ...answer, rollout: rolloutOf(target, cluster, changes.result) };
   const changesOnlyWorkload =
     wanted.remedy === 'objective' ||
     Object.keys(wanted).every((name) => workloadKeys.some((key) => key === name));
@@ -61,31 +56,15 @@ export function whatIfAction(
 }
 
 /** Returns what the client needs to request the change plan of an edit. The document keeps its files from before that edit. */
-export function rolloutOf(
-  target: ActionTarget,
-  cluster: Cluster,
-  changes: readonly FileChange[],
-  addsNodes: boolean,
-): Rollout {
+export function rolloutOf(target: ActionTarget, cluster: Cluster, changes: readonly FileChange[]): Rollout {
   target.document.beforeApply ??= target.document.inputFiles;
-  return editedFilesOf(target, cluster, changes, addsNodes);
+  return editedFilesOf(target, cluster, changes);
 }
 
-function editedFilesOf(
-  { reading, language }: ActionTarget,
-  cluster: Cluster,
-  changes: readonly FileChange[],
-  addsNodes: boolean,
-): Rollout {
+function editedFilesOf({ reading }: ActionTarget, cluster: Cluster, changes: readonly FileChange[]): Rollout {
   const edited = changes.map(({ path, before, after }): EditedFile => {
     const exists = reading.analysis.files.some((file) => file.path === path);
     return { path, before: exists ? before : null, after };
   });
-  // New nodes in a TiUP topology get example addresses, so the rollout warns about them.
-  const hasExamples = addsNodes && cluster.kubernetes === undefined;
-  return {
-    cluster: cluster.name,
-    edited,
-    ...(hasExamples && { warnings: [translate(messages.examples, language)] }),
-  };
+  return { cluster: cluster.name, edited };
 }

@@ -3,15 +3,15 @@
  * placement rules and policies that use it.
  */
 
-import { syntaxFindings } from '../base/findings/syntax';
-import { type Message, message, tr } from '../base/messages/message';
-import { LineIndex } from '../base/text/tree/lines';
-import { absolute } from '../base/text/tree/place';
-import type { Cluster } from '../input/cluster/cluster';
-import type { LabelWord } from '../input/cluster/placement';
-import { labelWordsOf, type NameUse, nameWithin, sameName, toUse } from '../workspace/names';
-import { sameFolder } from '../workspace/paths';
-import type { AnalysedFile, Workspace } from '../workspace/workspace';
+import { syntaxFindings } from '../../base/findings/syntax';
+import { type Message, message, tr } from '../../base/messages/message';
+import { LineIndex } from '../../base/text/tree/lines';
+import { absolute } from '../../base/text/tree/place';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { LabelWord } from '../../input/cluster/placement';
+import { labelWordsOf, type NameUse, nameWithin, sameName, toUse } from '../names';
+import { sameFolder } from '../paths';
+import type { AnalysedFile, Workspace } from '../workspace';
 
 const messages = {
   spelledDifferently: tr(

@@ -1,0 +1,42 @@
+/** Words the notes on the machines of a proposal. They follow from its clusters, whichever edits led there. */
+
+import { groupBy } from '../../base/collections/maps';
+import { type Message, message, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../generate/what-if/nodes';
+import { standInsOf } from '../../input/cluster/stand-ins';
+import { guessedOnlyToday } from '../../input/cluster/subnets';
+import { componentNames, componentOf } from '../../model/sizing/components';
+import type { Proposal } from '../../workspace/proposal/proposal';
+
+const messages = {
+  standIns: tr('The new machines have stand-ins: {addresses}. Rename each to the machine’s address.'),
+  guessed: tr(
+    'The places of {addresses} are guessed from the subnets of stores that leave, so the new files will not show them. State them with the edit `place`.',
+  ),
+  removed: tr('These {name} are removed: {addresses}.'),
+};
+
+/** Returns the notes on the addresses and places that the user must still give. */
+export function addressNotes({ cluster }: Proposal): Message[] {
+  const lists = [
+    [messages.standIns, standInsOf(cluster)],
+    [messages.guessed, guessedOnlyToday(cluster)],
+  ] as const;
+  return lists.flatMap(([template, addresses]) =>
+    addresses.length === 0 ? [] : message(template, { addresses: abbreviatedList(addresses) }),
+  );
+}
+
+/** Returns a note for each component that loses nodes. Kubernetes chooses which Pods are removed, so none names them. */
+export function removalNotes({ today, cluster }: Proposal): Message[] {
+  const ids = new Set(cluster.instances.map(({ id }) => id));
+  const removed = today.cluster.instances.filter(({ id, host }) => host !== undefined && !ids.has(id));
+  return [...groupBy(removed, componentOf)].flatMap(([component, nodes]) =>
+    component === undefined
+      ? []
+      : message(messages.removed, {
+          name: componentNames[component],
+          addresses: abbreviatedList(nodes.map(({ id }) => id)),
+        }),
+  );
+}
