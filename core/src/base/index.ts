@@ -3,6 +3,7 @@
  * findings and seeded random numbers. This folder has no model of a cluster, only the names of roles and versions.
  */
 
+export { withFields } from './collections/lazy-fields';
 export { cached, groupBy } from './collections/maps';
 export { remembered } from './collections/remembered';
 export { sum } from './collections/sum';

@@ -2,7 +2,7 @@
 
 import { lacksCapacity } from '../answers/size/outcome';
 import { type SizeOptions, sizeCluster } from '../answers/size/size';
-import { withFields } from '../base/collections/lazy-fields';
+import { lazyFields, withFields } from '../base/collections/lazy-fields';
 import { type Language, render } from '../base/messages/message';
 import type { Result } from '../base/result';
 import { type Steps, toEnd } from '../base/steps';
@@ -24,6 +24,7 @@ import {
   withMachinesInHeadline,
 } from './what-if/first-remedy';
 import { type Remedies, remediesOf } from './what-if/remedies';
+import { savingOf } from './what-if/saving';
 
 type TimeOptions = Pick<SizeOptions, 'horizon' | 'today'>;
 
@@ -83,9 +84,10 @@ export function sizeWithoutRemedies(proposal: Proposal, options: SizeOptions): R
   return { ok: true, result };
 }
 
-/** Adds the remedies to the result of `size` for the files of a proposal. */
+/** Adds the remedies to the result of `size` for the files of a proposal, or else the saving, which is tried when it is read. */
 export function withRemedies(result: SizeResult, proposal: Proposal, options: RemedyOptions): SizeResult {
-  if (!lacksCapacity(result.outcome)) return result;
+  if (!lacksCapacity(result.outcome))
+    return withFields(result, lazyFields({ saving: () => toEnd(savingOf(proposal, options)) }));
   return withTriedRemedies(
     result,
     toEnd(remediesOf(withoutDumps(proposal) ?? proposal, options)),

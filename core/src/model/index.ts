@@ -42,6 +42,7 @@ export {
 export type { ChangedLine, ChangeResult, ChangeStep } from './results/proposal/change-result';
 export type { ComparedOption, CompareResult } from './results/proposal/compare-result';
 export type { OptionOrder, OptionSheet } from './results/proposal/option-sheet';
+export type { Saving } from './results/proposal/saving';
 export { chosenRemedy, type Purchase, type Remedy, type RemedyKind, remedyKinds } from './results/remedy';
 export type {
   Chip,

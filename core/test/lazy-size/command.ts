@@ -21,6 +21,7 @@ export const size: typeof wholeSize = (files, options) => {
   const fields = lazyFields({
     outcome: () => withFields(answer.result.outcome, headlines),
     remedies: () => whole().remedies,
+    saving: () => (answer.result.outcome.status === 'ok' ? whole().saving : null),
     noRemedy: () => whole().noRemedy,
   });
   return { ok: true, result: withFields(answer.result, fields) };

@@ -17,7 +17,7 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
   await tally.step('What if updates when the data slider moves or TiKV nodes are added', async () => {
     cpSync('samples/three-zones/topology.yaml', join(editor.workspace, 'trial/stock.yaml'));
     cpSync('samples/three-zones/topology.plan.yaml', join(editor.workspace, 'trial/stock.plan.yaml'));
-    // The files of the later step are created now, because Quick Open caches the file list.
+    // The files of the later steps are created now, because Quick Open caches the file list.
     const topology = readFileSync('samples/one-letter/topology.yaml', 'utf8');
     const plan = readFileSync('samples/one-letter/topology.plan.yaml', 'utf8');
     writeFileSync(
@@ -28,6 +28,11 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
       join(editor.workspace, 'trial/short.plan.yaml'),
       `${plan.replace('4.5 TB', '6 TB')}prices: { list: aws }\n`,
     );
+    for (const suffix of ['.yaml', '.plan.yaml'])
+      cpSync(
+        `server/test/acceptance/yours/fewer-saving-1/topology${suffix}`,
+        join(editor.workspace, `trial/idle${suffix}`),
+      );
     await workbench.closeAll();
     await workbench.openFile('trial/stock.yaml');
     await workbench.showReport('Capacity');
@@ -78,5 +83,24 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     await remedy.waitFor();
     await workbench.save();
     assert.doesNotMatch(editor.log(), /\[error\]/i);
+  });
+
+  await tally.step('a lens names the saving, and one click in Capacity makes it the proposal', async () => {
+    await workbench.closeAll();
+    await workbench.openFile('trial/idle.yaml');
+    const lens = page.locator('.codelens-decoration a', { hasText: /6\sof\s15\swould/ });
+    await lens.waitFor();
+    await workbench.screenshot('saving-lens');
+    await workbench.clickUntil(lens, workbench.tab('Report'));
+    const card = workbench.webview().locator('[data-saving]', { hasText: /10,950 USD.*first measure/s });
+    await card.waitFor();
+    await workbench.screenshot('saving');
+    await workbench.clickUntil(card, card.and(workbench.webview().locator('[aria-pressed=true]')));
+    await answered(/Remove 9 TiKV machines.*Remove 6 TiDB machines/s).waitFor();
+    await workbench.screenshot('saving-chosen');
+    await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
+    await workbench.clickUntil(button('Undo'), page.locator('body:not(:has(.tab:has-text("Change plan")))'));
+    await card.waitFor();
+    await workbench.save();
   });
 }

@@ -60,6 +60,14 @@ export class Controls {
       updateChoices(button, (chosen) => moved(control, chosen, Number(button.dataset.step)));
     });
     on('click', '[data-remedy]', (button) => updateChoices(button, () => ({})));
+    // A saving was tried on the files alone, so it replaces the whole proposal. A second click takes it back.
+    on('click', '[data-saving]', (card) =>
+      update(card, (cluster) => {
+        this.forget(cluster);
+        if (card.ariaPressed !== 'true')
+          this.editsByCluster.set(cluster, card.dataset.saving?.split(';') ?? []);
+      }),
+    );
     on('click', '[data-reset]', (button) => update(button, (cluster) => this.forget(cluster)));
     on('click', '[data-drop]', (chip) => {
       // Until the next answer, the other chips have the indexes of the old list.
@@ -129,6 +137,8 @@ export class Controls {
   show(form: HTMLElement): void {
     this.showChoices(form);
     const wanted = this.valuesOf(form);
+    for (const card of form.querySelectorAll<HTMLElement>('[data-saving]'))
+      card.ariaPressed = String(card.dataset.saving === this.editsByCluster.get(clusterOf(form))?.join(';'));
     const isChanged = Object.keys(wanted).length > 0;
     // The page marks an outdated result with the attribute `inert`. Such a result cannot be applied.
     const isCurrent = form.querySelector('[data-part][inert]') === null;

@@ -21,6 +21,7 @@ type AutomaticJob =
   | 'costs'
   | 'acceptedOrders'
   | 'holdings'
+  | 'savings'
   | 'remedies';
 
 /** The parameters of a job, without the path and the language, which come from the document. */
@@ -56,7 +57,7 @@ export async function answerWhenIdle<W extends AutomaticJob>(
  * Runs a job once typing has paused, and refreshes the lenses if the answer has changed. The lenses show
  * `initialAnswer` until the job has answered once.
  */
-export function refreshLensesWith<W extends 'costs' | 'acceptedOrders' | 'holdings'>(
+export function refreshLensesWith<W extends 'costs' | 'acceptedOrders' | 'holdings' | 'savings'>(
   session: Session,
   document: OpenDocument,
   job: W,

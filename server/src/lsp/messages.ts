@@ -114,6 +114,7 @@ export const jobTexts = {
   costs: tr('the costs of the objectives'),
   acceptedOrders: tr('the number of TiKV that is needed'),
   holdings: tr('the number of TiKV that is needed'),
+  savings: tr('the number of TiKV that is needed'),
   difference: tr('the comparison with the deployed version'),
 };
 

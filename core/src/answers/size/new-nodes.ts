@@ -46,7 +46,7 @@ export function newNodesOf(cluster: Description, counts: Counts, component: Comp
 export function extraNodes(cluster: Description, component: Component, count: number): NewNodes[] {
   if (count <= 0) return [];
   const fleet = placedFleetOf(cluster);
-  for (const { nodeDelta, counts } of machineSteps(fleet, sitesOf(fleet, component), 1, maxMachines))
+  for (const { nodeDelta, counts } of machineSteps(fleet, sitesOf(fleet, component, true), 1, maxMachines))
     if (nodeDelta >= Math.min(count, maxMachines)) return newNodesOf(cluster, counts, component);
   return [];
 }

@@ -40,9 +40,10 @@ export interface Site {
 
 /**
  * Returns a component's sites. New TiKV machines go only to locations that already have stores of their tier. Other
- * components may be added in any failure domain that has TiKV.
+ * components may be added in any failure domain that has TiKV. With `usesAllZones`, components whose zones are known
+ * may go to each zone of TiKV, even if the plan does not ask to survive the loss of one.
  */
-export function sitesOf(fleet: Fleet, component: Component): Site[] {
+export function sitesOf(fleet: Fleet, component: Component, usesAllZones = false): Site[] {
   const groupsRunning = (wanted: Component) =>
     fleet.groups.filter((group) => processesOf(group, wanted).length > 0);
   const componentGroups = groupsRunning(component);
@@ -64,11 +65,14 @@ export function sitesOf(fleet: Fleet, component: Component): Site[] {
           followsTikvDomains ? domainKeys.includes(key) : !isMachineLevel(key),
         ),
       );
+    const ownZones = new Set(componentGroups.map(({ location }) => zoneOf(location)));
+    const spreads = usesAllZones && tiers.size === 1 && ownZones.size > 0 && !ownZones.has('');
+    const inOtherZones = tikvGroups.filter(({ location }) => spreads && !ownZones.has(zoneOf(location)));
     const slots = [
       ...groupBy(
         [
           ...(componentGroups.length > 0 || !followsTikvDomains ? members : []),
-          ...(followsTikvDomains ? tikvGroups : []),
+          ...(followsTikvDomains ? tikvGroups : inOtherZones),
         ].map(slotOf),
         pathOf,
       ),

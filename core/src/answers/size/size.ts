@@ -203,7 +203,8 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     dataUnit: dataUnitOf(subject),
     workload: workloadText(subject),
     ...(ifFaster && { ifFaster }),
-    // A remedy is tried on the files, so the command adds the remedies.
+    // Remedies and the saving are tried on the files, so the command adds them.
+    saving: null,
     remedies: [],
     ...(problem && { noRemedy: problem }),
     ...(lostQuorum && { noRemedy: lostQuorum, costsQuorum: true }),

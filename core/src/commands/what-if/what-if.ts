@@ -3,6 +3,8 @@
  * answers (`Prospects`) before and after the edits.
  */
 
+import { defaultHorizon } from '../../answers/size/count-nodes';
+import { largestCuts } from '../../answers/size/saving/room';
 import { groupBy } from '../../base/collections/maps';
 import { once, remembered } from '../../base/collections/remembered';
 import type { Finding, Severity } from '../../base/findings/finding';
@@ -19,6 +21,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { describeCluster } from '../../model/description/describe';
 import type { Budget } from '../../model/results/budget';
+import type { Saving } from '../../model/results/proposal/saving';
 import { standIn } from '../../rules/tiup/stand-in';
 import {
   asToday,
@@ -35,6 +38,7 @@ import { addressNotes, removalNotes } from './machine-notes';
 import { type Proposed, Proposer } from './proposing';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
 import { type Remedies, remediesOf } from './remedies';
+import { savingOf } from './saving';
 
 const fragmentProblem = tr(
   'This file describes only a part of a cluster. Try other values in its whole topology.',
@@ -72,6 +76,7 @@ export class WhatIf {
   /** The prospects of each proposal, cached because successive requests often use the same proposal. */
   private readonly prospectsCache = new WeakMap<Cluster, Prospects>();
   private remedyCache: Remedies | undefined;
+  private savingCache: Saving | null | undefined;
 
   constructor(
     workspace: Workspace,
@@ -100,6 +105,16 @@ export class WhatIf {
     if (this.problem !== undefined) return { tried: [] };
     this.remedyCache ??= yield* remediesOf(this.proposer.withoutDumps(), this.options);
     return this.remedyCache;
+  }
+
+  /** Returns the saving of the files, or null if their cluster is not too large. */
+  *saving(): Steps<Saving | null> {
+    if (this.savingCache !== undefined) return this.savingCache;
+    // Only a cluster with room is worth parsing the files again.
+    const { cluster, plan } = this.callersProposal;
+    const hasRoom = !this.problem && largestCuts(describeCluster(cluster, plan), defaultHorizon).length > 0;
+    this.savingCache = hasRoom ? yield* savingOf(this.uneditedProposal(), this.options) : null;
+    return this.savingCache;
   }
 
   /** Returns true if the wanted values change the hardware of a machine. */

@@ -21,6 +21,7 @@ import { printShare } from '../../base/units/print';
 import { uncheckedLoad } from '../../model/capacity/load-assumptions';
 import type { Description } from '../../model/description/describe';
 import { shortageMark } from '../../model/results/outcome';
+import { countAfter } from '../../model/results/proposal/saving';
 import { resourceNames } from '../../model/results/resource';
 import type { Basis, Component, OutOfService } from '../../model/results/size-result';
 import { isWorse } from '../../model/results/verdict';
@@ -33,6 +34,7 @@ const titles = {
   one: tr('1 is enough'),
   enough: tr('{present} are enough'),
   noSpare: tr('{present} are enough but cannot rebuild a store'),
+  fewer: tr('{count} of {present} would be enough'),
   noLoad: tr('Load unknown'),
   needs: tr('Needs {count}, has {present}'),
   guessed: tr('May need {count}, has {present}'),
@@ -177,12 +179,12 @@ function orderFigure(context: LensContext, order: Order): LensFigure | undefined
 }
 
 /**
- * Returns the lens for a component that has enough nodes. It never suggests removing any, because spare nodes may be
- * meant for uncertain growth.
+ * Returns the lens for a component that has enough nodes. Only a saving names fewer, because it was tried at the
+ * high estimates.
  */
 function enoughFigure(
-  { described, format, language }: LensContext,
-  { component, present }: Order,
+  { described, format, language, saving }: LensContext,
+  { component, present, count: { mid } }: Order,
   explain: () => string[],
 ): LensFigure {
   const lacksLoad = serversWithoutLoad(described).includes(roleOf(component));
@@ -194,6 +196,14 @@ function enoughFigure(
         ...uncheckedLoad(described).map((sentence) => render(sentence, language)),
         ...explain(),
       ],
+    };
+  const count = countAfter(saving, component);
+  // The saving may be that of an earlier text, so it must still fit the counts.
+  if (saving && count !== undefined && count >= mid && count < present)
+    return {
+      status: 'ok',
+      titles: [titles.fewer, titles.needs].map((title) => format(title, { count, present })),
+      explain: () => [saving.sentence, ...(saving.measureFirst ? [saving.measureFirst.sentence] : [])],
     };
   const enough = format(present === 1 ? titles.one : titles.enough, { present });
   const noSpareSentence = component === 'tikv' ? noSpareStore(described) : undefined;

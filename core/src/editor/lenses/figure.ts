@@ -4,6 +4,7 @@ import type { Order } from '../../answers/size/order';
 import type { Format, Language } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
 import type { OutcomeStatus } from '../../model/results/outcome';
+import type { Saving } from '../../model/results/proposal/saving';
 import type { Holding } from '../../model/results/size-result';
 import type { Section } from '../../present/summary';
 
@@ -22,6 +23,7 @@ export interface LensContext {
   /** The answers of `lensAcceptedOrders` so far. Without this field, the lenses wait for the verdict themselves. */
   readonly acceptedOrders?: readonly AcceptedOrder[] | undefined;
   readonly holdings: readonly Holding[];
+  readonly saving?: Saving | undefined;
 }
 
 export interface LensFigure {

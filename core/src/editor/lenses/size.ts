@@ -17,6 +17,7 @@ import { withMonitorPods } from '../../input/formats/operator/monitors';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { headlineOf, statusMarks } from '../../model/results/outcome';
+import type { Saving } from '../../model/results/proposal/saving';
 import type { Holding } from '../../model/results/size-result';
 import { componentOf } from '../../model/sizing/components';
 import { knowsLoad } from '../../model/sizing/demand';
@@ -56,6 +57,7 @@ export function sizeLenses(
   today?: string,
   acceptedOrders?: readonly AcceptedOrder[],
   holdings: readonly Holding[] = lensHoldings(cluster, plan, language),
+  saving?: Saving,
 ): SizeRow[] {
   const context = {
     described: describeCluster(cluster, plan),
@@ -64,6 +66,7 @@ export function sizeLenses(
     today,
     acceptedOrders,
     holdings,
+    saving,
   };
   // The Pods of a TidbMonitor are added, so that its section gets a row too.
   const clusterWithMonitors = withMonitorPods(cluster);

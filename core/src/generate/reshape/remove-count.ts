@@ -46,7 +46,7 @@ export function removeCount(
   // A component that carries no load, such as monitoring, has no steps.
   const nodesOf = (machineCount: number) => {
     const step = steps[machineCount - 1];
-    return step ? nodesToRemove(step.counts) : machines.slice(-machineCount).flat();
+    return step ? nodesToRemove(cluster, step.counts) : machines.slice(-machineCount).flat();
   };
   const keepsOne = (component === 'pd' || component === 'tidb') && candidates.length === all.length;
   // If only one is left, `removing` refuses.

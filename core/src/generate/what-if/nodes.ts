@@ -149,7 +149,7 @@ export function withLocations(
 }
 
 function editsToRemove(proposal: Proposal, counts: Counts): ControlEdits | undefined {
-  const ids = nodesToRemove(counts).map(({ id }) => id);
+  const ids = nodesToRemove(describeCluster(proposal.cluster, proposal.plan), counts).map(({ id }) => id);
   const edits = removeNodes(proposal, new Set(ids));
   return edits && { edits };
 }

@@ -12,6 +12,7 @@ import type { SizeKind } from '../../input/formats/plan/other-sizes';
 import type { UnreadValue } from '../../input/formats/plan/plan';
 import type { Budget, MemoryUse } from './budget';
 import type { Addition, Need } from './need';
+import type { Saving } from './proposal/saving';
 import type { Remedy } from './remedy';
 import type { Component, DecidingLimit, Resource } from './resource';
 import type { Warned } from './results';
@@ -69,6 +70,8 @@ export interface SizeResult extends Warned {
   readonly workload: Words;
   /** The ways to end a shortage, the cheapest first. Empty without a shortage, or if nothing was found to end it. */
   readonly remedies: readonly Remedy[];
+  /** How far the cluster can shrink and stay as safe. Null unless that frees a quarter of TiKV's or TiDB's machines. */
+  readonly saving: Saving | null;
   /** Why a shortage has no remedy, or why more nodes would cost a quorum. */
   readonly noRemedy?: Words;
   /** True if the placement rules must change before the nodes are added. `noRemedy` has the reason. */
@@ -110,6 +113,7 @@ export interface SizeResult extends Warned {
 /** The part of a `SizeResult` that the report's charts need. `figures` may be limited to storage and hot data. */
 export interface QuickSizeResult
   extends Warned,
+    Partial<Pick<SizeResult, 'saving'>>,
     Pick<
       SizeResult,
       | 'profile'

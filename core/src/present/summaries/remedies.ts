@@ -3,9 +3,12 @@
 import { formatIn, type Language, tr, translate } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
 import { printNumber } from '../../base/units/print';
+import type { NextStep } from '../../model/results/next-step';
+import type { Saving } from '../../model/results/proposal/saving';
 import type { Remedy } from '../../model/results/remedy';
 import type { SizeResult } from '../../model/results/size-result';
 import type { Summary } from '../summary';
+import { commandForSameCluster, type SummaryOptions } from './parts';
 
 const messages = {
   one: tr('Do this'),
@@ -65,4 +68,24 @@ export function remedyChoices(
       note: remedyNote(remedy, language),
     })),
   };
+}
+
+const compareSaving = tr('Compare the smaller cluster with today’s.');
+
+/** Returns the steps toward a saving: what to measure first, and the command that makes it a proposal. */
+export function savingSteps(
+  { edits, measureFirst }: Saving,
+  result: SizeResult,
+  options: SummaryOptions,
+): NextStep[] {
+  const command = commandForSameCluster(
+    result,
+    options,
+    'compare',
+    ...edits.flatMap((edit) => ['--edit', edit]),
+  );
+  return [
+    ...(measureFirst ? [{ title: measureFirst.sentence, commands: [], keys: measureFirst.keys }] : []),
+    { title: formatIn(options.language)(compareSaving), commands: [command] },
+  ];
 }

@@ -9,6 +9,7 @@ import { formatIn, type Language, message, render, tr, trAs } from '../../base/m
 import { punctuation } from '../../base/messages/punctuation';
 import { printHardwareBytes, printNumber, printShare } from '../../base/units/print';
 import { shortageMark } from '../../model/results/outcome';
+import { countAfter } from '../../model/results/proposal/saving';
 import type { Component } from '../../model/results/resource';
 import type { Need, QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { roleOf } from '../../model/sizing/components';
@@ -80,7 +81,7 @@ export function roleTable(result: QuickSizeResult, language: Language): Table & 
       return [componentName(component, language), need ? printNumber(need.present) : '', '?', '', '', ''];
     return [
       componentName(component, language),
-      ...(need === undefined ? ['', ''] : countCells(need, language)),
+      ...(need === undefined ? ['', ''] : countCells(need, neededCount(result, need), language)),
       cpuCell(result, component, language),
       budgetCell('memory', component),
       budgetCell('disk', component),
@@ -139,7 +140,7 @@ export function needsTable(result: SizeResult, language: Language): Table {
               printNumber(total),
               format(messages.total),
               printTotal(({ present, outOfService }) => present - (outOfService?.count ?? 0)),
-              result.holdings ? '' : printTotal(shownCount),
+              result.holdings ? '' : printTotal((need) => neededCount(result, need)),
             ),
           ]),
     ],
@@ -164,8 +165,12 @@ function cpuCell({ uses, needs, outcome }: QuickSizeResult, component: Component
   };
 }
 
+function neededCount({ saving }: QuickSizeResult, need: QuickSizeResult['needs'][number]): number {
+  return countAfter(saving, need.component) ?? shownCount(need);
+}
+
 /** Returns the cells of the columns *Has* and *Needs*. *Has* counts only the nodes that are in service. */
-function countCells(need: QuickSizeResult['needs'][number], language: Language): Cell[] {
+function countCells(need: QuickSizeResult['needs'][number], needed: number, language: Language): Cell[] {
   // `count` is the needed number of nodes. `short` describes the shortage, and is null if there is none.
   const { present, outOfService, count, because, short } = need;
   // If the load is unknown, `count` only repeats the present number of nodes.
@@ -179,7 +184,7 @@ function countCells(need: QuickSizeResult['needs'][number], language: Language):
           note: formatIn(language)(messages.outOfService, { count: outOfService.count }),
         },
     {
-      text: isCountKnown ? printNumber(shownCount(need)) : formatIn(language)(messages.notSized),
+      text: isCountKnown ? printNumber(needed) : formatIn(language)(messages.notSized),
       status: short === null ? undefined : shortageMark(short),
     },
   ];

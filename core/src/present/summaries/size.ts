@@ -19,6 +19,7 @@ import { listOf, punctuation } from '../../base/messages/punctuation';
 import { printHardwareBytes, printNumber } from '../../base/units/print';
 import type { NextStep } from '../../model/results/next-step';
 import type { AnswerOutcome } from '../../model/results/outcome';
+import { countAfter } from '../../model/results/proposal/saving';
 import { resourceNames } from '../../model/results/resource';
 import type {
   Bottleneck,
@@ -41,7 +42,7 @@ import {
   sampleSteps,
   summaryOf,
 } from './parts';
-import { remedyChoices } from './remedies';
+import { remedyChoices, savingSteps } from './remedies';
 import { basisSection, shortageSections } from './size-basis';
 import { budgetSection, componentName } from './size-budgets';
 import { headroomNotes, holdingSection } from './size-headroom';
@@ -90,7 +91,7 @@ const workloadKeys = ['workload.data', 'workload.qps'];
 export function sizeSummary(result: SizeResult, options: SummaryOptions): Summary {
   const { language } = options;
   const format = formatIn(language);
-  const { cluster, profile, outcome, latency } = result;
+  const { cluster, profile, outcome, latency, saving } = result;
   if (result.unread !== undefined)
     return summaryOf(withFields(result, { assumptions: [] }), options, { subject: [cluster] });
   const months = horizonMonthsOf(result);
@@ -141,20 +142,27 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
         : []),
       ...(profile === 'physical' ? [] : [format(messages.profile, { profile })]),
     ],
-    explanation: result.noRemedy ?? scheduleSentence(result, language),
+    explanation: result.noRemedy ?? saving?.sentence ?? scheduleSentence(result, language),
     choices: remedyChoices(result, language),
     table: needsTable(result, language),
     figures: Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
     reasons,
     notes,
-    next: [...nextSteps(result, language), ...sampleSteps(result.measureNext, language)],
+    next: [
+      ...(saving ? savingSteps(saving, result, options) : nextSteps(result, language)),
+      ...sampleSteps(result.measureNext, language),
+    ],
     sections: [
       detailSection(result.answer, format),
       {
         ...sentenceSection('additions', messages.additions, result.additions),
         contents: format(messages.schedule),
       },
-      ...result.needs.flatMap((need) => (need.short === null ? basisSection(need, language) : [])),
+      ...result.needs.flatMap((need) =>
+        need.short === null && (countAfter(saving, need.component) ?? need.count.mid) === need.count.mid
+          ? basisSection(need, language)
+          : [],
+      ),
       holdingSection(result, language),
       nodeSection(result.needs, language),
       budgetSection(result, months, language),

@@ -108,6 +108,7 @@ describe('`add N` and `remove N`', () => {
     ['two cities', cluster([4, 4, 2], cities), 'remove 5 tikv', { z1: 2, z2: 2, z3: 1 }],
     ['rules for 2, 2 and 1 copies', pinned(cluster([4, 4, 2])), 'add 5 tikv', { z1: 6, z2: 6, z3: 3 }],
     ['idle HDD', onSsd, 'add 2 tikv zone=z2', { z1ssd: 2, z2ssd: 4, z3ssd: 2, z1hdd: 1, z2hdd: 1, z3hdd: 1 }],
+    ['a zone without PD', cluster([1, 1, 1, 1]), 'add 1 pd', { z1: 1, z2: 1, z3: 1, z4: 1 }],
     ['nearly equal zones', cluster([3, 4, 3]), 'remove 4 tikv', { z1: 2, z2: 2, z3: 2 }],
     ['a large zone', cluster([6, 3, 3]), 'remove 4 tikv', { z1: 4, z2: 2, z3: 2 }],
     ['equal zones', cluster([3, 3, 3]), 'remove 2 tikv zone=z2', { z1: 3, z2: 1, z3: 3 }],

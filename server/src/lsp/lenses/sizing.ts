@@ -28,6 +28,8 @@ export function sizingLensRows(session: Session, document: OpenDocument, reading
   // A slow verdict on the order of TiKV comes from the worker.
   if (clusters.some((cluster) => analysis.plans.has(cluster) || cluster.running !== undefined))
     refreshLensesWith(session, document, 'acceptedOrders', {});
+  if (clusters.some((cluster) => analysis.plans.has(cluster)))
+    refreshLensesWith(session, document, 'savings', {});
   if (clusters.some(hasSlowHoldings)) refreshLensesWith(session, document, 'holdings', {});
   return clusters.flatMap((cluster) => {
     // While the plan or a dump cannot be read, the rows stay in place but show `?` instead of ticks.
@@ -61,8 +63,8 @@ export function clustersWithSectionsIn({ clusters }: Analysis, path: string): Cl
 
 /**
  * Returns the sizing figures of the sections in a file, or none for a cluster that cannot be modelled. They take only
- * milliseconds, so they are computed here. Only a slow verdict on the order of TiKV, and what a very large cluster
- * holds, come from the worker thread's last answer.
+ * milliseconds, so they are computed here. Only a slow verdict on the order of TiKV, a saving, and what a very large
+ * cluster holds come from the worker thread's last answer.
  */
 export function sectionFigures(
   analysis: Analysis,
@@ -77,6 +79,7 @@ export function sectionFigures(
   const holdings = new Map(Object.entries(lastAnswer(document, 'holdings', {}) ?? {})).get(
     clusterId(cluster),
   );
+  const found = new Map(Object.entries(lastAnswer(document, 'savings', {}) ?? {})).get(clusterId(cluster));
   return sizeLenses(
     cluster,
     analysis.plans.get(cluster),
@@ -84,5 +87,6 @@ export function sectionFigures(
     analysis.today,
     acceptedOrders ?? [],
     hasSlowHoldings(cluster) ? (holdings ?? []) : undefined,
+    found?.instanceCount === cluster.instances.length ? found.saving : undefined,
   ).filter(({ section }) => isIn(section.key, document.path));
 }

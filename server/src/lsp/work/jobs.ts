@@ -7,6 +7,7 @@ import { holdings } from './holdings';
 import { lossVerdict } from './loss-verdict';
 import { plan } from './plan';
 import { report, savedReport } from './report';
+import { savings } from './savings';
 import { survival } from './survival';
 import { takeDowns } from './take-downs';
 import { tree } from './tree';
@@ -33,6 +34,7 @@ export const jobs = {
   costs,
   acceptedOrders,
   holdings,
+  savings,
   tree,
   whatIf,
   remedies,

@@ -1,5 +1,5 @@
 import { lacksCapacity } from '#core/answers';
-import { render } from '#core/base';
+import { render, withFields } from '#core/base';
 import type { Analysis } from '#core/check';
 import { pendingOrder, sizeDescribed, WhatIf, withTriedRemedies } from '#core/commands';
 import { type Wanted, whatIfKeys } from '#core/generate';
@@ -75,8 +75,16 @@ export function* whatIf(
         today: analysis.today,
       });
   const filesSize = comparison.ok ? comparison.result.before.size : null;
-  if (filesSize === null || !lacksCapacity(filesSize.outcome))
-    return partsOf(result) + remediesPart(undefined, view, undefined, pending).text;
+  if (filesSize === null || !lacksCapacity(filesSize.outcome)) {
+    const saving = yield* trial.saving();
+    const withSaving =
+      typeof result === 'string' || saving === null
+        ? result
+        : withFields(result, {
+            after: withFields(result.after, { size: withFields(result.after.size, { saving }) }),
+          });
+    return partsOf(withSaving) + remediesPart(undefined, view, undefined, pending, saving).text;
+  }
   const found = yield* trial.remedying();
   if (cached.size === undefined) {
     const size = sizeDescribed(cluster, analysis.plans.get(cluster), language, {

@@ -10,12 +10,14 @@ import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { copyRequestLabel, purchaseRequest } from '../purchase-request';
 import { reasonBlocks } from '../summary';
+import { savingCard } from './saving';
 
 const label = tr('Remedies');
 const pendingLabel = tr('The deployed cluster lacks these, so they must be ordered:');
 
 export const remedyStyle = `
 .remedies { display: grid; gap: 6px; }
+.saving { margin-bottom: 12px; }
 .remedy { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 2px 16px; position: relative; padding: 8px 12px; border: 1px solid var(--line); border-radius: 8px; text-align: left; }
 .remedy > :nth-child(even) { text-align: right; }
 button.remedy { padding-left: 34px; }
@@ -31,13 +33,14 @@ button.remedy[aria-pressed=true]::before { border-color: var(--link); background
 
 /**
  * Returns the remedies, and the button that copies the request for the `chosen` one. A `pending` order is named above that
- * button, which then requests it too. Empty without a shortage or such an order.
+ * button, which then requests it too. Empty without a shortage, a saving or such an order.
  */
 export function remediesPart(
   size: SizeResult | undefined,
   view: View,
   chosen?: RemedyKind,
   pending?: PendingOrder,
+  saving = size?.saving,
 ): Markup {
   const { id, language } = view;
   const short = size && (lacksCapacity(size.outcome) || size.costsQuorum) ? size : undefined;
@@ -50,7 +53,7 @@ export function remediesPart(
   const copy =
     request &&
     html`<p class="acts">${copyButton(request, translate(copyRequestLabel, language), language)}</p>`;
-  return html`<div id="${id}-remedies" data-part="remedies">${short && [remedyList(short, view, chosen), reasonBlocks(shortageSections(short.needs, language, remedy), view)]}${order}${copy}</div>`;
+  return html`<div id="${id}-remedies" data-part="remedies">${short && [remedyList(short, view, chosen), reasonBlocks(shortageSections(short.needs, language, remedy), view)]}${saving ? savingCard(saving, view) : undefined}${order}${copy}</div>`;
 }
 
 function remedyList(

@@ -19,9 +19,10 @@ export function rolesTable(size: QuickSizeResult, view: View): Markup {
     if (hiddenUnlessProblem.includes(component) && row.every(({ status }) => status === undefined)) return [];
     return [row];
   });
-  // The column *Needs* says nothing while no count is short or in doubt. A table of holdings has dropped it already.
+  // The column *Needs* says nothing while no count is short, spare or in doubt. A table of holdings has dropped it already.
   const showsNeeds =
     size.holdings !== undefined ||
+    Boolean(size.saving) ||
     size.unread !== undefined ||
     size.needs.some(({ short }) => short !== null) ||
     rows.some((row) => toValue(row[needsColumn] ?? '').status);

@@ -25,10 +25,11 @@ export function growingSteps(
   isWanted = (_: Site) => true,
 ): MachineStep[] {
   const fleet = likelyFleetOf(cluster);
-  const present = sitesOf(fleet, component);
+  const present = sitesOf(fleet, component, true);
   // The search for an order fills equal sites as the steps do, so its time can be saved.
   const areAlike =
     fleet === placedFleetOf(cluster) &&
+    present.every((site) => site.present > 0) &&
     new Set(present.map(hardwareKey)).size === 1 &&
     intendedShares(fleet, present) === undefined;
   const ordered = areAlike ? undefined : searchedOrder(cluster, component);
@@ -57,12 +58,17 @@ export function shrinkingSteps(
   return [...machineSteps(fleet, sites, -1, Number.POSITIVE_INFINITY)];
 }
 
-/** Returns the nodes that must go to reach some counts. Of equal machines, those whose names sort last go. */
-export function nodesToRemove(counts: Counts): Node[] {
+/**
+ * Returns the nodes that must go to reach some counts. Of equal machines, those whose names sort last go, but one that
+ * also runs monitoring stays.
+ */
+export function nodesToRemove(cluster: Description, counts: Counts): Node[] {
+  const byMachine = groupBy(cluster.nodes, ({ machine }) => machine);
+  const processCount = (node: Node | undefined) => (node && byMachine.get(node.machine)?.length) ?? 0;
   return [...counts].flatMap(([site, count]) =>
     [...site.removed(Math.max(0, site.present - count))].flatMap(([group, removedCount]) =>
       group.machines
-        .toSorted(([a], [b]) => compareNatural(a?.id ?? '', b?.id ?? ''))
+        .toSorted(([a], [b]) => processCount(b) - processCount(a) || compareNatural(a?.id ?? '', b?.id ?? ''))
         .slice(-removedCount)
         .flatMap((nodes) => processesOf(group, site.component).flatMap(({ index }) => nodes[index] ?? [])),
     ),

@@ -1,0 +1,75 @@
+/** Tells from the counts alone which machines may be spare. No file is edited, and no loss is judged. */
+
+import type { Description } from '../../../model/description/describe';
+import type { Node } from '../../../model/description/nodes';
+import { unreadForCounts } from '../../conditions/unread';
+import { nodesToRemove, shrinkingSteps } from '../choice/resizing';
+import { proposedOrdersOf } from '../needs';
+import type { Order } from '../order';
+import { guessesOf } from '../outcome';
+
+/** A saving leaves at least this many nodes of a component. */
+const leastNodes = 3;
+
+/** A saving must free this share of TiKV's or TiDB's machines. Less is an ordinary reserve. */
+const leastShare = 0.25;
+
+const components = ['tikv', 'tidb'] as const;
+
+/** A component that leaves some machines. */
+export interface Cut {
+  readonly component: (typeof components)[number];
+  readonly machines: number;
+}
+
+/** Returns the largest cuts that the high estimates allow. Empty if they free too little, or if the counts rest on a guess. */
+export function largestCuts(cluster: Description, horizon: number): Cut[] {
+  const { workload, plan, shapes } = cluster.demand.subject;
+  if (!workload.knowsData || workload.isAssumedEmpty || !workload.knowsQueries || unreadForCounts(plan))
+    return [];
+  if (components.every((component) => shapes[component].count <= leastNodes)) return [];
+  const orders = proposedOrdersOf(cluster, horizon);
+  if (orders.some(({ short, outOfService }) => short || outOfService)) return [];
+  const spareOf = ({ present, count }: Order, end: 'mid' | 'high') =>
+    present - Math.max(leastNodes, count[end]);
+  const cutsBy = (end: 'mid' | 'high') =>
+    components.flatMap((component): Cut[] => {
+      const order = orders.find((one) => one.component === component);
+      if (order === undefined || spareOf(order, 'mid') <= 0) return [];
+      const steps = shrinkingSteps(cluster, component).filter(
+        ({ nodeDelta }) => -nodeDelta <= spareOf(order, end),
+      );
+      return steps.length === 0 ? [] : [{ component, machines: steps.length }];
+    });
+  // The high counts take another search, so the middle ones are asked first.
+  if (!freesEnough(cluster, cutsBy('mid'))) return [];
+  const isGuessed = guessesOf(cluster).some(
+    ({ component, resource }) =>
+      (component === 'tikv' || component === 'tidb') && (resource === 'cpu' || resource === 'disk-space'),
+  );
+  const cuts = isGuessed ? [] : cutsBy('high');
+  return freesEnough(cluster, cuts) ? cuts : [];
+}
+
+/** Returns true if some cuts empty enough machines to be called a saving. */
+export function freesEnough(cluster: Description, cuts: readonly Cut[]): boolean {
+  const freed = freedNodes(cluster, cuts);
+  return cuts.some(({ component }) => {
+    const isOwn = ({ role }: Node) => role === component;
+    return machineCount(freed.filter(isOwn)) >= leastShare * machineCount(cluster.nodes.filter(isOwn));
+  });
+}
+
+/** Returns the nodes of the machines that some cuts leave empty. A machine that still runs another role saves nothing. */
+export function freedNodes(cluster: Description, cuts: readonly Cut[]): Node[] {
+  const removed = cuts.flatMap(({ component, machines }) =>
+    nodesToRemove(cluster, shrinkingSteps(cluster, component)[machines - 1]?.counts ?? new Map()),
+  );
+  const ids = new Set(removed.map(({ id }) => id));
+  const inUse = new Set(cluster.nodes.filter(({ id }) => !ids.has(id)).map(({ machine }) => machine));
+  return removed.filter(({ machine }) => !inUse.has(machine));
+}
+
+export function machineCount(nodes: readonly Node[]): number {
+  return new Set(nodes.map(({ machine }) => machine)).size;
+}

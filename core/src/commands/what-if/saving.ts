@@ -1,0 +1,138 @@
+/** Finds the saving of a cluster that is too large. Like a remedy, it is tried on an edited copy of the files. */
+
+import { defaultHorizon } from '../../answers/size/count-nodes';
+import { isMeasured } from '../../answers/size/needs';
+import { cents, monthlyPrice } from '../../answers/size/prices/bill';
+import { trialSize } from '../../answers/size/quick-size';
+import { isAsSafe } from '../../answers/size/saving/as-safe';
+import { type Cut, freedNodes, freesEnough, largestCuts, machineCount } from '../../answers/size/saving/room';
+import { fewest, fewestInSteps } from '../../base/collections/fewest';
+import { message, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
+import { rendered, type Unrendered } from '../../base/messages/rendered';
+import type { Steps } from '../../base/steps';
+import { printNumber } from '../../base/units/print';
+import { clusterErrors } from '../../check/analyse';
+import { editableProposal, withEdit } from '../../generate/reshape/reshape';
+import { described } from '../../generate/reshape/steps';
+import { currencyOf } from '../../input/formats/plan/plan';
+import type { Description } from '../../model/description/describe';
+import type { Saving } from '../../model/results/proposal/saving';
+import { componentNames } from '../../model/sizing/components';
+import { asToday, type Proposal } from '../../workspace/proposal/proposal';
+import { unreadFiles } from '../../workspace/unread-files';
+import type { RemedyOptions } from './effect';
+
+const messages = {
+  count: tr('{mid} of {present} {name}'),
+  saves: tr('{nodes} would be enough. That saves {cost} {currency} a month.'),
+  frees: tr('{nodes} would be enough. That frees {count} of {total} machines.'),
+  enough: tr('{nodes} would be enough.'),
+  measure: tr('The load is estimated, so first measure {what}.'),
+};
+
+const measurables = [
+  {
+    component: 'tikv',
+    resource: 'disk-space',
+    key: 'observed.storeUsed',
+    what: tr('TiKV’s used disk space'),
+  },
+  { component: 'tikv', resource: 'cpu', key: 'observed.tikvCpu', what: tr('TiKV’s peak CPU') },
+  { component: 'tidb', resource: 'cpu', key: 'observed.tidbCpu', what: tr('TiDB’s peak CPU') },
+] as const;
+
+/** Returns the saving, or null. A cluster whose counts show no room is not tried. */
+export function* savingOf(files: Proposal, options: RemedyOptions): Steps<Saving | null> {
+  const { language, horizon = defaultHorizon } = options;
+  const today = described(files);
+  let cuts = largestCuts(today, horizon);
+  if (cuts.length === 0 || !hasSoundFiles(files) || trialSize(today, options).outcome.status !== 'ok')
+    return null;
+  const start = editableProposal(asToday(files));
+  if (!start.ok) return null;
+  const before = described(start.result);
+  let smallest = start.result;
+  for (const { component, machines: most } of [...cuts]) {
+    const from = smallest;
+    const cutsWith = (machines: number) =>
+      cuts.map((cut) => (cut.component === component ? { component, machines } : cut));
+    const isUseful = (machines: number) =>
+      freesEnough(before, cutsWith(machines)) &&
+      freedNodes(before, cutsWith(machines)).some(({ role }) => role === component);
+    const least = fewest(isUseful, 1, most) ?? most + 1;
+    // The search ends on the last count that it has accepted.
+    function* accepts(keptMachines: number): Steps<boolean> {
+      const after = withEdit(from, { kind: 'remove-count', component, count: most - keptMachines }, language);
+      yield;
+      if (!after.ok || isolationOf(after.result) !== isolationOf(from)) return false;
+      if (!(yield* isAsSafe(before, described(after.result), horizon)) || !hasSoundFiles(after.result))
+        return false;
+      smallest = after.result;
+      return true;
+    }
+    const kept = least > most ? undefined : yield* fewestInSteps(accepts, 0, most - least);
+    cuts = cutsWith(most - (kept ?? most)).filter(({ machines }) => machines > 0);
+  }
+  return freesEnough(before, cuts)
+    ? rendered<Saving>(savingBetween(before, described(smallest), cuts, horizon), language)
+    : null;
+}
+
+/** An edit lowers `isolation-level` if too few places are left. A saving must not rest on that. */
+function isolationOf({ cluster }: Proposal): string {
+  return cluster.replication.isolationLevel.value;
+}
+
+function hasSoundFiles({ cluster, workspace }: Proposal): boolean {
+  return unreadFiles(cluster, workspace).length + clusterErrors(cluster, workspace).length === 0;
+}
+
+function savingBetween(
+  before: Description,
+  after: Description,
+  cuts: readonly Cut[],
+  horizon: number,
+): Unrendered<Saving> {
+  const { shapes, plan } = before.demand.subject;
+  const nodes = cuts.map(({ component }) => ({
+    component,
+    count: after.demand.subject.shapes[component].count,
+  }));
+  const [oldPrice, newPrice] = [monthlyPrice(before, horizon), monthlyPrice(after, horizon)];
+  const costPerMonth = oldPrice === undefined || newPrice === undefined ? null : cents(oldPrice - newPrice);
+  const unmeasured = measurables.filter(
+    ({ component, resource }) =>
+      cuts.some((cut) => cut.component === component) && !isMeasured(before.demand, component, resource),
+  );
+  const withoutPrice = before.isKubernetes ? messages.enough : messages.frees;
+  return {
+    edits: cuts.map(({ component, machines }) => `remove ${machines} ${component}`),
+    nodes,
+    costPerMonth,
+    sentence: message((costPerMonth ?? 0) > 0 ? messages.saves : withoutPrice, {
+      nodes: listOf(
+        nodes.map(({ component, count }) =>
+          message(messages.count, {
+            mid: count,
+            present: shapes[component].count,
+            name: componentNames[component],
+          }),
+        ),
+      ),
+      cost: printNumber(Math.round(costPerMonth ?? 0)),
+      currency: currencyOf(plan),
+      count: machineCount(before.nodes) - machineCount(after.nodes),
+      total: machineCount(before.nodes),
+    }),
+    measureFirst:
+      unmeasured.length === 0
+        ? null
+        : {
+            keys: unmeasured.map(({ key }) => key),
+            sentence: message(messages.measure, {
+              what: listOf(unmeasured.map(({ what }) => message(what))),
+            }),
+          },
+  };
+}
