@@ -3,7 +3,7 @@
 export { changing } from './change';
 export { collect } from './collect';
 export { type Comparison, comparing, comparingVersions } from './compare/compare';
-export { filesToWrite } from './compare/files-to-write';
+export { filesToWrite, wholeCluster } from './compare/files-to-write';
 export { orderOf, sheetOf } from './compare/sheet';
 export { editedVersion, otherVersion, type Version } from './compare/versions';
 export { importWarnings, pastedIn, wholeFiles, withPasted } from './library/pasted';

@@ -1,7 +1,9 @@
 import type { Cluster } from '../input/cluster/cluster';
 import { baseOf, filesWithNodesOf } from '../input/cluster/described-in';
+import { hasPrometheusOf } from '../input/formats/operator/monitors';
+import { storageClassesIn } from '../input/formats/operator/volume-kind';
 import { baseDirective } from './files';
-import { folderOf, resolvePath } from './paths';
+import { folderOf, resolvePath, sameFolder } from './paths';
 import { clustersFor } from './placement';
 import type { AnalysedFile, Workspace } from './workspace';
 
@@ -21,4 +23,15 @@ export function filesAbout(cluster: Cluster, { files, clusters, plans }: Workspa
     );
   };
   return files.filter(belongs).map(({ path }) => path);
+}
+
+/** Returns the manifests without a cluster that add to its description: its TidbMonitor and its StorageClasses. */
+export function supportingFiles(cluster: Cluster, { files }: Workspace): AnalysedFile[] {
+  if (cluster.kubernetes === undefined) return [];
+  return files.filter(
+    ({ path, parsed, read }) =>
+      read.clusters.length === 0 &&
+      (hasPrometheusOf(cluster, parsed) ||
+        (sameFolder(path, cluster.path) && storageClassesIn(parsed).length > 0)),
+  );
 }

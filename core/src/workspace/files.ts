@@ -36,6 +36,8 @@ export interface InputFile {
   readonly unreadable?: Message;
   /** The settings files that apply to this file, nearest first. */
   readonly governed?: readonly Governed[];
+  /** For a file that is to be written, the path of the file that it was made from. It should get that file's mode. */
+  readonly copyOf?: string;
 }
 
 /** A settings file that applies to another file. */

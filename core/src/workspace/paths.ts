@@ -5,6 +5,23 @@ export function folderOf(path: string): string {
   return slash < 0 ? '' : path.slice(0, slash);
 }
 
+export function nameOf(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}
+
+/** Returns the deepest folder that contains all these files, with its final `/`. It is empty if they share none. */
+export function commonFolder([first = '', ...others]: readonly string[]): string {
+  let folder = first.slice(0, first.lastIndexOf('/') + 1);
+  while (others.some((path) => !path.startsWith(folder))) folder = folder.replace(/[^/]*\/$/, '');
+  return folder;
+}
+
+/** Returns the path by which the file `from` names the file `to`. Both must be below the same folder. */
+export function relativePath(from: string, to: string): string {
+  const { length } = commonFolder([from, to]);
+  return '../'.repeat(from.slice(length).split('/').length - 1) + to.slice(length);
+}
+
 export function sameFolder(one: string, other: string): boolean {
   return folderOf(one) === folderOf(other);
 }

@@ -1,51 +1,67 @@
-/** Lists the files that `compare --output` writes. */
+/** Lists the files with which an option of `compare` gets a folder of its own. */
 
 import type { Language } from '../../base/messages/message';
+import { copiedFiles } from '../../generate/copy/cluster-files';
+import { copiedDumps } from '../../generate/copy/dumps';
+import { withSettings } from '../../generate/copy/settings';
+import { isFaithful, withTakenOver } from '../../generate/copy/taken-over';
 import { leaderFileNames } from '../../generate/new/leader-files';
 import { leaderScriptOf } from '../../generate/reshape/leader-rules';
-import { planPath } from '../../input/formats/plan/edit';
+import { baseOf } from '../../input/cluster/described-in';
 import type { InputFile } from '../../workspace/files';
-import { filesAbout } from '../../workspace/files-about';
-import { folderOf } from '../../workspace/paths';
-import type { OpenedCluster } from '../../workspace/proposal/proposal';
+import { nameOf, resolvePath } from '../../workspace/paths';
+import { type OpenedCluster, type Proposal, proposalOf } from '../../workspace/proposal/proposal';
+import { openWorkspace } from '../../workspace/workspace';
 
 /**
- * Returns the files of a version for a folder of its own, the topology first and without dumps.
- * The topology and the plan get today's names. A
- * version without a plan or rules of its own has today's, so it gets those files too.
+ * Returns the files of a version, the topology first and under today's name. They suffice for a comparison with today's
+ * cluster, which supplies the dumps and the version.
  */
 export function filesToWrite(
   today: OpenedCluster | undefined,
   version: OpenedCluster,
   language: Language,
-): Pick<InputFile, 'path' | 'text'>[] {
-  const { cluster, workspace, plan } = version;
-  const nameOf = (path: string) => path.slice(folderOf(path).length).replace(/^\//, '');
-  // A scale-out file is written beside its base, so both keep their names.
-  const name = nameOf(cluster.base === undefined ? (today ?? version).cluster.path : cluster.path);
-  const textOf = (path: string) =>
-    [...workspace.files, ...(today?.workspace.files ?? [])].find(
-      (file) => file.path === path && file.dump === undefined,
-    )?.parsed.text;
-  const paths = [
-    cluster.path,
-    ...filesAbout(cluster, workspace),
-    ...(cluster.placement?.ruleFiles.map(({ path }) => path) ?? []),
-    ...(cluster.placement?.policies.map(({ at }) => at.block.path) ?? []),
-  ];
-  const files = paths.flatMap((path) => {
-    const text = textOf(path);
-    const written =
-      path === cluster.path
-        ? name
-        : path === plan?.path && cluster.base === undefined
-          ? planPath(name)
-          : nameOf(path);
-    return text === undefined ? [] : [[written, { path: written, text }] as const];
-  });
-  const script = leaderScriptOf(version, language);
-  return [
-    ...new Map(files).values(),
-    ...(script === undefined ? [] : [{ path: leaderFileNames.script, text: script }]),
-  ];
+): InputFile[] {
+  const name = nameOf((today ?? version).cluster.path);
+  // Standard input and pipes have no name by which a folder's topology would be found.
+  const files = copiedFiles(version, name.includes('.') ? name : 'topology.yaml', today);
+  const text = leaderScriptOf(version, language);
+  const beside = (path = '') => resolvePath(path, leaderFileNames.script);
+  return text === undefined
+    ? files
+    : [...files, { path: beside(files[0]?.path), text, copyOf: beside(version.cluster.path) }];
+}
+
+export interface WholeCluster {
+  /** The topology comes first. */
+  readonly files: readonly InputFile[];
+  /** False if the version has facts that no file of one cluster can state, such as a store that only a dump lists. */
+  readonly isFaithful: boolean;
+}
+
+/** Returns the files that give a version's answers on their own, without today's files and without flags. */
+export function wholeCluster(
+  firstOption: OpenedCluster | undefined,
+  version: OpenedCluster | Proposal,
+  language: Language,
+): WholeCluster {
+  // What a proposal has taken over is recognised by identity, so its own reading of today's files is needed.
+  const today = 'today' in version ? version.today : firstOption;
+  const originals = [...version.workspace.files, ...(today?.workspace.files ?? [])];
+  const copies = withSettings(filesToWrite(today, version, language), originals);
+  const path = copies[0]?.path ?? '';
+  // A scale-out file is written beside today's cluster, and takes over that cluster's facts there too.
+  const isPart = version.cluster.kind === 'tiup-scale-out';
+  const whole = isPart && 'today' in version ? version.today : version;
+  const files = [...copies, ...copiedDumps(whole.cluster, originals, path)];
+  const workspace = openWorkspace(files);
+  const cluster = workspace.clusters.find(
+    (one) => one.path === path && (!one.kubernetes || one.name === version.cluster.name),
+  );
+  if (cluster === undefined) return { files, isFaithful: false };
+  const start = proposalOf(workspace, baseOf(cluster, workspace.clusters) ?? cluster);
+  const base = baseOf(version.cluster, version.workspace.clusters);
+  const todaysPlan = base ? version.workspace.plans.get(base) : 'today' in version ? today?.plan : undefined;
+  const copy = withTakenOver({ ...start, files, options: {} }, whole, todaysPlan);
+  return { files: copy.files, isFaithful: isFaithful(copy, whole) };
 }

@@ -14,11 +14,10 @@ import type { DesignResult, ObjectiveCost } from '../../model/results/design-res
 import { trouble, verdictOf } from '../../model/results/verdict';
 import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { InputFile } from '../../workspace/files';
-import { sizeFlags } from '../plan/flags';
 import { alternativesOf } from './alternatives';
 import type { Attempt, FoundDesign, Search } from './attempt';
 import { closeReadsOffer } from './bill/close-reads';
-import { designGrownCluster, readToday, wishFor } from './grown-cluster';
+import { designGrownCluster, readToday, wishFor, withScaledLoad } from './grown-cluster';
 import { guessesOf } from './guesses/guesses';
 import { withSavings } from './guesses/savings';
 import { suggestChangesForSoundDesign, suggestWishChanges } from './instead';
@@ -37,7 +36,6 @@ const messages = {
   noData: tr(
     'The amount of data is unknown. Give it with --data 500GB, or as workload.data in a plan. For a size in MySQL, use --innodb-size.',
   ),
-  measured: tr('observed.storeUsed overrides --{flag}. Remove one of them.'),
   nothing: tr('No design meets the plan'),
   because: tr('No design meets the plan. {what}: {reason}.'),
 };
@@ -79,25 +77,18 @@ interface Task {
 function readTask(plan: InputFile | undefined, options: DesignOptions): Result<Task> {
   const todaysCluster = options.from && readToday(options.from);
   if (todaysCluster?.ok === false) return todaysCluster;
-  const wishResult = readWish(
-    plan ?? options.from?.find(({ path }) => path === todaysCluster?.result.plan?.path),
-    options,
-  );
+  const planFile = plan ?? options.from?.find(({ path }) => path === todaysCluster?.result.plan?.path);
+  const wishResult = readWish(planFile, options);
   if (!wishResult.ok) return wishResult;
   const { workload } = wishResult.result.plan;
   if (workload.data === undefined && !workload.tables.some(tableBytes))
     return { ok: false, problem: message(messages.noData) };
   if (todaysCluster !== undefined) {
-    const flag = sizeFlags.find((flagName) => options.flags?.[flagName] !== undefined);
-    if (flag !== undefined && wishResult.result.plan.observed.storeUsed !== undefined) {
-      const problem = wishResult.result.problemAt(
-        ({ observed }) => observed.storeUsed?.at,
-        message(messages.measured, { flag }),
-      );
-      return { ok: false, problem };
-    }
-    const search = (wish: Wish) => designGrownCluster(wish, todaysCluster.result);
-    return { ok: true, result: { wish: wishFor(wishResult.result, todaysCluster.result), search } };
+    const today = todaysCluster.result;
+    const scaled = withScaledLoad(wishFor(wishResult.result, today), planFile, today);
+    if (!scaled.ok) return scaled;
+    const search = (wish: Wish) => designGrownCluster(wish, today, scaled.result.notes);
+    return { ok: true, result: { wish: scaled.result.wish, search } };
   }
   const problem = newClusterProblem(wishResult.result);
   return problem === undefined

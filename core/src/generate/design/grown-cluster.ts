@@ -3,28 +3,27 @@
  * and the sequence of their entries.
  */
 
-import { addNodes } from '../../answers/size/add-nodes';
 import { proposedOrdersOf } from '../../answers/size/needs';
 import { awsOfferFor } from '../../answers/size/prices/aws-prices';
 import { listedCosts } from '../../answers/size/prices/machines';
 import { groupBy } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { hoursPerMonth } from '../../base/facts/aws';
 import { advisedShapes, isCompanion } from '../../base/facts/hardware';
 import { podShareOf } from '../../base/facts/pod-share';
 import { type Message, message, tr } from '../../base/messages/message';
-import type { Result } from '../../base/result';
+import { type Result, refused } from '../../base/result';
 import type { Steps } from '../../base/steps';
-import { checkEdits } from '../../base/text/edit/checked-edits';
+import { changeBetween } from '../../base/text/edit/checked-edits';
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
-import { parseFile } from '../../base/text/parse';
-import { asMap, entries, find } from '../../base/text/tree/walk';
-import { analyse } from '../../check/analyse';
+import { asMap, entries, find, mapAt } from '../../base/text/tree/walk';
+import { clusterErrorsAndWarnings } from '../../check/analyse';
 import type { Cluster } from '../../input/cluster/cluster';
-import { filesOf } from '../../input/cluster/described-in';
 import { rankOf } from '../../input/cluster/level-names';
 import { unstatedSurvival } from '../../input/cluster/survive-objective';
-import type { CatalogueMachine, Plan } from '../../input/formats/plan/plan';
+import { planPath } from '../../input/formats/plan/edit';
+import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { followsHardware, statedPrice } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { domainOf } from '../../model/description/nodes';
@@ -34,15 +33,21 @@ import { requestedCompanions } from '../../model/sizing/companions';
 import { componentNames, componentOf, instancesOf, roleOf } from '../../model/sizing/components';
 import { chooseCluster } from '../../workspace/choose-cluster';
 import { changedFiles, type InputFile } from '../../workspace/files';
+import { type Proposal, proposalOf } from '../../workspace/proposal/proposal';
 import { openWorkspace } from '../../workspace/workspace';
+import { copiedFiles } from '../copy/cluster-files';
+import { withSettings } from '../copy/settings';
 import { gracefulSeconds } from '../new/layout';
+import { withFlags } from '../what-if/flags';
+import { orderEdits } from '../what-if/nodes';
+import { withControlEdits } from '../what-if/rewrite';
 import { acceptOrRefuse } from './accept';
 import { type Accepted, type Attempt, overBudget, type Rejection } from './attempt';
 import { designCostsOf } from './bill/bill';
 import { costOf, mayRun } from './catalogue';
 import { fileNames, hardwareText, priceText } from './files';
 import { planLines } from './plan-lines';
-import { hasPrices, survivedLevelOf, type Wish, withPlanChanges } from './wish';
+import { hasPrices, readWish, survivedLevelOf, type Wish, withPlanChanges } from './wish';
 
 const messages = {
   what: tr('More nodes for {path}'),
@@ -64,45 +69,62 @@ const messages = {
   droppedKeys: tr('The new plan does not have {keys} of {path}.'),
 };
 
-/** The existing cluster, to which nodes are added. */
-export interface Today {
-  readonly cluster: Cluster;
-  readonly plan: Plan | undefined;
-  /** The cluster's files except the plan, under the names that they have in the design's folder. */
-  readonly files: readonly InputFile[];
-  /** The codes of the existing warnings, except those about the plan. */
-  readonly knownCodes: ReadonlySet<string>;
+/** Opens today's cluster as a proposal. Refuses files that have errors, or that do not describe exactly one cluster. */
+export function readToday(files: readonly InputFile[]): Result<Proposal> {
+  const workspace = openWorkspace(files);
+  const chosen = chooseCluster(workspace, undefined);
+  if (!chosen.ok) return chosen;
+  const today = proposalOf(workspace, chosen.result);
+  return findingsOf(today).some(({ severity }) => severity === 'error')
+    ? refused(messages.errors, { path: today.cluster.path })
+    : { ok: true, result: today };
 }
 
-/** Reads today's cluster. Refuses files that have errors, or that do not describe exactly one cluster. */
-export function readToday(inputFiles: readonly InputFile[]): Result<Today> {
-  const analysis = analyse(inputFiles, { language: 'en' });
-  const chosen = chooseCluster(analysis, undefined);
-  if (!chosen.ok) return chosen;
-  const cluster = chosen.result;
-  const plan = analysis.plans.get(cluster);
-  const clusterFiles = analysis.files.filter(
-    ({ path, read }) => filesOf(cluster).includes(path) || read.kind === 'sql' || read.rules !== undefined,
+const findingsOf = remembered(({ cluster, workspace }: Proposal) =>
+  clusterErrorsAndWarnings(cluster, workspace, undefined),
+);
+
+/** Returns today's cluster as it is in the design's folder, with a new plan that has these lines. */
+function inNewFolder(today: Proposal, lines: readonly string[]): Proposal | undefined {
+  const copies = withSettings(copiedFiles(today, fileNames.topology), today.workspace.files);
+  const path = planPath(copies[0]?.path ?? '');
+  const files = changedFiles(copies, [changeBetween(path, '', `${lines.join('\n')}\n`)]);
+  const workspace = openWorkspace(files);
+  const chosen = chooseCluster(workspace, undefined);
+  return chosen.ok ? { ...proposalOf(workspace, chosen.result), files, newAddresses: 'examples' } : undefined;
+}
+
+/**
+ * Returns the wish with the load that `size` has for the same flags: measurements are scaled along, because they would
+ * outrank the flags. The notes say so. `planFile` is the file from which the wish was read.
+ */
+export function withScaledLoad(
+  wish: Wish,
+  planFile: InputFile | undefined,
+  today: Proposal,
+): Result<{ readonly wish: Wish; readonly notes: readonly Message[] }> {
+  const { flags = {}, ...options } = wish.options;
+  const stated = find(wish.plan.root, 'observed') && readWish(planFile, options);
+  const start = stated?.ok && inNewFolder(today, planLines(wishFor(stated.result, today).plan.root, {}));
+  if (!start) return { ok: true, result: { wish, notes: [] } };
+  const scaled = withFlags(start, flags);
+  if (!scaled.ok) return scaled;
+  const changes = ['workload', 'observed'].flatMap((section) =>
+    entries(mapAt(wish.plan.root, section)).flatMap(({ key, value }) => {
+      const pair = find(mapAt(scaled.result.plan?.root, section), key.text);
+      const text = pair && copyInFlow(pair.value);
+      return text === copyInFlow(value) ? [] : [[`${section}.${key.text}`, text] as const];
+    }),
   );
-  const paths = [...clusterFiles.map(({ path }) => path), plan?.path ?? ''];
-  const findings = paths.flatMap((path) => analysis.byFile.get(path) ?? []);
-  if (findings.some(({ severity }) => severity === 'error'))
-    return { ok: false, problem: message(messages.errors, { path: cluster.path }) };
-  const files = clusterFiles.map(({ path, parsed: { text } }) => ({
-    path: path === cluster.path ? fileNames.topology : path.replace(/^.*\//, ''),
-    text,
-  }));
-  const codes = findings.flatMap(({ code, severity }) =>
-    severity === 'warning' && !code.startsWith('plan/') ? code : [],
-  );
-  return { ok: true, result: { cluster, plan, files, knownCodes: new Set(codes) } };
+  const { notes } = scaled.result;
+  return { ok: true, result: { wish: withPlanChanges(wish, Object.fromEntries(changes)), notes } };
 }
 
 /** The keys of today's plan that describe the cluster itself, as opposed to requirements. */
 const clusterKeys = ['version', 'hardware', 'hosts', 'sites', 'network', 'failures', 'prices'];
 
 /** Returns the wish, completed with the facts about the cluster from today's plan. The wish's own keys win. */
-export function wishFor(wish: Wish, { plan }: Today): Wish {
+export function wishFor(wish: Wish, { plan }: Proposal): Wish {
   const inheritedEntries = clusterKeys.flatMap((key) => {
     const value = find(plan?.root, key)?.value;
     return value === undefined || find(wish.plan.root, key) ? [] : [[key, copyInFlow(value)] as const];
@@ -118,13 +140,17 @@ export function wishFor(wish: Wish, { plan }: Today): Wish {
  * Adds the nodes that the wish needs. Rejects the result if it fails a check, needs more machines than are available,
  * uses a zone outside the plan's `sites`, or costs too much.
  */
-export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
+export function* designGrownCluster(
+  wish: Wish,
+  today: Proposal,
+  flagNotes: readonly Message[],
+): Steps<Attempt> {
   const what = message(messages.what, { path: today.cluster.path });
   const reject = (cause: Rejection['cause'], reason: Message): Attempt => ({
     rejected: [{ cause, what, reason }],
   });
-  // Returns today's files plus the new plan. The plan gets `prices`, and loses the keys that only `design` reads.
-  const filesWithPrices = (prices: Readonly<Record<string, string | undefined>>) => {
+  // Returns today's cluster with the new plan. The plan gets `prices`, and loses the keys that only `design` reads.
+  const withPrices = (prices: Readonly<Record<string, string | undefined>>) => {
     const lines = planLines(wish.plan.root, {
       ...newCompanionHardware(wish, today.cluster),
       ...prices,
@@ -134,10 +160,11 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
       'objectives.budget': undefined,
       ...(today.cluster.kubernetes === undefined && { sites: undefined }),
     });
-    return [...today.files, { path: fileNames.plan, text: `${lines.join('\n')}\n` }];
+    return inNewFolder(today, lines);
   };
-  const todaysDescription = describeFiles(filesWithPrices({}));
-  if (todaysDescription === undefined) return reject('other', message(messages.cannotAdd));
+  const unpriced = withPrices({});
+  if (unpriced === undefined) return reject('other', message(messages.cannotAdd));
+  const todaysDescription = describeCluster(unpriced.cluster, unpriced.plan);
   const orders = proposedOrdersOf(
     todaysDescription,
     wish.options.horizon,
@@ -155,23 +182,13 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
       ? []
       : [[`prices.${roleOf(component)}`, priceText(machine)] as const],
   );
-  const startFiles = filesWithPrices(Object.fromEntries(prices));
+  const start = withPrices(Object.fromEntries(prices)) ?? unpriced;
   const ordersWithShortage = orders.filter((order) => order.short !== null);
-  const edits =
-    ordersWithShortage.length === 0
-      ? []
-      : addNodes(describeFiles(startFiles) ?? todaysDescription, ordersWithShortage, {
-          usedAddresses: [],
-          newAddresses: 'examples',
-        });
-  if (edits === undefined) return reject('other', message(messages.cannotAdd));
-  const checked = checkEdits(
-    edits,
-    startFiles.map(({ path, text }) => parseFile(path, text)),
-  );
-  if (!checked.ok) return reject('other', checked.problem);
-  const files = changedFiles(startFiles, checked.result);
-  const verdict = yield* acceptOrRefuse(files, wish, today.knownCodes);
+  const edits = ordersWithShortage.length === 0 ? {} : orderEdits(start, ordersWithShortage);
+  const grown = edits === undefined ? refused(messages.cannotAdd) : withControlEdits(start, edits);
+  if (!grown.ok) return reject('other', grown.problem);
+  const knownCodes = findingsOf(today).flatMap(({ code }) => (code.startsWith('plan/') ? [] : code));
+  const verdict = yield* acceptOrRefuse(grown.result.files, wish, new Set(knownCodes));
   if ('cause' in verdict)
     return reject(verdict.cause === 'machine' ? 'other' : verdict.cause, verdict.reason);
   // A component without a price makes the cost unknown. The exception is a companion that needs no new nodes: it is
@@ -207,7 +224,10 @@ export function* designGrownCluster(wish: Wish, today: Today): Steps<Attempt> {
     limit: verdict.size.bottleneck,
   } as const;
   const notes = [
-    ...(wish.plan.observed.storeUsed === undefined ? [] : [message(messages.measured)]),
+    ...flagNotes,
+    ...(wish.plan.observed.storeUsed === undefined || flagNotes.length > 0
+      ? []
+      : [message(messages.measured)]),
     message(messages.alike),
     ...(ordersWithShortage.some(({ component, present }) => component === 'tiproxy' && present === 0)
       ? [message(messages.graceful, { seconds: gracefulSeconds })]
@@ -234,12 +254,6 @@ function newCompanionHardware({ plan, machines }: Wish, cluster: Cluster): Recor
       return machine === undefined ? [] : [[`hardware.${role}`, hardwareText(machine, role)]];
     }),
   );
-}
-
-function describeFiles(files: readonly InputFile[]): Description | undefined {
-  const workspace = openWorkspace(files);
-  const chosen = chooseCluster(workspace, undefined);
-  return chosen.ok ? describeCluster(chosen.result, workspace.plans.get(chosen.result)) : undefined;
 }
 
 /**
@@ -321,7 +335,7 @@ function isZone(level: string): boolean {
 }
 
 /** Returns a note on the keys that are in today's plan but not in the new one. */
-function droppedKeysNote({ plan: { root } }: Wish, { plan }: Today): Message[] {
+function droppedKeysNote({ plan: { root } }: Wish, { plan }: Proposal): Message[] {
   const keys = (plan?.root === undefined ? [] : entries(plan.root)).flatMap(
     ({ key: { text: name }, value }) => {
       const section = asMap(value);

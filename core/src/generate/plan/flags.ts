@@ -4,8 +4,10 @@ import { type Message, message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { parseFile } from '../../base/text/parse';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
+import { planTree } from '../../input/formats/plan/keys';
 import { type PlanFile, readPlan } from '../../input/formats/plan/read';
 import { typedEntry } from '../../input/formats/plan/typed';
+import { childOf } from '../../input/formats/schema/key-spec';
 import { removals } from './field';
 
 const keyByFlag = {
@@ -28,6 +30,9 @@ export type PlanFlags = Readonly<Partial<Record<keyof typeof keyByFlag, string |
 
 /** The flags that give the amount of data. */
 export const sizeFlags = ['data', 'innodb-size', 'export-size', 'size-on-disk'] as const;
+
+/** The keys of the plan that give the amount of data. */
+export const sizeKeys: readonly string[] = sizeFlags.map((flag) => keyByFlag[flag]);
 
 const planName = 'topology.plan.yaml';
 
@@ -57,10 +62,8 @@ export function flagEntries({ set = [], ...named }: PlanFlags, namesFlag = true)
       flags[flag] = value;
       continue;
     }
-    const entry = isCollection
-      ? { path: key.split('.'), yaml: value.trim() }
-      : typedEntry(key.split('.'), value);
-    entryByKey.set(key, entry);
+    const path = keyPath(key, isCollection);
+    entryByKey.set(path.join('.'), isCollection ? { path, yaml: value.trim() } : typedEntry(path, value));
   }
   const setEntries = [...entryByKey.values()];
   // Some keys are valid only together, such as the shares of the statements. So a single one is blamed only if all fail.
@@ -86,6 +89,33 @@ export function flagEntries({ set = [], ...named }: PlanFlags, namesFlag = true)
     entries.push(entry);
   }
   return { ok: true, result: [...entries, ...setEntries] };
+}
+
+/** No key of a plan has this many parts, so a longer one is refused for its first parts. */
+const maxKeyParts = 12;
+
+/**
+ * Splits a key at its dots, except inside the name of a machine or a label. A machine's name ends before the key that
+ * is set for it, as in `hosts.10.1.1.11.cpu`. Any part may also be in quotes.
+ */
+function keyPath(key: string, isCollection: boolean): string[] {
+  const parts = key.match(/(?<=^|\.)(?:"[^"]*"(?=\.|$)|[^.]*)/g) ?? [];
+  const unquoted = (path: readonly string[]) =>
+    path.slice(0, maxKeyParts).map((part) => part.replace(/^"(.*)"$/, '$1'));
+  if (parts[0] !== 'hosts' || parts.length < 3) return unquoted(parts);
+  const machineKeys = childOf(childOf(planTree, 'hosts'), 'machine');
+  const isKey = (part: string, index: number) => index > 1 && childOf(machineKeys, part) !== undefined;
+  const labelsAt = parts.indexOf('labels', 2);
+  if (labelsAt > 0 && labelsAt < parts.length - 1)
+    return unquoted([
+      'hosts',
+      parts.slice(1, labelsAt).join('.'),
+      'labels',
+      parts.slice(labelsAt + 1).join('.'),
+    ]);
+  // Without a known key, a map is the whole entry of the machine. A single value has a misspelt key.
+  const keyAt = parts.some(isKey) ? parts.findLastIndex(isKey) : parts.length - Number(!isCollection);
+  return unquoted(['hosts', parts.slice(1, keyAt).join('.'), ...parts.slice(keyAt)]);
 }
 
 /** Returns why the entries are no valid plan, or undefined if they are one. */

@@ -55,27 +55,37 @@ interface StorePair {
 export function withoutDumps(proposal: Proposal): Proposal | undefined {
   const proposalWithoutDumps = proposal.cluster.running?.state.stores && withoutDumpFiles(proposal);
   if (proposalWithoutDumps === undefined) return undefined;
-  const [running, stated] = [
-    describeCluster(proposal.cluster, proposal.plan),
-    describeCluster(proposalWithoutDumps.cluster, proposalWithoutDumps.plan),
-  ];
-  const diskChanges = diskSizeChanges(pairsOf(running, stated), proposalWithoutDumps);
-  const entries = [...amountEntries(running, stated), ...diskChanges.entries];
+  const running = describeCluster(proposal.cluster, proposal.plan);
+  const { entries, edits } = measurementEdits(running, proposalWithoutDumps);
   const measuredProposal = withControlEdits(proposalWithoutDumps, {
     entries,
-    edits: diskChanges.edits,
-    notes: entries.length + diskChanges.edits.length > 0 ? [message(moved)] : [],
+    edits,
+    notes: entries.length + edits.length > 0 ? [message(moved)] : [],
   });
   if (!measuredProposal.ok || newError(proposalWithoutDumps, measuredProposal.result) !== undefined)
     return undefined;
   const readBack = describeCluster(measuredProposal.result.cluster, measuredProposal.result.plan);
+  return statesMeasurements(running, readBack)
+    ? { ...asToday(measuredProposal.result), lacksDumps: true }
+    : undefined;
+}
+
+/** Returns the changes that give files without a dump of the stores the data and the disks of the `running` cluster. */
+export function measurementEdits(running: Description, proposal: Proposal) {
+  const stated = describeCluster(proposal.cluster, proposal.plan);
+  const { entries, edits } = diskSizeChanges(pairsOf(running, stated), proposal);
+  return { entries: [...amountEntries(running, stated), ...entries], edits };
+}
+
+/** Returns true if the files that gave `readBack` state the data, the disks and the labels of the `running` cluster. */
+export function statesMeasurements(running: Description, readBack: Description): boolean {
   const pairs = pairsOf(running, readBack);
-  const matchesDump =
+  return (
     amountEntries(running, readBack).length === 0 &&
     hasSameDisks(pairs) &&
     pairs.every(hasSameLocationAndState) &&
-    !hasOtherData(running, readBack);
-  return matchesDump ? { ...asToday(measuredProposal.result), lacksDumps: true } : undefined;
+    !hasOtherData(running, readBack)
+  );
 }
 
 /** Returns the proposal without the dumps of stores and Regions. Keeps the cluster version if it came from a dump. */

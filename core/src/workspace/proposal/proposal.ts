@@ -13,7 +13,7 @@ import { baseOf } from '../../input/cluster/described-in';
 import { withFormerSubnets } from '../../input/cluster/subnets';
 import { type Difference, differenceOf } from '../../model/difference/difference';
 import { changedFiles, type InputFile } from '../files';
-import { filesAbout } from '../files-about';
+import { filesAbout, supportingFiles } from '../files-about';
 import { type PlannedCluster, planPath, withFullLevel } from '../plans';
 import { type AnalysedFile, openWorkspace, type Workspace, type WorkspaceOptions } from '../workspace';
 import { asProposed, todayUnder, withBorrowedPlan } from './inherit';
@@ -129,6 +129,7 @@ export function filesToReopen(cluster: Cluster, workspace: Workspace): readonly 
   if (cluster.tenants !== undefined || cluster.base !== undefined) return files;
   const paths = new Set([
     ...filesAbout(cluster, workspace),
+    ...supportingFiles(cluster, workspace).map(({ path }) => path),
     planPath(cluster.path),
     ...workspace.settings.keys(),
   ]);

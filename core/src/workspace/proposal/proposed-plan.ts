@@ -17,11 +17,14 @@ export function proposedPlan(
   if (todays === undefined || own === undefined) return own ?? todays;
   // `dataFrom` says which key gave the data, so it goes with that key.
   const { dataFrom: _, ...otherLoad } = todays.workload;
+  // A measured use of the disks would outrank the size on disk that the proposal states in its place.
+  const { storeUsed: _used, ...otherMeasurements } = todays.observed;
+  const measurements = own.workload.dataFrom === 'sizeOnDisk' ? otherMeasurements : todays.observed;
   const load = {
     workload: find(own.root, 'workload')
       ? { ...(own.workload.data ? otherLoad : todays.workload), ...own.workload }
       : todays.workload,
-    observed: { ...todays.observed, ...own.observed },
+    observed: { ...measurements, ...own.observed },
     unread: own.path === todays.path ? own.unread : [...own.unread, ...todays.unread.filter(isOfLoad)],
   };
   if (kind !== 'tiup-scale-out') return { ...own, ...load };

@@ -1,13 +1,15 @@
 import { message, type OnStep, toEnd, tr, translate, verbatim } from '#core/base';
-import { type Comparison, comparing, filesToWrite } from '#core/commands';
+import { type Comparison, comparing, wholeCluster } from '#core/commands';
+import { isSettings } from '#core/input';
 import { type CompareResult, toJson } from '#core/model';
 import { compareSummary, compareTable, summaryMarkdown } from '#core/present';
+import { sameFolder } from '#core/workspace';
 import { comparePage } from '../../report/compare/page';
 import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
-import { pathIn } from '../files/spelling';
 import { readVersions } from '../files/versions';
+import { filesIn } from '../files/write-new';
 import { writeFilesAndPage } from '../files/write-report';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, htmlFlag, stateFlag } from '../flags';
 import { inputFlagsOf } from '../output/print-answer';
@@ -24,6 +26,10 @@ const needsOperand = tr(
 
 const nothingToWrite = tr(
   '--output writes the files of the last option. Give an --edit, or another option that can be read.',
+);
+
+const notFaithful = tr(
+  'The written files cannot state all that today’s dumps or other clusters on these machines add, so their own answers may differ. Give them to `compare` or `change` together with today’s files.',
 );
 
 const planning = tr('Planning the change…');
@@ -108,7 +114,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (isRefusal(written)) return written;
   printWarnings({ warnings: [...new Set(result.options.flatMap(({ warnings = [] }) => warnings))] }, call);
   const format = flags.text('format');
-  const summary = compareSummary(result, language, { flags: inputFlagsOf(flags), written: written.topology });
+  const summary = compareSummary(result, language, { flags: inputFlagsOf(flags), written: written.operand });
   if (format === 'json') terminal.out(toJson(result));
   else if (format === 'markdown') terminal.out(`${summaryMarkdown(summary, { language, showsAll: true })}\n`);
   else terminal.out(summaryText(summary, { ...call, all: true }));
@@ -143,25 +149,28 @@ function progressOf(call: Call): OnStep<CompareResult> {
   };
 }
 
-/** Writes what `--output` and `--html` ask for. Returns the path of the written topology, if there is one. */
+/** Writes what `--output` and `--html` ask for. Returns the path by which a command reads the written cluster. */
 async function writeOutputs(
   comparison: Comparison,
   call: Call,
-): Promise<{ readonly topology?: string | undefined } | Refusal> {
+): Promise<{ readonly operand?: string | undefined } | Refusal> {
   const { flags, language, terminal } = call;
   const folder = flags.text('output');
   const { today, versions } = comparison;
   const last = versions.at(-1)?.opened;
   if (folder !== undefined && !last?.ok) return refuse(message(nothingToWrite));
-  const files =
-    folder === undefined || !last?.ok
-      ? []
-      : filesToWrite(today.ok ? today.result : undefined, last.result, language).map(({ path, text }) => ({
-          path: pathIn(folder, path),
-          text,
-        }));
+  const whole =
+    folder !== undefined && last?.ok
+      ? wholeCluster(today.ok ? today.result : undefined, last.result, language)
+      : { files: [], isFaithful: true };
+  const files = filesIn(folder ?? '', whole.files, terminal.cwd);
   const makePage = () => comparePage(comparison, { language, today: terminal.today() });
   const problem = await writeFilesAndPage(files, makePage, call);
   if (problem !== undefined) return refuse(problem);
-  return { topology: files[0]?.path };
+  if (!whole.isFaithful) printWarnings({ warnings: [translate(notFaithful, language)] }, call);
+  // A command that gets the topology finds only the rules and policies beside it.
+  const isFlat = whole.files.every(
+    ({ path, state }) => state || isSettings(path) || sameFolder(path, whole.files[0]?.path ?? ''),
+  );
+  return { operand: isFlat ? files[0]?.path : folder };
 }

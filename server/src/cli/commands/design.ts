@@ -10,7 +10,7 @@ import { designRequest } from '../../report/design/request';
 import { type Call, type Command, type Flag, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readInput } from '../files/read';
-import { pathIn } from '../files/spelling';
+import { filesIn } from '../files/write-new';
 import { writeFilesAndPage } from '../files/write-report';
 import { allFlag, formatFlag, htmlFlag } from '../flags';
 import { cliMessages } from '../messages';
@@ -178,9 +178,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (result.ok && foundIndex < 0 && chosenName === 'safer') return refuse(message(messages.noSafer));
   // If the recommended design is the cheapest one, it has no entry of its own. The cheapest has index 0.
   const chosenIndex = Math.max(0, foundIndex);
-  const newFiles = (answer.result.files[chosenIndex] ?? []).flatMap(({ path, text }) =>
-    outputFolder === undefined ? [] : { path: pathIn(outputFolder, path), text },
-  );
+  const chosenFiles = answer.result.files[chosenIndex] ?? [];
+  const newFiles = outputFolder === undefined ? [] : filesIn(outputFolder, chosenFiles, terminal.cwd);
   const makePage = () =>
     designPage(answer.result, {
       language,

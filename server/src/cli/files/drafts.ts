@@ -3,7 +3,7 @@
  * drafts are renamed once all are complete.
  */
 
-import { readdir, rm, rmdir, writeFile } from 'node:fs/promises';
+import { chmod, chown, readdir, rm, rmdir, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { type Message, message } from '#core/base';
 import { errorCodeOrMessage } from '../../files/read-text';
@@ -16,6 +16,8 @@ export interface NewFile {
   readonly path: string;
   /** The content, as one string or in chunks. */
   readonly text: string | Iterable<string>;
+  /** The path of the file whose mode and group this one gets, if that file exists. */
+  readonly copyOf?: string | undefined;
 }
 
 export interface Draft {
@@ -43,7 +45,7 @@ export function withDrafts(
     const drafts: Draft[] = [];
     const createdFolders: string[] = [];
     try {
-      for (const { path, text } of files) {
+      for (const { path, text, copyOf } of files) {
         const target = resolve(cwd, path);
         const folder = dirname(target);
         const draft = join(folder, `.regionwise-${process.pid}-${drafts.length}`);
@@ -52,7 +54,7 @@ export function withDrafts(
           const isFirstDraftInFolder = !drafts.some((other) => dirname(other.target) === folder);
           if (isFirstDraftInFolder) await removeAbandonedDrafts(folder);
           drafts.push({ path, draft, target });
-          await writeFile(draft, text, { flag: 'wx', signal });
+          await writeDraft(draft, text, copyOf && resolve(cwd, copyOf), signal);
           signal.throwIfAborted();
         } catch (error) {
           return message(cliMessages.cannotWrite, { path, reason: errorCodeOrMessage(error) });
@@ -64,6 +66,26 @@ export function withDrafts(
       for (const folder of createdFolders.reverse()) await rmdir(folder).catch(() => undefined);
     }
   });
+}
+
+/** Writes one draft. A copy may hold secrets, so only its owner can read it until it has the mode of its original. */
+async function writeDraft(
+  draft: string,
+  text: NewFile['text'],
+  originalPath: string | undefined,
+  signal: AbortSignal,
+): Promise<void> {
+  const original = originalPath ? await stat(originalPath).catch(() => undefined) : undefined;
+  if (!original?.isFile()) return writeFile(draft, text, { flag: 'wx', signal });
+  await writeFile(draft, text, { flag: 'wx', signal, mode: 0o600 });
+  const { mode, gid } = original;
+  // If the group cannot be kept, the new group gets only what everyone may do with the original.
+  const allowed = await chown(draft, -1, gid).then(
+    () => 0o777,
+    () => 0o707 | ((mode & 0o007) << 3),
+  );
+  // Some file systems have no modes.
+  await chmod(draft, mode & allowed).catch(() => undefined);
 }
 
 /** Removes the files of a folder whose names satisfy `shouldRemove`. Errors are ignored. */

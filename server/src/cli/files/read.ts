@@ -7,7 +7,7 @@ import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { limits, type Message, message, nearest } from '#core/base';
 import { looksPasted } from '#core/input';
-import { analyseFile, type Governed, type InputFile, isPlanName } from '#core/workspace';
+import { analyseFile, type Governed, type InputFile, isDumpName, isPlanName } from '#core/workspace';
 import { decode, decodeText } from '../../files/decode';
 import { maxBytesOf, toRelatedFile, whyUnreadable } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
@@ -126,7 +126,11 @@ export async function readInput(
   const absoluteByPath = new Map(
     [...readableFiles, ...relatedFiles].map(({ file, absolute }) => [file.path, absolute]),
   );
-  const allFiles = [...files, ...relatedFiles.map(({ file }) => file)];
+  const dumpPaths = new Set(relatedFiles.flatMap(({ file }) => (file.state ? file.path : [])));
+  const allFiles = [
+    ...files.filter(({ path }) => !dumpPaths.has(path)),
+    ...relatedFiles.map(({ file }) => file),
+  ];
   const projectRoots = [
     terminal.cwd,
     ...[...absoluteByOperand].flatMap(([path, absolute]) => (path === '-' ? [] : absolute)),
@@ -185,9 +189,13 @@ async function readRelatedFiles(
 ): Promise<LocatedFile[]> {
   const readRelated = async (absolute: string, path: string) =>
     toRelatedFile(path, await readText(nodeDisk, absolute, maxBytesOf(path)));
-  const finder = new RelatedFileFinder(filesByAbsolutePath, readRelated, withDumps);
+  // The search of a folder also finds `state/rules.json`. Beside a topology, that is a dump and no file of rules.
+  const givenFiles = new Map(
+    [...filesByAbsolutePath].filter(([, file]) => !(withDumps && file?.inFolder && isDumpName(file.path))),
+  );
+  const finder = new RelatedFileFinder(givenFiles, readRelated, withDumps);
   const relatedFiles: LocatedFile[] = [];
-  for (const [absolute, file] of filesByAbsolutePath) {
+  for (const [absolute, file] of givenFiles) {
     if (file !== undefined) relatedFiles.push(...(await finder.findFor({ file, absolute })));
   }
   return relatedFiles;

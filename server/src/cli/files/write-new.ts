@@ -1,8 +1,19 @@
 import { rename, rm, writeFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
 import { type Message, message } from '#core/base';
+import { isSettings } from '#core/input';
+import type { InputFile } from '#core/workspace';
 import { errorCodeOrMessage } from '../../files/read-text';
 import { cliMessages } from '../messages';
 import { type Draft, type NewFile, withDrafts } from './drafts';
+import { pathIn } from './spelling';
+
+/** Returns the files for the folder of `--output`. Settings that come from that very folder are there already. */
+export function filesIn(folder: string, files: readonly InputFile[], cwd: string): NewFile[] {
+  return files
+    .map(({ path, text, copyOf }) => ({ path: pathIn(folder, path), text, copyOf }))
+    .filter(({ path, copyOf = '' }) => !isSettings(path) || resolve(cwd, path) !== resolve(cwd, copyOf));
+}
 
 /**
  * Creates all files or none, even after Ctrl-C, and never overwrites a file. Returns an error message on failure.

@@ -1,0 +1,122 @@
+/** Writes into the copy of a cluster what its original took from elsewhere: from flags, dumps and today's plan. */
+
+import { copyInFlow } from '../../base/text/edit/copy-yaml';
+import { entries, find, mapAt } from '../../base/text/tree/walk';
+import type { PlanEntry } from '../../input/formats/plan/entries';
+import { measuredRoles, measuresRole, type Plan } from '../../input/formats/plan/plan';
+import { absentNodes } from '../../model/description/absent-nodes';
+import { type Description, describeCluster } from '../../model/description/describe';
+import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
+import { sizeKeys } from '../plan/flags';
+import type { ControlEdits } from '../what-if/control-definition';
+import { isCloseTo } from '../what-if/read-back';
+import { withControlEdits } from '../what-if/rewrite';
+import { measurementEdits, statesMeasurements } from '../what-if/without-dumps';
+import { directiveEdit, stateEdit } from './directives';
+
+const described = ({ cluster, plan }: OpenedCluster) => describeCluster(cluster, plan);
+
+/** Returns the copy with all that it lacks of `original`. What its files cannot take is left out. */
+export function withTakenOver(
+  copy: Proposal,
+  original: OpenedCluster,
+  todaysPlan: Plan | undefined,
+): Proposal {
+  const { version } = original.cluster;
+  const steps: ((one: Proposal) => ControlEdits)[] = [
+    (one) => ({ edits: commentEdits(one, original) }),
+    // A topology that is JSON takes no comment, so its plan states the version.
+    (one) => (lacksVersion(one, original) ? { entries: [{ path: ['version'], yaml: version.value }] } : {}),
+    (one) => ({ entries: loadEntries(one.plan, original.plan, todaysPlan) }),
+    (one) => ({ entries: measuredOnEntries(described(one), described(original)) }),
+    (one) => (lostStoreDump(original) ? measurementEdits(described(original), one) : {}),
+  ];
+  return steps.reduce((one, step) => {
+    const changes = step(one);
+    const after =
+      changes.edits?.length || changes.entries?.length ? withControlEdits(one, changes) : undefined;
+    return after?.ok ? after.result : one;
+  }, copy);
+}
+
+/** Returns true if the copy has the nodes, the states and the measurements of `original`, on machines that it has alone. */
+export function isFaithful(copy: OpenedCluster, original: OpenedCluster): boolean {
+  const nodesOf = (opened: OpenedCluster) => {
+    const { silent, leaving } = absentNodes(described(opened));
+    return described(opened)
+      .nodes.map((node) => `${node.id} ${silent.has(node)} ${leaving.has(node)}`)
+      .sort()
+      .join();
+  };
+  const { tenants, instances } = original.cluster;
+  return (
+    nodesOf(copy) === nodesOf(original) &&
+    !instances.some(({ host }) => host && tenants?.has(host.value)) &&
+    (!lostStoreDump(original) || statesMeasurements(described(original), described(copy)))
+  );
+}
+
+/** Returns true if copies move, so that a proposal has only the measurements from today's dump of the stores. */
+function lostStoreDump({ cluster: { proposed, running } }: OpenedCluster): boolean {
+  return proposed?.today.running?.state.stores !== undefined && running?.state.stores === undefined;
+}
+
+function lacksVersion({ cluster }: OpenedCluster, { cluster: { version } }: OpenedCluster): boolean {
+  const isSame = cluster.version.origin !== 'default' && cluster.version.value === version.value;
+  return version.origin !== 'default' && !isSame;
+}
+
+/** Returns the comments for the version, the name, and the nodes that are down or leaving. */
+function commentEdits(copy: Proposal, original: OpenedCluster) {
+  const { cluster, workspace } = copy;
+  const file = workspace.files.find(({ path }) => path === cluster.path)?.parsed;
+  if (file === undefined) return [];
+  const { version, tiupName, shown } = original.cluster;
+  const { silent, leaving } = absentNodes(described(copy));
+  const absentIds = new Set([...silent, ...leaving].map(({ id }) => id));
+  return [
+    ...(lacksVersion(copy, original) ? [directiveEdit(file, 'version', version.value)] : []),
+    ...(cluster.kubernetes || cluster.tiupName === tiupName ? [] : [directiveEdit(file, 'name', tiupName)]),
+    ...cluster.instances.flatMap((node) => {
+      const state = shown?.states.get(node.id)?.state;
+      return state === undefined || absentIds.has(node.id) ? [] : stateEdit(file, node, state);
+    }),
+  ];
+}
+
+/** Returns the keys of today's workload and measurements that the `joined` plan of a proposal has taken over. */
+function loadEntries(own: Plan | undefined, joined: Plan | undefined, todays: Plan | undefined): PlanEntry[] {
+  return (['workload', 'observed'] as const).flatMap((section) =>
+    entries(mapAt(todays?.root, section)).flatMap(({ key: { text: key }, value }) => {
+      const field = sizeKeys.includes(`${section}.${key}`) ? 'data' : key;
+      const fieldOf = (plan: Plan | undefined): unknown => plan && Reflect.get(plan[section], field);
+      const isTakenOver = !find(mapAt(own?.root, section), key) && fieldOf(joined) === fieldOf(todays);
+      return isTakenOver ? { path: [section, key], yaml: copyInFlow(value) } : [];
+    }),
+  );
+}
+
+/** Returns the keys which say that the plan's measurements were made on today's nodes, where the copy has others. */
+function measuredOnEntries(copy: Description, original: Description): PlanEntry[] {
+  const { plan, measuredOn } = copy.demand.subject;
+  const wanted = original.demand.subject.measuredOn;
+  if (plan === undefined) return [];
+  const entry = (path: string[], stated: number | undefined, value: number | undefined, unit = '') =>
+    value && !isCloseTo(stated, value)
+      ? [{ path: ['observed', ...path], yaml: `${Number(value.toPrecision(6))}${unit}` }]
+      : [];
+  // A used share would mean another amount on other disks.
+  const usedGB = ({ demand: { subject } }: Description) =>
+    (subject.measured.usedBytes?.value.mid ?? 0) / subject.measuredOn.tikv.count / 1e9;
+  const isShare = plan.observed.storeUsed?.value.dimension === 'share';
+  return measuredRoles
+    .filter((role) => measuresRole(plan, role))
+    .flatMap((role) => [
+      ...entry(['nodes', role], measuredOn[role].count, wanted[role].count),
+      ...(plan.observed[`${role}Cpu`]
+        ? entry(['cores', role], measuredOn[role].cores, wanted[role].cores)
+        : []),
+      ...(role === 'tikv' ? entry(['replicas'], measuredOn.copies, wanted.copies) : []),
+      ...(role === 'tikv' && isShare ? entry(['storeUsed'], usedGB(copy), usedGB(original), ' GB') : []),
+    ]);
+}
