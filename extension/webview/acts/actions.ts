@@ -45,9 +45,12 @@ export interface ActionHost {
   openForm(uri: string, cluster: string | undefined, keys: readonly string[] | undefined): void;
   /**
    * Applies all changes as one undoable step, or none of them. Returns `outdated` if a text has changed meanwhile.
-   * `words` has the texts for notifying the user.
+   * `words` has the texts for notifying the user. A host that knows why it must refuse returns a `message`.
    */
-  apply(changes: readonly FileChange[], words: ActionEdit['words']): Promise<'done' | 'outdated' | 'refused'>;
+  apply(
+    changes: readonly FileChange[],
+    words: ActionEdit['words'],
+  ): Promise<'done' | 'outdated' | 'refused' | { readonly message: string }>;
   show(message: string): void;
   /** Lets the user save a page. `uri` is that of the report's document. */
   savePage(page: SavedPage, uri: string): Promise<void>;
@@ -95,7 +98,8 @@ export class Actions {
       if (outcome === 'done' && rollout !== undefined) void host.showChangePlan({ uri: params.uri, rollout });
       if (outcome === 'done') return true;
       const isWorthRepeating = outcome === 'outdated' && attempt < maxAttempts;
-      answer = isWorthRepeating ? await host.request(params) : { message: words.refused };
+      const refusal = typeof outcome === 'string' ? { message: words.refused } : outcome;
+      answer = isWorthRepeating ? await host.request(params) : refusal;
     }
     if ('message' in answer) host.show(answer.message);
     if ('page' in answer) await host.savePage(answer.page, params.uri);

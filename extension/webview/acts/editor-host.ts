@@ -36,6 +36,16 @@ export function editorHost(session: Session, changePanels: ChangePanels): Action
     openForm: (uri, cluster, keys) =>
       void editorCommands.executeCommand(commands.sizeCluster, uri, keys, cluster),
     apply: async (files, words) => {
+      const [taken] = await existingNewFiles(files);
+      if (taken !== undefined) {
+        const path = workspace.asRelativePath(taken);
+        return {
+          message: l10n.t(
+            'Nothing was changed, because {0} exists already. Move or delete it, and try again.',
+            path,
+          ),
+        };
+      }
       const editedFiles = await applyChanges(files, true);
       // A string is the reason why nothing was changed.
       if (typeof editedFiles === 'string') return editedFiles;
@@ -49,6 +59,20 @@ export function editorHost(session: Session, changePanels: ChangePanels): Action
     savePage,
     show: (message) => void window.showInformationMessage(message),
   };
+}
+
+/** Returns the files that the changes would create, but that exist. The server does not read every kind of file. */
+async function existingNewFiles(changes: readonly FileChange[]): Promise<Uri[]> {
+  const uris = changes.flatMap(({ uri, isNew }) => (isNew ? Uri.parse(uri) : []));
+  const found = await Promise.all(
+    uris.map((uri) =>
+      workspace.fs.stat(uri).then(
+        () => [uri],
+        () => [],
+      ),
+    ),
+  );
+  return found.flat();
 }
 
 /** Asks where to save a page, writes it, and offers to open it. */
@@ -98,7 +122,8 @@ export async function applyChanges(
   if (files.some((file) => file.oldDocument !== undefined && !isMadeFor(file, file.oldDocument)))
     return 'outdated';
   const edit = new WorkspaceEdit();
-  for (const { uri, isNew, edits } of files) {
+  // VS Code stops at a file that it cannot create, and keeps the edits before it. So new files come first.
+  for (const { uri, isNew, edits } of [...files].sort((a, b) => Number(b.isNew) - Number(a.isNew))) {
     const contents = new TextEncoder().encode(edits.map(({ newText }) => newText).join(''));
     if (isNew) edit.createFile(uri, { contents, overwrite: false });
     else for (const { range, newText } of edits) edit.replace(uri, toRange(range), newText);

@@ -1,12 +1,17 @@
 import type { ServerCapabilities } from 'vscode-languageserver';
 import { commands } from '../protocol/requests';
 import type { Client } from './client';
+import { applyEditCommand } from './methods/action-commands';
 import { fixAllKind } from './methods/code-action';
 import { completionTriggers } from './methods/completion';
 import { CodeActionKind, TextDocumentSyncKind } from './protocol-values';
 
 /** Returns the server's capabilities. Formatting and folding are left to the editor, which does both well for YAML. */
 export function capabilities(client: Client): ServerCapabilities {
+  const offeredCommands = [
+    ...Object.values(commands),
+    ...(client.takesActionLiterals ? [] : [applyEditCommand]),
+  ];
   return {
     positionEncoding: 'utf-16',
     textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },
@@ -14,7 +19,7 @@ export function capabilities(client: Client): ServerCapabilities {
     completionProvider: { triggerCharacters: completionTriggers, resolveProvider: true },
     codeLensProvider: { resolveProvider: true },
     inlayHintProvider: true,
-    codeActionProvider: {
+    codeActionProvider: !client.takesActionLiterals || {
       codeActionKinds: [CodeActionKind.QuickFix, CodeActionKind.Refactor, fixAllKind],
       resolveProvider: true,
     },
@@ -28,7 +33,7 @@ export function capabilities(client: Client): ServerCapabilities {
     workspace: { workspaceFolders: { supported: true, changeNotifications: true } },
     documentSymbolProvider: { label: 'Regionwise' },
     // A client that runs the commands itself has registered them already, and would refuse a second registration.
-    ...(client.runsCommands ? {} : { executeCommandProvider: { commands: Object.values(commands) } }),
+    ...(client.runsCommands ? {} : { executeCommandProvider: { commands: offeredCommands } }),
     ...(client.pullsDiagnostics
       ? {
           diagnosticProvider: {

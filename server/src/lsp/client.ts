@@ -32,6 +32,13 @@ export interface Client {
   readonly isUntrusted: boolean;
   /** True if the client can open a file on request, in the editor or in a browser. */
   readonly showsDocuments: boolean;
+  /**
+   * False if the client takes only commands as code actions. A client that says nothing about actions or edits gets
+   * literals, because no command could be relied on to make a fix there.
+   */
+  readonly takesActionLiterals: boolean;
+  /** False if the client says that it does not answer `workspace/applyEdit`. */
+  readonly appliesEdits: boolean;
   /** True if the client can fetch an action's edit later, with `codeAction/resolve`. */
   readonly resolvesCodeActionEdits: boolean;
   /** True if the client shows an action that cannot be chosen, with the reason. */
@@ -68,6 +75,7 @@ export interface CompletionClient {
 export function readClient(params: InitializeParams): Client {
   const { workspace, textDocument, window } = params.capabilities;
   const options = readOptions(params.initializationOptions);
+  const actions = textDocument?.codeAction;
   const watchCapabilities = workspace?.didChangeWatchedFiles;
   return {
     pullsDiagnostics:
@@ -85,6 +93,12 @@ export function readClient(params: InitializeParams): Client {
     runsCommands: options.runsCommands === true,
     isUntrusted: options.untrusted === true,
     showsDocuments: window?.showDocument?.support === true,
+    // Only a literal can be resolved.
+    takesActionLiterals:
+      (actions?.codeActionLiteralSupport ?? actions?.resolveSupport) !== undefined ||
+      (actions ?? workspace?.applyEdit) === undefined ||
+      options.runsCommands === true,
+    appliesEdits: workspace?.applyEdit !== false,
     resolvesCodeActionEdits: textDocument?.codeAction?.resolveSupport?.properties.includes('edit') === true,
     showsDisabledActions: textDocument?.codeAction?.disabledSupport === true,
     hasVersionedEdits: workspace?.workspaceEdit?.documentChanges === true,

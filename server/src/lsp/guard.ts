@@ -20,7 +20,7 @@ export class ErrorLog {
 
 /**
  * Wraps a request handler so that it never throws. An error is logged once, and `fallback` gives the answer. The
- * handler does not run for a request that is already cancelled.
+ * handler does not run for a request that is already cancelled. It may throw `ContentModified`, which the client gets.
  */
 export function catchingErrors<P, R, E = void>(
   log: ErrorLog,
@@ -34,6 +34,7 @@ export function catchingErrors<P, R, E = void>(
       const answer = await handle(params, token);
       return token.isCancellationRequested ? cancelled<E>() : answer;
     } catch (error) {
+      if (error instanceof ResponseError && error.code === LSPErrorCodes.ContentModified) return error;
       log.report(method, error);
       return fallback(params);
     }

@@ -76,6 +76,8 @@ export const messages = {
   commandFailed: tr('The command failed. The log of the language server has the cause.'),
   noFindings: tr('The open files have no findings. Open a file that has one, or give the code of a rule.'),
   openEmpty: tr('Open an empty topology.yaml first.'),
+  actionOutdated: tr('This action does not fit the files as they are now. Ask for the actions again.'),
+  appliesNoEdits: tr('This editor does not let a language server change files.'),
   notCreated: tr('{path} could not be created. Check that its name is free and its folder is writable.'),
   notWritten: tr('{path} could not be written. Check that it is writable, and try again.'),
   pageWritten: tr('Open {path} to read it.'),

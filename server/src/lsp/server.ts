@@ -62,7 +62,8 @@ import type { Host } from './host';
 import { hover } from './hover/hover';
 import { codeLenses, resolveCodeLens } from './lenses/code-lens';
 import { answerRefused } from './life-cycle';
-import { codeActions, resolveCodeAction } from './methods/code-action';
+import { actionsOrCommands } from './methods/action-commands';
+import { resolveCodeAction } from './methods/code-action';
 import { completions } from './methods/completion';
 import { resolveCompletion } from './methods/completion-resolve';
 import { definition } from './methods/definition';
@@ -193,7 +194,7 @@ function registerRequestHandlers(session: Session): void {
   connection.onCodeLens(wrap('codeLens', nullAnswer, codeLenses));
   connection.onCodeLensResolve(wrap('codeLens/resolve', unchangedItem, resolveCodeLens));
   connection.languages.inlayHint.on(wrap('inlayHint', nullAnswer, inlayHints));
-  connection.onCodeAction(wrap('codeAction', nullAnswer, codeActions));
+  connection.onCodeAction(wrap('codeAction', nullAnswer, actionsOrCommands));
   connection.onCodeActionResolve(wrap('codeAction/resolve', unchangedItem, resolveCodeAction));
   connection.onDefinition(wrap('definition', nullAnswer, definition));
   connection.onReferences(wrap('references', nullAnswer, references));

@@ -235,7 +235,8 @@ export class LanguageClient {
   }
 
   actionsAt(uri: string, what: string, only?: string[]): Promise<CodeAction[]> {
-    const context = { diagnostics: [], ...(only === undefined ? {} : { only }) };
+    // Without a kind, this is the request that an editor sends when the cursor moves.
+    const context = { diagnostics: [], ...(only === undefined ? { triggerKind: 2 } : { only }) };
     return this.ask('textDocument/codeAction', uri, { range: rangeOf(this.document(uri), what), context });
   }
 

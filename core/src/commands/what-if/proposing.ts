@@ -5,7 +5,7 @@
 
 import { once } from '../../base/collections/remembered';
 import { type Language, localized, type Message, message, tr, verbatim } from '../../base/messages/message';
-import type { Result } from '../../base/result';
+import { type Result, refused } from '../../base/result';
 import type { Steps } from '../../base/steps';
 import { editTitle, parseEdit } from '../../generate/reshape/cluster-edit';
 import { editableProposal, withEdit } from '../../generate/reshape/reshape';
@@ -18,18 +18,30 @@ import type { TriedRemedy } from './remedies';
 
 const valueTitle = tr('{label}: {value}');
 
+const failedPart = tr(
+  'Nothing was changed, because “{title}” cannot be made. {problem} Take that edit out of the proposal first.',
+);
+
 /** One entry of the list. The user can take each back alone. */
 export interface ProposalPart {
   /** The name of a control, `remedy`, or the index of an edit. */
   readonly key: string | number;
   readonly title: Message;
-  /** Why an edit does not fit the files. The proposal is then made without it. */
+  /** Why an edit does not fit the files. The proposal is then shown without it, and cannot be applied. */
   readonly problem?: Message;
 }
 
 export interface Proposed {
   readonly proposal: Proposal;
   readonly parts: readonly ProposalPart[];
+}
+
+/** Returns the proposal only if all its parts were made. Half of it may do harm, as a removal without its replacement does. */
+export function withAllParts({ proposal, parts }: Proposed): Result<Proposal> {
+  const failed = parts.find(({ problem }) => problem !== undefined);
+  return failed?.problem === undefined
+    ? { ok: true, result: proposal }
+    : refused(failedPart, { title: failed.title, problem: failed.problem });
 }
 
 /** Makes the proposals for one version of the files. */

@@ -35,7 +35,7 @@ import { unanswerable } from '../../workspace/unanswerable';
 import type { Workspace } from '../../workspace/workspace';
 import { type CapacityHeadline, filesHeadline, triedHeadline } from './headline';
 import { addressNotes, removalNotes } from './machine-notes';
-import { type Proposed, Proposer } from './proposing';
+import { type Proposed, Proposer, withAllParts } from './proposing';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
 import { type Remedies, remediesOf } from './remedies';
 import { savingOf } from './saving';
@@ -125,7 +125,8 @@ export class WhatIf {
 
   /** Returns the changes that the *Apply* button makes, one for each file. The list is empty if no value differs. */
   changes(wanted: Wanted): Result<readonly FileChange[]> {
-    const proposed = toEnd(this.proposing(wanted));
+    const listed = toEnd(this.listing(wanted));
+    const proposed = listed.ok ? withAllParts(listed.result) : listed;
     return proposed.ok
       ? {
           ok: true,

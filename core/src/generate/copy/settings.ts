@@ -34,7 +34,7 @@ export function withSettings(copies: readonly InputFile[], originals: readonly A
         key.text === 'path' ? [] : `${copyInFlow(key)}: ${copyInFlow(value)}`,
       );
       const itemFor = ({ path }: InputFile) =>
-        `{ ${[...otherPairs, `path: ${JSON.stringify(`/${path}`)}`].join(', ')} }`;
+        `{ ${[...otherPairs, `path: ${JSON.stringify(path)}`].join(', ')} }`;
       return { isKept, items: isKept ? [copyInFlow(item)] : copies.filter(wasSilenced).map(itemFor) };
     }),
   );

@@ -6,6 +6,7 @@ import type { PlanEntry } from '../../input/formats/plan/entries';
 import { measuredRoles, measuresRole, type Plan } from '../../input/formats/plan/plan';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { type Description, describeCluster } from '../../model/description/describe';
+import { storeDisks } from '../../model/description/store-disks';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
 import { sizeKeys } from '../plan/flags';
 import type { ControlEdits } from '../what-if/control-definition';
@@ -52,7 +53,20 @@ export function isFaithful(copy: OpenedCluster, original: OpenedCluster): boolea
   return (
     nodesOf(copy) === nodesOf(original) &&
     !instances.some(({ host }) => host && tenants?.has(host.value)) &&
+    hasSameFreeRoom(described(copy), described(original)) &&
     (!lostStoreDump(original) || statesMeasurements(described(original), described(copy)))
+  );
+}
+
+/** The share of a disk by which two clusters may differ. With usual growth, it moves a date by about a month. */
+const negligibleShare = 0.02;
+
+/** Returns true if as much of each disk is taken by other things than its store. Only a dump can measure that. */
+function hasSameFreeRoom(copy: Description, original: Description): boolean {
+  const otherBytes = (cluster: Description, id: string) => storeDisks(cluster).get(id)?.otherBytes ?? 0;
+  return original.stores.every(
+    ({ node: { id }, store }) =>
+      Math.abs(otherBytes(copy, id) - otherBytes(original, id)) <= negligibleShare * store.capacityBytes,
   );
 }
 

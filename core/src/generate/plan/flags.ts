@@ -99,7 +99,7 @@ const maxKeyParts = 12;
  * is set for it, as in `hosts.10.1.1.11.cpu`. Any part may also be in quotes.
  */
 function keyPath(key: string, isCollection: boolean): string[] {
-  const parts = key.match(/(?<=^|\.)(?:"[^"]*"(?=\.|$)|[^.]*)/g) ?? [];
+  const parts: readonly string[] = key.match(/(?<=^|\.)(?:"[^"]*"(?=\.|$)|[^.]*)/g) ?? [];
   const unquoted = (path: readonly string[]) =>
     path.slice(0, maxKeyParts).map((part) => part.replace(/^"(.*)"$/, '$1'));
   if (parts[0] !== 'hosts' || parts.length < 3) return unquoted(parts);

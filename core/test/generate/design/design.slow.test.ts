@@ -193,6 +193,15 @@ describe('design', () => {
       assert.equal(files[0]?.text, today[0]?.text);
     });
 
+    it('scales a measurement along with --data', () => {
+      const today = designed(workload + catalogue).files;
+      const measured = 'workload: { data: 1 TB, qps: 1000 }\nobserved: { storeUsed: 300 GB }\n';
+      const { files } = designed(measured, { from: today, flags: { data: '2TB' } });
+      const used = Number(/storeUsed: ([\d.]+) GB/.exec(files[1]?.text ?? '')?.[1]);
+      // Logs and other fixed parts of a store do not double.
+      assert.ok(used > 550 && used <= 600, files[1]?.text);
+    });
+
     it('has no design if more nodes cannot reach the survival level', () => {
       const { result } = designed(more, { from: designed(workload + catalogue).files });
       assert.equal(result.ok, false);

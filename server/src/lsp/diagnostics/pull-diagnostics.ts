@@ -9,13 +9,24 @@ import { sendStatus } from './status';
 export function pullDiagnostics(
   session: Session,
   params: DocumentDiagnosticParams,
-): DocumentDiagnosticReport {
+): DocumentDiagnosticReport | Promise<DocumentDiagnosticReport> {
   startPulling(session);
   const document = session.documents.get(params.textDocument.uri);
-  if (document === undefined || session.documents.read(document).kind === 'none') return noDiagnostics();
+  if (document === undefined) return closedFileDiagnostics(session, params.textDocument.uri);
+  if (session.documents.read(document).kind === 'none') return noDiagnostics();
   const { diagnostics } = documentDiagnostics(session, document);
   sendStatus(session, document);
   return { kind: DocumentDiagnosticReportKind.Full, items: [...diagnostics] };
+}
+
+/** A client may also ask about a file that it has not opened. That file is read from the disk. */
+async function closedFileDiagnostics(session: Session, uri: string): Promise<DocumentDiagnosticReport> {
+  const items = await session.documents.withDocument(uri, async (document) =>
+    session.documents.read(document).kind === 'none'
+      ? []
+      : documentDiagnostics(session, document).diagnostics,
+  );
+  return { kind: DocumentDiagnosticReportKind.Full, items: [...(items ?? [])] };
 }
 
 export function noDiagnostics(): DocumentDiagnosticReport {

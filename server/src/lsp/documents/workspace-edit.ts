@@ -2,10 +2,12 @@
 
 import type { CreateFile, TextEdit, WorkspaceEdit } from 'vscode-languageserver';
 
-import { type FileChange, LineIndex } from '#core/base';
+import { type FileChange, LineIndex, translate } from '#core/base';
+import { showMessage } from '../commands/show-message';
 import { toRange } from '../convert';
+import { messages } from '../messages';
 import { knownTextAt, planUriAt, uriBeside } from '../requests/new-plan';
-import type { Session } from '../session';
+import { type Session, sessionLanguage } from '../session';
 
 type Operation = CreateFile | { textDocument: { uri: string; version: number | null }; edits: TextEdit[] };
 
@@ -48,8 +50,10 @@ export function toWorkspaceEdit(
   const documentChanges = documentChangesOf(session, changes, uriOf);
   if (documentChanges === undefined) return undefined;
   const documentEdits = documentChanges.filter((one) => 'edits' in one);
-  const needsNewFile = documentEdits.length < documentChanges.length;
-  if (needsNewFile) return createsFiles ? { documentChanges } : undefined;
+  // A client may stop at the first operation that fails. Files are created first, so that nothing is edited then.
+  const creations = documentChanges.filter((one) => 'kind' in one);
+  if (creations.length > 0)
+    return createsFiles ? { documentChanges: [...creations, ...documentEdits] } : undefined;
   if (hasVersionedEdits) return { documentChanges };
   return {
     changes: Object.fromEntries(documentEdits.map(({ textDocument, edits }) => [textDocument.uri, edits])),
@@ -59,23 +63,26 @@ export function toWorkspaceEdit(
 /** Asks the client to make the changes, and returns whether it did. */
 export async function applyChanges(session: Session, changes: readonly FileChange[]): Promise<boolean> {
   const edit = toWorkspaceEdit(session, changes);
-  return edit !== undefined && (await session.connection.workspace.applyEdit(edit)).applied;
+  return edit !== undefined && applyEdit(session, edit);
+}
+
+/** Sends `workspace/applyEdit`, and returns whether the client made the edit. Tells the user if the client never does. */
+export async function applyEdit(session: Session, edit: WorkspaceEdit): Promise<boolean> {
+  if (session.client.appliesEdits) return (await session.connection.workspace.applyEdit(edit)).applied;
+  showMessage(session, 'error', translate(messages.appliesNoEdits, sessionLanguage(session)));
+  return false;
 }
 
 /** Asks the client to create a file, and returns whether it did. An existing file is never overwritten. */
-export async function createFile(
-  { client, connection }: Session,
-  uri: string,
-  newText: string,
-): Promise<boolean> {
+export async function createFile(session: Session, uri: string, newText: string): Promise<boolean> {
   const start = { line: 0, character: 0 };
   const content = {
     textDocument: { uri, version: null },
     edits: [{ range: { start, end: start }, newText }],
   };
   return (
-    client.createsFiles &&
-    (await connection.workspace.applyEdit({ documentChanges: [createFileOperation(uri), content] })).applied
+    session.client.createsFiles &&
+    applyEdit(session, { documentChanges: [createFileOperation(uri), content] })
   );
 }
 

@@ -13,6 +13,7 @@ import {
   render,
   scalarRangeAt,
   type Template,
+  translate,
 } from '#core/base';
 import { type ChosenFix, checkFixes, fixesOf, safeFixes, withFindingsOf } from '#core/check';
 import { toRange, touches } from '../convert';
@@ -20,7 +21,7 @@ import type { OpenDocument } from '../documents/document';
 import { whyNotEditable } from '../documents/editable';
 import { toWorkspaceEdit } from '../documents/workspace-edit';
 import { messages } from '../messages';
-import { CodeActionKind } from '../protocol-values';
+import { CodeActionKind, LSPErrorCodes, ResponseError } from '../protocol-values';
 import { languageOf, type Session } from '../session';
 import { planActions } from './plan-actions';
 import { type RemedyReference, remediesAt, remedyChanges } from './remedy-actions';
@@ -102,12 +103,21 @@ async function reshapeActions(
 /** Returns an action without its edit. A client that cannot ask for the edit later gets it now, or else no action. */
 function deferred(session: Session, action: CodeAction): CodeAction[] {
   if (session.client.resolvesCodeActionEdits) return [action];
-  const resolved = resolveCodeAction(session, action);
+  const resolved = withEdit(session, action);
   return resolved.edit === undefined ? [] : [resolved];
 }
 
-/** Answers `codeAction/resolve` by adding the edit to an action that was sent without one. */
+/** Answers `codeAction/resolve`. An action that no longer fits the files gets an error, so that the client can say so. */
 export function resolveCodeAction(session: Session, action: CodeAction): CodeAction {
+  const reference = readReference(action.data);
+  const resolved = withEdit(session, action);
+  if (reference === undefined || resolved.edit !== undefined) return resolved;
+  const text = translate(messages.actionOutdated, languageOf(session, reference.uri));
+  throw new ResponseError(LSPErrorCodes.ContentModified, text);
+}
+
+/** Adds the edit to an action that was made without one, if it still fits the files. */
+function withEdit(session: Session, action: CodeAction): CodeAction {
   const reference = readReference(action.data);
   const document = reference && session.documents.get(reference.uri);
   if (document === undefined || document.revision !== reference?.revision) return action;

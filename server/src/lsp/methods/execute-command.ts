@@ -13,6 +13,7 @@ import { simulateFailure } from '../commands/simulate-failure';
 import { sizeCluster } from '../commands/size-cluster';
 import { messages } from '../messages';
 import { type Session, sessionLanguage } from '../session';
+import { applyActionEdit, applyEditCommand } from './action-commands';
 
 type CommandHandler = (session: Session, args: readonly unknown[], token: CancellationToken) => Promise<void>;
 
@@ -37,6 +38,7 @@ export async function executeCommand(
 ): Promise<null> {
   try {
     if (isKnownCommand(command)) await commandHandlers[command](session, args, token);
+    else if (command === applyEditCommand) await applyActionEdit(session, args);
   } catch (error) {
     showMessage(session, 'error', translate(messages.commandFailed, sessionLanguage(session)));
     throw error;

@@ -36,8 +36,8 @@ export async function editsAtLine(
   { range, context }: CodeActionParams,
 ): Promise<OfferedEdit[]> {
   const { analysis, clusters, lines } = session.documents.read(document);
-  const isAsked =
-    context.triggerKind === undefined ? context.only !== undefined : context.triggerKind === invoked;
+  // `triggerKind` is optional, and a client that never sends it must get the edits too.
+  const isAsked = (context.triggerKind ?? invoked) === invoked;
   if (!isAsked || analysis.files.some((file) => file.path === document.path && fileHasSyntaxError(file)))
     return [];
   const language = languageOf(session, document.uri);

@@ -43,7 +43,7 @@ const stores = (...states: string[]) =>
       },
       status: {
         capacity: '1000GiB',
-        available: '350GiB',
+        available: '390GiB',
         used_size: '600GiB',
         region_count: 9000,
         region_size: 1536000,
@@ -82,7 +82,7 @@ const rows: readonly Row[] = [
       'today/topology.yaml': `${topology}colour: red\n`,
     },
     addTidb,
-    { '.regionwise.yaml': /^clusterVersion: v7.5.0\nignore:\n.*tiup\/\*, path: "\/topology.yaml"/ },
+    { '.regionwise.yaml': /^clusterVersion: v7.5.0\nignore:\n.*tiup\/\*, path: "topology.yaml"/ },
   ],
   [
     'settings with a comment',
@@ -205,7 +205,7 @@ describe('compare --output', () => {
     return figures;
   };
 
-  for (const [title, files, args, written] of partOf(rows, 7, { keeps: (row) => rows.indexOf(row) < 3 }))
+  for (const [title, files, args, written] of partOf(rows, 14, { keeps: (row) => rows.indexOf(row) < 3 }))
     it(`writes a folder that gives the table’s answers, with ${title}`, () => {
       desk.write(files);
       const table = write(...args, '--format', 'json');
@@ -225,10 +225,15 @@ describe('compare --output', () => {
       assert.equal(statSync(at(`wanted/${path}`)).mode & 0o777, mode);
   });
 
-  it('says so if only a dump has one of the stores', () => {
-    desk.write({ 'today/state/store.json': stores('Up', 'Up', 'Up', 'Up') });
-    assert.match(write(...addTikv).err, /may differ/);
-  });
+  const unwritable = {
+    'one of the stores': stores('Up', 'Up', 'Up', 'Up'),
+    'other data on the disks': stores('Up', 'Up', 'Up').replaceAll('390GiB', '340GiB'),
+  };
+  for (const [what, dump] of partOf(Object.entries(unwritable), 2))
+    it(`says so if only a dump has ${what}`, () => {
+      desk.write({ 'today/state/store.json': dump });
+      assert.match(write(...addTikv).err, /may differ/);
+    });
 
   it('leaves nothing if the page or one file cannot be written', () => {
     desk.write(policies);
