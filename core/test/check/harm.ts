@@ -94,6 +94,8 @@ function added(before: readonly Finding[], after: readonly Finding[]): string[] 
   const told = (findings: readonly Finding[]) =>
     findings
       .filter(({ severity }) => severity === 'error' || severity === 'warning')
+      // A fix that adds machines must leave the warning about their stand-ins.
+      .filter(({ code }) => code !== 'tiup/stand-in')
       .map(({ severity, code }) => `${severity} ${code}`);
   const known = told(before);
   return told(after).flatMap((each) => {

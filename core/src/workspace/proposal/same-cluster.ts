@@ -14,8 +14,9 @@ export function isSameCluster(before: Cluster, after: Cluster): boolean {
   if (shareNode(before, after)) return true;
   if (before.tiupName !== undefined && after.tiupName !== undefined)
     return before.tiupName === after.tiupName;
-  // No machine has an address that ends in `.invalid`, so such a file cannot describe another running cluster.
-  return after.instances.every(({ host }) => host?.value.endsWith('.invalid'));
+  // No machine has an address that ends in `.invalid`, so such a file cannot describe another running cluster. If it
+  // names a former node, it belongs to that node's cluster.
+  return !after.formerNodes?.length && after.instances.every(({ host }) => host?.value.endsWith('.invalid'));
 }
 
 function shareNode(one: Cluster, other: Cluster): boolean {
