@@ -133,6 +133,19 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.closeAll();
   });
 
+  await tally.step('Refactor asks for the hardware of a new machine', async () => {
+    await workbench.openFile('orders/orders.yaml');
+    await workbench.goTo(read('orders.yaml').split('\n').indexOf('tidb_servers:') + 2, 12);
+    const action = page.locator('.action-widget .monaco-list-row', { hasText: 'with other hardware' });
+    await workbench.repeatUntil(() => page.keyboard.press('Control+.'), action);
+    const box = page.locator('.quick-input-widget', { hasText: 'with other hardware' });
+    await workbench.clickUntil(action, box);
+    await box.locator('input[type=text]').fill('cpu=many');
+    await box.getByText('No machine has').waitFor();
+    await page.keyboard.press('Escape');
+    await workbench.closeAll();
+  });
+
   await tally.step('Refactor moves a machine', async () => {
     await workbench.openFile('orders/orders.yaml');
     await workbench.goTo(read('orders.yaml').split('\n').indexOf('  - host: 10.9.1.9') + 1, 12);

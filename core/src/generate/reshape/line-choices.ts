@@ -237,7 +237,11 @@ function instanceEdits(
       title: message(isAlone ? titles.removeMachine : titles.removeNode, { name }),
     },
     ...(label
-      ? [asking(titles.rename, prompts.name, [`rename ${label.value} `, 'east-1'], { zone: label.value })]
+      ? [
+          asking(titles.rename, prompts.name, [`rename ${level}=${label.value} `, 'east-1'], {
+            zone: label.value,
+          }),
+        ]
       : []),
   ];
 }

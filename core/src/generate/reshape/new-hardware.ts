@@ -140,7 +140,12 @@ export function equipping(isNew: (instance: Instance) => boolean, hardware: NewH
           const factor = factors.get(machineOf(instance)) ?? 1;
           return factor === 1 ? [] : make(cluster, instance, resource, factor);
         });
-      const sizes = eachScaled(start, scaledSettings);
+      const sizes = [
+        ...eachScaled(start, scaledSettings),
+        ...(resource === 'memory'
+          ? machinesIn(start).flatMap((machine) => dividedCaches(start.cluster, machine, amount))
+          : []),
+      ];
       const keys = [...new Set(sizes.map(({ key }) => key))].join(', ');
       const instances = machinesIn(start).flat();
       const isGuessed = instances.some(
@@ -192,8 +197,22 @@ function factorOf(cluster: Cluster, machine: Machine, resource: Resource, amount
   } as const;
   const [key, whole] = defaults[resource];
   const stated = sum(machine.filter(isTiKV).map((store) => statedAmount(cluster, store, key)));
+  return stated === 0 ? 1 : (whole * storesShare(machine, resource)) / stated;
+}
+
+function storesShare(machine: Machine, resource: Resource): number {
   const isShared = machine.some(({ role }) => role === 'tiflash' || (role === 'tidb' && resource !== 'disk'));
-  return stated === 0 ? 1 : whole / stated / (isShared ? 2 : 1);
+  return isShared ? 0.5 : 1;
+}
+
+/** Returns the caches for a machine's several stores if they state none. Each would take that of the whole machine. */
+function dividedCaches(cluster: Cluster, machine: Machine, memoryBytes: number): NewSize[] {
+  const stores = machine.filter(isTiKV);
+  const isLimited = (store: Instance) =>
+    limitOf(cluster, store, 'memory') || settingKeys.memory.some((key) => scalarSetting(cluster, store, key));
+  if (stores.length < 2 || stores.some(isLimited)) return [];
+  const bytes = (defaultCacheShare() * memoryBytes * storesShare(machine, 'memory')) / stores.length;
+  return stores.map((instance) => ({ instance, key: cacheKey, bytes }));
 }
 
 type Scale<Item> = (

@@ -1,6 +1,8 @@
 /** Writes small clusters for the tests of the edits, and makes edits on them. */
 
 import { strict as assert } from 'node:assert';
+import { readdirSync, readFileSync } from 'node:fs';
+import { groupBy } from '#core/base/collections/maps';
 import { render } from '#core/base/messages/message';
 import type { Result } from '#core/base/result';
 import { filesToWrite } from '#core/commands/compare/files-to-write';
@@ -96,6 +98,21 @@ ${hostLine({ zone: tikv.length, number: 131 })}`;
           },
         ]),
   ];
+}
+
+/** Returns the nodes of a role in each zone, such as `z1:2 z2:2`. `?` stands for an unknown zone. */
+export function spread(files: readonly InputFile[], role: string, level = 'zone'): string {
+  const nodes = describedIn(files).nodes.filter((node) => node.role === role);
+  return [...groupBy(nodes, ({ domains }) => domains.get(level) ?? '?')]
+    .map(([name, members]) => `${name}:${members.length}`)
+    .sort()
+    .join(' ');
+}
+
+export function sample(folder: string): InputFile[] {
+  return readdirSync(`samples/${folder}`)
+    .filter((path) => /\.(yaml|json|sql)$/.test(path) && !path.includes('scenario'))
+    .map((path) => ({ path, text: readFileSync(`samples/${folder}/${path}`, 'utf8') }));
 }
 
 export function opened(files: readonly InputFile[]): OpenedCluster {

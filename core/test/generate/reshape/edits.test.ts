@@ -1,30 +1,23 @@
 import { strict as assert } from 'node:assert';
-import { readdirSync, readFileSync } from 'node:fs';
-import { groupBy } from '#core/base/collections/maps';
 import { render } from '#core/base/messages/message';
 import { compare } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
-import { describedIn, edited, filesOf, opened, type Shape, threeZones, tryEdits } from './clusters';
-
-/** Returns the nodes of a role in each zone, such as `z1:2 z2:2`. `?` stands for an unknown zone. */
-function spread(files: readonly InputFile[], role: string, level = 'zone'): string {
-  const nodes = describedIn(files).nodes.filter((node) => node.role === role);
-  return [...groupBy(nodes, ({ domains }) => domains.get(level) ?? '?')]
-    .map(([name, members]) => `${name}:${members.length}`)
-    .sort()
-    .join(' ');
-}
+import {
+  describedIn,
+  edited,
+  filesOf,
+  opened,
+  type Shape,
+  sample,
+  spread,
+  threeZones,
+  tryEdits,
+} from './clusters';
 
 /** Returns the replicas, the location labels and the isolation level. */
 function replication(files: readonly InputFile[]): string {
   const { maxReplicas, locationLabels, isolationLevel } = opened(files).cluster.replication;
   return `${maxReplicas.value} by ${locationLabels.value.join('/')}, ${isolationLevel.value || 'not isolated'}`;
-}
-
-function sample(folder: string): InputFile[] {
-  return readdirSync(`samples/${folder}`)
-    .filter((path) => /\.(yaml|json|sql)$/.test(path) && !path.includes('scenario'))
-    .map((path) => ({ path, text: readFileSync(`samples/${folder}/${path}`, 'utf8') }));
 }
 
 const textOf = (files: readonly InputFile[], path = 'topology.yaml') =>

@@ -18,6 +18,7 @@ import {
   filesOf,
   opened,
   type Shape,
+  sample,
   threeZones,
   tryEdits,
   usualPlan,
@@ -29,6 +30,7 @@ const shapes: fc.Arbitrary<Shape> = fc
   .record({
     tikv: fc.constantFrom([3], [4], [2, 2], [1, 1, 1], [2, 2, 2], [3, 2, 2], [1, 2, 1, 2]),
     levels: fc.constantFrom<readonly string[]>(
+      [],
       [],
       ['host'],
       ['zone', 'host'],
@@ -73,7 +75,23 @@ const domain = fc.oneof(
     'pd=10.0.1.1:2379',
   ),
 );
+const machines = fc.oneof(domain, fc.constantFrom('all', 'tikv', 'tikv', 'pd', 'tidb', 'tiflash'));
 const edits = fc.oneof(
+  fc
+    .tuple(machines, fc.constantFrom('zone=z2', 'zone=z1,z2,z3', 'zone=z1,z2,z3 rack=r0,r1', 'rack=1'))
+    .map((words) => `place ${words.join(' ')}`),
+  fc
+    .tuple(
+      machines,
+      fc.constantFrom('', '', 'count=3', 'count=7'),
+      fc.subarray(['cpu=48', 'memory=192GiB', 'disk=3TB']),
+    )
+    .map((words) => `replace ${words.flat().join(' ')}`),
+  fc
+    .constantFrom('', 'write=1 compute=3')
+    .map((counts) => `tiflash-s3 bucket=lake endpoint=https://s3.example.com ${counts}`),
+  fc.constantFrom('1 tikv', '3 tikv', '1 tidb', '1 pd', '1 tikv zone=z1').map((nodes) => `remove ${nodes}`),
+  fc.constantFrom('z1 east-1', 'z2 007', 'new-tikv-1.invalid 10.0.9.9').map((names) => `rename ${names}`),
   fc
     .tuple(
       fc.integer({ min: 1, max: 3 }),
@@ -82,31 +100,38 @@ const edits = fc.oneof(
     )
     .map((words) => `add ${words.join(' ')}`),
   domain.map((one) => `remove ${one}`),
-  fc.tuple(domain, zone).map((words) => `move ${words.join(' ')}`),
+  fc.tuple(domain, fc.oneof(zone, fc.constant('rack=r0'))).map((words) => `move ${words.join(' ')}`),
   fc.constantFrom(1, 3, 5).map((count) => `replicas ${count}`),
   zone.map((one) => `leaders ${one}`),
   fc.constantFrom(2, 3).map((count) => `racks ${count}`),
   fc.constantFrom(1, 2, 3).map((count) => `stores-per-machine ${count}`),
-  fc.constantFrom('three-zones', 'three-regions', 'two-cities').map((name) => `layout ${name}`),
+  fc
+    .constantFrom('three-zones', 'three-regions', 'two-cities', 'two-cities far=z3')
+    .map((name) => `layout ${name}`),
   fc.constantFrom('workload.data=2TB', 'workload.qps=20k', 'hardware.tikv.cpu=16').map((one) => `set ${one}`),
 );
 
-const draws = fc.record({
-  shape: shapes,
-  style: styles,
-  seed: fc.nat(),
-  edits: fc.array(edits, { minLength: 1, maxLength: 4 }),
-});
+const manifests = fc.constantFrom('kubernetes', 'operator-v2', 'disaggregated-kubernetes');
+const manifestEdits = edits.filter((edit) =>
+  /^((add|remove) \d \w+ ?$|replicas|set|layout three-zones)/.test(edit),
+);
+
+const drawsOf = (shape: fc.Arbitrary<Shape | string>, edit: fc.Arbitrary<string>) =>
+  fc.record({ shape, style: styles, seed: fc.nat(), edits: fc.array(edit, { minLength: 1, maxLength: 4 }) });
+const draws = fc.oneof(
+  { weight: 5, arbitrary: drawsOf(shapes, edits) },
+  { weight: 1, arbitrary: drawsOf(manifests, manifestEdits) },
+);
 type Drawn = typeof draws extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** The reasons for which a drawn edit may be refused. Any other is a fault. */
 const fairRefusals =
-  /has no |is not a (kind|location)|no location labels|at least one|has the level|no nodes outside|there already|far city|replicas need \d+ TiKV, but|can never be placed/;
+  /has no |is not a (kind|location)|no location labels|at least one|has the level|no nodes outside|there already|far city|replicas need \d+ TiKV, but|can never be placed|copies need|a TiKV of its own|number of PD alone|on S3 already|neither a stand-in|manifests have no/;
 
 /** Returns the files in their style, and those of the drawn edits that can be made one after the other. */
 function prepared({ shape, style, seed, edits: wanted }: Drawn) {
   const random = randomStream(seed, 'style');
-  const files = filesOf(shape).map(({ path, text }) => ({
+  const files = (typeof shape === 'string' ? sample(shape) : filesOf(shape)).map(({ path, text }) => ({
     path,
     text: restyled(text, style, () => random.unit()),
   }));
@@ -116,6 +141,7 @@ function prepared({ shape, style, seed, edits: wanted }: Drawn) {
     const result = tryEdits(files, [...made, edit]);
     if (result.ok) {
       made.push(edit);
+      keepsItsPromise(edit, after, result.result);
       after = result.result;
     } else {
       const problem = render(result.problem, language);
@@ -124,6 +150,18 @@ function prepared({ shape, style, seed, edits: wanted }: Drawn) {
     }
   }
   return { files, made, after };
+}
+
+/** Asserts that `place` keeps the nodes, and that `replace` keeps the number of PD, and without a count that of each role. */
+function keepsItsPromise(edit: string, ...versions: readonly InputFile[][]): void {
+  if (!/^(re)?place /.test(edit)) return;
+  const [before, after] = versions.map((files) =>
+    describedIn(files)
+      .nodes.filter(({ role }) => role === 'pd' || !edit.includes('count='))
+      .map(({ id, role }) => (edit.startsWith('place') ? id : role))
+      .sort(),
+  );
+  assert.deepEqual(after, before, edit);
 }
 
 function errorsOf(files: readonly InputFile[]): string[] {
@@ -145,7 +183,7 @@ function keepsTheFiles(drawn: Drawn): void {
   const ids = new Set(describedIn(after).nodes.map(({ id }) => id));
   const removesNodes =
     describedIn(files).nodes.some(({ id }) => !ids.has(id)) ||
-    made.some((edit) => /^(remove|move|layout)/.test(edit));
+    made.some((edit) => /^(remove|move|layout|replace|tiflash-s3)/.test(edit));
   for (const { path, text } of files) {
     const newText = after.find((file) => file.path === path)?.text ?? '';
     const lost = (text.match(/# at \S*/g) ?? []).filter(

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import type { CodeAction } from 'vscode-languageserver';
-import type { ReportActionAnswer } from '#server/protocol/report-action';
+import type { EditQuestion, ReportActionAnswer } from '#server/protocol/report-action';
 import { designStages, type WhatIfAnswer } from '#server/protocol/what-if';
 import { filesOf, threeZones } from '../../../../core/test/generate/reshape/clusters';
 import { textOf } from '../../report/fixture';
@@ -9,7 +9,7 @@ import { LanguageClient } from '../language-client';
 describe('language server: the tab Design and Refactor', () => {
   let client: LanguageClient;
   before(async () => {
-    client = await LanguageClient.ready();
+    client = await LanguageClient.ready({ initializationOptions: { asksEdits: true } });
   });
   after(async () => {
     assert.deepEqual(client.logged, []);
@@ -77,7 +77,29 @@ describe('language server: the tab Design and Refactor', () => {
       assert.match(textOf(answer.page.html), content);
     });
 
+  const questions = [
+    ['10.0.1.1\n', 'Say where this machine is…', 'z7', /z7/],
+    ['tikv_servers', 'Replace the TiKV machines…', 'count=3 disk=4TB', /new-tikv-3\.invalid.*4 TB/],
+    ['tidb_servers', 'Remove several TiDB…', 'two', /^\{"message"/],
+    ['tikv_servers', 'Run TiFlash on S3…', 'bucket=lake endpoint=http://minio:9000', /tiflash_write/],
+  ] as const;
+  for (const [line, title, typed, expected] of questions)
+    it(`asks for the values of “${title}”`, async () => {
+      const uri = open();
+      const actions = await client.actionsAt(uri, line, ['refactor']);
+      const question: EditQuestion = actions.find((one) => one.title === title)?.command?.arguments?.[0];
+      assert.match(
+        JSON.stringify(await act(uri, 'what-if', question.before + typed + question.after)),
+        expected,
+      );
+      assert.equal(
+        actions.some((one) => /racks|each machine|leaders|layout/.test(one.title)),
+        line === 'tikv_servers',
+      );
+    });
+
   const refactorings = [
+    ['10.0.1.1\n', 'Replace this machine with a like one', 6, /10\.0\.1\.1\n/],
     ['10.0.1.1\n', 'Move this machine to z2', 6, /10\.0\.1\.1\n/],
     ['10.0.1.1\n', 'Remove this machine', 5, /10\.0\.1\.1\n/],
     ['replication.isolation-level', 'Keep 5 replicas', 6, /isolation-level: zone/],
