@@ -32,7 +32,7 @@ prices: { list: aws }
 hosts:
 ${perZone((zone) => [8, 9].map((number) => `  10.9.${zone}.${number}: { labels: { zone: z${zone} } }\n`).join(''))}`;
 
-/** Tests the tab *Design* and *Refactor*. No wish takes more than four gestures, and none takes typing. */
+/** Tests the tab *Design* and *Refactor*. No wish takes more than four gestures. */
 export async function reshape(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
   const { page } = workbench;
   const folder = join(editor.workspace, 'orders');
@@ -133,19 +133,6 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.closeAll();
   });
 
-  await tally.step('Refactor asks for the hardware of a new machine', async () => {
-    await workbench.openFile('orders/orders.yaml');
-    await workbench.goTo(read('orders.yaml').split('\n').indexOf('tidb_servers:') + 2, 12);
-    const action = page.locator('.action-widget .monaco-list-row', { hasText: 'with other hardware' });
-    await workbench.repeatUntil(() => page.keyboard.press('Control+.'), action);
-    const box = page.locator('.quick-input-widget', { hasText: 'with other hardware' });
-    await workbench.clickUntil(action, box);
-    await box.locator('input[type=text]').fill('cpu=many');
-    await box.getByText('No machine has').waitFor();
-    await page.keyboard.press('Escape');
-    await workbench.closeAll();
-  });
-
   await tally.step('Refactor moves a machine', async () => {
     await workbench.openFile('orders/orders.yaml');
     await workbench.goTo(read('orders.yaml').split('\n').indexOf('  - host: 10.9.1.9') + 1, 12);
@@ -154,6 +141,24 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
     assert.doesNotMatch(read('orders.yaml'), /10\.9\.1\.9\n/);
     assert.doesNotMatch(editor.log(), /\[error\]/i);
     assert.deepEqual(workbench.policyViolations, []);
+    await workbench.closeAll();
+  });
+
+  await tally.step('Refactor asks for the hardware of a new machine', async () => {
+    await workbench.runCommand('Notifications: Clear All Notifications');
+    await workbench.openFile('orders/orders.yaml');
+    await workbench.goTo(read('orders.yaml').split('\n').indexOf('tidb_servers:') + 2, 12);
+    const action = page.locator('.action-widget .monaco-list-row', { hasText: 'with other hardware' });
+    await workbench.repeatUntil(() => page.keyboard.press('Control+.'), action);
+    const box = page.locator('.quick-input-widget', { hasText: 'with other hardware' });
+    await workbench.clickUntil(action, box);
+    await box.locator('input[type=text]').fill('cpu=many');
+    await box.getByText('No machine has').waitFor();
+    await box.locator('input[type=text]').fill('cpu=48');
+    await box.getByText('No machine has').waitFor({ state: 'hidden' });
+    await page.keyboard.press('Enter');
+    await page.locator('.notification-toast', { hasText: 'orders.plan.yaml' }).waitFor();
+    assert.match(read('orders.plan.yaml'), /cpu: 48/);
     await workbench.closeAll();
   });
 }

@@ -75,7 +75,10 @@ function addServers({ root, scaleOutRoot }: Cluster, machines: readonly NewMachi
       sectionMachines.flatMap((machine) =>
         machine.processes.map((server) => {
           const yamlNode = server.like?.node;
-          if (yamlNode === undefined) return [flowText(firstServer(machine))];
+          if (yamlNode === undefined)
+            return isFlow
+              ? [flowText(firstServer(machine))]
+              : Object.entries(firstServer(machine)).map(([key, value]) => `${key}: ${flowText(value)}`);
           const replace = replacer(machine.address, server);
           return isFlow ? [copyInFlow(yamlNode, replace)] : copyLines(yamlNode, replace);
         }),
