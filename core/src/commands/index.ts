@@ -15,7 +15,13 @@ export { judgingParts, objectiveVerdict, overallVerdict, type VerdictParts } fro
 export { type DeployedVersion, type PendingOrder, pendingOrder, pendingProposal } from './pending-order';
 export { report, reporting } from './report';
 export { simulatingOn } from './simulate';
-export { openWithFlags, sizeDescribed, withProportionateHeadline, withTriedRemedies } from './size';
+export {
+  openWithFlags,
+  sizeDescribed,
+  withProportionateHeadline,
+  withSaving,
+  withTriedRemedies,
+} from './size';
 export { type CapacityHeadline, filesHeadline } from './what-if/headline';
 export { priceTag } from './what-if/price-tag';
 export type { ProposalPart } from './what-if/proposing';

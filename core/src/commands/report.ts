@@ -29,7 +29,7 @@ import { unanswerable } from '../workspace/unanswerable';
 import { unreadFiles } from '../workspace/unread-files';
 import { orderFix } from './order-fix';
 import { judgingParts, overallVerdict } from './overall';
-import { sizeDescribed, withProportionateHeadline, withRemedies } from './size';
+import { sizeDescribed, withProportionateHeadline, withRemedies, withSaving } from './size';
 
 export interface ReportOptions {
   readonly title: string;
@@ -132,7 +132,12 @@ function* clusterReport(
   const size = isUnanswerable
     ? undefined
     : yield* withProportionateHeadline(
-        sizeDescribed(cluster, plans.get(cluster), language, { today }),
+        yield* withSaving(
+          sizeDescribed(cluster, plans.get(cluster), language, { today }),
+          cluster,
+          analysis,
+          analysis,
+        ),
         cluster,
         analysis,
         analysis,

@@ -25,6 +25,7 @@ import {
 } from './what-if/first-remedy';
 import { type Remedies, remediesOf } from './what-if/remedies';
 import { savingOf } from './what-if/saving';
+import { WhatIf } from './what-if/what-if';
 
 type TimeOptions = Pick<SizeOptions, 'horizon' | 'today'>;
 
@@ -87,7 +88,10 @@ export function sizeWithoutRemedies(proposal: Proposal, options: SizeOptions): R
 /** Adds the remedies to the result of `size` for the files of a proposal, or else the saving, which is tried when it is read. */
 export function withRemedies(result: SizeResult, proposal: Proposal, options: RemedyOptions): SizeResult {
   if (!lacksCapacity(result.outcome))
-    return withFields(result, lazyFields({ saving: () => toEnd(savingOf(proposal, options)) }));
+    return withFields(
+      result,
+      lazyFields({ saving: () => result.saving ?? toEnd(savingOf(proposal, options)) }),
+    );
   return withTriedRemedies(
     result,
     toEnd(remediesOf(withoutDumps(proposal) ?? proposal, options)),
@@ -113,6 +117,17 @@ export function* withProportionateHeadline<Size extends QuickSizeResult>(
     tried.map(({ remedy }) => remedy),
     language,
   );
+}
+
+/** Adds the saving in steps, for a page that shows the needed counts. */
+export function* withSaving(
+  result: SizeResult,
+  cluster: Cluster,
+  workspace: Workspace,
+  { language, today }: RemedyOptions,
+): Steps<SizeResult> {
+  if (result.outcome.status !== 'ok') return result;
+  return withFields(result, { saving: yield* new WhatIf(workspace, cluster, { language, today }).saving() });
 }
 
 /** Adds remedies that were tried already. The result's own reason why nothing helps is kept, because it is more exact. */

@@ -18,7 +18,7 @@ const titles = {
   racks: tr('Divide each zone into {count} racks'),
   racksAlone: tr('Divide the machines into {count} racks'),
   stores: tr('Run {count} TiKV on each machine'),
-  addEvenly: tr('Add {count} TiKV evenly'),
+  addEvenly: tr('Add {count} TiKV machines evenly'),
   addPair: tr('Add 2 {name}'),
 };
 

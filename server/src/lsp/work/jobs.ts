@@ -7,12 +7,11 @@ import { holdings } from './holdings';
 import { lossVerdict } from './loss-verdict';
 import { plan } from './plan';
 import { report, savedReport } from './report';
-import { savings } from './savings';
 import { survival } from './survival';
 import { takeDowns } from './take-downs';
 import { tree } from './tree';
 import { verdict } from './verdict';
-import { remedies, whatIf } from './what-if';
+import { remedies, savings, whatIf } from './what-if';
 
 /**
  * The background jobs: all tasks of the language server that may take more than 50 ms. They run on the worker thread

@@ -2,7 +2,7 @@
 
 import { judgingObjectives, type NamedObjectiveJudgement, survivalOutcome } from '#core/answers';
 import { type Analysis, errorsFirst, withErrors } from '#core/check';
-import { objectiveVerdict, sizeDescribed, withProportionateHeadline } from '#core/commands';
+import { objectiveVerdict, sizeDescribed, withProportionateHeadline, withSaving } from '#core/commands';
 import type { JudgedObjective } from '#core/input';
 import {
   type AnswerOutcome,
@@ -67,7 +67,7 @@ export function* plan(
   };
   if (question === 'needs') {
     const answer = yield* withProportionateHeadline(
-      sizeDescribed(cluster, clusterPlan, language),
+      yield* withSaving(sizeDescribed(cluster, clusterPlan, language), cluster, analysis, { language }),
       cluster,
       analysis,
       { language },

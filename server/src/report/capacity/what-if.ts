@@ -52,7 +52,7 @@ export function capacityFrame(verdict: CapacityHeadline, size: SizeResult, view:
   const controls = lacksCapacity(size.outcome)
     ? html`<details id="${whatIfView.id}-others"><summary>${translate(messages.others, view.language)}</summary>${panel}</details>`
     : panel;
-  return html`<div class="what-if" id="${whatIfView.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(whatIfView)}${status}</header>${editsPart([], whatIfView)}${remediesPart(undefined, whatIfView)}${controls}${results}</div>`;
+  return html`<div class="what-if" id="${whatIfView.id}" data-inputs data-cluster="${view.cluster}"><header>${controlButtons(whatIfView)}${status}</header>${editsPart([], whatIfView)}${remediesPart(size.saving ? size : undefined, whatIfView)}${controls}${results}</div>`;
 }
 
 /** Returns the chips of the edits from the tab *Design*, which count here too. */
