@@ -72,7 +72,7 @@ const rows: readonly Row[] = [
     addTidb,
     { 'shop/policies.sql': /shop/, 'billing/policies.sql': /billing/ },
   ],
-  ['dumped rules', { 'today/state/rules.json': rules }, addTikv, { 'state/rules.json': /voter/ }],
+  ['dumped rules', { 'today/state/rules.json': rules }, addTidb, { 'state/rules.json': /voter/ }],
   [
     'settings of two folders',
     {
