@@ -159,6 +159,9 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
     await page.keyboard.press('Enter');
     await page.locator('.notification-toast', { hasText: 'orders.plan.yaml' }).waitFor();
     assert.match(read('orders.plan.yaml'), /cpu: 48/);
+    await page.locator('.tab', { hasText: 'Change plan' }).first().waitFor();
+    await workbench.openFile('orders/orders.yaml');
+    await workbench.save();
     await workbench.closeAll();
   });
 }
