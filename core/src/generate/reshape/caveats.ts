@@ -4,6 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import { type Message, message, tr } from '../../base/messages/message';
 import { describeCluster } from '../../model/description/describe';
 import { domainOf, type Node } from '../../model/description/nodes';
+import { componentNames } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { abbreviatedList } from '../what-if/nodes';
 import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
@@ -13,6 +14,7 @@ const messages = {
   unplaced: tr(
     'No file says where these machines are, so they stay: {addresses}. State their places before the layout, with an edit such as `{edit}`.',
   ),
+  oneZone: tr('All {name} stay in {zone}. The edit `{edit}` puts one into another zone.'),
   pdMajority: tr(
     'The new zone {zone} has no PD, so the loss of {crowded} still stops the cluster. The edit `{edit}` spreads PD too.',
   ),
@@ -25,7 +27,12 @@ export function withCaveat(proposal: Proposal, caveat: Message): Proposal {
 
 /** Returns the caveats that hold after all edits of a proposal. */
 export function caveatsOf(proposal: Proposal): Message[] {
-  return [...(proposal.caveats ?? []), ...unplacedMachines(proposal), ...zoneWithoutPd(proposal)];
+  return [
+    ...(proposal.caveats ?? []),
+    ...unplacedMachines(proposal),
+    ...leftInOneZone(proposal),
+    ...zoneWithoutPd(proposal),
+  ];
 }
 
 function valuesOn(nodes: readonly Node[], level: string): string[] {
@@ -64,6 +71,23 @@ function unplacedMachines(proposal: Proposal): Message[] {
       edit,
     }),
   ];
+}
+
+/** Names the components whose several machines a layout has left in one zone. It spreads only TiKV, PD and TiDB. */
+function leftInOneZone(proposal: Proposal): Message[] {
+  const level = proposal.siteLevel;
+  if (level === undefined) return [];
+  const cluster = described(proposal);
+  return (['tiflash', 'tiproxy', 'ticdc'] as const).flatMap((role) => {
+    const nodes = cluster.nodes.filter((node) => node.role === role);
+    const [zone, ...others] = new Set(nodes.map((node) => domainOf(node, level)));
+    const target = valuesOn(storesOf(cluster), level).find((name) => name !== zone);
+    if (!zone || !target || others.length > 0 || machinesOf(nodes).length < 2) return [];
+    // A single TiCDC is no failure domain, so its machine is named.
+    const domain = role === 'ticdc' ? `machine=${nodes.at(-1)?.machineName}` : `${role}=${nodes.at(-1)?.id}`;
+    const edit = `move ${domain} ${level}=${target}`;
+    return [message(messages.oneZone, { name: componentNames[role], zone, edit })];
+  });
 }
 
 /** Points to PD if the edits have made a third zone of stores, but one zone still has half of PD's members or more. */

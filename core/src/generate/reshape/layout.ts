@@ -29,6 +29,9 @@ import { changed, described, inTurn, type Step } from './steps';
 const messages = {
   noFarCity: tr('Only two cities have a far site. Write `layout two-cities far={far}`, or leave out far=.'),
   farLeaders: tr('The leaders are kept in {place}, so it cannot be far. Put the edit `{edit}` first.'),
+  lostRegion: tr(
+    'Three zones are in one region, so the machines in {regions} are removed. To stay there, write `{edit}`.',
+  ),
   newFarCity: tr(
     'The far city is taken to be new, so {zone} is given up. If {zone} is the far site, write `layout two-cities far={zone}`.',
   ),
@@ -97,13 +100,26 @@ function rearranging(named: NamedLayout, farName: string | undefined): Step {
       settingReplicas(copies),
       settingIsolation(isolatesSites(sites.length, copies) ? siteLevel : machineLevel),
       placingLeaders({ leader, far: farCity === undefined ? undefined : { key: region, value: farCity } }),
-    )({ ...askingForFarSite(proposal, sites, levels), siteLevel: zone });
+    )({ ...namingLostSite(proposal, named, sites, levels), siteLevel: zone });
   };
 }
 
-/** Adds a caveat if a zone is given up while a far site is built, because that zone may be the far one. */
-function askingForFarSite(proposal: Proposal, sites: readonly Site[], levels: SiteLevels): Proposal {
+/** Adds a caveat if the layout gives up a site that another edit would keep as a distant one. */
+function namingLostSite(
+  proposal: Proposal,
+  named: NamedLayout,
+  sites: readonly Site[],
+  levels: SiteLevels,
+): Proposal {
   const zones = zonesOf(proposal, levels);
+  const mainRegion = sites[0]?.place[levels.region ?? '']?.toLowerCase();
+  const regions = [
+    ...new Set(zones.flatMap(({ region }) => (region && region.toLowerCase() !== mainRegion ? region : []))),
+  ];
+  if (named.regions.length === 1 && regions.length > 0) {
+    const edit = regions.length === 1 ? `layout two-cities far=${regions[0]}` : 'layout three-regions';
+    return withCaveat(proposal, message(messages.lostRegion, { regions: regions.join(', '), edit }));
+  }
   const isInvented = sites.some(
     ({ isFar, isNamed, place }) => isFar && !isNamed && !zones.some((zone) => isIn(zone.place, place)),
   );

@@ -2,8 +2,10 @@ import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
 import { withEdits } from '#core/commands/compare/versions';
 import { caveatsOf } from '#core/generate/reshape/caveats';
+import { change } from '#core/index';
 import { raisedTimeoutPlace } from '#core/rules/pd/far-member';
 import type { InputFile } from '#core/workspace/files';
+import { partOf } from '../../../../tools/mocha/runs';
 import { describedIn, edited, filesOf, opened, type Shape, threeZones, tryEdits } from './clusters';
 
 type Files = readonly InputFile[];
@@ -66,6 +68,7 @@ describe('layouts', () => {
     ['named cities', 'layout two-cities', '+10 -4', /`layout two-cities far=ams1`/],
     ['long timeouts in z1', 'layout two-cities', '+6 -0'],
     ['two regions', 'layout two-cities far=far3', '+6 -0'],
+    ['two regions', 'layout three-zones', '+5 -5', /`layout two-cities far=far3`/],
     ['one region', 'layout two-cities far=z2', '+6 -0'],
     ['[zone, dc]', 'layout two-cities', '+6 -0'],
     ['shared machines', 'layout two-cities far=z3', '+2 -0'],
@@ -90,6 +93,22 @@ describe('layouts', () => {
     });
 
   const today = clusters['shared machines'];
+
+  for (const role of partOf(['tiflash', 'tiproxy', 'ticdc'], 3))
+    it(`name an edit that spreads ${role} too`, () => {
+      const edits = `add 2 ${role} z1; layout three-zones`;
+      const edit = /`(move .*)`/.exec(outcomeOf(today, edits).caveats)?.[1];
+      assert.equal(outcomeOf(today, `${edits}; ${edit}`).caveats, '');
+    });
+
+  it('switch placement rules on before the change plan saves them', () => {
+    const files = cluster(shared, ['global:', '# regionwise: version=v4.0.16\nglobal:']);
+    const answer = change(files, edited(files, 'leaders z1'));
+    assert.match(
+      answer.ok ? JSON.stringify(answer.result.steps) : '',
+      /set enable-placement-rules true.*placement-rules save/,
+    );
+  });
 
   for (const name of ['three-regions', 'two-cities'])
     it(`${name} keeps the leaders' zone, and compresses TiKV's messages`, () => {
