@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { check } from '#core/check/check';
 import type { InputFile } from '#core/workspace/files';
 import { size } from '../../lazy-size/command';
+import { edited } from '../reshape/clusters';
 import { catalogue, designed } from './wishes';
 
 const sites = 'sites: [{ zone: e, region: east }, { zone: w, region: west }, { zone: n, region: north }]';
@@ -40,6 +41,17 @@ describe('design keeps the leaders in the zone of the application', () => {
         [],
       );
     });
+
+  it('gives two cities the rules and settings that the edit would write', () => {
+    const plan = `version: v4.0.16\nworkload: { data: 100 GB, qps: 1k, zone: z1 }\nobjectives: { survive: zone }\n${catalogue}`;
+    const { files } = designed(plan, { layout: 'two-cities' });
+    const rulesIn = (all: readonly InputFile[]) => all.find(({ path }) => path === 'leaders.json')?.text;
+    assert.match(
+      files[0]?.text ?? '',
+      /enable-placement-rules: true.*gzip.*region: west.*timeout-ticks: 50/s,
+    );
+    assert.equal(rulesIn(edited(files, 'layout two-cities')), rulesIn(files));
+  });
 
   it('prints the p99 over regions where the plan names no zone', () => {
     const { notes } = designed(planOf('', 'survive: region')).result;

@@ -16,7 +16,12 @@ const replacing = (files: Texts, old: string, text: string) => ({
 const strict = (files: Texts) =>
   replacing(files, '  pd:\n', '  pd:\n    replication.strictly-match-label: true\n');
 
-const zones = textsOf(filesOf({ ...threeZones, isExplicit: true }));
+// The stores compress already, so two cities need no restart.
+const zones = replacing(
+  textsOf(filesOf({ ...threeZones, isExplicit: true })),
+  '  tikv:\n',
+  '  tikv:\n    server.grpc-compression-type: gzip\n',
+);
 const cities = after(zones, 'layout two-cities');
 const led = after(zones, 'leaders zone=z1');
 const mirrored = ['config set max-replicas', 'config set isolation-level'];
