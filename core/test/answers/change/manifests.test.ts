@@ -98,7 +98,12 @@ describe('the commands for manifests', () => {
       /RISK .*volumes of PD, TiKV, TiFlash, so the Pods are replaced/,
     ],
     [v1, tc({ affinity: inZones('a') }), tc({ affinity: inZones('a', 'c') }), /the Pods are replaced/],
-    [v1, {}, tc({ tikv: { nodeSelector: { disk: 'nvme' } } }), /^kubectl patch.*RISK The kind of .*volume.* is unknown/],
+    [
+      v1,
+      {},
+      tc({ tikv: { nodeSelector: { disk: 'nvme' } } }),
+      /^kubectl patch.*RISK The kind of .*volume.* is unknown/,
+    ],
     [v1, {}, tc({ tidb: { nodeSelector: { [zone]: 'a' } } }), /^kubectl patch.*RISK nodeSelector decides/],
     [v2, {}, 'setting without a reload', /; [^;]*\{template: \{metadata: \{annotations: /],
     [v2, {}, 'policies', /^kubectl patch -n shop cluster (?!.*restartedAt)/],

@@ -6,8 +6,8 @@ import type { Rule } from '../../../engines/placement/model/rule';
 import { defaultRules } from '../../../engines/placement/rules/default-rules';
 import { labelValue } from '../../../engines/placement/store/label';
 import type { Description } from '../../../model/description/describe';
-import { mainRulesOf } from '../../../model/description/placement/main-rules';
 import type { Node } from '../../../model/description/nodes';
+import { mainRulesOf } from '../../../model/description/placement/main-rules';
 import type { Runbook } from '../runbook';
 
 /** The fewest servers, members or voters of a Region with which one of them can restart. */

@@ -3,8 +3,8 @@
 import type { Role } from '../../../base/facts/roles';
 import { type Arguments, type Message, tr, type Wording } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
-import { copiesUnder, mainRulesOf } from '../../../model/description/placement/main-rules';
 import type { Node } from '../../../model/description/nodes';
+import { copiesUnder, mainRulesOf } from '../../../model/description/placement/main-rules';
 import { holdsRegions, refusedLabelKeys } from '../../../model/description/stores';
 import type { Difference } from '../../../model/difference/difference';
 import type { Operation } from '../../../simulator/simulation/script/script';

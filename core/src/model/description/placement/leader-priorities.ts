@@ -9,8 +9,8 @@ import { blankStore } from '../../../engines/placement/model/store';
 import type { RuleSet } from '../../../engines/placement/rules/rule-set';
 import { isWithinZone, rankOf } from '../../../input/cluster/level-names';
 import type { Description } from '../describe';
-import { mainRulesOf } from './main-rules';
 import { domainOf, type Node } from '../nodes';
+import { mainRulesOf } from './main-rules';
 
 /** A `near` member takes over if those beside the leaders fail. `none` is PD's default. */
 export const leaderPriority = { besideLeaders: 5, near: 3, none: 0 } as const;

@@ -8,22 +8,36 @@ import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../../../tools/mocha/runs';
 import { describedIn, filesOf, type Shape, tryEdits, usualPlan } from '../../../generate/reshape/clusters';
 
-const shapes: fc.Arbitrary<Shape> = fc.record({
-  tikv: fc.constantFrom([1, 1, 1], [2, 2, 2], [2, 1, 1], [3], [1]),
-  levels: fc.constantFrom<readonly string[]>(['zone', 'host'], ['zone', 'host'], ['region', 'zone', 'host'], []),
-  isIsolated: fc.boolean(),
-  isShared: fc.boolean(),
-  isExplicit: fc.boolean(),
-}).map(({ isIsolated, ...shape }) => ({
-  ...shape,
-  isolation: isIsolated && shape.levels.length > 0 && shape.tikv.length === 3 ? 'zone' : undefined,
-  plan: `version: v8.5.0\n${usualPlan.replace('500 GB', '20 GB')}`,
-}));
+const shapes: fc.Arbitrary<Shape> = fc
+  .record({
+    tikv: fc.constantFrom([1, 1, 1], [2, 2, 2], [2, 1, 1], [3], [1]),
+    levels: fc.constantFrom<readonly string[]>(
+      ['zone', 'host'],
+      ['zone', 'host'],
+      ['region', 'zone', 'host'],
+      [],
+    ),
+    isIsolated: fc.boolean(),
+    isShared: fc.boolean(),
+    isExplicit: fc.boolean(),
+  })
+  .map(({ isIsolated, ...shape }) => ({
+    ...shape,
+    isolation: isIsolated && shape.levels.length > 0 && shape.tikv.length === 3 ? 'zone' : undefined,
+    plan: `version: v8.5.0\n${usualPlan.replace('500 GB', '20 GB')}`,
+  }));
 
 const withRules = fc.constantFrom('leaders zone=z1', 'leaders zone=z2', 'layout two-cities');
 const edits = fc.oneof(
   withRules,
-  fc.constantFrom('layout three-zones', 'layout three-regions', 'replicas 5', 'replicas 3', 'replicas 1', 'racks 2'),
+  fc.constantFrom(
+    'layout three-zones',
+    'layout three-regions',
+    'replicas 5',
+    'replicas 3',
+    'replicas 1',
+    'racks 2',
+  ),
   fc.constantFrom(
     'add 3 tikv',
     'add 2 pd',
@@ -52,7 +66,8 @@ function isReal(reason: string, today: readonly InputFile[], wanted: readonly In
 function assertHasWay(way: string, today: InputFile[], wanted: InputFile[]): void {
   const answer = change({ today, wanted }, { language: 'en' });
   if (!answer.ok) assert.fail(`${way}: ${render(answer.problem, 'en')}`);
-  for (const { reason } of answer.result.refused) assert.ok(isReal(reason, today, wanted), `${way}: ${reason}`);
+  for (const { reason } of answer.result.refused)
+    assert.ok(isReal(reason, today, wanted), `${way}: ${reason}`);
 }
 
 describe('a deployed edit', function () {
