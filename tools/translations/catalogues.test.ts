@@ -16,6 +16,7 @@ const readersOfChinese = [
   'core/src/generate/import/addition.ts',
   'core/src/generate/import/update.ts',
   'core/src/generate/plan/read-shape.ts',
+  'core/src/generate/reshape/stale-comments.ts',
   'core/src/input/import/schema/size-sums.ts',
   'core/src/model/results/width.ts',
   'server/src/report/markup.ts',

@@ -1,4 +1,4 @@
-/** This module defines the flags with which `size` and `design` take a workload in place of a plan. */
+/** This module defines the flags with which `size`, `compare` and `design` take a workload in place of a plan. */
 
 import { type Message, message, tr } from '#core/base';
 import type { PlanFlags } from '#core/generate';

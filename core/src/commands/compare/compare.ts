@@ -7,11 +7,14 @@ import { type Language, render } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
+import type { PlanFlags } from '../../generate/plan/flags';
+import { withFlags } from '../../generate/what-if/flags';
 import type { Headline } from '../../model/results/outcome';
 import { timeAssumedBy } from '../../model/results/proposal/change-result';
 import type { ComparedOption, CompareResult } from '../../model/results/proposal/compare-result';
 import type { InputFile } from '../../workspace/files';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
+import { proposalOf } from '../../workspace/proposal/proposal';
 import type { AnswerOptions } from '../answer';
 import { changingTo } from '../change';
 import { isDump, openToday } from '../open-proposal';
@@ -26,6 +29,8 @@ export interface CompareCommandOptions extends AnswerOptions<CompareResult>, Pro
   readonly names?: readonly string[] | undefined;
   /** Edits of today's files, such as `add 3 tikv`. Together they make the last option. */
   readonly edits?: readonly string[] | undefined;
+  /** Values such as `--data`, which count as if today's plan had them. */
+  readonly flags?: PlanFlags | undefined;
 }
 
 /** The result, with the clusters behind its options. A page draws them, and `--output` writes the last one. */
@@ -42,11 +47,14 @@ export interface Comparison {
  * used, or if an edit cannot be made. Yields the result without the change plans as a preview.
  */
 export function* comparing(
-  todaysFiles: readonly InputFile[],
+  files: readonly InputFile[],
   others: readonly (readonly InputFile[])[],
-  { names = [], edits = [], ...options }: CompareCommandOptions,
+  { names = [], edits = [], flags = {}, ...options }: CompareCommandOptions,
 ): Steps<Result<Comparison>> {
   const { language } = options;
+  const flagged = filesWithFlags(files, flags, options);
+  if (!flagged.ok) return flagged;
+  const todaysFiles = flagged.result;
   const isAlone = others.length + edits.length === 0;
   const versions = (isAlone ? [todaysFiles] : others)
     .map((wanted, index) => otherVersion(todaysFiles, wanted, names[index + 1], options))
@@ -67,6 +75,24 @@ export function* comparing(
   if (versions.some(({ proposal }) => proposal.ok))
     yield new Preview((yield* comparingVersions(name, today, versions, options, 'figures')).result);
   return { ok: true, result: yield* comparingVersions(name, today, versions, options, 'change') };
+}
+
+/** Returns today's files with the values of the flags in their plan. */
+function filesWithFlags(
+  files: readonly InputFile[],
+  flags: PlanFlags,
+  options: AnswerOptions,
+): Result<readonly InputFile[]> {
+  if (Object.values(flags).every((text) => text === undefined)) return { ok: true, result: files };
+  const today = openToday(files, options);
+  const flagged = today.ok
+    ? withFlags(proposalOf(today.result.workspace, today.result.cluster), flags)
+    : today;
+  if (!flagged.ok) return flagged;
+  const own = flagged.result.files;
+  // `withFlags` leaves out the dumps that would outrank the flags.
+  const others = files.filter((file) => !isDump(file) && own.every(({ path }) => path !== file.path));
+  return { ok: true, result: [...own, ...others] };
 }
 
 /** Compares opened versions with today's cluster, which has the name `name`. The depth `change` adds the change plans. */

@@ -12,7 +12,7 @@ import { described } from './steps';
 
 const messages = {
   unplaced: tr(
-    'No file says where these machines are, so they stay: {addresses}. State their places before the layout, with an edit such as `{edit}`.',
+    'The place of these machines is unknown, so they stay: {addresses}. State their places before the layout, with an edit such as `{edit}`.',
   ),
   oneZone: tr('All {name} stay in {zone}. The edit `{edit}` puts one into another zone.'),
   pdMajority: tr(

@@ -36,6 +36,7 @@ const messages = {
   manifest: tr(
     'A manifest has no single machines, so it takes only `add`, `remove N`, `replicas`, `set` and `layout three-zones`. For any other change, edit a copy and run `regionwise compare today/ wanted/`.',
   ),
+  noHost: tr('An instance has no `host`. Correct that first: `regionwise check` shows the place.'),
   error: tr('{path} would get an error: {error}'),
   lowered: tr('isolation-level is lowered to {value}, the highest level with a place for each copy.'),
   cleared: tr('isolation-level is cleared, because no level has a place for each copy.'),
@@ -80,6 +81,8 @@ export function editableProposal(proposal: Proposal): Result<Proposal> {
 /** Returns why the cluster cannot take an edit of this kind at all, or undefined if it may. */
 export function kindRefusal({ cluster }: Pick<Proposal, 'cluster'>, edit: ClusterEdit): Message | undefined {
   if (edit.kind === 'set') return undefined;
+  if (!cluster.kubernetes && cluster.instances.some(({ host }) => host === undefined))
+    return message(messages.noHost);
   const fitsManifest =
     edit.kind === 'add' ||
     edit.kind === 'remove-count' ||

@@ -21,6 +21,8 @@ export interface SummaryOptions {
   readonly language: Language;
   /** The paths and flags that select this cluster on a command line. Default: the path of its topology. */
   readonly input?: readonly string[];
+  /** The flags that gave the workload, such as `--data 2TB`. */
+  readonly workload?: readonly string[];
 }
 
 /** Returns a `regionwise` command line for the same cluster. */

@@ -82,6 +82,7 @@ export function savingSteps(
     result,
     options,
     'compare',
+    ...(options.workload ?? []),
     ...edits.flatMap((edit) => ['--edit', edit]),
   );
   return [

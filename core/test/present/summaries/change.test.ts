@@ -23,7 +23,7 @@ describe('the overview of a change', () => {
       'a machine is replaced',
       zoned(3, 2),
       zoned(3, 2).replace('10.0.1.2', '10.0.1.9'),
-      /^3 steps, about \d+ min, no downtime$/,
+      /^4 steps, about \d+ min, no downtime$/,
       ['+ tikv 10.0.1.9:20160', '- tikv 10.0.1.2:20160'],
     ],
     [

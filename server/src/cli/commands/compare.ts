@@ -19,6 +19,7 @@ import { Progress } from '../progress';
 import { outcomeLine } from '../text/outcome';
 import { screen } from '../text/screen';
 import { fittedTable } from '../text/summary-table';
+import { readWorkloadFlags, workloadFlags } from '../workload-flags';
 
 const needsOperand = tr(
   'compare needs today’s topology and the other options, as in `regionwise compare today/ wanted/`',
@@ -78,6 +79,7 @@ export const compare: Command = {
     formatFlag('text', 'json', 'markdown'),
     clusterFlag,
     clusterNameFlag,
+    ...workloadFlags,
     stateFlag,
     { ...clusterVersionFlag, about: tr('the version of TiDB that runs today') },
   ],
@@ -101,6 +103,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
       language,
       names: paths.filter((_, index) => !isRefusal(versions[index])),
       edits: flags.all('edit'),
+      flags: readWorkloadFlags(flags),
       today: terminal.today(),
       cluster: flags.text('cluster'),
       clusterName: flags.text('cluster-name'),

@@ -3,6 +3,7 @@
 import { toJson, type Warned } from '#core/model';
 import type { Summary, SummaryOptions } from '#core/present';
 import type { Call } from '../command';
+import { workloadFlags } from '../workload-flags';
 import { summaryHead, summaryText } from './summary-text';
 import { printWarnings } from './warnings';
 
@@ -68,11 +69,18 @@ ${text}`,
 
   private summaryOf(result: Result): Summary {
     const { flags, paths, language } = this.call;
-    return this.summarize(result, { language, input: [...paths, ...inputFlagsOf(flags)] });
+    return this.summarize(result, {
+      language,
+      input: [...paths, ...inputFlagsOf(flags)],
+      workload: inputFlagsOf(
+        flags,
+        workloadFlags.map(({ name }) => name),
+      ),
+    });
   }
 }
 
 /** Returns the flags that select the cluster, with their values, for a command that a summary suggests. */
-export function inputFlagsOf(flags: Call['flags']): string[] {
-  return inputFlags.flatMap((name) => flags.all(name).flatMap((value) => [`--${name}`, value]));
+export function inputFlagsOf(flags: Call['flags'], names = inputFlags): string[] {
+  return names.flatMap((name) => flags.all(name).flatMap((value) => [`--${name}`, value]));
 }
