@@ -58,7 +58,6 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
       return lensesBesideOutcome(outcomes, document.uri, lenses);
     },
     () => outcomes.simulated(),
-    (lens) => notes.addVerdict(lens),
   );
   // The outcomes of simulations, which are drawn into the editors.
   const outcomes: Outcomes = new Outcomes({

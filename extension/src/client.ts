@@ -65,7 +65,6 @@ export class Session implements Disposable {
     private readonly chooseLenses: (document: TextDocument, lenses: CodeLens[]) => CodeLens[],
     /** Returns what is down in the displayed simulations. */
     private readonly simulated: () => readonly SimulatedDown[],
-    private readonly onLensResolved: (lens: CodeLens) => void,
   ) {}
 
   /** Starts the server, or waits for a start in progress. A failed start may be tried again. */
@@ -234,7 +233,6 @@ export class Session implements Disposable {
         },
         resolveCodeLens: async (lens, token, next) => {
           const resolved = (await next(lens, token)) ?? lens;
-          if (!token.isCancellationRequested) this.onLensResolved(resolved);
           return this.lensCommands.bindArguments(resolved);
         },
         // Send the simulated failures with each hover request, so that a machine's hover takes them into account.

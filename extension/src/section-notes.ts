@@ -3,14 +3,12 @@ import type { LensNote } from '../../server/src/protocol/lens-note';
 import { afterLineDecoration, afterLineStyle } from './after-line';
 import { moveMarks } from './marks';
 
-type NotedLens = CodeLens & { readonly data?: { readonly uri?: string; readonly note?: LensNote } };
+type NotedLens = CodeLens & { readonly data?: { readonly note?: LensNote } };
 
 /** The lenses of a document, and the text that their line numbers refer to. */
 interface Notes {
   readonly text: string;
   readonly lenses: readonly NotedLens[];
-  /** The resolved lenses of verdicts, by their line. */
-  readonly verdicts: Map<number, NotedLens>;
 }
 
 /**
@@ -32,15 +30,7 @@ export class SectionNotes implements Disposable {
 
   /** Replaces the notes of a document with the notes that these lenses carry. */
   show(document: TextDocument, lenses: readonly NotedLens[]): void {
-    this.notesByDocument.set(document, { text: document.getText(), lenses, verdicts: new Map() });
-    this.redraw();
-  }
-
-  /** Adds the note of a lens that has just been resolved, unless its document's notes are hidden. */
-  addVerdict(lens: NotedLens): void {
-    if (lens.data?.note === undefined) return;
-    for (const [{ uri }, { lenses, verdicts }] of this.notesByDocument)
-      if (uri.toString() === lens.data.uri && lenses.length > 0) verdicts.set(lens.range.start.line, lens);
+    this.notesByDocument.set(document, { text: document.getText(), lenses });
     this.redraw();
   }
 
@@ -53,7 +43,7 @@ export class SectionNotes implements Disposable {
       const { document } = editor;
       const stored = this.notesByDocument.get(document);
       if (stored === undefined) continue;
-      const storedNotes = [...stored.verdicts.values(), ...stored.lenses].flatMap(({ range, data }) =>
+      const storedNotes = stored.lenses.flatMap(({ range, data }) =>
         // `linesAbove` is the distance from the lens's line up to the line of the section's key.
         data?.note ? [{ ...data.note, line: range.start.line - data.note.linesAbove }] : [],
       );

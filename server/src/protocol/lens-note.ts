@@ -1,6 +1,6 @@
 /**
  * A warning or failure about a section of a topology, such as `tikv_servers`. A client may draw it after the
- * section's key. The section's lens carries it in `data.note`. A verdict's lens has one once it is resolved.
+ * section's key. The section's lens carries it in `data.note`.
  */
 export interface LensNote {
   readonly status: 'warning' | 'failed';

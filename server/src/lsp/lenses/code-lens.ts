@@ -3,12 +3,11 @@
  * without a title. The client then asks for the title with `codeLens/resolve`.
  */
 
-import type { CancellationToken, CodeLens, CodeLensParams } from 'vscode-languageserver';
+import type { CancellationToken, CodeLens, CodeLensParams, Command } from 'vscode-languageserver';
 import { tr, translate } from '#core/base';
 import { hasOnlyComments, isEmptyTopologyFile } from '#core/editor';
 import { statusMarks } from '#core/model';
 import { isScenarioName } from '#core/workspace';
-import type { LensNote } from '../../protocol/lens-note';
 import { commands } from '../../protocol/requests';
 import { moveRangeThroughEdits } from '../documents/carry';
 import type { LastGoodState, OpenDocument, Reading } from '../documents/document';
@@ -26,9 +25,6 @@ import { sizingLensRows } from './sizing';
 import { fitVerdict, lensVerdict, type VerdictSlot } from './verdict-lens';
 
 const syntaxError = tr('The file has a syntax error');
-
-/** The number of lines below a verdict's lens in which its note may stand. */
-const maxNoteDistance = 20;
 
 /** The data of an unresolved lens. */
 interface LensData {
@@ -77,11 +73,11 @@ export async function resolveCodeLens(
   const data = readData(lens.data);
   const document = data && session.documents.get(data.uri);
   if (document === undefined || data === undefined) return lens;
-  const { command, ...rest } =
+  const command =
     data.plan === undefined
-      ? await resolvedVerdict(session, document, data, lens.range.start.line, token)
-      : { command: await planCommand(session, document, { question: data.plan, room: data.room }, token) };
-  if (command !== undefined) return { ...lens, ...rest, command };
+      ? await verdictCommand(session, document, data, token)
+      : await planCommand(session, document, { question: data.plan, room: data.room }, token);
+  if (command !== undefined) return { ...lens, command };
   if (!session.documents.read(document).hasSyntaxError) return lens;
   // A file that was opened with a syntax error has no earlier answer. VS Code would show "no commands" for its
   // lenses, so name the error instead. The second of two verdict lenses does not repeat it.
@@ -89,32 +85,18 @@ export async function resolveCodeLens(
   return { ...lens, command: { title: data.half === 'other' ? '…' : title, command: '' } };
 }
 
-/** Returns the command of a verdict's lens. Bad news also gets a note, except on capacity, whose sections have theirs. */
-async function resolvedVerdict(
+/** Returns the command of a verdict's lens. */
+async function verdictCommand(
   session: Session,
   document: OpenDocument,
   data: LensData,
-  line: number,
   token: CancellationToken,
-): Promise<Pick<CodeLens, 'command' | 'data'>> {
+): Promise<Command | undefined> {
   const { uri, cluster, half: slot = 'alone', room: maxColumns } = data;
   const verdict = await lensVerdict(session, document, cluster, token);
-  if (verdict === undefined) return {};
+  if (verdict === undefined) return undefined;
   const { title, tab } = fitVerdict(verdict, slot, maxColumns);
-  const command = { title, command: commands.showReport, arguments: [uri, tab] };
-  const { status, titles } = verdict;
-  if (slot === 'other' || tab === 'capacity' || status === 'ok' || status === 'unknown') return { command };
-  // The note stands after the cluster's first key, because a long comment would push it out of sight.
-  const nextLines = document
-    .getText()
-    .split('\n', line + maxNoteDistance)
-    .slice(line);
-  const distance = Math.max(
-    0,
-    nextLines.findIndex((text) => /^\w/.test(text)),
-  );
-  const note: LensNote = { status, text: titles[0] ?? title, linesAbove: -distance };
-  return { command, data: { ...data, note } };
+  return { title, command: commands.showReport, arguments: [uri, tab] };
 }
 
 /** Returns a command lens above the first line, for a scenario or an empty file. */

@@ -29,7 +29,7 @@ async function opened(rto: string, refreshSupport: boolean) {
 }
 
 describe('language server: the overall verdict', () => {
-  it('gives bad news a coloured note after the first key', async () => {
+  it('says bad news in the lens, and does not repeat it after the first key', async () => {
     const client = await LanguageClient.ready({});
     client.openAt(
       uri,
@@ -37,7 +37,8 @@ describe('language server: the overall verdict', () => {
     );
     const [lens = {}] = await client.ask<CodeLens[]>('textDocument/codeLens', uri);
     const { command, data } = await client.request<CodeLens>('codeLens/resolve', lens);
-    assert.deepEqual(data.note, { status: 'failed', text: command?.title, linesAbove: -1 });
+    assert.match(command?.title ?? '', /^✕/);
+    assert.equal(data.note, undefined);
     await client.stop();
   });
 
