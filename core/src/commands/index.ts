@@ -2,9 +2,10 @@
 
 export { changing } from './change';
 export { collect } from './collect';
+export { briefOf } from './compare/brief';
 export { type Comparison, comparing, comparingVersions } from './compare/compare';
 export { filesToWrite, wholeCluster } from './compare/files-to-write';
-export { orderOf, sheetOf } from './compare/sheet';
+export { sheetOf } from './compare/sheet';
 export { editedVersion, otherVersion, type Version } from './compare/versions';
 export { importWarnings, pastedIn, wholeFiles, withPasted } from './library/pasted';
 export { sizeLazily } from './library/size';

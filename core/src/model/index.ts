@@ -39,9 +39,11 @@ export {
   type OutcomeStatus,
   statusMarks,
 } from './results/outcome';
+export { addedCost, printAddedCost } from './results/proposal/added-cost';
 export type { ChangedLine, ChangeResult, ChangeStep } from './results/proposal/change-result';
 export type { ComparedOption, CompareResult } from './results/proposal/compare-result';
-export type { OptionOrder, OptionSheet } from './results/proposal/option-sheet';
+export type { BalanceLine } from './results/proposal/option-brief';
+export type { OptionSheet } from './results/proposal/option-sheet';
 export type { Saving } from './results/proposal/saving';
 export { chosenRemedy, type Purchase, type Remedy, type RemedyKind, remedyKinds } from './results/remedy';
 export type {

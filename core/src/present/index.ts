@@ -10,6 +10,9 @@ export {
   compareNotes,
   compareSummary,
   compareTable,
+  compareTroubles,
+  equalRowsText,
+  isEqualRow,
   pendingFigure,
 } from './summaries/compare';
 export { type DesignSummaryOptions, designSummary, machineSize, priceSourceText } from './summaries/design';

@@ -285,11 +285,7 @@ function purchaseTable(lines: readonly Line[], currency: string, language: Langu
 }
 
 /** Returns the table of the lines, or undefined without any. A column that no line fills is left out. */
-export function purchaseTableOf(
-  lines: readonly Line[],
-  currency: string,
-  language: Language,
-): Table | undefined {
+function purchaseTableOf(lines: readonly Line[], currency: string, language: Language): Table | undefined {
   const format = formatIn(language);
   const rows = lines.map(({ item, count, places = '', month, date = null, costPerMonth }) => [
     item,

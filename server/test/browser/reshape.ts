@@ -50,6 +50,12 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     await counts(/One region fails/);
     await tab.getByRole('button', { name: /steps?, about/ }).waitFor({ timeout: 120_000 });
     await screenshot('cities');
+    const equalRow = tab.locator('tr', { hasText: 'One machine fails' });
+    for (const state of ['visible', 'hidden'] as const) {
+      await tab.getByText(/more rows are equal/).press('Enter');
+      await equalRow.waitFor({ state });
+    }
+    assert.ok(await report.getByText('Save this report').isHidden());
     assert.deepEqual(await audit(await frame(), everyRule), []);
     await page.emulateMedia({ colorScheme: 'dark' });
     assert.deepEqual(await audit(await frame(), coloursOnly), []);
@@ -74,6 +80,14 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     assert.deepEqual(await audit(saved, everyRule), []);
     const pdf = await saved.pdf({ path: 'out/screenshots/options.pdf', format: 'A4' });
     assert.ok((pdf.toString('latin1').match(/\/Type \/Page\b/g) ?? []).length <= 2);
+    assert.doesNotMatch((await saved.locator('main').textContent()) ?? '', /leaders\.sh|stand-ins|no dump/);
+    // This is the printable part of a sheet of A4.
+    const sheet = { width: 703, height: 1031 };
+    await saved.setViewportSize(sheet);
+    await saved.emulateMedia({ media: 'print' });
+    const table = await saved.locator('.options').boundingBox();
+    assert.ok(table && table.y + table.height <= sheet.height, 'the table ends on the first sheet');
+    await saved.emulateMedia({ media: 'screen' });
     const picture = saved.waitForEvent('download');
     await saved.locator('a[download]').first().click();
     assert.match(readFileSync(await (await picture).path(), 'utf8'), /<svg xmlns=.*z3/s);

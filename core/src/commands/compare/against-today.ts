@@ -13,7 +13,7 @@ import type { OptionFigures } from './option';
 const messages = {
   workload: tr('{name} has another workload than today ({keys}), so its figures are for a different load.'),
   distances: tr(
-    'Today’s files do not say how far apart the machines are. So today’s latency is too low, and is not compared.',
+    'Today’s files do not say how far apart the machines are. So today’s latency is not compared.',
   ),
   farCommits: tr('While a near zone is down, commits may have to wait for the far city.'),
 };
@@ -23,7 +23,10 @@ interface Side {
   readonly figures: OptionFigures;
 }
 
-export type AgainstToday = Pick<ComparedOption, 'added' | 'removed' | 'gains' | 'drawbacks'>;
+export type AgainstToday = Pick<
+  ComparedOption,
+  'added' | 'removed' | 'gains' | 'drawbacks' | 'revealsDistances'
+>;
 
 /** The fields of today itself, and of an option that cannot be read. */
 export const likeToday: AgainstToday = { added: 0, removed: 0, gains: [], drawbacks: [] };
@@ -42,6 +45,7 @@ export function againstToday(
   return {
     added: machinesOnlyIn(after, before),
     removed: machinesOnlyIn(before, after),
+    ...(hidesDistances && { revealsDistances: true }),
     ...differencesOf(
       { ...today.figures, ...(hidesDistances && { writeMs: null, readMs: null }) },
       option.figures,

@@ -7,7 +7,7 @@ import type { ComparedOption, OptionDifference } from '../../model/results/propo
 import { componentNames } from '../../model/sizing/components';
 import type { OptionFigures } from './option';
 
-/** Each text continues a sentence that begins with the option's name. */
+/** Each text continues a sentence that begins with the option's name. A lens takes the short form. */
 const messages = {
   gainsLevel: tr('also survives any one {level}'),
   gainsPair: tr('also survives any two {level}s'),
@@ -15,12 +15,12 @@ const messages = {
   losesPair: tr('no longer survives the loss of two {level}s'),
   gainsComponent: tr('also has {component}'),
   losesComponent: tr('has no {component} left'),
-  endsShortage: tr('ends the shortage of capacity'),
-  isShort: tr('has too little capacity today'),
+  endsShortage: { ...tr('ends the shortage of capacity'), short: tr('enough capacity') },
+  isShort: { ...tr('has too little capacity today'), short: tr('not enough capacity') },
   longer: tr('lasts {months} months longer'),
   shorter: tr('lasts {months} months less'),
   forYears: tr('lasts {until}'),
-  onlyUntil: tr('lasts only until {until}'),
+  onlyUntil: { ...tr('lasts only until {until}'), short: tr('runs short in month {month}') },
   moreQps: tr('can serve {share} more QPS'),
   fewerQps: tr('can serve {share} fewer QPS'),
   write: tr('writes in {time} instead of {before}'),
@@ -53,7 +53,7 @@ export function differencesOf(
   if ([today, option].some(({ problem, isPending }) => problem !== undefined || isPending))
     return { gains: [], drawbacks: [] };
   const figures = [
-    lasting(today, option) ?? throughput(today, option),
+    lastingDifference(today, option, option.outcome.status === 'ok') ?? throughput(today, option),
     latency(today, option),
     cost(today, option),
   ];
@@ -119,7 +119,10 @@ function survivedOnlyBy(one: OptionFigures, other: OptionFigures): OptionFigures
     .sort((a, b) => a.count - b.count);
 }
 
-function lasting(today: OptionFigures, option: OptionFigures): Weighed | undefined {
+type Dated = Pick<OptionFigures, 'untilMonth' | 'until'>;
+
+/** Weighs how long two versions last. With `isEnough`, the end of today's shortage is named instead of the months. */
+export function lastingDifference(today: Dated, option: Dated, isEnough: boolean): Weighed | undefined {
   const [before, after] = [today, option].map(
     ({ untilMonth, until }) => untilMonth ?? (until === '' ? undefined : lastMonth),
   );
@@ -127,7 +130,7 @@ function lasting(today: OptionFigures, option: OptionFigures): Weighed | undefin
   // A shortage outweighs every ratio. Without growth, a cluster that is enough has no date.
   const shortage = { what, args: {}, ratio: Number.MAX_VALUE } as const;
   if (after === 0 && before !== 0) return { ...shortage, isGain: false, template: messages.isShort };
-  if (before === 0 && after !== 0 && option.outcome.status === 'ok')
+  if (before === 0 && after !== 0 && isEnough)
     return { ...shortage, isGain: true, template: messages.endsShortage };
   if (before === undefined || after === undefined || Math.abs(after - before) < least.months)
     return undefined;
@@ -138,7 +141,7 @@ function lasting(today: OptionFigures, option: OptionFigures): Weighed | undefin
       : [messages.longer, messages.shorter];
   return {
     ...{ what, isGain, template: isGain ? ifGain : ifDrawback },
-    args: { months: Math.abs(after - before), until: option.until },
+    args: { months: Math.abs(after - before), month: after, until: option.until },
     ratio: Math.max(before, after) / Math.max(1, Math.min(before, after)),
   };
 }

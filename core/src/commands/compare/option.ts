@@ -2,11 +2,6 @@
 
 import { survivalWanted } from '../../answers/judge/losses';
 import { timingCrash } from '../../answers/simulate/crash-times';
-import { defaultHorizon } from '../../answers/size/count-nodes';
-import { headroomOf } from '../../answers/size/headroom';
-import { billOf, totalOf } from '../../answers/size/prices/bill';
-import { quickSizing } from '../../answers/size/quick-size';
-import { latenciesOf } from '../../answers/size/size';
 import { judgingEffects } from '../../answers/survive/effects';
 import { safetyQuestion } from '../../answers/survive/question';
 import { answeringSafetyWithReasons } from '../../answers/survive/survive';
@@ -32,9 +27,7 @@ import { knowsLoad } from '../../model/sizing/demand';
 import { worstLosses } from '../../present/summaries/survive';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { unreadParts } from '../../workspace/unread';
-import { judgingParts, overallVerdict } from '../overall';
-import { lastingOf } from '../what-if/lasting';
-import type { ProspectOptions } from '../what-if/prospects';
+import { type ProspectOptions, type Prospects, prospectsOf } from '../what-if/prospects';
 
 const unreadable = tr('The files cannot be read');
 
@@ -49,6 +42,7 @@ export type Depth = 'drawing' | 'survival' | 'figures';
 /** What has been worked out for a cluster so far. An editor asks for one depth after the other. */
 interface Known {
   figures: OptionFigures;
+  prospects?: Prospects;
 }
 
 const knownOf = remembered((opened: OpenedCluster, _languageAndDate: string): Known => {
@@ -101,23 +95,24 @@ function* survivalFigures(
   };
 }
 
-function* laterFigures({ workspace, cluster, plan }: OpenedCluster, options: ProspectOptions) {
+/** Returns the record behind the figures of an option. */
+export function* optionProspects(opened: OpenedCluster, options: ProspectOptions): Steps<Prospects> {
+  const known = knownOf(opened, keyOf(options));
+  known.prospects ??= yield* prospectsOf(opened, options);
+  return known.prospects;
+}
+
+function* laterFigures(opened: OpenedCluster, options: ProspectOptions) {
+  const { workspace, cluster, plan } = opened;
   const { language, today } = options;
   const described = describeCluster(cluster, plan);
-  const sized = yield* quickSizing(described, options);
-  const parts = yield* judgingParts(described, 'simulation', options, sized);
-  const { topic: _, ...outcome } = overallVerdict(parts, cluster, workspace, language);
-  // `size` withdraws its figures if one that it needs cannot be read.
-  const size = sized.unread === undefined ? sized : undefined;
+  const { overall, size, writeMs, readMs, mostQps, untilMonth, until, costPerMonth, currency } =
+    yield* optionProspects(opened, options);
+  const { topic: _, ...outcome } = overall;
   // Without a workload, too few nodes are a matter of survival, and not of capacity.
-  const hasLoad = sized.needs.some(
+  const hasLoad = size.needs.some(
     ({ component }) => component !== 'pd' && knowsLoad(described.demand, component),
   );
-  const { month, when } = size && hasLoad ? lastingOf({ size }, language) : { month: undefined, when: '' };
-  const [writeMs = null, readMs = null] = (size ? latenciesOf(described, options) : []).map(
-    (figure) => figure && { low: figure.low, mid: figure.value, high: figure.high },
-  );
-  const bill = billOf(described, defaultHorizon);
   const warnings = unreadParts(cluster, workspace).map((part) => render(part, language));
   return {
     outcome,
@@ -125,11 +120,10 @@ function* laterFigures({ workspace, cluster, plan }: OpenedCluster, options: Pro
     downtimeMs: yield* downtimeOf(described),
     writeMs,
     readMs,
-    mostQps: writeMs && (headroomOf(described).qps?.most.mid ?? null),
-    untilMonth: month !== undefined && Number.isFinite(month) ? month : null,
-    until: when,
-    costPerMonth: bill.length === 0 ? null : totalOf(bill),
-    currency: currencyOf(plan),
+    mostQps,
+    ...(hasLoad && size.unread === undefined && { untilMonth, until }),
+    costPerMonth,
+    currency,
     errors: allErrorsOf(cluster, workspace, today).length,
   };
 }

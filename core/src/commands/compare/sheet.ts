@@ -1,22 +1,16 @@
-/** Collects what a page shows of each option besides its figures: the drawing, what to buy, and the assumptions. */
+/** Collects what a page draws of each option. */
 
-import { purchasesOf } from '../../answers/size/prices/purchases';
-import { sizeCluster } from '../../answers/size/size';
 import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
-import { formatIn, type Language, render, tr } from '../../base/messages/message';
-import { rendered } from '../../base/messages/rendered';
+import { formatIn, type Language, tr } from '../../base/messages/message';
 import { leaderPlacesOf } from '../../generate/reshape/leader-rules';
 import { locationOf, machinesOf, nodesIn, zoneLevelOf } from '../../generate/reshape/locations';
 import { budgetsOf } from '../../model/budgets/budgets';
 import { type Description, describeCluster } from '../../model/description/describe';
-import type { OptionOrder, OptionSheet } from '../../model/results/proposal/option-sheet';
-import type { Purchase } from '../../model/results/remedy';
+import type { OptionSheet } from '../../model/results/proposal/option-sheet';
 import { topologyOf } from '../../model/results/topology';
 import { isMainPartKnown, usedBytesOf } from '../../present/summaries/size-budgets';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
-import type { ProspectOptions } from '../what-if/prospects';
-import type { Version } from './versions';
 
 const messages = {
   zone: tr('{zone}, with {count} machines'),
@@ -69,22 +63,4 @@ function removedParts(before: Description, after: Description, language: Languag
       }),
     );
   });
-}
-
-/** Returns what a version must buy. Its nodes are wanted now, whenever today's cluster would have needed them. */
-export function orderOf(
-  { opened, proposal }: Pick<Version, 'opened'> & Partial<Version>,
-  options: ProspectOptions,
-): OptionOrder {
-  if (!opened.ok) return { purchases: [], assumptions: [] };
-  const described = describeCluster(opened.result.cluster, opened.result.plan);
-  const { needs, assumptions } = sizeCluster(described, options);
-  const ofCluster = described.assumptions.map((one) => render(one, options.language));
-  const purchases = proposal?.ok
-    ? purchasesOf(proposal.result, { today: [], proposed: needs }, () => [], options.today)
-    : [];
-  return {
-    purchases: rendered<readonly Purchase[]>(purchases, options.language),
-    assumptions: [...new Set([...assumptions, ...ofCluster])],
-  };
 }

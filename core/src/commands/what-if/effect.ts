@@ -5,7 +5,7 @@ import { budgetReasons } from '../../answers/size/arithmetic/budget-reasons';
 import { loadReasons } from '../../answers/size/arithmetic/load-reasons';
 import { defaultHorizon } from '../../answers/size/count-nodes';
 import { capacityConditions, lacksCapacity } from '../../answers/size/outcome';
-import { cents, followsHardware, monthlyPrice, oneTimePrice } from '../../answers/size/prices/bill';
+import { followsHardware } from '../../answers/size/prices/bill';
 import { boughtIn, purchasesOf } from '../../answers/size/prices/purchases';
 import { once } from '../../base/collections/remembered';
 import { message, tr } from '../../base/messages/message';
@@ -13,11 +13,11 @@ import type { Unrendered } from '../../base/messages/rendered';
 import { hasGrowth } from '../../model/capacity/limit/deciding';
 import { describeCluster } from '../../model/description/describe';
 import { markOf } from '../../model/results/outcome';
+import { addedCost } from '../../model/results/proposal/added-cost';
 import type { Remedy } from '../../model/results/remedy';
 import type { QuickSizeResult } from '../../model/results/size-result';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
-import { lastingOf } from './lasting';
-import type { ProspectOptions } from './prospects';
+import { capacityOf, type ProspectOptions } from './prospects';
 
 const messages = {
   until: tr('until {when}'),
@@ -47,17 +47,17 @@ export function effectOf(
   const isPriced = boughtIn(proposal).upgrades.every(({ instance }) =>
     followsHardware(proposal.plan, instance.role),
   );
-  const [oldPrice, newPrice] = [monthlyPrice(from, horizon), monthlyPrice(to, horizon)];
-  const costOnce = isPriced && (oneTimePrice(to) ?? 0) - (oneTimePrice(from) ?? 0);
-  const { month, when } = lastingOf({ size: after }, language);
+  const options = { language, horizon, today };
+  const [present, proposed] = [capacityOf(from, options), capacityOf(to, options, after)];
+  const costOnce = isPriced && proposed.costOnce - present.costOnce;
+  const { month, when } = proposed.lasting;
   const isUnknown = ([...capacityConditions, 'query-load', 'tiflash-load'] as const).some(
     (what) => markOf(after, what) === 'unknown',
   );
   return {
-    costPerMonth:
-      isPriced && oldPrice !== undefined && newPrice !== undefined ? cents(newPrice - oldPrice) : null,
+    costPerMonth: isPriced ? addedCost(present, proposed, 'cents') : null,
     ...(costOnce && { costOnce }),
-    untilMonth: month !== undefined && Number.isFinite(month) ? month : null,
+    untilMonth: proposed.untilMonth,
     until:
       month === 0
         ? message(messages.stillShort)

@@ -10,7 +10,7 @@ import { type Condition, type Headline, hasSameCause } from '../../model/results
 import { isWorse } from '../../model/results/verdict';
 import { componentNames } from '../../model/sizing/components';
 import { type Lasting, lastingOf } from './lasting';
-import { addedCost } from './price-tag';
+import { addedCostText } from './price-tag';
 import type { Prospects } from './prospects';
 
 const messages = {
@@ -72,7 +72,7 @@ export function triedHeadline(
   language: Language,
 ): CapacityHeadline {
   const format = formatIn(language);
-  const [lastingBefore, lastingAfter] = [lastingOf(before, language), lastingOf(after, language)];
+  const [lastingBefore, lastingAfter] = [before.lasting, after.lasting];
   const sizeVerdict = after.size.outcome;
   // The headline that says how long the nodes would last. A new capacity problem takes its place.
   const datedText = hasNewSizeProblem(before, after)
@@ -96,7 +96,7 @@ export function triedHeadline(
     lastingBefore.nodes?.count !== lastingAfter.nodes?.count;
   const gainsSpare =
     before.noSpare !== undefined && after.noSpare === undefined && after.overall.status !== 'failed';
-  const cost = addedCost(before, after, language);
+  const cost = addedCostText(before, after, language);
   // The sentences are, in order: how long the unchanged cluster lasts, the other problems,
   // a newly gained spare store, and the added cost.
   const about = [

@@ -8,7 +8,7 @@ import { formatIn, type Language, render, tr } from '../../base/messages/message
 import { maxLimitSearchMonths } from '../../model/capacity/limit/deciding';
 import type { ConditionName } from '../../model/results/outcome';
 import type { Component } from '../../model/results/resource';
-import type { Capacity } from './prospects';
+import type { QuickSizeResult } from '../../model/results/size-result';
 
 const overYears = tr('over {years} years');
 
@@ -29,7 +29,7 @@ export interface Lasting {
 }
 
 /** Returns how long the cluster lasts. A failed or unknown capacity condition takes priority over the curve. */
-export function lastingOf({ size }: Pick<Capacity, 'size'>, language: Language): Lasting {
+export function lastingOf({ size }: { readonly size: QuickSizeResult }, language: Language): Lasting {
   const shortToday = { month: 0, when: '' };
   const { curve, outcome, uses, needs } = size;
   // `curve.month` is the first month that needs more nodes.

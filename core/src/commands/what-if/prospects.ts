@@ -1,19 +1,29 @@
-/** Computes the prospects of a cluster for *What if*: what it survives, how long it lasts and what it costs. */
+/**
+ * Defines the record of one version of a cluster: what it survives, how long it lasts, how fast it is and what it costs.
+ * *What if*, the remedies, the saving, the lens of a change and `compare` each put two of them side by side. Each
+ * figure is computed when it is first read.
+ */
 
+import { headroomOf } from '../../answers/size/headroom';
 import { noSpareStore } from '../../answers/size/listed';
-import { monthlyPrice } from '../../answers/size/prices/bill';
-import { quickSizing } from '../../answers/size/quick-size';
+import { monthlyPrice, oneTimePrice } from '../../answers/size/prices/bill';
+import { quickSize, quickSizing } from '../../answers/size/quick-size';
+import { latenciesOf } from '../../answers/size/size';
+import { lazyFields, withFields } from '../../base/collections/lazy-fields';
+import { once } from '../../base/collections/remembered';
 import { type Language, render } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { errorsFirst, withErrors } from '../../check/errors-first';
-import type { Cluster } from '../../input/cluster/cluster';
 import { currencyOf } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { AnswerOutcome } from '../../model/results/outcome';
+import type { Priced } from '../../model/results/proposal/added-cost';
+import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import type { OverallVerdict } from '../../model/results/report';
 import type { QuickSizeResult } from '../../model/results/size-result';
-import type { Workspace } from '../../workspace/workspace';
+import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { judgingParts, overallVerdict } from '../overall';
+import { type Lasting, lastingOf } from './lasting';
 
 export interface Prospects extends Capacity {
   /** The verdict of `survive`. */
@@ -24,12 +34,15 @@ export interface Prospects extends Capacity {
   readonly noSpare?: string | undefined;
 }
 
-export interface Capacity {
+/** The part of the prospects that needs no workspace and no simulation. */
+export interface Capacity
+  extends Priced,
+    Pick<ComparedOption, 'untilMonth' | 'until' | 'writeMs' | 'readMs' | 'mostQps'> {
   /** The result of the `size` command, without its slow parts. */
   readonly size: QuickSizeResult;
-  /** The monthly cost of the cluster, in `currency`. Null if a machine has no price. */
-  readonly cost: number | null;
-  readonly currency: string;
+  readonly lasting: Lasting;
+  /** The total of the machines that have a one-time price. */
+  readonly costOnce: number;
 }
 
 export interface ProspectOptions {
@@ -42,40 +55,56 @@ export interface ProspectOptions {
 
 /** Returns the answers of `survive` and `size`, and the overall verdict, for one cluster of a workspace. */
 export function* prospectsOf(
-  cluster: Cluster,
-  workspace: Workspace,
+  { cluster, plan, workspace }: OpenedCluster,
   options: ProspectOptions,
 ): Steps<Prospects> {
   const { language } = options;
-  const described = describeCluster(cluster, workspace.plans.get(cluster));
+  const described = describeCluster(cluster, plan);
   yield;
   const size = yield* quickSizing(described, options);
   yield;
   const verdictParts = yield* judgingParts(described, 'simulation', options, size);
-  const capacity = capacityWith(described, size);
-  const noSpareWarning = noSpareStore(described);
-  return {
-    ...capacity,
-    overall: overallVerdict(verdictParts, cluster, workspace, language),
-    ...(noSpareWarning && { noSpare: render(noSpareWarning, language) }),
-    // Errors in the files qualify both answers.
-    survival: errorsFirst(verdictParts.survival, cluster, workspace, language),
-    size: withErrors(size, cluster, workspace, language),
-  };
+  return withFields(
+    capacityOf(described, options, size),
+    lazyFields({
+      overall: () => overallVerdict(verdictParts, cluster, workspace, language),
+      noSpare: () => {
+        const warning = noSpareStore(described);
+        return warning && render(warning, language);
+      },
+      // Errors in the files qualify both answers.
+      survival: () => errorsFirst(verdictParts.survival, cluster, workspace, language),
+      size: () => withErrors(size, cluster, workspace, language),
+    }),
+  );
 }
 
-/** Returns the capacity and the cost of a cluster, regardless of errors in its files. Each `yield` lets the caller pause. */
-export function* capacityOf(described: Description, options: ProspectOptions): Steps<Capacity> {
-  yield;
-  const size = yield* quickSizing(described, options);
-  yield;
-  return capacityWith(described, size);
-}
-
-function capacityWith(described: Description, size: QuickSizeResult): Capacity {
-  return {
-    size,
-    cost: monthlyPrice(described) ?? null,
-    currency: currencyOf(described.demand.subject.plan),
-  };
+/** Returns the capacity and the cost of a cluster, regardless of errors in its files. A caller that has sized it passes `sized`. */
+export function capacityOf(
+  described: Description,
+  options: ProspectOptions & { readonly horizon?: number | undefined },
+  sized?: QuickSizeResult,
+): Capacity {
+  // `size` withdraws its figures if one that it needs cannot be read.
+  const latencies = once(() =>
+    (capacity.size.unread ? [] : latenciesOf(described, options)).map(
+      (figure) => figure && { low: figure.low, mid: figure.value, high: figure.high },
+    ),
+  );
+  const capacity: Capacity = lazyFields<Capacity>({
+    size: () => sized ?? quickSize(described, options),
+    lasting: () => lastingOf(capacity, options.language),
+    untilMonth: () => {
+      const { month } = capacity.lasting;
+      return month !== undefined && Number.isFinite(month) ? month : null;
+    },
+    until: () => capacity.lasting.when,
+    writeMs: () => latencies()[0] ?? null,
+    readMs: () => latencies()[1] ?? null,
+    mostQps: () => capacity.writeMs && (headroomOf(described).qps?.most.mid ?? null),
+    costPerMonth: () => monthlyPrice(described, options.horizon) ?? null,
+    costOnce: () => oneTimePrice(described) ?? 0,
+    currency: () => currencyOf(described.demand.subject.plan),
+  });
+  return capacity;
 }

@@ -2,7 +2,6 @@
 
 import { defaultHorizon } from '../../answers/size/count-nodes';
 import { isMeasured } from '../../answers/size/needs';
-import { cents, monthlyPrice } from '../../answers/size/prices/bill';
 import { trialSize } from '../../answers/size/quick-size';
 import { isAsSafe } from '../../answers/size/saving/as-safe';
 import { type Cut, freedNodes, freesEnough, largestCuts, machineCount } from '../../answers/size/saving/room';
@@ -17,11 +16,13 @@ import { editableProposal, withEdit } from '../../generate/reshape/reshape';
 import { described } from '../../generate/reshape/steps';
 import { currencyOf } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
+import { addedCost } from '../../model/results/proposal/added-cost';
 import type { Saving } from '../../model/results/proposal/saving';
 import { componentNames } from '../../model/sizing/components';
 import { asToday, type Proposal } from '../../workspace/proposal/proposal';
 import { unreadFiles } from '../../workspace/unread-files';
 import type { RemedyOptions } from './effect';
+import { capacityOf } from './prospects';
 
 const messages = {
   count: tr('{mid} of {present} {name}'),
@@ -75,7 +76,7 @@ export function* savingOf(files: Proposal, options: RemedyOptions): Steps<Saving
     cuts = cutsWith(most - (kept ?? most)).filter(({ machines }) => machines > 0);
   }
   return freesEnough(before, cuts)
-    ? rendered<Saving>(savingBetween(before, described(smallest), cuts, horizon), language)
+    ? rendered<Saving>(savingBetween(before, described(smallest), cuts, options), language)
     : null;
 }
 
@@ -92,15 +93,14 @@ function savingBetween(
   before: Description,
   after: Description,
   cuts: readonly Cut[],
-  horizon: number,
+  options: RemedyOptions,
 ): Unrendered<Saving> {
   const { shapes, plan } = before.demand.subject;
   const nodes = cuts.map(({ component }) => ({
     component,
     count: after.demand.subject.shapes[component].count,
   }));
-  const [oldPrice, newPrice] = [monthlyPrice(before, horizon), monthlyPrice(after, horizon)];
-  const costPerMonth = oldPrice === undefined || newPrice === undefined ? null : cents(oldPrice - newPrice);
+  const costPerMonth = addedCost(capacityOf(after, options), capacityOf(before, options), 'cents');
   const unmeasured = measurables.filter(
     ({ component, resource }) =>
       cuts.some((cut) => cut.component === component) && !isMeasured(before.demand, component, resource),

@@ -169,12 +169,9 @@ export class WhatIf {
     return { ok: true, result: { isChanged, before, after, verdict, budgets, findings, caveat, notes } };
   }
 
-  private *cachedProspects(
-    { cluster, workspace }: OpenedCluster,
-    options: ProspectOptions,
-  ): Steps<Prospects> {
-    const prospects = this.prospectsCache.get(cluster) ?? (yield* prospectsOf(cluster, workspace, options));
-    this.prospectsCache.set(cluster, prospects);
+  private *cachedProspects(opened: OpenedCluster, options: ProspectOptions): Steps<Prospects> {
+    const prospects = this.prospectsCache.get(opened.cluster) ?? (yield* prospectsOf(opened, options));
+    this.prospectsCache.set(opened.cluster, prospects);
     return prospects;
   }
 

@@ -11,9 +11,13 @@ import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
 import { described } from './steps';
 
 const messages = {
-  unplaced: tr(
-    'The place of these machines is unknown, so they stay: {addresses}. State their places before the layout, with an edit such as `{edit}`.',
-  ),
+  // The saved page takes the short form, which has no addresses.
+  unplaced: {
+    ...tr(
+      'The place of these machines is unknown, so they stay: {addresses}. State their places before the layout, with an edit such as `{edit}`.',
+    ),
+    short: tr('The place of some machines is unknown, so they stay.'),
+  },
   oneZone: tr('All {name} stay in {zone}. The edit `{edit}` puts one into another zone.'),
   pdMajority: tr(
     'The new zone {zone} has no PD, so the loss of {crowded} still stops the cluster. The edit `{edit}` spreads PD too.',

@@ -2,15 +2,17 @@
 
 import { shellWord } from '../../answers/actions/shell';
 import { stepCount } from '../../answers/change/step-count';
+import { groupBy } from '../../base/collections/maps';
 import { formatIn, type Language, render, type Template, tr, trAs } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printDuration, printNumber } from '../../base/units/print';
 import { levelWord } from '../../model/results/names';
 import { statusMarks } from '../../model/results/outcome';
+import { addedCost } from '../../model/results/proposal/added-cost';
 import type { ComparedOption, CompareResult } from '../../model/results/proposal/compare-result';
 import type { Component } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
-import type { Cell, Summary, Table, Value } from '../summary';
+import { type Cell, type Summary, type Table, toValue, type Value } from '../summary';
 import { leftColumn, markedValue } from './parts';
 
 const messages = {
@@ -24,6 +26,10 @@ const messages = {
   read: tr('A read takes (p99)'),
   mostQps: tr('Highest QPS'),
   write: tr('A write takes (p99)'),
+  notCompared: tr('not compared'),
+  equalRow: tr('1 more row is equal'),
+  equalRows: tr('{count} more rows are equal'),
+  unfold: tr('{rows}. --all shows the whole table.'),
   until: tr('Capacity lasts until'),
   shortNow: tr('too little today'),
   cost: tr('Cost a month'),
@@ -80,6 +86,12 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
       .map(({ count, level }) => [`${count} ${rowLevel(level)}`, { count, level: rowLevel(level) }]),
   );
   const planned = options.flatMap((option) => option.losses).find(({ isPlanned }) => isPlanned);
+  const latency = (key: 'writeMs' | 'readMs') => (option: ComparedOption) => {
+    const ms = option[key]?.mid;
+    if (ms === undefined) return undefined;
+    const isTooLow = option === options[0] && options.some(({ revealsDistances }) => revealsDistances);
+    return isTooLow ? format(messages.notCompared) : time(ms);
+  };
   const rows = [
     ...row(messages.machineCount, ({ machines, added, removed }) =>
       added + removed > 0
@@ -111,18 +123,22 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
           ? time(downtimeMs.mid)
           : undefined,
     ),
-    ...row(messages.write, ({ writeMs }) => (writeMs ? time(writeMs.mid) : undefined)),
-    ...row(messages.read, ({ readMs }) => (readMs ? time(readMs.mid) : undefined)),
+    ...row(messages.write, latency('writeMs')),
+    ...row(messages.read, latency('readMs')),
     ...row(messages.mostQps, ({ mostQps }) =>
       mostQps === null ? undefined : printNumber(Number(mostQps.toPrecision(2))),
     ),
     ...row(messages.until, ({ untilMonth, until }) =>
-      untilMonth === 0 ? format(messages.shortNow) : until || undefined,
+      untilMonth === 0 ? { text: format(messages.shortNow), status: 'failed' } : until || undefined,
     ),
     ...row(messages.cost, ({ costPerMonth, currency }) =>
       costPerMonth === null ? undefined : `${printNumber(Math.round(costPerMonth))} ${currency}`,
     ),
-    ...(options.some(({ errors }) => errors) ? row(messages.errors, ({ errors }) => errors?.toString()) : []),
+    ...(options.some(({ errors }) => errors)
+      ? row(messages.errors, ({ errors }) =>
+          errors ? { text: String(errors), status: 'failed' } : errors?.toString(),
+        )
+      : []),
     ...row(messages.change, ({ change }) =>
       change ? markedValue(change.outcome.status, changeText(change, language)) : undefined,
     ),
@@ -137,22 +153,43 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
   return { columns: ['', ...titles].map(leftColumn), rows };
 }
 
+/** Returns true if a screen folds a row away: all options have the same cell, and it shows no failure or doubt. */
+export function isEqualRow([, ...cells]: readonly Cell[]): boolean {
+  const values = cells.map(toValue);
+  return (
+    values.length > 1 &&
+    values.every(({ text, status = 'ok' }) => text === values[0]?.text && status === 'ok')
+  );
+}
+
+/** Returns words such as `5 more rows are equal`, or undefined if no row is. */
+export function equalRowsText({ rows }: Table, language: Language): string | undefined {
+  const count = rows.filter(isEqualRow).length;
+  return count === 0
+    ? undefined
+    : formatIn(language)(count === 1 ? messages.equalRow : messages.equalRows, { count });
+}
+
 export interface CompareSummaryOptions {
+  /** True to leave out the equal rows, and to say how many there are. */
+  readonly folds?: boolean;
   /** The flags that the suggested command repeats. */
   readonly flags?: readonly string[];
   /** The path to which the topology of the last option was written. */
   readonly written?: string | undefined;
 }
 
-/** Returns the table, and below it the verdict of each option. */
+/** Returns the table, and the notes below it. */
 export function compareSummary(
   result: CompareResult,
   language: Language,
-  { flags = [], written }: CompareSummaryOptions = {},
+  { flags = [], written, folds }: CompareSummaryOptions = {},
 ): Summary {
   const { outcome, options } = result;
   const format = formatIn(language);
   const table = compareTable(result, language);
+  const folded = folds ? equalRowsText(table, language) : undefined;
+  const rows = table.rows.filter((row) => !folds || !isEqualRow(row));
   const [today] = options;
   const last = options.findLast(({ change }) => change !== null && (change.steps > 0 || !change.ok));
   const wanted = last?.edits ? written : last?.name;
@@ -169,8 +206,11 @@ export function compareSummary(
     explanation: compareCaveats(result, language),
     subject: options.flatMap(({ name, edits }) => edits ?? name),
     figures: [],
-    ...(table.rows.length > 0 && { table }),
-    notes: compareNotes(result, language),
+    ...(rows.length > 0 && { table: { ...table, rows } }),
+    notes: [
+      ...(folded ? [{ text: format(messages.unfold, { rows: folded }) }] : []),
+      ...compareNotes(result, language),
+    ],
     next: next ? [next] : [],
     sections: [],
   };
@@ -181,21 +221,28 @@ export function compareCaveats({ options }: CompareResult, language: Language): 
   return options.at(-1)?.caveats?.join(punctuation(language).sentence);
 }
 
-/** Returns the verdict of each option, and then the notes on the edits. */
-export function compareNotes(result: CompareResult, language: Language): Value[] {
-  const { colon } = punctuation(language);
+/** Returns the bad verdicts that the headline does not give, each once, and why an option has no change plan. */
+export function compareTroubles(result: CompareResult, language: Language): Value[] {
+  const { colon, comma } = punctuation(language);
   const [, ...columns] = compareTable(result, language).columns;
+  const troubles = result.options.flatMap(({ outcome: { status, headline }, problem, isPending }, index) =>
+    isPending || status === 'ok' ? [] : { status, index, text: problem ?? headline },
+  );
   return [
-    ...result.options.flatMap(({ outcome: { status, headline }, problem, noChange, isPending }, index) => [
-      ...(isPending
-        ? []
-        : [
-            { text: `${statusMarks[status]} ${columns[index]?.title}${colon}${problem ?? headline}`, status },
-          ]),
-      ...(noChange === undefined ? [] : [{ text: noChange }]),
-    ]),
-    ...result.options.flatMap(({ notes = [] }) => notes.map((text) => ({ text }))),
+    ...[...groupBy(troubles, ({ status, text }) => status + text).values()].flatMap((alike) => {
+      const [{ status, text, index }] = alike;
+      if (index === result.options.length - 1 && result.outcome.headline.endsWith(text)) return [];
+      const names = alike.map((one) => columns[one.index]?.title).join(comma);
+      return { text: `${statusMarks[status]} ${names}${colon}${text}`, status };
+    }),
+    ...result.options.flatMap(({ noChange }) => (noChange === undefined ? [] : { text: noChange })),
   ];
+}
+
+/** Returns the troubles of the options, and then the notes on the edits. */
+export function compareNotes(result: CompareResult, language: Language): Value[] {
+  const notes = new Set(result.options.flatMap((option) => option.notes ?? []));
+  return [...compareTroubles(result, language), ...[...notes].map((text) => ({ text }))];
 }
 
 /** Returns a sentence such as `9 more machines, for 5,310 USD more a month.`, or undefined if neither differs. */
@@ -204,9 +251,7 @@ export function compareCost({ options }: CompareResult, language: Language): str
   if (!today || !last || today.machines === null || last.machines === null) return undefined;
   const format = formatIn(language);
   const machines = last.machines - today.machines;
-  const isPriced =
-    last.costPerMonth !== null && today.costPerMonth !== null && last.currency === today.currency;
-  const cost = isPriced ? Math.round(last.costPerMonth) - Math.round(today.costPerMonth) : 0;
+  const cost = addedCost(today, last, 'whole') ?? 0;
   const parts = [
     machines !== 0 && format(messages.machines, { count: last.machines, before: today.machines }),
     cost !== 0 &&

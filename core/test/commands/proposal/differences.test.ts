@@ -6,6 +6,9 @@ import { differencesOf } from '#core/commands/compare/differences';
 import { compareHeadline } from '#core/commands/compare/headline';
 import { type OptionFigures, unreadFigures } from '#core/commands/compare/option';
 import { formatOutcome, type Headline } from '#core/model/results/outcome';
+import type { ComparedOption } from '#core/model/results/proposal/compare-result';
+import { compareSummary } from '#core/present/summaries/compare';
+import { toValue } from '#core/present/summary';
 
 /** Reads losses such as `machine ✓, zone ?, 2 machine ✕`. */
 const lossesOf = (text: string): OptionFigures['losses'] =>
@@ -76,5 +79,45 @@ describe('the gains and drawbacks of an option', () => {
       });
       const outcome = compareHeadline(optionOf(today), optionOf({ ...today, ...changed }));
       assert.equal(formatOutcome(rendered<Headline>(outcome, 'en')), headline);
+    });
+});
+
+describe('a comparison on a screen', () => {
+  const warned = { outcome: { status: 'warning', headline: 'Add 3 TiKV' } } as const;
+  const rows: readonly (readonly [
+    both: Partial<ComparedOption>,
+    last: Partial<ComparedOption>,
+    ...string[],
+  ])[] = [
+    [{}, {}],
+    [{}, { costPerMonth: 1001 }, 'Cost a month|1,000 USD|1,001 USD'],
+    [{ losses: lossesOf('machine ✓, rack ?, zone ✕') }, {}, 'One rack fails||', 'One zone fails||'],
+    [{ untilMonth: 0 }, {}, 'Capacity lasts until|too little today|too little today'],
+    [{ errors: 2 }, {}, 'Errors in the files|2|2'],
+    [{}, { revealsDistances: true }, 'A write takes (p99)|not compared|10 ms'],
+    [warned, {}, '▲ Today, B: Add 3 TiKV'],
+    [{}, warned],
+  ];
+  for (const [both, last, ...expected] of rows)
+    it(`shows ${expected.join(' and ') || `only the headline for ${JSON.stringify(last)}`}`, () => {
+      const first = {
+        ...today,
+        name: 'B',
+        added: 0,
+        removed: 0,
+        gains: [],
+        drawbacks: [],
+        change: null,
+        ...both,
+      };
+      const options = [first, { ...first, ...last }] as const;
+      const outcome = rendered<Headline>(compareHeadline(...options), 'en');
+      const { table, notes } = compareSummary({ schema: 'regionwise/compare/1', outcome, options }, 'en', {
+        folds: true,
+      });
+      const [folded = '', ...others] = notes.map((note) => toValue(note).text);
+      const shown = table?.rows.map((row) => row.map((cell) => toValue(cell).text).join('|')) ?? [];
+      assert.match(folded, /^\d more rows are equal/);
+      assert.deepEqual([...shown, ...others], expected);
     });
 });

@@ -127,7 +127,7 @@ describe('What if, once it is applied', function () {
         const first = toEnd(whatIfOn(question.files).budgeting(wanted));
         const compared = toEnd(whatIf.comparing(wanted));
         assert.ok(compared.ok);
-        const { survival, size: quick, cost } = compared.result.after;
+        const { survival, size: quick, costPerMonth: cost } = compared.result.after;
         const [survived, sized] = [
           survive(applied, { language: 'en' }),
           size(applied, { language: 'en', today }),

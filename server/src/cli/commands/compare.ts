@@ -2,7 +2,7 @@ import { message, type OnStep, toEnd, tr, translate, verbatim } from '#core/base
 import { type Comparison, comparing, wholeCluster } from '#core/commands';
 import { isSettings } from '#core/input';
 import { type CompareResult, toJson } from '#core/model';
-import { compareSummary, compareTable, summaryMarkdown } from '#core/present';
+import { compareSummary, summaryMarkdown } from '#core/present';
 import { sameFolder } from '#core/workspace';
 import { comparePage } from '../../report/compare/page';
 import { readClusterVersionFlag } from '../cluster-version';
@@ -11,7 +11,15 @@ import { type ExitCode, exitCode } from '../exit';
 import { readVersions } from '../files/versions';
 import { filesIn } from '../files/write-new';
 import { writeFilesAndPage } from '../files/write-report';
-import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, htmlFlag, stateFlag } from '../flags';
+import {
+  allFlag,
+  clusterFlag,
+  clusterNameFlag,
+  clusterVersionFlag,
+  formatFlag,
+  htmlFlag,
+  stateFlag,
+} from '../flags';
 import { inputFlagsOf } from '../output/print-answer';
 import { summaryText } from '../output/summary-text';
 import { printWarnings } from '../output/warnings';
@@ -75,6 +83,7 @@ export const compare: Command = {
       placeholder: 'DIR',
       about: tr('write the files of the last option into this folder; existing files are not overwritten'),
     },
+    allFlag,
     htmlFlag,
     formatFlag('text', 'json', 'markdown'),
     clusterFlag,
@@ -117,7 +126,11 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   if (isRefusal(written)) return written;
   printWarnings({ warnings: [...new Set(result.options.flatMap(({ warnings = [] }) => warnings))] }, call);
   const format = flags.text('format');
-  const summary = compareSummary(result, language, { flags: inputFlagsOf(flags), written: written.operand });
+  const summary = compareSummary(result, language, {
+    flags: inputFlagsOf(flags),
+    written: written.operand,
+    folds: format !== 'markdown' && !flags.has('all'),
+  });
   if (format === 'json') terminal.out(toJson(result));
   else if (format === 'markdown') terminal.out(`${summaryMarkdown(summary, { language, showsAll: true })}\n`);
   else terminal.out(summaryText(summary, { ...call, all: true }));
@@ -137,8 +150,10 @@ function progressOf(call: Call): OnStep<CompareResult> {
   let showsTable = false;
   return (_, preview) => {
     if (preview !== undefined && show !== undefined) {
-      const table = compareTable(preview, language);
-      const lines = fittedTable(table, call, table.rows.length, Math.min(terminal.columns, screen.columns));
+      const { table } = compareSummary(preview, language, { folds: !flags.has('all') });
+      const lines = table
+        ? fittedTable(table, call, table.rows.length, Math.min(terminal.columns, screen.columns))
+        : [];
       show(
         outcomeLine(preview.outcome, style),
         '',

@@ -1,14 +1,18 @@
-/** Renders a comparison as one page that loads nothing: the drawings, the table, what to buy, and the assumptions. */
+/**
+ * Renders a comparison as one page that loads nothing, for the person who decides. Its first printed sheet has the
+ * workload, the headline, the pictures and the table. What to buy and the assumptions follow.
+ */
 
 import { formatIn, type Language, punctuation, tr, trAs } from '#core/base';
-import { type Comparison, orderOf, sheetOf } from '#core/commands';
-import { compareCaveats, compareCost, compareNotes, compareTable, toValue } from '#core/present';
+import { briefOf, type Comparison, sheetOf } from '#core/commands';
+import { compareCost, compareTable, compareTroubles } from '#core/present';
 import { version } from '../../version';
-import { html, type Markup, prose } from '../markup';
+import { html, prose } from '../markup';
 import { wholePage } from '../page';
-import { purchaseTableOf } from '../purchase-request';
+import { sentencesOf } from '../sentences';
 import { pageStyle } from '../style';
-import { tableBlock, verdictHeading } from '../summary';
+import { verdictHeading } from '../summary';
+import { balanceStyle, balanceTable } from './balance';
 import { changeSentences } from './remarks';
 import { clusterSvg } from './svg';
 import { optionsTable, withColouredMarks } from './table';
@@ -19,10 +23,13 @@ const messages = {
   squares: tr('Blue squares are TiKV and violet ones TiFlash, filled as their disks are.'),
   buy: tr('What to buy: {name}'),
   assumptions: trAs('heading', 'Assumptions'),
+  noWorkload: tr('The files state no workload, so capacity and latency are not compared.'),
   only: tr('{names}: {text}'),
 };
 
-const style = `${pageStyle}
+const style = `${pageStyle}${balanceStyle}
+.subject { margin: 20px 0 14px; padding-bottom: 10px; border-bottom: 1px solid var(--line); font-size: 13px; }
+.subject b { display: block; font-size: 15px; }
 h2 { font-size: 13px; margin: 20px 0 8px; }
 .drawings { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(330px, 100%), 1fr)); gap: 4px 24px; }
 .drawings svg { display: block; max-width: 100%; height: auto; margin-bottom: 6px; }
@@ -30,7 +37,21 @@ h2 { font-size: 13px; margin: 20px 0 8px; }
 .drawings a { font-weight: 400; }
 .assumes { color: var(--faint); font-size: 12px; }
 .notes li { margin: 3px 0; }
-@media print { .drawings { grid-template-columns: repeat(2, 1fr); } .drawings a { display: none; } figure, table { break-inside: avoid; } .assumes { font-size: 10.5px; } }`;
+@page { margin: 12mm; }
+@media print {
+  .subject { margin: 0; font-size: 12px; }
+  h1.verdict { font-size: 17px; }
+  h2 { margin: 12px 0 4px; }
+  .drawings { grid-template-columns: repeat(2, minmax(0, 1fr)); }
+  .drawings svg { max-height: 85mm; }
+  .drawings:has(> :nth-child(3)) svg { max-height: 42mm; }
+  .drawings:has(> :nth-child(5)) { grid-template-columns: repeat(3, minmax(0, 1fr)); }
+  .drawings a { display: none; }
+  figure, table { break-inside: avoid; }
+  .options, .balance table, .notes, .assumes, .drawings figcaption { font-size: 11px; }
+  :is(.options, .balance) tbody :is(th, td) { padding-block: 2px; }
+  .scrolls { overflow: visible; }
+}`;
 
 export interface ComparePageOptions {
   readonly language: Language;
@@ -40,22 +61,23 @@ export interface ComparePageOptions {
 }
 
 /** Returns the page, with `{{nonce}}` left for `withNonce`. */
-export function comparePage({ result, today, versions }: Comparison, options: ComparePageOptions): string {
+export function comparePage(comparison: Comparison, options: ComparePageOptions): string {
+  const { result, today, versions } = comparison;
   const { language, subtitles = result.options.map(({ edits }) => edits?.join('; ')) } = options;
   const format = formatIn(language);
-  const view = { language, id: 'compare' };
   const titles = compareTable(result, language)
     .columns.slice(1)
     .map(({ title }) => title);
   const columns = [{ opened: today }, ...versions].flatMap((one, index) => {
-    if (!one.opened.ok) return [];
+    const brief = briefOf(comparison, index, options);
+    if (!one.opened.ok || brief === undefined) return [];
     const base = 'proposal' in one && one.proposal.ok && today.ok ? today.result : undefined;
     const sheet = sheetOf(one.opened.result, base, language);
     return {
       title: titles[index] ?? '',
       currency: result.options[index]?.currency ?? '',
       sheet,
-      ...orderOf(one, options),
+      ...brief,
     };
   });
   const drawings = columns.map(({ title, sheet }, index) => {
@@ -68,34 +90,42 @@ export function comparePage({ result, today, versions }: Comparison, options: Co
     }.svg`;
     return html`<figure><h2>${title} <a class="link" download="${name}" href="${file}">${format(messages.svg)}</a></h2>${clusterSvg(sheet, title, language)}<figcaption>${(index === 0 ? [format(messages.squares)] : changeSentences(sheet, language)).join(' ')}</figcaption></figure>`;
   });
-  const orders = columns.map(({ title, purchases, currency }): Markup | undefined => {
-    const table = purchaseTableOf(purchases, currency, language);
-    return (
-      table &&
-      html`<h2>${format(messages.buy, { name: title })}</h2><div class="scrolls">${tableBlock(table, view)}</div>`
-    );
-  });
-  // An assumption that not all options share names those that make it.
-  const assumptions = [...new Set(columns.flatMap((column) => column.assumptions))].map((text) => {
-    const names = columns.flatMap((column) => (column.assumptions.includes(text) ? column.title : []));
-    return html`<li>${prose(names.length === columns.length ? text : format(messages.only, { names: names.join(', '), text }))}</li>`;
-  });
-  const notes = compareNotes(result, language).map(
-    (note) => html`<li>${withColouredMarks(toValue(note).text)}</li>`,
+  const orders = columns.map(({ title, balance, currency }) =>
+    balance.length > 0
+      ? html`<h2>${format(messages.buy, { name: title })}</h2>${balanceTable(balance, currency, language)}`
+      : undefined,
   );
+  // A text that not all options share names those that have it.
+  const merged = (textsOf: (column: (typeof columns)[number]) => readonly string[]) =>
+    [...new Set(columns.flatMap(textsOf))].map((text) => {
+      const names = columns.flatMap((column) => (textsOf(column).includes(text) ? column.title : []));
+      return names.length === columns.length
+        ? text
+        : format(messages.only, { names: names.join(punctuation(language).comma), text });
+    });
+  const workloads = merged(({ workload }) => [workload || format(messages.noWorkload)]).map(
+    (text) => html`<p>${prose(text)}</p>`,
+  );
+  const assumptions = merged((column) => column.assumptions).map((text) => html`<li>${prose(text)}</li>`);
+  const notes = [
+    ...compareTroubles(result, language).map(({ text }) => text),
+    ...merged(({ caveats }) => caveats.map(withoutAdvice)),
+  ].map((text) => html`<li>${withColouredMarks(text)}</li>`);
   const title = format(messages.title, {
     cluster: today.ok ? today.result.cluster.name : (result.options[0]?.name ?? ''),
   });
-  const about = [
-    title + punctuation(language).stop,
-    compareCaveats(result, language),
-    compareCost(result, language),
-  ]
-    .filter(Boolean)
-    .join(' ');
-  const body = html`<main>${verdictHeading(result.outcome, 1)}<p class="about">${prose(about)}</p>
+  const about = compareCost(result, language);
+  const body = html`<main><div class="subject"><b>${title}</b>${workloads}</div>${verdictHeading(result.outcome, 1)}${about && html`<p class="about">${prose(about)}</p>`}
 <div class="drawings">${drawings}</div>${optionsTable(result, language, { subtitles })}<ul class="notes">${notes}</ul>${orders}
 ${assumptions.length > 0 ? html`<h2>${format(messages.assumptions)}</h2><ul class="items assumes">${assumptions}</ul>` : undefined}
 <footer>Regionwise ${version}${options.today && ` · ${options.today}`}</footer></main>`;
   return wholePage(title, language, style, body, true);
+}
+
+/** Leaves out the later sentences of a caveat that say what to type. The reader of the page edits no file. */
+function withoutAdvice(caveat: string): string {
+  return sentencesOf(caveat)
+    .filter((sentence, index) => index === 0 || !sentence.includes('`'))
+    .join('')
+    .trimEnd();
 }

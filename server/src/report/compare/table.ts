@@ -1,8 +1,8 @@
-/** Draws the table of `compare`, for the tab *Design* and for the saved page. What differs from today is bold. */
+/** Draws the table of `compare`, for the tab *Design* and for the saved page. What differs from today is bold, and a screen folds the equal rows away. */
 
 import type { Language } from '#core/base';
 import { type CompareResult, statusMarks } from '#core/model';
-import { compareTable, pendingFigure, toValue } from '#core/present';
+import { compareTable, equalRowsText, isEqualRow, pendingFigure, toValue } from '#core/present';
 import { html, type Markup, prose } from '../markup';
 
 export const tableStyle = `
@@ -13,7 +13,10 @@ export const tableStyle = `
 .options thead small { display: block; font-size: 11.5px; }
 .options .differs { font-weight: 650; }
 .options .link { min-height: 0; font-size: inherit; line-height: inherit; }
-.scrolls { overflow-x: auto; }`;
+.scrolls { overflow-x: auto; }
+.scrolls + details.equal-rows { margin: 0; border: 0; color: var(--faint); }
+@media screen { .scrolls:has(+ .equal-rows:not([open])) tr.equal { display: none; } }
+@media print { .equal-rows { display: none; } }`;
 
 export interface TableExtras {
   /** A line below the title of each option. */
@@ -39,13 +42,14 @@ export function optionsTable(
       const content = withColouredMarks(text);
       return html`<td${differs ? html` class="differs"` : undefined}>${(isButton && stepsButton?.(content)) || content}</td>`;
     });
-    return html`<tr><th scope="row">${toValue(title).text}</th>${drawn}</tr>`;
+    return html`<tr${isEqualRow([title, ...cells]) ? html` class="equal"` : undefined}><th scope="row">${toValue(title).text}</th>${drawn}</tr>`;
   });
   const heads = columns.slice(1).map(({ title }, index) => {
     const subtitle = subtitles?.[index];
     return html`<th scope="col">${title}${subtitle && html`<small>${subtitle}</small>`}</th>`;
   });
-  return html`<div class="scrolls"><table class="options"><thead><tr><td></td>${heads}</tr></thead><tbody>${body}</tbody></table></div>`;
+  const folded = equalRowsText({ columns, rows }, language);
+  return html`<div class="scrolls"><table class="options"><thead><tr><td></td>${heads}</tr></thead><tbody>${body}</tbody></table></div>${folded && html`<details class="equal-rows"><summary>${folded}</summary></details>`}`;
 }
 
 /** Colours each mark of a text, and leaves its words in the colour of the page. */

@@ -27,6 +27,8 @@ interface PricedMachines {
   readonly offer: () => AwsOffer | undefined;
 }
 
+export type Sized = Pick<Order, 'component' | 'each'>;
+
 type Machines = PricedMachines & NodeMachine;
 
 /** Returns the total resources of all machines, and their total price if the plan has a price for each. */
@@ -99,6 +101,16 @@ const listedMachines = remembered((cluster: Cluster): PricedMachines[] =>
     offer: () => offerFor(nodes),
   })),
 );
+
+/** Returns each listed machine with its hardware and its part of the bill. `orders` give the hardware that no file states. */
+export function billedMachines({ cluster, plan }: Subject, orders: readonly Sized[]) {
+  const prices = hourlyPrices(plan, instancesOf(cluster, 'tiflash-compute').length);
+  return [...nodesOnMachines(cluster)].map(([name, nodes]) => {
+    const machine = { ...machineRunning(ownersOf(nodes), orders), offer: () => offerFor(nodes) };
+    const costPerMonth = (totalPrice([machine], prices) ?? 0) * hoursPerMonth;
+    return { name, nodes, machine, costPerMonth, costOnce: purchasePrice(plan, machine) ?? 0 };
+  });
+}
 
 /** Returns the offer for the machine of these nodes. A Pod that sizing does not count runs beside the others. */
 const offerFor = remembered((nodes: readonly Instance[]) => {
@@ -255,7 +267,7 @@ function ownersOf<AnyNode extends Pick<Instance, 'role' | 'tiflashMode'>>(
 }
 
 /** Returns the machine that runs these nodes. Hardware that no file states is taken from the nodes' orders. */
-function machineRunning(nodes: readonly Instance[], orders: readonly Order[]): Machines {
+function machineRunning(nodes: readonly Instance[], orders: readonly Sized[]): Machines {
   const runs = [...new Set(nodes.flatMap((node) => componentOf(node) ?? []))];
   const orderedHardwareOf = (node: Instance) =>
     orders.find(({ component }) => component === componentOf(node))?.each;

@@ -171,14 +171,10 @@ export function purchasesOf(
             for (const node of bought) owned.set(node.id, node);
           });
           const costPerMonth = isPaidOnce(subject.plan, need.component) ? null : cost;
-          const byZone = groupBy(bought, zoneOf);
-          const places = [...byZone].map(([labels, { length }]) =>
-            message(messages.place, { count: length, labels }),
-          );
           return {
             item,
             count: more,
-            ...(!byZone.has('') && byZone.size <= maxPlaces && { places: listOf(places) }),
+            ...placesOf(bought.map(zoneOf)),
             month,
             date: dateAfter(today, month),
             costPerMonth,
@@ -193,8 +189,17 @@ export function purchasesOf(
 /** A line of a request names at most this many locations. */
 const maxPlaces = 9;
 
+/** Counts the items of a line by their zones. Returns no field if a zone is unknown, or if there are too many. */
+export function placesOf(zones: readonly string[]): { readonly places?: Message } {
+  const byZone = groupBy(zones, (zone) => zone);
+  const places = [...byZone].map(([labels, { length }]) =>
+    message(messages.place, { count: length, labels }),
+  );
+  return byZone.has('') || byZone.size > maxPlaces ? {} : { places: listOf(places) };
+}
+
 /** Returns a function that gives a node's zone, or else its place at the coarsest level that has several values. */
-function zoneReader({ nodes, levels }: Description): (node: Instance) => string {
+export function zoneReader({ nodes, levels }: Description): (node: Instance) => string {
   const split = levels.filter(
     (key) => !isMachineLevel(key) && new Set(nodes.flatMap((node) => domainOf(node, key) ?? [])).size > 1,
   );

@@ -74,6 +74,8 @@ export interface ComparedOption {
   /** The p99 of a write. Null without a known QPS. */
   readonly writeMs: Interval | null;
   readonly readMs: Interval | null;
+  /** Set if this option shows that today's machines are farther apart than today's files say. Today's latency is then too low. */
+  readonly revealsDistances?: true;
   /** The middle estimate of the highest QPS. Null without a known QPS and known cores. */
   readonly mostQps: number | null;
   /** The first month with too little capacity; 0 is today. Null if it is unknown, or beyond eight years. */

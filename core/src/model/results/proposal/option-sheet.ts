@@ -1,7 +1,6 @@
 /** Defines what a page shows of an option of `compare` besides its figures. It is not part of the JSON. */
 
 import type { StoreLabel } from '../../../engines/placement/model/store';
-import type { Purchase } from '../remedy';
 import type { TopologyNode } from '../topology';
 
 export interface OptionSheet {
@@ -15,10 +14,4 @@ export interface OptionSheet {
   /** The domain in which rules keep the leaders, and the far city that they keep them out of. */
   readonly leader?: StoreLabel | undefined;
   readonly far?: StoreLabel | undefined;
-}
-
-/** What an option must buy, and what its figures assume. */
-export interface OptionOrder {
-  readonly purchases: readonly Purchase[];
-  readonly assumptions: readonly string[];
 }

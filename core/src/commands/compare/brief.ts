@@ -1,0 +1,97 @@
+/** Collects what a decision on an option needs besides its figures: its workload, what it buys, and what it assumes. */
+
+import { isMeasured } from '../../answers/size/needs';
+import { balanceOf } from '../../answers/size/prices/balance';
+import { priceFacts } from '../../answers/size/prices/bill';
+import { unpricedMachineCount } from '../../answers/size/prices/machines';
+import { workloadText } from '../../answers/size/workload-text';
+import { formatIn, type Message, message, render, tr } from '../../base/messages/message';
+import { rendered, type Words } from '../../base/messages/rendered';
+import { toEnd } from '../../base/steps';
+import { printDuration } from '../../base/units/print';
+import { describeCluster } from '../../model/description/describe';
+import { usualRoundTripMs } from '../../model/facts/round-trips';
+import { levelWord } from '../../model/results/names';
+import { addedCost } from '../../model/results/proposal/added-cost';
+import type { BalanceLine, OptionBrief } from '../../model/results/proposal/option-brief';
+import { assumptionTexts } from '../../model/sizing/assumptions';
+import { widestLevel } from '../../model/sizing/round-trips';
+import type { Subject } from '../../model/sizing/subject';
+import type { OpenedCluster } from '../../workspace/proposal/proposal';
+import type { ProspectOptions } from '../what-if/prospects';
+import type { Comparison } from './compare';
+import { optionProspects } from './option';
+import { notesOf } from './versions';
+
+const messages = {
+  benchmarks: tr(
+    'The highest QPS is estimated from benchmarks. Your own queries may take several times the CPU.',
+  ),
+  statedTrip: tr('A round trip between two {level}s takes {time}.'),
+  assumedTrip: tr('A round trip between two {level}s is assumed to take {time}.'),
+};
+
+/** Returns the brief of the option at `index`, or undefined if its files cannot be used. Today has the index 0. */
+export function briefOf(
+  { result, today, versions }: Comparison,
+  index: number,
+  options: ProspectOptions,
+): OptionBrief | undefined {
+  const { language } = options;
+  const version = versions[index - 1];
+  const opened = version?.opened ?? today;
+  if (!opened.ok) return undefined;
+  const own = sideOf(opened.result, options);
+  const base = version && today.ok ? sideOf(today.result, options) : undefined;
+  const { described, prospects } = own;
+  const { subject } = described.demand;
+  const { notes = [], warnings = [] } = result.options[index] ?? {};
+  // The notes of the edits are about addresses, files and settings. They are for the person who makes the change.
+  const editNotes = version ? notesOf(version, language) : [];
+  const isCpuMeasured = (['tidb', 'tikv'] as const).every((role) =>
+    isMeasured(described.demand, role, 'cpu'),
+  );
+  const unpriced = prospects.costPerMonth === null ? 0 : unpricedMachineCount(subject);
+  return {
+    workload: render(workloadText(subject), language),
+    balance: rendered<readonly BalanceLine[]>(
+      base ? balanceOf(base, own, addedCost(base.prospects, prospects, 'whole')) : [],
+      language,
+    ),
+    caveats: [
+      ...(version?.caveats ?? []).map(({ template, args }) =>
+        formatIn(language)(template.short ?? template, args),
+      ),
+      ...warnings,
+      ...notes.filter((note) => !editNotes.includes(note)),
+    ],
+    assumptions: rendered<readonly Words[]>(
+      [
+        prospects.survival.assumes,
+        prospects.size.outcome.assumes,
+        prospects.mostQps !== null && !isCpuMeasured && message(messages.benchmarks),
+        ...(prospects.writeMs ? roundTrips(subject) : []),
+        priceFacts(described).priceSource,
+        unpriced > 0 && message(assumptionTexts.unpriced, { count: unpriced }),
+      ].flatMap((one) => one || []),
+      language,
+    ),
+  };
+}
+
+function sideOf(opened: OpenedCluster, options: ProspectOptions) {
+  const prospects = toEnd(optionProspects(opened, options));
+  return { described: describeCluster(opened.cluster, opened.plan), needs: prospects.size.needs, prospects };
+}
+
+/** Names the distances that the latency rests on. */
+function roundTrips(subject: Subject): Message[] {
+  const widest = widestLevel(subject);
+  return (['zone', 'region'] as const)
+    .filter((level) => level === widest || (widest === 'region' && subject.commitsInOneRegion))
+    .map((level) => {
+      const stated = subject.plan?.network[level]?.value;
+      const time = printDuration((stated ?? usualRoundTripMs[level]).mid);
+      return message(stated ? messages.statedTrip : messages.assumedTrip, { level: levelWord(level), time });
+    });
+}
