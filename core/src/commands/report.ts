@@ -22,6 +22,7 @@ import type { NextStep } from '../model/results/next-step';
 import type { ClusterReport, MadeBy, ReportData } from '../model/results/report';
 import type { Warned } from '../model/results/results';
 import { topologyOf } from '../model/results/topology';
+import { pictureOf } from '../present/picture/picture';
 import { filesAbout } from '../workspace/files-about';
 import { withoutLaterStates, withScenarioInstances } from '../workspace/joining';
 import { proposalOf } from '../workspace/proposal/proposal';
@@ -89,21 +90,26 @@ export function* reporting(
   for (const { cluster, path, paths } of reportedClusters) {
     const file = files.find((checked) => checked.path === path);
     if (file === undefined) continue;
-    // For each scenario that adds nodes, the topology that includes these nodes.
-    const scaledOutTopologies = scenarios.flatMap((scenario) => {
+    // For each scenario that adds nodes, the picture that includes these nodes.
+    const scaledOutPictures = scenarios.flatMap((scenario) => {
       const scaledOutCluster = withScenarioInstances(cluster, scenario, analysis);
-      return scaledOutCluster.instances.length > cluster.instances.length
-        ? [[scenario.path, topologyOf(scaledOutCluster, analysis.lines)] as const]
-        : [];
+      if (scaledOutCluster.instances.length <= cluster.instances.length) return [];
+      const described = describeCluster(scaledOutCluster, analysis.plans.get(cluster));
+      return [
+        [
+          scenario.path,
+          pictureOf(topologyOf(scaledOutCluster, analysis.lines), described, language),
+        ] as const,
+      ];
     });
     const otherFiles = files.filter(
       (other) => other !== file && paths.includes(other.path) && other.findings.length > 0,
     );
     const section = { ...(yield* clusterReport(cluster, file, analysis)), otherFiles };
     clusters.push(
-      scaledOutTopologies.length === 0
+      scaledOutPictures.length === 0
         ? section
-        : { ...section, scaledOut: Object.fromEntries(scaledOutTopologies) },
+        : { ...section, scaledOut: Object.fromEntries(scaledOutPictures) },
     );
   }
   const coveredPaths = new Set(
@@ -158,6 +164,7 @@ function* clusterReport(
   const order = sized && !isBlocked ? orderFix(cluster, analysis, sized.needs)?.fix : undefined;
   const [restart] =
     survive?.now?.next ?? rendered<readonly NextStep[]>(described ? restartSteps(described) : [], language);
+  const topology = topologyOf(cluster, lines);
   const noSpareWarning = described && noSpareStore(described);
   return {
     id: clusterId(cluster),
@@ -168,7 +175,8 @@ function* clusterReport(
     kind: cluster.kind,
     version: cluster.version.value,
     ...(cluster.version.origin === 'default' && { isVersionAssumed: true }),
-    topology: topologyOf(cluster, lines),
+    topology,
+    picture: pictureOf(topology, described, language),
     ...(described && { seen: seenNodes(cluster, described) }),
     ...(unanswerableReason === undefined ? {} : { unfilled: render(unanswerableReason, language) }),
     ...(sized && { size: sized }),

@@ -6,6 +6,14 @@
 export { type Description, describeCluster } from './description/describe';
 export { type DomainChoice, listDomains, resolveFailure } from './description/failures/failure-domain';
 export { type Node, nodesOf } from './description/nodes';
+export type {
+  MachineGroup,
+  Picture,
+  PictureCity,
+  PictureMachine,
+  PictureRow,
+  PictureZone,
+} from './picture/picture';
 export { idsIn } from './results/absences';
 export { bucketPath, hasBucket, isBucket } from './results/bucket';
 export { type Budget, type BudgetPart, budgetMark } from './results/budget';
@@ -61,7 +69,7 @@ export type { SimulatedEvent } from './results/simulation/event';
 export { lastingErrors } from './results/simulation/lasting';
 export type { Figure, Holding, LimitCurve, QuickSizeResult, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';
-export { type TopologyInstance, type TopologyNode, topologyOf } from './results/topology';
+export { instancesIn, type TopologyInstance, type TopologyNode, topologyOf } from './results/topology';
 export { isWorse, trouble, verdictOf, verdictSentence } from './results/verdict';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';
 export { componentNames, scopeName } from './sizing/components';

@@ -122,9 +122,9 @@ function instancesSection({ path, topology }: ClusterReport, view: View): Markup
 }
 
 function clusterDrawing(cluster: ClusterReport, view: View): Markup {
-  const { id, topology, survive } = cluster;
+  const { id, picture, survive } = cluster;
   // `survive.alone` has the effect of losing each single failure domain or process.
-  return drawCluster(topology, survive?.alone ?? [], realStateAppearance(cluster, view.language), {
+  return drawCluster(picture, survive?.alone ?? [], realStateAppearance(cluster, view.language), {
     ...view,
     cluster: id,
   });

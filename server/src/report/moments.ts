@@ -5,7 +5,7 @@ import { idsIn, isInS3, type SeenNode, type SimulateResult, type TopologyInstanc
 import { eventSentence } from '#core/present';
 import { nodeNumbersById } from './choice';
 import { diskShares, type Shares } from './curves';
-import { fillLevelOf, type NodeState } from './drawing';
+import { fillLevelOf, type NodeState } from './picture/appearance';
 import { timeLabel } from './time-axis';
 
 /** The state of the cluster at one position of the timeline's slider. */

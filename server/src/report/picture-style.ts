@@ -1,7 +1,8 @@
 import { axisWidthsPx, defaultPlotHeightPx } from './chart';
-import { fillSteps } from './drawing';
+import { fillSteps } from './picture/appearance';
+import { gridStyle } from './picture/grid-style';
 
-/** One rule for each level to which a store's square can be filled. */
+/** One rule for each level to which a store's box can be filled. */
 const fillRules = Array.from(
   { length: fillSteps + 1 },
   (_, step) => `[data-fill="${step}"] { --fill: ${(100 * step) / fillSteps}%; }`,
@@ -23,8 +24,7 @@ const drawingWithFailures = '.topology:is([data-present], :not(.choosing))';
 
 /**
  * The styles of the cluster drawing (`.topology`) and the charts.
- * - Containers: `.card` is a zone, and `.row` a rack or machine. `.few` and `.many` are layouts by instance count.
- * - Instances: `.store` is a store's square, and `.chip` any other instance. `.bar` joins those of one machine.
+ * - Instances: `.store` is a store's box, and `.chip` any other instance. `.bar` joins those of one machine.
  * - Failures: `.falls` marks the nodes of a previewed failure. `.down` lists the simulated failures.
  * - Caption: `.key` is a legend entry. `.if-live` is shown in an editor, and `.if-saved` in a saved page.
  * - `data-stale=run` dims an outdated simulation, except a verdict that is already up to date (`.early`).
@@ -33,49 +33,28 @@ const drawingWithFailures = '.topology:is([data-present], :not(.choosing))';
  */
 export const pictureStyle = `
 .topology { position: relative; }
-.cards { display: flex; flex-wrap: wrap; gap: 10px; }
-.card { flex: 1 1 150px; min-width: 0; padding: 8px 12px 12px; border: 1px solid color-mix(in srgb, var(--fg) 24%, var(--bg)); border-radius: 8px; }
-.card.unplaced { flex-basis: 100%; border: 1px dashed var(--faint); }
-.card > small { font-size: 12px; }
-.bucket { --role: var(--purple); display: block; width: 100%; box-sizing: border-box; margin-top: 8px; padding: 5px 12px; border: 1px solid color-mix(in srgb, var(--role) 45%, var(--bg)); border-radius: 8px;
-  background: color-mix(in srgb, var(--role) 6%, var(--bg)); font-size: 13px; text-align: center; }
-.bucket b { margin-right: 6px; }
-.name { min-width: 24px; min-height: 24px; font-size: 12px; line-height: 24px; text-align: left; overflow-wrap: anywhere; }
-.card > .name { display: block; width: 100%; font-size: 14px; font-weight: 650; }
-button.name:hover { color: var(--link); text-decoration: underline; }
-.rows { display: grid; grid-template-columns: fit-content(55%) minmax(0, 1fr); gap: 8px 6px; align-items: start; }
-.row { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; align-items: start; }
-.named { display: flex; flex-wrap: wrap; gap: 4px; grid-column: 1 / -1; }
-.named > .row { display: flex; flex-wrap: wrap; gap: 0 2px; padding: 2px; border-radius: 6px; background: color-mix(in srgb, var(--fg) 5%, var(--bg)); }
-.named .name { padding: 0 3px; }
-.named .rows { display: block; }
-.card { container: card / inline-size; }
-@container card (max-width: 172px) {
-  .named > .row { flex-flow: column; align-items: center; padding-top: 0; }
-  .named .name { text-align: center; }
-}
-.squares, .machine { display: flex; flex-wrap: wrap; gap: 4px; grid-column: 1 / -1; align-items: start; }
-.squares:has(.machine) { gap: 4px 7px; }
-.many { gap: 6px; }
-.many .card { flex-basis: 100%; padding: 2px 10px 4px; }
-.many .card > .name { display: inline-block; width: auto; margin-right: 8px; }
-.many .card > .rows { display: flex; flex-wrap: wrap; gap: 0 16px; }
-.many .card > .rows > .row { display: flex; gap: 2px; }
-.many .row > .name { flex: none; max-width: 120px; }
-.many .squares:has(.machine) { gap: 0 5px; }
-
-.machine { position: relative; gap: 1px; padding-bottom: 7px; }
+${gridStyle}
+.bucket { --role: var(--purple); max-width: 100%; padding: 8px 18px; border: 1px solid var(--role); border-radius: 50% / 7px; background: color-mix(in srgb, var(--role) 8%, var(--bg)); font-size: 12.5px; text-align: center; }
+.bucket b { margin-right: 4px; }
 .bar { position: absolute; inset: auto 0 0; width: 100%; height: 7px; border-block: 2px solid var(--bg); border-radius: 3px; background: color-mix(in srgb, var(--fg) 28%, var(--bg)); }
 button.bar:hover { background: var(--link); }
 .store, .chip { display: inline-block; height: 24px; border: 1px solid color-mix(in srgb, var(--role) 45%, var(--bg)); border-radius: 4px; text-align: center; }
 .store { width: 24px; --fill: 0%; line-height: 22px; font-size: 12px;
   background: linear-gradient(to top, color-mix(in srgb, var(--role) 80%, var(--bg)) var(--fill), color-mix(in srgb, var(--role) 14%, var(--bg)) var(--fill)); }
-.chip { --role: var(--faint); min-width: 24px; padding: 0 5px; font-size: 11px; line-height: 22px; background: color-mix(in srgb, var(--role) 7%, var(--bg)); }
+.chip { --role: var(--faint); min-width: 24px; padding: 0 5px; font-size: 11px; line-height: 22px; background: color-mix(in srgb, var(--role) 11%, var(--bg)); }
+.named :is(.store, .chip) { position: relative; width: auto; min-width: clamp(33px, 5.5cqw, 50px); max-width: 100%; height: auto; min-height: 26px; padding: 0 4px; border-radius: 4px; font-size: 11.5px; line-height: 24px; overflow-wrap: anywhere; }
+.named .machine [data-node] { min-width: 24px; padding: 0 3px; font-size: 10.5px; }
+.named .store { background: linear-gradient(var(--role), var(--role)) 0 100% / var(--fill) 3px no-repeat color-mix(in srgb, var(--role) 11%, var(--bg)); }
+.named :is(.store, .chip)::after { position: absolute; top: -5px; right: -3px; width: 12px; border-radius: 6px; background: var(--bg); font-size: 10px; line-height: 12px; }
+.named .store[data-state=low]::after { background: var(--yellow); }
+.named .store[data-state=outside] { background: none; }
+.named [data-state=impaired] { line-height: 22px; }
+.chip:where(.tidb, .tiproxy) { --role: color-mix(in srgb, var(--yellow), orange); }
 .tikv { --role: var(--blue); }
 .tiflash { --role: var(--purple); border-radius: 50%; }
-.store.write::after { content: "W"; font-weight: 650; }
-.store.compute { background: none; }
-.store.compute::after { content: "C"; font-weight: 650; }
+:where(.many, .key, .machine) .store.write::after { content: "W"; font-weight: 650; }
+:where(.many, .key) .store.compute { background: none; }
+:where(.many, .key, .machine) .store.compute::after { content: "C"; font-weight: 650; }
 button:is(.store, .chip, .bucket):hover { border-color: var(--fg); }
 ${fillRules.join('\n')}
 [data-state=low] { --role: var(--yellow); }
@@ -85,9 +64,10 @@ ${fillRules.join('\n')}
 ${drawingWithFailures} [data-state=failed], .key [data-state=failed], .falls { --role: var(--red); --fill: 0%; }
 ${drawingWithFailures} .store[data-state=failed]::after, .store.falls::after { content: "✕"; color: var(--red); }
 ${drawingWithFailures} .bucket[data-state=failed]::before, .bucket.falls::before { content: "✕ "; color: var(--red); }
-${drawingWithFailures} .chip[data-state=failed], .chip.falls { text-decoration: line-through; background: color-mix(in srgb, var(--red) 14%, var(--bg)); }
+${drawingWithFailures} :is(.chip, .named .store)[data-state=failed], :is(.chip, .named .store).falls { text-decoration: line-through; background: color-mix(in srgb, var(--red) 14%, var(--bg)); }
 ${drawingWithFailures} .card:has([data-state=failed]):not(:has([data-node]:not([data-state=failed], [data-state=outside]))),
-.card:has(> [aria-expanded=true]) { border-color: var(--red); background: color-mix(in srgb, var(--red) 4%, var(--bg)); }
+.card:has(> p > [aria-expanded=true]) { --lost: line-through; border-color: var(--red); background: color-mix(in srgb, var(--red) 4%, var(--bg)); }
+.card > p .unit { text-decoration: var(--lost, none); }
 .topology figcaption { margin-top: 8px; font-size: 12px; }
 .topology:not(.live) .if-live, .live .if-saved { display: none; }
 .down { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 6px; margin: 22px 0 0; font-size: 13px; }
@@ -143,9 +123,6 @@ ${axisLabelRules.join('\n')}
 .moment + h4 { margin-top: 2px; }
 @media (max-width: 540px) {
   .moment { min-height: 62px; }
-  .cards { gap: 6px; }
-  .card { padding: 6px 8px 8px; }
-  .few .card:not(.unplaced) { flex-basis: 104px; }
 }
 :is(.vscode-high-contrast, .vscode-high-contrast-light) :is(.store, .chip) { border-color: var(--role); }
 @media (forced-colors: active) {

@@ -1,16 +1,14 @@
 /** This module computes the appearance of a cluster's drawing in its real state, before any failure is simulated. */
 
-import { formatIn, type Language, printShare, tr, trAs, translate } from '#core/base';
+import { formatIn, type Language, printShare, tr, trAs } from '#core/base';
 import type { ClusterReport, SeenNode, TopologyInstance } from '#core/model';
-import { sizeLines } from '#core/present';
-import { type DrawingAppearance, fillLevelOf, instancesIn, type NodeState, nodeStates } from './drawing';
+import { type DrawingAppearance, fillLevelOf, type NodeState, nodeStates } from './picture/appearance';
 
 const messages = {
   down: trAs('failed', 'down'),
   leaving: tr('leaving'),
   gone: trAs('drawing', 'removed'),
   fill: tr('disk {share} full'),
-  unsized: tr('The amount of data is unknown'),
 };
 
 /** The state in the drawing for each state of a real node. */
@@ -44,7 +42,6 @@ export function realStateAppearance(cluster: ClusterReport, language: Language):
   return {
     caption: isMeasured ? 'filled' : averageDiskUses.length > 0 ? 'average' : 'squares',
     showsRealState: true,
-    bucket: bucketTextOf(cluster, language),
     states: nodeStates.filter((state) => observedNodes.some((node) => stateOf(node) === state)),
     stateOf: ({ id }) => stateOf(byId.get(id) ?? { id }),
     fillOf: (instance) => {
@@ -59,10 +56,4 @@ export function realStateAppearance(cluster: ClusterReport, language: Language):
       ];
     },
   };
-}
-
-/** Returns the text that says how much data TiFlash's Write Nodes keep in S3, or undefined without Write Nodes. */
-export function bucketTextOf({ topology, size }: ClusterReport, language: Language): string | undefined {
-  if (!instancesIn(topology).some(({ tiflashMode }) => tiflashMode === 'write')) return undefined;
-  return (size && sizeLines(size, language).s3?.text) ?? translate(messages.unsized, language);
 }

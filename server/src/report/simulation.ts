@@ -13,17 +13,23 @@ import {
   translate,
   withTerms,
 } from '#core/base';
-import { type ClusterReport, componentNames, hasKnownDisks, type SimulateResult } from '#core/model';
+import {
+  type ClusterReport,
+  componentNames,
+  hasKnownDisks,
+  instancesIn,
+  type SimulateResult,
+} from '#core/model';
 import { simulateSummary } from '#core/present';
 import { withCaveatsFolded } from './caveats';
 import { lineChart, type Tick } from './chart';
 import { nodeNumbersById } from './choice';
 import { allCurves, type Curve, failedRequests, fullestDisk, hasVisibleChange } from './curves';
-import { type DrawingAppearance, drawCluster, instancesIn, nodeStates } from './drawing';
+import { drawCluster } from './drawing';
 import { type DownPart, editorRequestButton, type View } from './links';
 import { html, type Markup } from './markup';
 import { momentAt } from './moments';
-import { bucketTextOf } from './present-look';
+import { type DrawingAppearance, nodeStates } from './picture/appearance';
 import { summaryBlock } from './summary';
 import { axisPositionOf, eventTicks, pointsOf, sliderStopsOf, worstTime } from './time-axis';
 import { writeCharts } from './write-charts';
@@ -114,9 +120,9 @@ function timeline(
 ): Markup {
   const { language } = view;
   const format = formatIn(language);
-  // A scenario that adds nodes has its own topology, which includes them.
-  const topology = cluster.scaledOut?.[result.scenario ?? ''] ?? cluster.topology;
-  const instances = instancesIn(topology);
+  // A scenario that adds nodes has its own picture, which includes them.
+  const shown = cluster.scaledOut?.[result.scenario ?? ''] ?? cluster.picture;
+  const instances = instancesIn(shown.topology);
   // Two main curves are drawn even if they are constant:
   // - the fullest disk, if the run tracks disk usage;
   // - the failed requests, if the run has a failure or does not track disk usage.
@@ -168,7 +174,6 @@ function timeline(
   const [titleStart, titleEnd] = translate(messages.clusterAtTime, language).split('{time}');
   const appearance: DrawingAppearance = {
     title: html`${titleStart}${time}${titleEnd}`,
-    bucket: bucketTextOf(cluster, language),
     // In `states`, the state of the S3 bucket follows those of the instances.
     bucketState: initialMoment?.states[instances.length],
     // `fills` has one base-36 digit for each instance, or `-` if its disk usage is unknown.
@@ -183,7 +188,7 @@ function timeline(
   const chartWithControls = html`<ul class="legend">${legend}</ul>${chart}
 <p class="moment"><button type="button" class="again scripted" data-pause="${format(messages.pause)}">${format(messages.play)}</button><b>${time}</b><span data-text>${initialMoment?.text}</span></p>`;
   // `survive.alone` holds the effect of losing each single failure domain or process.
-  const picture = drawCluster(topology, cluster.survive?.alone ?? [], appearance, {
+  const picture = drawCluster(shown, cluster.survive?.alone ?? [], appearance, {
     ...view,
     cluster: cluster.id,
   });

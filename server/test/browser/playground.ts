@@ -95,7 +95,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await report(page).locator('.verdict:visible').first().waitFor();
     const other = await browser.newPage({ locale: 'zh-CN' });
     await other.goto(page.url());
-    await verdict(other, /可用区.* z3 h7 h8 h9 /);
+    await verdict(other, /可用区.* z3 .* h7 h8 h9 /);
     assert.doesNotMatch(
       (await other.locator('.editor:visible').textContent()) ?? '',
       /isolation-level: zone/,
@@ -112,7 +112,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await report(page).getByRole('tab', { name: 'Overview' }).click();
     await verdict(page, /any one zone/);
     await page.goBack();
-    await verdict(page, /z3 h7 h8 h9 /);
+    await verdict(page, /z3 .* h7 h8 h9 /);
   });
   // In the usual run, the editor's walk `design` tries this page.
   if (isExhaustive) await designs(page, tally, (expected) => verdict(page, expected));

@@ -10,7 +10,7 @@ const markup = '<img src=x onerror=alert(1)>';
 
 export async function swaps(page: Page, tally: Tally): Promise<void> {
   const report = page.frameLocator('#frames iframe');
-  const part = (title: string) => report.locator(`.panel.open [title="${title}"]`);
+  const part = (title: string) => report.locator(`.panel.open [aria-label="Fail ${title}"]`);
   const current = (expected: RegExp) =>
     report.locator('main:not([data-stale]) .panel.open', { hasText: expected }).waitFor();
   const notice = report.locator('.notice');

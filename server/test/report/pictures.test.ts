@@ -1,8 +1,14 @@
 import { strict as assert } from 'node:assert';
+import { analyse } from '#core/check/analyse';
+import { instancesIn, topologyOf } from '#core/model';
+import { describeCluster } from '#core/model/description/describe';
+import { pictureOf } from '#core/present';
 import { roundTicks } from '#server/report/chart';
+import { clusterSvg } from '#server/report/compare/svg';
 import { fullestDisk } from '#server/report/curves';
-import { drawCluster, fillLevelOf, instancesIn } from '#server/report/drawing';
+import { drawCluster } from '#server/report/drawing';
 import { momentAt } from '#server/report/moments';
+import { fillLevelOf } from '#server/report/picture/appearance';
 import { axisPositionOf, eventTicks, sliderStopsOf, worstTime } from '#server/report/time-axis';
 import { reportData, textOf, topologyText } from './fixture';
 
@@ -24,29 +30,81 @@ describe('the drawing', () => {
   const withRacks = topologyText(2, 2)
     .replace('[zone, host]', '[zone, rack, host]')
     .replace(/host: h\d-(\d)/g, 'rack: r$1, $&');
-  for (const [name, text, wanted] of [
-    ['names a few machines', topologyText(1, 2), 'z1 h1-1 ▪ PD TiDB h1-2 ▪'],
-    ['has a row for each rack', withRacks, 'z1 r1 ▪ PD TiDB r2 ▪ z2'],
-    ['sets many machines in one row', topologyText(2, 5), 'z1 ▪ PD TiDB ▪ ▪ ▪ ▪ z2'],
-    ['has a card for each machine without labels', withoutLabels, 'p PD a ▪ b ▪ ▪'],
-    ['counts the instances of a crowded card', topologyText(2, 30), 'z1 1 PD · 1 TiDB · 30 TiKV ▪'],
+  const three = topologyText(3, 1);
+  const withSetting = (text: string, line: string) => text.replace('  pd:\n', `$&    ${line}\n`);
+  const inCities = three
+    .replace('[zone,', '[region, zone,')
+    .replace(/zone: "z(\d)"/g, (label, zone) => `region: ${zone < 3 ? 'east' : 'west'}, ${label}`);
+  const rows: readonly (readonly [name: string, text: string, wanted: RegExp, plan?: string])[] = [
+    [
+      'has the roles inside a shared machine',
+      three,
+      /3 shared machines.* z1 1 copy · leads h1-1 PD TiDB TiKV z2/,
+    ],
+    ['groups machines by rack', withRacks, /r1 h1-1 PD TiDB TiKV r2 h1-2 z2/],
+    [
+      'has one column without labels, and no sizes',
+      withoutLabels,
+      /1 PD 3 TiKV on 2 machines Machines p a b TiKV TiKV/,
+    ],
+    ['names no machine of a large cluster', topologyText(3, 20), /57 TiKV.* leads PD TiDB z2/],
     [
       'sets apart what has no zone',
-      topologyText(1, 1).replace('host: 10.0.1.1', 'host: p'),
-      'Location unknown PD',
+      three.replace('10.0.1.1', 'p.example.com'),
+      /z1.*z2.*z3.*Location unknown p\b(?!\.)/,
     ],
-  ] as const) {
-    it(name, () => {
-      const [cluster] = reportData(text).clusters;
-      assert.ok(cluster?.survive?.alone !== undefined);
-      const look = { caption: 'squares', fillOf: () => undefined } as const;
-      const { text: markup } = drawCluster(cluster.topology, cluster.survive.alone, look, {
+    ['marks a guessed zone', three.replace('10.0.1.1', '10.0.1.9'), /leads \.1\.9\? .*guessed/],
+    [
+      'gives the mean of uneven copies',
+      withSetting(topologyText(3, 2), 'replication.max-replicas: 5'),
+      /z1 about 1\.7 copies/,
+    ],
+    [
+      'shows a zone that rejects leaders',
+      withSetting(three, 'label-property: { reject-leader: [{ key: zone, value: z3 }] }'),
+      /z2 1 copy · leads.*z3 1 copy · no leaders/,
+    ],
+    ['counts no copies if a store lacks its zone', three.replace('zone: "z3", ', ''), /^(?!.* cop(y|ies))/],
+    [
+      'marks only the assumed round trip',
+      inCities,
+      /east 1 ms between zones · assumed.* 8 ms west/,
+      'network: { region: 8 ms }',
+    ],
+    ['has the application', three, /Application in z2 · 20k QPS/, 'workload: { qps: 20000, zone: z2 }'],
+    [
+      'gives the range of sizes',
+      three,
+      /8–16 cores · 64 GiB 2 TB per store/,
+      'hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }\nhosts: { 10.0.1.1: { cpu: 8 } }',
+    ],
+    ['keeps names as text', topologyText(2, 1, (zone) => `<b>${zone}`), /&lt;b&gt;1/],
+  ];
+  for (const [name, text, wanted, plan] of rows) {
+    it(`${name}, on the page and in the SVG`, () => {
+      const {
+        clusters: [cluster],
+        plans,
+        lines,
+      } = analyse([{ path: 'a.yaml', text }, ...(plan ? [{ path: 'a.plan.yaml', text: plan }] : [])], {
         language: 'en',
-        id: 'd',
-        cluster: '',
+        withoutRules: true,
       });
-      const shown = textOf(markup.replace(/<button[^>]*"store [^>]*>/g, '▪'));
-      assert.ok(shown.includes(wanted), shown);
+      assert.ok(cluster);
+      const picture = pictureOf(
+        topologyOf(cluster, lines),
+        describeCluster(cluster, plans.get(cluster)),
+        'en',
+      );
+      const look = { caption: 'squares', fillOf: () => undefined } as const;
+      for (const { text: markup } of [
+        drawCluster(picture, [], look, { language: 'en', id: 'd', cluster: '' }),
+        clusterSvg({ picture, addedIds: new Set(), removed: [], fills: new Map() }, ''),
+      ]) {
+        assert.match(textOf(markup.replace(/<title>.*?<\/title>|<\/span>/g, ' ')), wanted);
+        for (const { id } of cluster.instances)
+          assert.equal(markup.split(` ${id}`).length, 2, `${id} is drawn once`);
+      }
     });
   }
 

@@ -52,8 +52,8 @@ describe('the drawing of a running cluster', () => {
       [
         'tikv | TiKV 10.0.1.1:20160 (disk 25 % full) | 5 | -',
         'tikv | TiKV 10.0.1.2:20160 (disk 85 % full) | 17 | low',
-        'tikv | TiKV 10.0.2.1:20160 (down, disk 50 % full) | 10 | failed',
         'pd | PD 10.0.2.1:2379 (down) | - | failed',
+        'tikv | TiKV 10.0.2.1:20160 (down, disk 50 % full) | 10 | failed',
         'tikv | TiKV 10.0.2.2:20160 (down, disk 50 % full) | 10 | failed',
         'tikv | TiKV 10.0.3.1:20160 (leaving, disk 10 % full) | 2 | impaired',
         'tikv | TiKV 10.0.3.2:20160 (disk 50 % full) | 10 | -',
@@ -67,7 +67,7 @@ describe('the drawing of a running cluster', () => {
     const failed = drawn(data, 'class="simulation"').nodes.filter((node) => node.endsWith('failed'));
     assert.deepEqual(
       failed.map((node) => node.split(' ')[3]),
-      ['10.0.2.1:20160', '10.0.2.1:2379', '10.0.2.2:20160', '10.0.3.2:20160'],
+      ['10.0.2.1:2379', '10.0.2.1:20160', '10.0.2.2:20160', '10.0.3.2:20160'],
     );
   });
 });
@@ -82,15 +82,15 @@ hardware: { default: { cpu: 32, memory: 128 GiB, disk: 1 TB } }
 
   it('tells Write and Compute Nodes apart, and fills neither with the data', () => {
     const made = data();
-    for (const { nodes, caption } of [drawn(made), drawn(made, 'class="simulation"')]) {
+    for (const { nodes } of [drawn(made), drawn(made, 'class="simulation"')]) {
       const looks = nodes.map((node) => node.replace(/ \S+:\d+| \| \S+$/g, '').replace(/\d+$/, 'filled'));
       assert.deepEqual([...new Set(looks.filter((look) => /^ti(kv|flash)/.test(look)))].sort(), [
         'tiflash compute | TiFlash Compute Node | -',
         'tiflash write | TiFlash Write Node | -',
         'tikv | TiKV | filled',
       ]);
-      assert.match(caption, /TiFlash Write Node \(data in S3\) TiFlash Compute Node/);
     }
+    assert.match(textOf(reportPage(made)), /1 TiFlash Compute 32 cores · 128 GiB 2 TiFlash Write/);
     const rows = textOf(reportPage(made)).match(/10\.7\.0\.3\d:9000 Up [^%]*? S3/g);
     assert.equal(rows?.length, 2, 'the table of stores has no share of a disk for a Write Node');
   });

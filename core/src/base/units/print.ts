@@ -181,3 +181,8 @@ export function printInterval(interval: Interval, dimension: DimensionName, fami
 export function printQuantity(quantity: Quantity): string {
   return printInterval(quantity, quantity.dimension, quantity.family);
 }
+
+/** Prints a count such as `800` or `20k`. */
+export function printThousands(value: number): string {
+  return value < 1000 ? printNumber(value) : `${printNumber(value / 1000)}k`;
+}

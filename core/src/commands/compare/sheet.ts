@@ -3,12 +3,12 @@
 import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
 import { formatIn, type Language, tr } from '../../base/messages/message';
-import { leaderPlacesOf } from '../../generate/reshape/leader-rules';
 import { locationOf, machinesOf, nodesIn, zoneLevelOf } from '../../generate/reshape/locations';
 import { budgetsOf } from '../../model/budgets/budgets';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { OptionSheet } from '../../model/results/proposal/option-sheet';
 import { topologyOf } from '../../model/results/topology';
+import { pictureOf } from '../../present/picture/picture';
 import { isMainPartKnown, usedBytesOf } from '../../present/summaries/size-budgets';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 
@@ -34,11 +34,10 @@ export function sheetOf(
       : [],
   );
   return {
-    topology: topologyOf(opened.cluster, new Map()),
+    picture: pictureOf(topologyOf(opened.cluster, new Map()), described, language),
     addedIds: new Set(described.nodes.flatMap(({ id }) => (oldIds.has(id) ? [] : id))),
     removed: removedParts(before, described, language),
     fills: new Map(fills),
-    ...leaderPlacesOf(opened),
   };
 }
 

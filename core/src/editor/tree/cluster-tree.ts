@@ -14,7 +14,12 @@ import { resolveFailure } from '../../model/description/failures/failure-domain'
 import { seenNodes } from '../../model/description/seen-nodes';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type { SeenNode } from '../../model/results/report';
-import { type TopologyInstance, type TopologyNode, topologyOf } from '../../model/results/topology';
+import {
+  instancesIn,
+  type TopologyInstance,
+  type TopologyNode,
+  topologyOf,
+} from '../../model/results/topology';
 
 /** One row of the tree. A `group` only collects rows, such as the scenarios or the machines without a location. */
 export interface PartRow {
@@ -218,10 +223,6 @@ function roleCounts(instances: readonly TopologyInstance[]): string[] {
   return [...groupBy(instances, ({ role }) => role)].map(
     ([role, ofRole]) => `${ofRole.length} ${roleName(role)}`,
   );
-}
-
-function instancesIn({ instances, children }: TopologyNode): TopologyInstance[] {
-  return [...instances, ...children.flatMap(instancesIn)];
 }
 
 function scenarioRows({ scenarios, language }: TreeOptions): PartRow[] {

@@ -3,6 +3,7 @@
 import type { Language } from '../../base/messages/message';
 import type { Words } from '../../base/messages/rendered';
 import type { DocumentKind } from '../../input/cluster/cluster';
+import type { Picture } from '../picture/picture';
 import type { CheckedFile, FixResult } from './check-result';
 import type { NextStep } from './next-step';
 import type { AnswerOutcome, Headline } from './outcome';
@@ -64,6 +65,7 @@ export interface ClusterReport {
   /** True if no file gives the version, so the newest LTS is assumed. */
   readonly isVersionAssumed?: true;
   readonly topology: TopologyNode;
+  readonly picture: Picture;
   /** The nodes that are known not to be up, and the stores whose fill was measured. */
   readonly seen?: readonly SeenNode[];
   /** Set if the file is a template with unfilled placeholders. The sentence says why survival cannot be judged. */
@@ -92,8 +94,8 @@ export interface ClusterReport {
   readonly otherFiles: readonly CheckedFile[];
   /** The paths and flags that select this cluster on the command line. */
   readonly input: readonly string[];
-  /** For each scenario that adds nodes, by its path: the topology with these nodes. */
-  readonly scaledOut?: Readonly<Record<string, TopologyNode>>;
+  /** For each scenario that adds nodes, by its path: the picture with these nodes. */
+  readonly scaledOut?: Readonly<Record<string, Picture>>;
   /** Another run, which is shown side by side with the first of `simulations`. */
   readonly compared?: SimulateResult;
   /** The failures and scenarios that were simulated for this report. */

@@ -116,6 +116,11 @@ export function topologyOf(written: Cluster, lineIndexes: ReadonlyMap<string, Li
   return toTopologyNode(root, levels.at(-1));
 }
 
+/** Returns all instances below a node. A drawing numbers them in this order. */
+export function instancesIn({ instances, children }: TopologyNode): TopologyInstance[] {
+  return [...instances, ...children.flatMap(instancesIn)];
+}
+
 function domainsOf({ role, id, name, host }: Instance): string[] {
   const processPath = domainNameOfProcess(role, id, name?.value);
   return host === undefined ? [processPath, `machine=${id}`] : [processPath];

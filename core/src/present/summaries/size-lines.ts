@@ -195,7 +195,7 @@ function s3Line(result: QuickSizeResult, language: Language): SummaryFigure | un
   );
   return {
     label: 'S3',
-    text: format(messages.bucket, { bytes: bytes ?? '', bucket: budget.scope }),
+    text: bucketText(budget, language),
     note:
       bytesAtHorizon === bytes
         ? undefined
@@ -231,4 +231,12 @@ function findInDerivation(derivation: Derivation, name: string): Derivation | un
   return derivation.name === name
     ? derivation
     : derivation.children.flatMap((child) => findInDerivation(child, name) ?? [])[0];
+}
+
+/** Returns what a bucket holds today, with its name. */
+export function bucketText(budget: Budget, language: Language): string {
+  return formatIn(language)(messages.bucket, {
+    bytes: printBudgetBytes(budget, budget.neededBytes.mid),
+    bucket: budget.scope,
+  });
 }

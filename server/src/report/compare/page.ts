@@ -20,7 +20,7 @@ import { optionsTable, withColouredMarks } from './table';
 const messages = {
   title: tr('Options for {cluster}'),
   svg: tr('Save as SVG'),
-  squares: tr('Blue squares are TiKV and violet ones TiFlash, filled as their disks are.'),
+  squares: tr('TiKV is blue and TiFlash is violet. A bar shows the disk use, if it is known.'),
   buy: tr('What to buy: {name}'),
   assumptions: trAs('heading', 'Assumptions'),
   noWorkload: tr('The files state no workload, so capacity and latency are not compared.'),
@@ -81,14 +81,14 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
     };
   });
   const drawings = columns.map(({ title, sheet }, index) => {
-    const file = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(clusterSvg(sheet, title, language, true).text)}`;
+    const file = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(clusterSvg(sheet, title, true).text)}`;
     const name = `${
       title
         .replace(/[^\p{L}\d]+/gu, '-')
         .replace(/^-|-$/g, '')
         .toLowerCase() || index
     }.svg`;
-    return html`<figure><h2>${title} <a class="link" download="${name}" href="${file}">${format(messages.svg)}</a></h2>${clusterSvg(sheet, title, language)}<figcaption>${(index === 0 ? [format(messages.squares)] : changeSentences(sheet, language)).join(' ')}</figcaption></figure>`;
+    return html`<figure><h2>${title} <a class="link" download="${name}" href="${file}">${format(messages.svg)}</a></h2>${clusterSvg(sheet, title)}<figcaption>${(index === 0 ? [format(messages.squares)] : changeSentences(sheet, language)).join(' ')}</figcaption></figure>`;
   });
   const orders = columns.map(({ title, balance, currency }) =>
     balance.length > 0

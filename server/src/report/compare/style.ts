@@ -2,7 +2,7 @@ import { tableStyle } from './table';
 
 /**
  * The styles of the tab *Design*.
- * - `.tool` is a button of the toolbar, `.plus` adds a node to a zone, and `.edit` is the chip of one edit.
+ * - `.tool` is a button of the toolbar, `.plus` adds a node to a zone, `.one-more` to a row of it, and `.edit` is the chip of one edit.
  * - `.new` marks a node that the proposal adds, and `.misfit` an edit that cannot be made.
  * - `.dragged` is the machine under the pointer, and `.target` the zone in which it would land.
  * - The tab has its own button that saves a page, so it hides that of the report's footer.
@@ -22,31 +22,14 @@ button.tool:hover { border-color: var(--link); }
 .menu button:is(:hover, :focus-visible) { background: color-mix(in srgb, var(--link) 16%, var(--raised)); outline-offset: -2px; }
 .shape { user-select: none; }
 .shape figcaption { margin-top: 6px; font-size: 12px; }
-.regions { display: flex; flex-wrap: wrap; gap: 8px; }
-.regions + .cards { margin-top: 8px; }
-.region { flex: 1 1 150px; min-width: 0; padding: 0 6px 6px; border: 1px solid var(--line); border-radius: 10px; background: color-mix(in srgb, var(--fg) 3%, var(--bg)); }
-.region[data-zones="2"] { flex: 2 1 300px; }
-.region[data-zones="3"], .region:has(.many) { flex-basis: 100%; }
-.region > p { padding-left: 6px; }
-.region .cards { gap: 6px; }
-.shape .card { position: relative; padding: 4px 10px 10px; background: var(--bg); }
-.shape .region .card { flex-basis: 130px; }
-.shape .many .card { flex-basis: 100% !important; }
-.shape .card > .name { display: inline-block; width: auto; max-width: calc(100% - 28px); margin-bottom: 4px; }
-.shape .card > button.name:not([data-movable])::after { content: " ▾"; color: var(--faint); font-size: 11px; font-weight: 400; }
-.shape .named .name { display: none; }
-.shape .named > .row { padding: 0; background: none; }
-.shape .named > .row:has([data-node] ~ [data-node]) { padding: 2px; background: color-mix(in srgb, var(--fg) 7%, var(--bg)); }
-.shape .named > .row:has([data-node] ~ [data-node]) .name { display: block; }
-.remark { margin-left: 6px; font-size: 11.5px; white-space: nowrap; }
-.plus { position: absolute; top: 5px; right: 6px; width: 24px; height: 24px; border: 1px dashed var(--link); border-radius: 4px; color: var(--link); line-height: 1; }
-.plus:hover { border-style: solid; }
-.shape :is(.store, .chip).new { border: 2.5px solid var(--green); }
-.shape .chip.new { padding: 0 3.5px; line-height: 19px; }
+.shape .card > p > button.name:not([data-movable])::after { content: " ▾"; color: var(--faint); font-size: 11px; font-weight: 400; }
+.plus, .one-more { width: 24px; height: 24px; border: 1px solid transparent; border-radius: 4px; color: var(--link); line-height: 1; }
+.plus { float: right; margin-top: 2px; border: 1px dashed var(--edge); }
+:is(.plus, .one-more):hover { border: 1px solid var(--link); }
+.shape .cards :is(.store, .chip).new { border: 2px dashed var(--green); font-weight: 600; line-height: 20px; }
 .shape [data-movable] { cursor: grab; }
 .shape:has(.dragged), .shape:has(.dragged) * { cursor: grabbing; }
 .shape .dragged { position: relative; z-index: 3; opacity: .75; pointer-events: none; }
-.shape .card:has(.dragged) { z-index: 2; }
 .shape .card.target { outline: 2px dashed var(--link); outline-offset: -2px; }
 .edits { display: flex; flex-wrap: wrap; gap: 6px; margin: 10px 0 0; }
 .design-edits .edits { margin: 0 0 10px; }
@@ -61,4 +44,4 @@ html:has(.panel.open .reshape) { scroll-padding-bottom: 72px; }
 html:has(.cluster.open .panel.open .reshape) footer button { display: none; }
 .reshape .notes { color: var(--faint); font-size: 12.5px; }
 @container (max-width: 600px) { .reshape [data-part=status] { min-height: 112px; } .options { font-size: 12.5px; } .options :is(th, td) { padding-right: 8px; } }
-@media (forced-colors: active) { .shape :is(.store, .chip).new { border-color: Highlight; } .edit { border-color: CanvasText; } }`;
+@media (forced-colors: active) { .shape .cards :is(.store, .chip).new { border-color: Highlight; } .edit { border-color: CanvasText; } }`;

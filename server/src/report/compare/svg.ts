@@ -1,147 +1,193 @@
-/**
- * Draws a cluster as an SVG for a design document. It has the cards and squares of the report's drawing, but places them
- * itself, because an SVG has no layout of its own. It has no styles, scripts or links.
- */
+/** Draws the picture of a cluster as an SVG for a design document. It has no styles, scripts or links. */
 
-import type { Language } from '#core/base';
-import { type OptionSheet, shortened, type TopologyInstance, type TopologyNode } from '#core/model';
-import { cardNodesOf, instancesIn, isMachine, isRegion, isStore, nodeName } from '../drawing';
+import type { Role } from '#core/base';
+import type { MachineGroup, OptionSheet, PictureCity, PictureMachine, TopologyInstance } from '#core/model';
 import { html, type Markup } from '../markup';
+import { isStore } from '../picture/appearance';
+import { at, type Box, flowed, framed, stacked, textBox } from '../picture/boxes';
 import { instanceRoleName, roleName } from '../role-names';
-import { remarkOn } from './remarks';
 
-const colours = { text: '#1f2328', faint: '#59636e', line: '#c4cbd3', frame: '#f6f8fa', added: '#1a7f37' };
-const storeColours = { tikv: ['#0969da', '#ddebfb'], tiflash: ['#8250df', '#ede6fb'] } as const;
+const colours = { text: '#1f2328', faint: '#59636e', line: '#c4cbd3', frame: '#f3f5f7', added: '#1a7f37' };
 
-/** The sizes in pixels. A character of a name is taken to be `character` wide. */
-const px = { width: 440, square: 22, gap: 5, padding: 10, title: 22, character: 7.2, minCard: 120 };
+/** The dark and the light colour of each role. */
+const roleColours: Partial<Record<Role, readonly [string, string]>> = {
+  tidb: ['#bf8700', '#fdf3e1'],
+  tiproxy: ['#bf8700', '#fdf3e1'],
+  tikv: ['#0969da', '#e4effc'],
+  tiflash: ['#8250df', '#f3edfc'],
+};
 
-/** A drawn part, with its top left corner at the origin. */
-interface Box {
-  readonly width: number;
-  readonly height: number;
-  readonly markup: Markup;
+/** The sizes in pixels. The zones share the width `zones`, but each gets at least `minZone`. */
+const px = {
+  heads: 128,
+  zones: 432,
+  minZone: 144,
+  link: 56,
+  padding: 6,
+  gap: 4,
+  box: 40,
+  square: 11,
+  stem: 14,
+};
+
+/** The most zones that stand side by side. */
+const maxZonesPerBand = 6;
+
+/** Some cities side by side, with the middle of each zone and of the application's zone. */
+interface Band extends Box {
+  readonly middles: readonly number[];
+  readonly application: number | undefined;
 }
 
 /** Returns the picture as an element of a page. With `isFile`, it has the namespace that a file of its own needs. */
-export function clusterSvg(sheet: OptionSheet, title: string, language: Language, isFile = false): Markup {
-  const { topology } = sheet;
-  const regions = topology.children.filter(isRegion);
-  const others = cardNodesOf({
-    ...topology,
-    children: topology.children.filter((node) => !regions.includes(node)),
-  });
-  const cardsOf = (nodes: readonly TopologyNode[], width: number) => {
-    const isCrowded = nodes.some((node) => instancesIn(node).length > 24);
-    const columns = isCrowded ? 1 : Math.min(nodes.length, Math.floor(width / px.minCard));
-    const cardWidth = Math.floor((width - (columns - 1) * px.padding) / columns);
-    return nodes.map((node) =>
-      framed(node, contentOf(node, cardWidth - 2 * px.padding, sheet), cardWidth, '#fff', sheet, language),
+export function clusterSvg(sheet: OptionSheet, title: string, isFile = false): Markup {
+  const { cities, application, bucket, notes } = sheet.picture;
+  const bands = bandsOf(cities).map((some) => band(some, sheet));
+  const [first, last] = [bands[0], bands.at(-1)];
+  const body = stacked(bands, 2 * px.padding);
+  const pill = (text: string, attributes: Markup) =>
+    framed(textBox(text, 'plain', px.zones - 24), 10, 5, attributes);
+  const parts = [body];
+  if (application && first) {
+    const box = pill(application, html`rx="12" fill="#fff" stroke="${colours.faint}"`);
+    parts.unshift(
+      connected(box, first.application ? [first.application] : first.middles, body.width, 'above'),
     );
-  };
-  const inner = px.width - 2 * px.padding;
-  const frames = regions.map((region) =>
-    framed(
-      region,
-      flowed(cardsOf(cardNodesOf(region), inner), inner, px.padding),
-      px.width,
-      colours.frame,
-      sheet,
-      language,
-    ),
+  }
+  if (bucket && last) {
+    const [dark, light] = roleColours.tiflash ?? [];
+    const box = pill(`S3 · ${bucket}`, html`rx="${px.zones}" ry="5" fill="${light}" stroke="${dark}"`);
+    parts.push(connected(box, last.middles, body.width, 'below'));
+  }
+  const all = stacked([stacked(parts), ...notes.map((note) => textBox(note, 'faint', body.width))], px.gap);
+  const { width, height, markup } = framed(all, px.padding, px.padding, html`rx="8" fill="#fff"`);
+  return html`<svg${isFile ? html` xmlns="http://www.w3.org/2000/svg"` : undefined} role="img" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="system-ui, sans-serif" font-size="11" fill="${colours.text}"><title>${title}</title>${markup}</svg>`;
+}
+
+/** Returns a box above or below the zones, with a line to each of `ends`. */
+function connected(box: Box, ends: readonly number[], width: number, side: 'above' | 'below'): Box {
+  const middle = (Math.min(...ends) + Math.max(...ends)) / 2;
+  const [top, start, step] =
+    side === 'above' ? [0, box.height, px.stem / 2] : [px.stem, px.stem, -px.stem / 2];
+  const path = ends.map((end) => `M${middle} ${start}v${step}H${end}v${step}`).join('');
+  const left = Math.max(0, Math.min(middle - box.width / 2, width - box.width));
+  const markup = html`<path d="${path}" fill="none" stroke="${colours.faint}"/>${at(left, top, box)}`;
+  return { width, height: box.height + px.stem, markup };
+}
+
+/** Keeps all cities in one band if they fit. Otherwise each city gets as many bands as it needs. */
+function bandsOf(cities: readonly PictureCity[]): (readonly PictureCity[])[] {
+  if (cities.flatMap(({ zones }) => zones).length <= maxZonesPerBand) return [cities];
+  return cities.flatMap((city) =>
+    Array.from({ length: Math.ceil(city.zones.length / maxZonesPerBand) }, (_, index) => {
+      const zones = city.zones.slice(index * maxZonesPerBand, (index + 1) * maxZonesPerBand);
+      return [{ ...city, zones, link: index === 0 ? city.link : undefined }];
+    }),
   );
-  const { height, markup } = flowed([...frames, ...cardsOf(others, px.width)], px.width, px.padding);
-  const [width, fullHeight] = [px.width + 2, height + 2];
-  return html`<svg${isFile ? html` xmlns="http://www.w3.org/2000/svg"` : undefined} role="img" width="${width}" height="${fullHeight}" viewBox="-1 -1 ${width} ${fullHeight}" font-family="system-ui, sans-serif" font-size="12" fill="${colours.text}"><title>${title}</title>${markup}</svg>`;
 }
 
-/** Places boxes from left to right, and starts a new line when the width is used up. */
-function flowed(boxes: readonly Box[], width: number, gap: number): Box {
-  let [x, y, lineHeight] = [0, 0, 0];
-  const placed = boxes.map((box) => {
-    if (x > 0 && x + box.width > width) [x, y, lineHeight] = [0, y + lineHeight + gap, 0];
-    const markup = html`<g transform="translate(${x} ${y})">${box.markup}</g>`;
-    [x, lineHeight] = [x + box.width + gap, Math.max(lineHeight, box.height)];
-    return markup;
-  });
-  return { width: y > 0 ? width : Math.max(0, x - gap), height: y + lineHeight, markup: html`${placed}` };
-}
-
-/** Shortens a text to fit a width. */
-function fitted(text: string, width: number): string {
-  return shortened(text, Math.floor(width / px.character));
-}
-
-function framed(
-  node: TopologyNode,
-  content: Box,
-  width: number,
-  fill: string,
-  sheet: OptionSheet,
-  language: Language,
-): Box {
-  const height = px.title + content.height + px.padding + px.gap;
-  const room = width - 2 * px.padding;
-  const [name, remark] = [fitted(nodeName(node, language), room), remarkOn(node, sheet, language)];
-  const remarkMarkup =
-    remark && html`<tspan dx="6" font-weight="400" font-size="11" fill="${colours.faint}">${remark}</tspan>`;
-  return {
-    width,
-    height,
-    markup: html`<rect width="${width}" height="${height}" rx="8" fill="${fill}" stroke="${colours.line}"/><text x="${px.padding}" y="18" font-weight="600">${name}${remarkMarkup}</text><g transform="translate(${px.padding} ${px.title + px.gap})">${content.markup}</g>`,
-  };
-}
-
-/** Returns a line for each rack, then the machines with stores, and then the other machines. */
-function contentOf(node: TopologyNode, width: number, sheet: OptionSheet): Box {
-  const line = (box: Box): Box => ({ ...box, width });
-  const racks = node.children
-    .filter((child) => !isMachine(child))
-    .map((rack) => {
-      const name = html`<text y="11" font-size="11" fill="${colours.faint}">${fitted(rack.name, width)}</text>`;
-      return line(
-        flowed([{ width, height: 11, markup: name }, contentOf(rack, width, sheet)], width, px.gap),
+function band(cities: readonly PictureCity[], sheet: OptionSheet): Band {
+  const { rows, isDense } = sheet.picture;
+  const { padding } = px;
+  const zoneWidth = Math.max(px.minZone, Math.floor(px.zones / cities.flatMap(({ zones }) => zones).length));
+  const inner = zoneWidth - 2 * padding;
+  const titled = (title: string, lines: readonly string[], width: number) =>
+    stacked([textBox(title, 'title', width), ...lines.map((line) => textBox(line, 'faint', width))]);
+  const rowHeads = rows.map(({ title, lines }) => titled(title, lines, px.heads - padding));
+  // Each column is a list of boxes: the head of the zone, and then one for each row.
+  const heads = [stacked([]), ...(isDense ? [stacked(rowHeads, padding)] : rowHeads)];
+  const frames = cities.map((city) => ({
+    ...city,
+    head: titled(city.node?.name ?? '', [city.remark], city.zones.length * inner),
+    columns: city.zones.map(({ name, remarks, cells }) => [
+      titled(name, [remarks.join(' · ')], inner),
+      ...cells.map((cell) => group(cell, inner, sheet)),
+    ]),
+  }));
+  const allColumns = [heads, ...frames.flatMap(({ columns }) => columns)];
+  const rowHeights = heads.map((_, row) => Math.max(...allColumns.map((boxes) => boxes[row]?.height ?? 0)));
+  const aligned = (boxes: readonly Box[]) =>
+    stacked(
+      boxes.map((box, row) => ({ ...box, width: inner, height: rowHeights[row] ?? 0 })),
+      padding + 2,
+    );
+  const top = Math.max(0, ...frames.map(({ head }) => head.height && head.height + padding));
+  const height = top + aligned(heads).height + (top > 0 ? 3 : 2) * padding;
+  const parts = [at(0, top + padding, aligned(heads))];
+  const middles: number[] = [];
+  let application: number | undefined;
+  let x = px.heads;
+  for (const { link, head, zones, columns } of frames) {
+    if (link) {
+      const lines = link.map(
+        (line, index) =>
+          html`<text x="${px.link / 2}" y="${17 * index - 5}" text-anchor="middle" font-size="10.5">${line}</text>`,
       );
-    });
-  const machines = [
-    ...node.instances.map((one) => [one]),
-    ...node.children.filter(isMachine).map(({ instances }) => instances),
-  ];
-  const lines = [true, false].flatMap((hasStore) => {
-    const boxes = machines
-      .filter((instances) => instances.some(isStore) === hasStore)
-      .map((instances) => machineOf(instances, width, sheet));
-    return boxes.length === 0 ? [] : line(flowed(boxes, width, px.gap));
-  });
-  return flowed([...racks, ...lines], width, px.gap);
+      parts.push(
+        at(x, height / 2, { markup: html`<path d="M0 0h${px.link}" stroke="${colours.faint}"/>${lines}` }),
+      );
+      x += px.link;
+    }
+    if (head.height > 0)
+      parts.push(
+        html`<rect x="${x}" width="${zones.length * (zoneWidth + padding) + padding}" height="${height}" rx="10" fill="${colours.frame}"/>`,
+        at(x + 2 * padding, padding / 2, head),
+      );
+    x += padding;
+    for (const [index, { node, hasApplication }] of zones.entries()) {
+      const look = html`rx="8" fill="#fff" stroke="${colours.line}"${node.kind === 'unplaced' ? html` stroke-dasharray="4 3"` : undefined}`;
+      parts.push(at(x, top, framed(aligned(columns[index] ?? []), padding, padding, look)));
+      middles.push(x + zoneWidth / 2);
+      if (hasApplication) application ??= middles.at(-1);
+      x += zoneWidth + padding;
+    }
+  }
+  return { width: x, height, markup: html`${parts}`, middles, application };
 }
 
-/** Returns the squares of a machine, joined by a bar if there are several. */
-function machineOf(instances: readonly TopologyInstance[], width: number, sheet: OptionSheet): Box {
-  const squares = flowed(
-    instances.map((one) => squareOf(one, sheet)),
-    width,
-    2,
+function group({ racks, machines }: MachineGroup, width: number, sheet: OptionSheet): Box {
+  const frames = racks.map((rack) =>
+    named(rack.node.name, (room) => group(rack, room, sheet), width, 'none'),
   );
-  if (instances.length === 1) return squares;
-  const bar = html`<rect y="${squares.height + 2}" width="${squares.width}" height="3" rx="1.5" fill="${colours.line}"/>`;
-  return { ...squares, height: squares.height + 5, markup: html`${squares.markup}${bar}` };
+  return flowed([...frames, ...machines.map((one) => machine(one, width, sheet))], width, px.gap);
 }
 
-function squareOf(instance: TopologyInstance, { addedIds, fills }: OptionSheet): Box {
+/** Returns the frame of a rack or a machine, with its name above its content. */
+function named(name: string, contentIn: (width: number) => Box, width: number, fill: string): Box {
+  const content = stacked([textBox(name, 'faint', width - 6), contentIn(width - 6)]);
+  return framed(content, 3, 3, html`rx="4" fill="${fill}" stroke="${colours.line}"`);
+}
+
+function machine({ name, instances }: PictureMachine, width: number, sheet: OptionSheet): Box {
+  const { isDense } = sheet.picture;
+  const boxesIn = (room: number, textOf: (one: TopologyInstance) => string, minWidth: number) =>
+    flowed(
+      instances.map((one) => box(one, textBox(textOf(one), 'plain', room - 6), minWidth, sheet)),
+      room,
+      isDense ? 0 : 2,
+    );
+  if (isDense) return boxesIn(width, (one) => (isStore(one) ? '' : roleName(one.role)) + name, px.square);
+  if (instances.length === 1) return boxesIn(width, () => name, px.box);
+  return named(name, (room) => boxesIn(room, ({ role }) => roleName(role), 0), width, colours.frame);
+}
+
+function box(
+  instance: TopologyInstance,
+  text: Box,
+  minWidth: number,
+  { picture, addedIds, fills }: OptionSheet,
+): Box {
   const { role, id } = instance;
-  const size = px.square;
-  const [dark, light] =
-    role === 'tikv' || role === 'tiflash' ? storeColours[role] : [colours.line, colours.frame];
-  const width = isStore(instance) ? size : Math.round(roleName(role).length * 6.5 + 10);
-  const filled = Math.round(size * Math.min(1, fills.get(id) ?? 0));
-  const content = isStore(instance)
-    ? html`<rect y="${size - filled}" width="${size}" height="${filled}" rx="3" fill="${dark}" opacity=".8"/>`
-    : html`<text x="${width / 2}" y="15" text-anchor="middle" font-size="11">${roleName(role)}</text>`;
-  const [stroke, strokeWidth] = addedIds.has(id) ? [colours.added, 2.5] : [dark, 0.8];
-  return {
-    width,
-    height: size,
-    markup: html`<title>${instanceRoleName(instance)} ${id}</title><rect width="${width}" height="${size}" rx="4" fill="${light}"/>${content}<rect width="${width}" height="${size}" rx="4" fill="none" stroke="${stroke}" stroke-width="${strokeWidth}"/>`,
-  };
+  const [dark, light] = roleColours[role] ?? ['#8c959f', colours.frame];
+  const [width, height] = [Math.max(minWidth, text.width + 6), picture.isDense ? 15 : text.height + 9];
+  const filled = isStore(instance) ? Math.ceil((width - 2) * Math.min(1, fills.get(id) ?? 0)) : 0;
+  const bar =
+    filled > 0
+      ? html`<rect x="1" y="${height - 4}" width="${filled}" height="3" fill="${dark}"/>`
+      : undefined;
+  const stroke = addedIds.has(id)
+    ? html`stroke="${colours.added}" stroke-width="2" stroke-dasharray="4 2"`
+    : html`stroke="${dark}" stroke-width=".7"`;
+  const markup = html`<title>${instanceRoleName(instance)} ${id}</title><rect width="${width}" height="${height}" rx="3" fill="${light}" ${stroke}/>${bar}${text.height > 0 ? at((width - text.width) / 2, (height - text.height) / 2, text) : undefined}`;
+  return { width, height, markup };
 }

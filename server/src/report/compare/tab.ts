@@ -7,13 +7,15 @@ import { formatIn, type Language, printShare, render, tr, trAs, translate } from
 import type { ProposalPart } from '#core/commands';
 import type { ReshapeChoices } from '#core/generate';
 import type { CompareResult, OptionSheet, TopologyNode } from '#core/model';
+import { instancesIn } from '#core/model';
 import { compareCaveats, compareCost, compareNotes, toValue } from '#core/present';
-import { drawZones, fillLevelOf, instancesIn, isMachine, type PartButtons } from '../drawing';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
+import { fillLevelOf, type PartButtons, type ZoneExtras } from '../picture/appearance';
+import { drawPicture } from '../picture/grid';
 import { statusSign, verdictHeading } from '../summary';
 import { opensMenu, toolbar } from './menus';
-import { changeSentences, remarkOn } from './remarks';
+import { changeSentences } from './remarks';
 import { optionsTable, withColouredMarks } from './table';
 
 const messages = {
@@ -26,6 +28,7 @@ const messages = {
   hint: tr('Drag a machine to another zone, or select it.'),
   selectHint: tr('Select a machine to remove it.'),
   add: tr('Add a node in {zone}'),
+  addOne: tr('Add a {name} node in {zone}'),
   takeBack: tr('Take back: {title}'),
   misfit: tr('“{title}” is left out. {problem}'),
   isNew: trAs('node', 'new'),
@@ -103,10 +106,10 @@ export function partChips(parts: readonly ProposalPart[], language: Language): M
   return html`${chips.length > 0 ? html`<p class="edits">${chips}</p>` : undefined}${problems}`;
 }
 
-function drawing(sheet: OptionSheet, { zones }: ReshapeChoices, view: View): Markup {
+function drawing(sheet: OptionSheet, { zones, components }: ReshapeChoices, view: View): Markup {
   const { language } = view;
   const format = formatIn(language);
-  const hasMachines = instancesIn(sheet.topology).every(
+  const hasMachines = instancesIn(sheet.picture.topology).every(
     ({ id, domains }) => !domains.includes(`machine=${id}`),
   );
   let isFirst = true;
@@ -116,7 +119,12 @@ function drawing(sheet: OptionSheet, { zones }: ReshapeChoices, view: View): Mar
       const [first = ''] = domains;
       const isProcess = instances.length === 1 && instances[0]?.domains[0] === first;
       // No failure domain names a single TiCDC, so only the bar of its machine is a button.
-      if (!hasMachines || first === '' || (isProcess && !machine && first.startsWith('ticdc=')))
+      if (
+        !hasMachines ||
+        instances.length === 0 ||
+        first === '' ||
+        (isProcess && !machine && first.startsWith('ticdc='))
+      )
         return undefined;
       const isMovable = machine !== undefined || isProcess;
       // The drawing is one stop of the Tab key, and the arrow keys move within it.
@@ -125,21 +133,23 @@ function drawing(sheet: OptionSheet, { zones }: ReshapeChoices, view: View): Mar
       return html`aria-label="${title}" tabindex="${tabIndex}" ${opensMenu(isMovable ? 'machine' : 'place', machine ?? first, view)}${isMovable ? html` data-movable` : undefined}`;
     },
   };
-  const extrasOf = (card: TopologyNode) => {
-    const remark = remarkOn(card, sheet, language);
-    const zone = isMachine(card)
-      ? undefined
-      : zones.find(({ place }) => place.toLowerCase() === `${card.level}=${card.name}`.toLowerCase());
-    return {
-      head: remark === undefined ? undefined : html`<small class="remark">${remark}</small>`,
-      attributes: zone && html` data-place="${zone.place}"`,
-      tail:
-        zone &&
-        html`<button type="button" class="plus" tabindex="-1" aria-label="${format(messages.add, { zone: zone.name })}" ${opensMenu('add', zone.place, view)}>+</button>`,
-    };
+  const extrasOf = (card: TopologyNode): ZoneExtras | undefined => {
+    const zone = zones.find(
+      ({ place }) => place.toLowerCase() === `${card.level}=${card.name}`.toLowerCase(),
+    );
+    return (
+      zone && {
+        attributes: html` data-place="${zone.place}"`,
+        head: html`<button type="button" class="plus" tabindex="-1" aria-label="${format(messages.add, { zone: zone.name })}" ${opensMenu('add', zone.place, view)}>+</button>`,
+        tailOf: ({ key, name }) =>
+          components.some((component) => component === key)
+            ? html`<button type="button" class="one-more" id="${view.id}-add-${key}-${card.domains[0]}" tabindex="-1" aria-label="${format(messages.addOne, { name, zone: zone.name })}" data-edit="add 1 ${key} ${zone.place}">+</button>`
+            : undefined,
+      }
+    );
   };
-  const cards = drawZones(
-    sheet.topology,
+  const cards = drawPicture(
+    sheet.picture,
     buttons,
     {
       caption: 'squares',
@@ -156,5 +166,5 @@ function drawing(sheet: OptionSheet, { zones }: ReshapeChoices, view: View): Mar
     view,
   );
   const hint = hasMachines ? [format(zones.length > 1 ? messages.hint : messages.selectHint)] : [];
-  return html`<figure class="shape">${cards}<figcaption>${[...changeSentences(sheet, language), ...hint].join(' ')}</figcaption></figure>`;
+  return html`<figure class="shape">${cards}<figcaption>${[...changeSentences(sheet, language), ...sheet.picture.notes, ...hint].join(' ')}</figcaption></figure>`;
 }

@@ -12,6 +12,7 @@ import {
   designComparisonFigures,
   designSummary,
   machineSize,
+  pictureOf,
   yearlyFigures,
 } from '#core/present';
 import type { InputFile } from '#core/workspace';
@@ -47,7 +48,7 @@ const messages = {
  * The styles of the page.
  * - `.design` is the card of a design, `.leading` marks the first one, and `--design` is its colour.
  * - `.doubt` is a sentence on why the verdict is not a tick.
- * - `.card`, `.store`, `.chip` and `.row` belong to the cluster drawing, which is shrunk to fit into a `.design`.
+ * - `.card`, `.store`, `.chip` and `.rack` belong to the cluster drawing, which is shrunk to fit into a `.design`.
  */
 const style = `
 main { max-width: 1440px; }
@@ -68,14 +69,12 @@ main { max-width: 1440px; }
 .design :is(th, td) { padding: 0; }
 .design th { font-weight: 600; white-space: nowrap; }
 .design td { margin-left: auto; color: var(--faint); font-size: 12px; }
-.design h4, .design .topology figcaption, .design .card > small { display: none; }
-.design .cards { gap: 6px; }
-.design .card { flex-basis: 68px; padding: 4px 6px 6px; }
-.design .store { width: 16px; height: 16px; }
-.design .chip { height: 16px; padding: 0 3px; font-size: 10px; line-height: 14px; }
-.design .row > .name { display: none; }
-.design .named > .row { padding: 0; background: none; }
-.design .card > .rows { gap: 4px; }
+.design h4, .design .topology figcaption, .design .heads > p, .design .machine > .name { display: none; }
+.design .cards { container-name: none; }
+.design .card { flex-basis: 60px; }
+.design .cards :is(.store, .chip) { min-width: 16px; height: 16px; padding: 0 3px; font-size: 10px; line-height: 14px; }
+.design .many .store { width: 16px; }
+.design .named :is(.rows, .rack > div) > [data-node] { font-size: 0; }
 .doubt { margin: 6px 0 0 37px; }
 .designs + .notes { margin-top: 16px; padding-left: 18px; list-style: disc; }
 .design.leading { border-color: var(--design); }
@@ -237,5 +236,11 @@ function clusterDrawing(files: readonly InputFile[], view: View): Markup | undef
   const { clusters, lines } = analyse(files, { language: view.language, withoutRules: true });
   const [cluster] = clusters;
   const look = { caption: 'squares', fillOf: () => undefined } as const;
-  return cluster && drawCluster(topologyOf(cluster, lines), [], look, { ...view, cluster: view.id });
+  return (
+    cluster &&
+    drawCluster(pictureOf(topologyOf(cluster, lines), undefined, view.language), [], look, {
+      ...view,
+      cluster: view.id,
+    })
+  );
 }

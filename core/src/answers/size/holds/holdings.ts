@@ -4,7 +4,7 @@ import { remembered } from '../../../base/collections/remembered';
 import { advisedShapes } from '../../../base/facts/hardware';
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
-import { printBytes, printNumber } from '../../../base/units/print';
+import { printBytes, printThousands } from '../../../base/units/print';
 import type { Description } from '../../../model/description/describe';
 import type { HeadroomLimit, Holding } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
@@ -56,10 +56,7 @@ export function printMostData({ demand }: Description, { most }: HeadroomLimit):
 
 /** Prints a limit on the QPS as a range, such as `8k to 35k QPS`, because the cost of a query is very uncertain. */
 export function printMostQps({ most }: HeadroomLimit): Message {
-  const print = (qps: number) => {
-    const rounded = Number(qps.toPrecision(2));
-    return rounded < 1000 ? printNumber(rounded) : `${printNumber(rounded / 1000)}k`;
-  };
+  const print = (qps: number) => printThousands(Number(qps.toPrecision(2)));
   const [low, high] = [print(most.low), print(most.high)];
   return low === high
     ? message(sharedWords.about, { value: `${low} QPS` })

@@ -73,7 +73,7 @@ function isPaused(store: Store, direction: 'in' | 'out', pausesByDirection: bool
 }
 
 /** Returns true if a label of the store exactly matches an entry of the label property `reject-leader`. */
-function rejectsLeader({ config }: ClusterView, store: Store): boolean {
+export function rejectsLeader({ config }: ClusterView, store: Store): boolean {
   const rejecting = config.labelProperty['reject-leader'] ?? [];
   if (rejecting.length === 0) return false;
   return store.labels.some((label) =>

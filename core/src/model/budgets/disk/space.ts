@@ -190,7 +190,7 @@ function reserveOf(
  * Returns the budget of the bucket, which has no size limit. Empty without Write Nodes. All Write Nodes must use the
  * same bucket, so the first configured name is taken.
  */
-function bucketBudgets({ demand }: Description, month: number): SpaceBudget[] {
+export function bucketBudgets({ demand }: Description, month: number): SpaceBudget[] {
   const { cluster } = demand.subject;
   const instances = instancesOf(cluster, 'tiflash-write');
   if (instances.length === 0) return [];

@@ -1,0 +1,95 @@
+/** Finds the machines of a picture in the tree of locations, and gives each a short name and a row. */
+
+import { type Language, trAs, translate } from '../../base/messages/message';
+import { isMachineLevel } from '../../input/cluster/level-names';
+import { isStandIn } from '../../input/cluster/stand-ins';
+import type { MachineGroup, PictureMachine } from '../../model/picture/picture';
+import type { TopologyInstance, TopologyNode } from '../../model/results/topology';
+
+const newName = trAs('node', 'new');
+
+const maxNameLength = 14;
+
+/** The key of the row for machines that run several components. */
+export const sharedRow = 'shared';
+
+/** Returns true for a machine, and for a label such as `host` that names one. */
+function isMachine({ kind, level, children }: TopologyNode): boolean {
+  return kind === 'machine' || (kind === 'label' && isMachineLevel(level) && children.length === 0);
+}
+
+export function componentKeyOf({ role, tiflashMode }: TopologyInstance): string {
+  return tiflashMode === undefined ? role : `${role}-${tiflashMode}`;
+}
+
+function addressOf({ domains }: TopologyNode): string | undefined {
+  return domains.findLast((domain) => domain.startsWith('machine='))?.slice('machine='.length);
+}
+
+function addressesIn(node: TopologyNode): string[] {
+  return [addressOf(node) ?? [], node.children.flatMap(addressesIn)].flat();
+}
+
+/** Returns a function that names a machine by its label, or else by the part of its address that tells it apart. */
+export function machineNamer(topology: TopologyNode, language: Language): (node: TopologyNode) => string {
+  const isIpv4 = (text: string) => /^\d+(\.\d+){3}$/.test(text);
+  const addresses = [...new Set(addressesIn(topology))];
+  const isOneNetwork = new Set(addresses.filter(isIpv4).map((one) => one.split('.', 2).join())).size === 1;
+  const hostNames = addresses.filter((one) => !isIpv4(one)).map((one) => one.split('.', 1).join());
+  const areHostNamesUnique = new Set(hostNames).size === hostNames.length;
+  const shortName = (name: string, address: string | undefined) => {
+    // A Pod's name starts with that of its cluster.
+    if (address === undefined)
+      return name.startsWith(`${topology.name}-`) ? name.slice(topology.name.length + 1) : name;
+    if (isStandIn(address)) return translate(newName, language);
+    if (name !== address) return name;
+    if (isIpv4(name)) return isOneNetwork ? name.replace(/^\d+\.\d+/, '') : name;
+    return areHostNamesUnique ? name.split('.', 1).join() : name;
+  };
+  return (node) => {
+    const name = shortName(node.name, addressOf(node));
+    // Long names usually differ at their ends.
+    return name.length <= maxNameLength || isIpv4(name)
+      ? name
+      : `…${[...name].slice(1 - maxNameLength).join('')}`;
+  };
+}
+
+/** Returns the racks and the machines below a location. */
+export function groupOf(node: TopologyNode, nameOf: (node: TopologyNode) => string): MachineGroup {
+  const machines = [...ownMachinesOf(node), ...node.children.filter(isMachine)].map((machine) => {
+    const [row = sharedRow, other] = new Set(machine.instances.map(componentKeyOf));
+    return {
+      node: machine,
+      name: nameOf(machine),
+      row: other ? sharedRow : row,
+      instances: machine.instances,
+    };
+  });
+  const racks = node.children.filter((child) => !isMachine(child)).map((rack) => groupOf(rack, nameOf));
+  return { node, racks, machines };
+}
+
+/** Returns the Pods of a location, or its only machine, which the tree has merged into it. */
+function ownMachinesOf(node: TopologyNode): TopologyNode[] {
+  const address = addressOf(node);
+  const blank = { kind: 'machine', level: '', children: [] } as const;
+  return address === undefined
+    ? node.instances.map((pod) => ({ ...blank, name: pod.id, domains: [], instances: [pod] }))
+    : [{ ...blank, name: address, domains: [`machine=${address}`], instances: node.instances }];
+}
+
+export function machinesIn({ racks, machines }: MachineGroup): PictureMachine[] {
+  return [...racks.flatMap(machinesIn), ...machines];
+}
+
+/** Keeps the machines of one row, and the racks that have any. */
+export function inRow({ node, racks, machines }: MachineGroup, key: string): MachineGroup {
+  return {
+    node,
+    racks: racks
+      .map((rack) => inRow(rack, key))
+      .filter((rack) => rack.racks.length + rack.machines.length > 0),
+    machines: machines.filter(({ row }) => row === key),
+  };
+}

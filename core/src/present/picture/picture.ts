@@ -1,0 +1,125 @@
+/** Builds the architecture picture of a cluster, which every tab, the saved pages and the SVG draw. */
+
+import { type Language, tr, translate } from '../../base/messages/message';
+import { isMachineLevel, isZoneLevel, rankOf } from '../../input/cluster/level-names';
+import type { Description } from '../../model/description/describe';
+import type { Picture, PictureCity } from '../../model/picture/picture';
+import { hasBucket } from '../../model/results/bucket';
+import { instancesIn, type TopologyNode } from '../../model/results/topology';
+import { groupOf, inRow, machineNamer, machinesIn } from './machines';
+import { applicationText, bucketRemark, roundTripRemark, roundTripTexts, zoneRemarks } from './remarks';
+import { rowsOf } from './rows';
+
+const messages = {
+  unplaced: tr('Location unknown'),
+  unscheduled: tr('Pods'),
+  cluster: tr('Machines'),
+  guessed: tr('A question mark means that the zone is guessed from the subnet.'),
+  unnamed: tr('The three zones are assumed, because the manifest names none.'),
+};
+
+/** The most instances for which a picture names the machines. */
+const maxNamedInstances = 64;
+
+/** Returns the picture. Without a description, as for a template, it has only the machines and their places. */
+export function pictureOf(
+  topology: TopologyNode,
+  described: Description | undefined,
+  language: Language,
+): Picture {
+  const instances = instancesIn(topology);
+  const isDense = instances.length > maxNamedInstances;
+  const guessedIds = new Set(described?.nodes.flatMap(({ id, likelyDomains }) => (likelyDomains ? id : [])));
+  const isGuessed = ({ id }: { readonly id: string }) => guessedIds.has(id);
+  const shortNameOf = isDense ? () => '' : machineNamer(topology, language);
+  const nameOf = (node: TopologyNode) => shortNameOf(node) + (node.instances.some(isGuessed) ? '?' : '');
+  const frames = framesOf(topology).map(({ node, columns }) => ({
+    node,
+    groups: columns.map((column) => groupOf(column, nameOf)),
+  }));
+  const allGroups = frames.flatMap(({ groups }) => groups);
+  const rows = rowsOf(allGroups.flatMap(machinesIn), described, language);
+  const remarks =
+    described &&
+    zoneRemarks(
+      allGroups.map(({ node }) => node),
+      described,
+      language,
+    );
+  const applicationZone = described?.source.plan?.workload.zone?.value.toLowerCase();
+  const cities = frames.map(({ node: city, groups }, index): PictureCity => {
+    const level = (['zone', 'region'] as const).find(
+      (one) => groups.filter(({ node }) => rankOf(node.level) === rankOf(one)).length > 1,
+    );
+    return {
+      node: city,
+      remark: described && level ? roundTripRemark(level, described, language) : '',
+      link: described && city && index > 0 ? roundTripTexts('region', described, language) : undefined,
+      zones: groups.map((group) => {
+        const { node } = group;
+        return {
+          node,
+          name:
+            node.kind === 'label' || node.kind === 'machine'
+              ? node.name
+              : translate(messages[node.kind], language),
+          remarks: remarks?.get(node) ?? [],
+          hasApplication: isZoneLevel(node.level) && node.name.toLowerCase() === applicationZone,
+          cells: isDense ? [group] : rows.map(({ key }) => inRow(group, key)),
+        };
+      }),
+    };
+  });
+  const notes = [
+    ...(instances.some(isGuessed) ? [messages.guessed] : []),
+    ...(described?.hasUnnamedZones ? [messages.unnamed] : []),
+  ];
+  const hasTidb = instances.some(({ role }) => role === 'tidb');
+  return {
+    topology,
+    rows,
+    cities,
+    isDense,
+    application: described && hasTidb ? applicationText(described, language) : undefined,
+    bucket: hasBucket(instances) ? bucketRemark(described, language) : undefined,
+    notes: notes.map((note) => translate(note, language)),
+  };
+}
+
+/** Returns the columns in their frames: the cities, then the zones without a city, and then all that has no zone. */
+function framesOf(topology: TopologyNode): { node?: TopologyNode; columns: TopologyNode[] }[] {
+  const cities = topology.children.filter(
+    ({ level, children }) => rankOf(level) === 0 && children.some(isColumn),
+  );
+  const others = columnsOf({
+    ...topology,
+    children: topology.children.filter((node) => !cities.includes(node)),
+  });
+  return [
+    ...cities.map((node) => ({ node, columns: columnsOf(node) })),
+    { columns: others.filter(({ kind }) => kind === 'label') },
+    { columns: others.filter(({ kind }) => kind !== 'label') },
+  ].filter(({ columns }) => columns.length > 0);
+}
+
+function isColumn({ kind, level }: TopologyNode): boolean {
+  return kind !== 'machine' && !isMachineLevel(level);
+}
+
+/** Returns the zones of a city or a cluster, and one more column for the machines and Pods that are in none. */
+function columnsOf({ kind, children, instances }: TopologyNode): TopologyNode[] {
+  const [zones, machines] = [
+    children.filter(isColumn).sort(byName),
+    children.filter((child) => !isColumn(child)),
+  ];
+  if (machines.length + instances.length === 0) return zones;
+  const rest = { level: '', name: '', domains: [], children: machines, instances };
+  return [...zones, { ...rest, kind: kind === 'cluster' ? kind : 'unplaced' }];
+}
+
+/** Orders zones by name, with z2 before z10, so that no column moves when an edit removes its first node. */
+function byName(a: TopologyNode, b: TopologyNode): number {
+  const keyOf = ({ name }: TopologyNode) =>
+    name.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(8, '0'));
+  return keyOf(a) < keyOf(b) ? -1 : 1;
+}

@@ -1,0 +1,98 @@
+/** Words what a picture says besides its machines: the application, round trips, copies, leaders and the bucket. */
+
+import { sum } from '../../base/collections/sum';
+import { formatIn, type Language, tr, trAs } from '../../base/messages/message';
+import { printNumber, printThousands } from '../../base/units/print';
+import { bucketBudgets } from '../../model/budgets/disk/space';
+import { mainCopiesOf } from '../../model/capacity/places/main-copies';
+import type { Description } from '../../model/description/describe';
+import { usualRoundTripMs } from '../../model/facts/round-trips';
+import { instancesIn, type TopologyNode } from '../../model/results/topology';
+import { isMainPartKnown } from '../summaries/size-budgets';
+import { bucketText } from '../summaries/size-lines';
+
+const messages = {
+  application: tr('Application'),
+  applicationIn: tr('Application in {zone}'),
+  zone: tr('{time} between zones'),
+  region: tr('{time} between regions'),
+  assumed: trAs('drawing', 'assumed'),
+  copy: tr('1 copy'),
+  copies: tr('{count} copies'),
+  meanCopies: tr('about {count} copies'),
+  allLeaders: tr('★ leaders'),
+  someLeaders: trAs('zone', 'leads'),
+  noLeaders: trAs('zone', 'no leaders'),
+  unsized: tr('The amount of data is unknown'),
+};
+
+export function applicationText({ source: { plan } }: Description, language: Language): string {
+  const { zone, qps } = plan?.workload ?? {};
+  const name = formatIn(language)(zone ? messages.applicationIn : messages.application, {
+    zone: zone?.value ?? '',
+  });
+  return qps ? `${name} · ${printThousands(qps.value.mid)} QPS` : name;
+}
+
+/** Returns the round trip on a level, followed by a mark if the plan does not state it. */
+export function roundTripTexts(
+  level: 'zone' | 'region',
+  { source }: Description,
+  language: Language,
+): string[] {
+  const stated = source.plan?.network[level]?.value;
+  const time = `${printNumber((stated ?? usualRoundTripMs[level]).mid)} ms`;
+  return stated ? [time] : [time, formatIn(language)(messages.assumed)];
+}
+
+export function roundTripRemark(
+  level: 'zone' | 'region',
+  described: Description,
+  language: Language,
+): string {
+  const [time = '', ...marks] = roundTripTexts(level, described, language);
+  return [formatIn(language)(messages[level], { time }), ...marks].join(' · ');
+}
+
+/** Returns the remarks of each zone: how many copies of a Region the rules put there, and whether it leads. */
+export function zoneRemarks(
+  zones: readonly TopologyNode[],
+  described: Description,
+  language: Language,
+): Map<TopologyNode, string[]> {
+  const format = formatIn(language);
+  const { standings, hasUnnamedZones } = described;
+  const isAssumed =
+    hasUnnamedZones ||
+    [standings.replicas, standings.locationLabels, standings.storeLabels, standings.rules].includes(
+      'unknown',
+    );
+  const named = zones.filter(({ kind }) => kind === 'label');
+  const byStore = named[0] && mainCopiesOf(described, named[0].level);
+  const held = named.flatMap((zone) => {
+    const stores = instancesIn(zone).flatMap(({ id }) => byStore?.get(id) ?? []);
+    const copies = sum(stores.map((store) => store.copies));
+    return stores.length === 0 ? [] : { zone, copies, leads: stores.some((store) => store.leads) };
+  });
+  const leading = held.filter(({ leads }) => leads).length === 1 ? messages.allLeaders : messages.someLeaders;
+  return new Map(
+    held.map(({ zone, copies, leads }) => {
+      const count = Number(copies.toPrecision(2));
+      const isWhole = Math.abs(copies - Math.round(copies)) < 1e-6;
+      const remarks = [
+        isWhole ? (count === 1 ? messages.copy : messages.copies) : messages.meanCopies,
+        ...(held.length > 1 ? [leads ? leading : messages.noLeaders] : []),
+        ...(isAssumed ? [messages.assumed] : []),
+      ];
+      return [zone, remarks.map((remark) => format(remark, { count: printNumber(count) }))];
+    }),
+  );
+}
+
+/** Returns how much data the Write Nodes keep in their bucket. */
+export function bucketRemark(described: Description | undefined, language: Language): string {
+  const [budget] = described ? bucketBudgets(described, 0).map((one) => ({ ...one, count: 1 })) : [];
+  return budget && isMainPartKnown(budget)
+    ? bucketText(budget, language)
+    : formatIn(language)(messages.unsized);
+}

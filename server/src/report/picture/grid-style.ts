@@ -1,0 +1,91 @@
+import { tracks } from './grid';
+
+const upTo = (last: number, ruleOf: (count: number) => string) =>
+  Array.from({ length: last + 1 }, (_, count) => ruleOf(count)).join('');
+
+/** The page's security policy forbids inline styles, so each count is a rule. */
+const countRules = [
+  upTo(
+    tracks.max,
+    (count) => `[data-tracks="${count}"]{--tracks:${count}}[data-track="${count}"]{--track:${count + 2}}`,
+  ),
+  upTo(11, (count) => `[data-rows="${count}"]{--rows:${count + 2}}`),
+  upTo(tracks.max / tracks.zone, (count) => `[data-zones="${count}"]{--span:${count * tracks.zone}}`),
+].join('\n');
+
+/** Returns the rules that turn the pictures with `first` to `last` tracks into a grid, if they have the width. */
+function gridRules(first: number, last: number, widthPx: number): string {
+  const counts = Array.from({ length: last - first + 1 }, (_, index) => `[data-tracks="${first + index}"]`);
+  return `@container picture (min-width: ${widthPx}px) { :is(${counts.join()}) > .sheet {
+  display: grid; grid-template: auto repeat(var(--rows), auto) auto / fit-content(23%) repeat(var(--tracks), minmax(0, 1fr)); gap: 0; max-width: calc(420px + var(--tracks) * 36px);
+  & :is(.heads, .region, .card) { display: grid; grid-template-rows: subgrid; gap: 0 6px; }
+  & :is(.heads, .region, .trip) { grid-row: 2 / -2; }
+  & .heads { grid-area: 4 / 1 / -2; padding-right: 2cqw; }
+  & .heads p { padding: 4px 0; }
+  & .heads small { display: block; margin: 0; }
+  & .client { grid-area: 1 / 2 / 2 / -1; margin: 0; }
+  & .client[data-track] { grid-column: var(--track) / span ${tracks.zone}; }
+  & .storage { grid-area: -2 / 2 / -1 / -1; margin: 0; }
+  & .region { grid-column: span var(--span); grid-template-columns: repeat(calc(var(--span) / ${tracks.zone}), minmax(0, 1fr)); }
+  & .region + .region { padding-bottom: 6px; margin-left: 6px; }
+  & .card { grid-row: 2 / -1; grid-template-columns: minmax(0, 1fr); }
+  & .rows { padding: 5px 0; }
+  & .rows[data-role]::before { content: none; }
+  & .trip { display: block; grid-column: span ${tracks.link}; align-self: center; margin: 0; padding: 0; border: 0; text-align: center; }
+  & .trip small { display: block; font-size: clamp(9px, 1.7cqw, 11.5px); }
+  & .trip :first-child { border-bottom: 1.5px solid var(--faint); }
+} }`;
+}
+
+/**
+ * The layout of the architecture picture, `.cards`. It is `.named`, or has `.many` machines without names.
+ * - `.region` is a city, `.card` a zone, and `.rows` the machines of one role in it. `.heads` names the roles.
+ * - `.client` is the application, `.trip` the link between two cities, and `.storage` holds the bucket.
+ * - Without room for the grid, the zones wrap, and each cell names its role.
+ */
+export const gridStyle = `
+${countRules}
+.cards { container: picture / inline-size; --edge: color-mix(in srgb, var(--fg) 24%, var(--bg)); }
+.sheet, .region { display: flex; flex-wrap: wrap; gap: 6px; }
+.sheet small { font-size: 11.5px; }
+.heads { display: flex; flex-wrap: wrap; gap: 0 16px; font-size: 13px; line-height: 1.35; }
+.heads small + small { margin-left: 6px; }
+.heads, .client, .storage, .region, .region > p, .trip { flex: 1 1 100%; min-width: 0; }
+.client, .storage { display: flex; flex-direction: column; align-items: center; }
+.client { margin-bottom: -6px; }
+.storage { margin-top: -6px; }
+.client > span { max-width: 100%; padding: 3px 12px; border: 1px solid var(--faint); border-radius: 14px; font-size: 12.5px; line-height: 1.35; text-align: center; }
+.client::after, .storage::before { content: ""; height: 10px; border-left: 1.5px solid var(--faint); }
+.sheet:has(> .region ~ .region) > .client:not([data-track])::before, .sheet:has(> .region ~ .region) > .storage::after { content: ""; width: 76%; height: 6px; border: solid var(--faint); border-width: 1.5px 1.5px 0; order: 1; }
+.sheet:has(> .region ~ .region) > .storage::after { order: -1; scale: 1 -1; }
+.framed { row-gap: 3px; padding: 2px 6px 6px; border-radius: 10px; background: color-mix(in srgb, var(--fg) 5%, var(--bg)); }
+.region > p { grid-column: 1 / -1; padding: 0 0 2px .8cqw; line-height: 1.3; }
+.trip { display: flex; gap: 6px; margin: -6px 0 -6px 50%; padding: 4px 6px; border-left: 1.5px solid var(--faint); }
+.trip :first-child { color: var(--fg); }
+.card { flex: 1 1 112px; min-width: 0; padding: 2px clamp(4px, 1cqw, 10px) 4px; border: 1px solid var(--edge); border-radius: 8px; background: var(--bg); }
+.card.unplaced { border: 1px dashed var(--faint); }
+.card > p { line-height: 1.2; }
+:is(.card, .region) > p > small { display: inline-block; }
+.name { display: inline-block; min-width: 24px; min-height: 24px; font-size: 11.5px; line-height: 24px; text-align: left; overflow-wrap: anywhere; }
+:is(.card, .region) > p > .name { padding: 4px 0; line-height: 16px; font-size: clamp(12px, 2.4cqw, 13.5px); font-weight: 650; }
+button.name:hover { color: var(--link); text-decoration: underline; }
+.rows, .rack, .machine, :is(.rack, .machine) > div { display: flex; flex-wrap: wrap; gap: 4px; align-items: center; align-content: start; min-width: 0; }
+.rows { padding: 2px 0; }
+.rows[data-role]:not(:empty)::before { content: attr(data-role); flex-basis: 100%; color: var(--faint); font-size: 10.5px; line-height: 1.1; }
+.named .rack { gap: 0 2px; padding: 3px; border: 1px solid var(--edge); border-left-width: 3px; border-radius: 4px; }
+.named .rack > .name { color: var(--faint); text-align: center; }
+.named .machine > div { gap: 2px; }
+.named .machine { gap: 0 2px; padding: 2px; border: 1px solid var(--edge); border-radius: 6px; background: color-mix(in srgb, var(--fg) 4%, var(--bg)); }
+.named .machine > .name { padding: 0 4px; }
+.many .heads { flex-basis: 300px; align-self: center; }
+.many .client { flex: 0 1 auto; margin-inline: auto; align-self: end; }
+.many .card { flex-basis: 100%; padding-block: 0; }
+.many .rows { gap: 0 5px; padding: 0; align-items: start; }
+.many .rack { gap: 0 4px; align-items: start; margin-right: 8px; }
+.many :is(.rows, .rack) > [data-node] { margin-bottom: 5px; }
+.many .machine { position: relative; gap: 1px; padding-bottom: 7px; }
+@container picture (max-width: 400px) { .many .framed { padding: 0; background: none; } .many .rack { margin: 0; } .many :is(.heads small, .client) { display: none; } }
+${[gridRules(5, 10, 330), gridRules(11, 17, 450), gridRules(18, 25, 620), gridRules(26, tracks.max, 900)].join('\n')}
+:is(.vscode-high-contrast, .vscode-high-contrast-light) .cards { --edge: var(--line); }
+:is(.vscode-high-contrast, .vscode-high-contrast-light) .framed { outline: 1px solid var(--line); outline-offset: -1px; }
+@media (forced-colors: active) { .framed { outline: 1px solid; outline-offset: -1px; } }`;
