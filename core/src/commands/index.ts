@@ -5,6 +5,7 @@ export { collect } from './collect';
 export { briefOf } from './compare/brief';
 export { type Comparison, comparing, comparingVersions } from './compare/compare';
 export { filesToWrite, wholeCluster } from './compare/files-to-write';
+export { priceTag } from './compare/price-tag';
 export { sheetOf } from './compare/sheet';
 export { editedVersion, otherVersion, type Version } from './compare/versions';
 export { importWarnings, pastedIn, wholeFiles, withPasted } from './library/pasted';
@@ -24,7 +25,6 @@ export {
   withTriedRemedies,
 } from './size';
 export { type CapacityHeadline, filesHeadline } from './what-if/headline';
-export { priceTag } from './what-if/price-tag';
 export type { ProposalPart } from './what-if/proposing';
 export type { Prospects } from './what-if/prospects';
 export { WhatIf, type WhatIfResult } from './what-if/what-if';

@@ -7,10 +7,10 @@ import { orderReasons } from '../../answers/size/order';
 import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { type Condition, type Headline, hasSameCause } from '../../model/results/outcome';
+import { addedCostText } from '../../model/results/proposal/added-cost';
 import { isWorse } from '../../model/results/verdict';
 import { componentNames } from '../../model/sizing/components';
 import { type Lasting, lastingOf } from './lasting';
-import { addedCostText } from './price-tag';
 import type { Prospects } from './prospects';
 
 const messages = {

@@ -1,6 +1,9 @@
 /** Subtracts two monthly bills, for every answer that says what a change costs. */
 
+import { formatIn, type Language, tr } from '../../../base/messages/message';
 import { printNumber } from '../../../base/units/print';
+
+const monthly = tr('{cost} {currency} a month');
 
 export interface Priced {
   /** The monthly cost of a cluster, in `currency`. Null if a machine has no price. */
@@ -22,4 +25,12 @@ export function addedCost(before: Priced, after: Priced, unit: 'whole' | 'cents'
 /** Prints a whole amount with its sign, as `+2,400` or `−300`. */
 export function printAddedCost(cost: number): string {
   return (cost < 0 ? '−' : cost > 0 ? '+' : '') + printNumber(Math.abs(cost));
+}
+
+/** Returns `+2,400 USD a month` or `−300 USD a month`. Returns undefined if the cost is unchanged or unknown. */
+export function addedCostText(before: Priced, after: Priced, language: Language) {
+  const cost = addedCost(before, after, 'whole');
+  return cost
+    ? formatIn(language)(monthly, { cost: printAddedCost(cost), currency: after.currency })
+    : undefined;
 }

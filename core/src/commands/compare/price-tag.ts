@@ -4,16 +4,13 @@ import { quickSizing } from '../../answers/size/quick-size';
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { type Description, describeCluster } from '../../model/description/describe';
-import { addedCost, printAddedCost } from '../../model/results/proposal/added-cost';
+import { addedCostText } from '../../model/results/proposal/added-cost';
 import { todayUnder } from '../../workspace/proposal/inherit';
 import type { Proposal } from '../../workspace/proposal/proposal';
-import { lastingDifference } from '../compare/differences';
-import { type Capacity, capacityOf } from './prospects';
+import { type Capacity, capacityOf } from '../what-if/prospects';
+import { lastingDifference } from './differences';
 
-const messages = {
-  cost: tr('{cost} {currency} a month'),
-  tooFewNodes: tr('too few nodes'),
-};
+const tooFewNodes = tr('too few nodes');
 
 /** Returns phrases such as `+1,900 USD a month` and `lasts 9 months longer`. Omits unchanged or unknown figures. */
 export function* priceTag({ today, cluster, plan }: Proposal, language: Language): Steps<string[]> {
@@ -25,7 +22,7 @@ export function* priceTag({ today, cluster, plan }: Proposal, language: Language
   const lastingText =
     lasting &&
     formatIn(language)(
-      after.lasting.lacksNodes ? messages.tooFewNodes : (lasting.template.short ?? lasting.template),
+      after.lasting.lacksNodes ? tooFewNodes : (lasting.template.short ?? lasting.template),
       lasting.args,
     );
   return [addedCostText(before, after, language) ?? [], lastingText ?? []].flat();
@@ -34,12 +31,4 @@ export function* priceTag({ today, cluster, plan }: Proposal, language: Language
 function* sizing(described: Description, language: Language): Steps<Capacity> {
   yield;
   return capacityOf(described, { language }, yield* quickSizing(described, { language }));
-}
-
-/** Returns `+2,400 USD a month` or `−300 USD a month`. Returns undefined if the cost is unchanged or unknown. */
-export function addedCostText(before: Capacity, after: Capacity, language: Language) {
-  const cost = addedCost(before, after, 'whole');
-  return cost
-    ? formatIn(language)(messages.cost, { cost: printAddedCost(cost), currency: after.currency })
-    : undefined;
 }
