@@ -31,7 +31,7 @@ const style = `${pageStyle}${balanceStyle}
 .subject { margin: 20px 0 14px; padding-bottom: 10px; border-bottom: 1px solid var(--line); font-size: 13px; }
 .subject b { display: block; font-size: 15px; }
 h2 { font-size: 13px; margin: 20px 0 8px; }
-.drawings { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(330px, 100%), 1fr)); gap: 4px 24px; }
+.drawings { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(560px, 100%), 1fr)); gap: 4px 24px; }
 .drawings svg { display: block; max-width: 100%; height: auto; margin-bottom: 6px; }
 .drawings h2 { display: flex; gap: 12px; align-items: baseline; }
 .drawings a { font-weight: 400; }
@@ -43,13 +43,14 @@ h2 { font-size: 13px; margin: 20px 0 8px; }
   h1.verdict { font-size: 17px; }
   h2 { margin: 12px 0 4px; }
   .drawings { grid-template-columns: repeat(2, minmax(0, 1fr)); }
-  .drawings svg { max-height: 85mm; }
+  .drawings:not(:has(> :nth-child(3))) figure { grid-column: 1 / -1; display: grid; grid-template: auto 1fr / 36mm minmax(0, 1fr); column-gap: 4mm; }
+  .drawings svg { grid-area: 1 / 2 / 3; width: 100%; max-height: 54mm; }
   .drawings:has(> :nth-child(3)) svg { max-height: 42mm; }
   .drawings:has(> :nth-child(5)) { grid-template-columns: repeat(3, minmax(0, 1fr)); }
   .drawings a { display: none; }
   figure, table { break-inside: avoid; }
   .options, .balance table, .notes, .assumes, .drawings figcaption { font-size: 11px; }
-  :is(.options, .balance) tbody :is(th, td) { padding-block: 2px; }
+  :is(.options, .balance) tbody :is(th, td) { padding-block: 1px; }
   .scrolls { overflow: visible; }
 }`;
 
