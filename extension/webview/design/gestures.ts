@@ -59,7 +59,7 @@ function zoneOf(element: Element | null): HTMLElement | undefined {
   return element?.closest<HTMLElement>('[data-place]') ?? undefined;
 }
 
-/** Lets a part follow the pointer until it is released. Over another zone, that moves the part there. Escape cancels. */
+/** Lets a part follow the pointer until it is released. Over another zone, that makes the edit in `data-movable`. Escape cancels. */
 function drag(part: HTMLElement, start: PointerEvent, onEdit: OnEdit): void {
   const listening = new AbortController();
   const { signal } = listening;
@@ -83,7 +83,8 @@ function drag(part: HTMLElement, start: PointerEvent, onEdit: OnEdit): void {
   };
   const release = () => {
     end();
-    if (target !== undefined) onEdit(part, `move ${part.dataset.subject} ${target.dataset.place}`, false);
+    if (target !== undefined)
+      onEdit(part, `${part.dataset.movable} ${part.dataset.subject} ${target.dataset.place}`, false);
   };
   addEventListener('pointermove', follow, { signal });
   addEventListener('pointerup', release, { signal });

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import type { Tally } from '../../../tools/ci/tally';
-import { rackedText } from '../report/fixture';
+import { rackedText, topologyText } from '../report/fixture';
 import { audit, coloursOnly, everyRule } from './audit';
 
 export async function reshape(page: Page, tally: Tally): Promise<void> {
@@ -93,6 +93,29 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     assert.match(readFileSync(await (await picture).path(), 'utf8'), /<svg xmlns=.*z3/s);
     await saved.close();
   });
+  await tally.step(
+    'a machine of unknown location gets its zone by a drag or its menu, and is not replaced',
+    async () => {
+      await page.getByRole('button', { name: 'Paste your own' }).click();
+      await page.locator('#message', { hasText: 'Paste a TiUP topology' }).waitFor();
+      await page.keyboard.insertText(
+        topologyText(3, 1).replace('10.0.1.1', 'pd1').replace('10.0.2.1', 'pd2'),
+      );
+      await report.getByRole('tab', { name: 'Design' }).click();
+      const zone = (name: string) => tab.locator(`[data-place="zone=${name}"]`);
+      await button('PD pd1:2379').dragTo(zone('z1'), { steps: 5 });
+      await zone('z1').getByText('pd1').waitFor();
+      await button('PD pd2:2379').press('Enter');
+      await tab.getByRole('menuitem', { name: 'It is in z2' }).press('Enter');
+      await zone('z2').getByText('pd2').waitFor();
+      assert.equal(await tab.locator('.shape :is(.unplaced, .new)').count(), 0);
+      await button('Add a PD node in z3').press('Enter');
+      await zone('z3').locator('.pd.new').waitFor();
+      assert.equal(await report.locator(':focus').getAttribute('aria-label'), 'Add a PD node in z3');
+      await button('Discard').click();
+      await tab.locator('.unplaced').waitFor();
+    },
+  );
   await tally.step('Design reshapes 150 stores', async () => {
     await page.getByRole('button', { name: 'Paste your own' }).click();
     await page.locator('#message', { hasText: 'Paste a TiUP topology' }).waitFor();

@@ -20,12 +20,13 @@ const messages = {
   node: tr('+ Node'),
   others: trAs('menu', 'More'),
   move: tr('Move to {zone}'),
+  place: tr('It is in {zone}'),
   remove: tr('Remove'),
   leaders: tr('Keep the leaders here'),
   removePlace: tr('Remove with all its machines'),
 };
 
-type MenuName = 'layouts' | 'others' | 'add' | 'machine' | 'place';
+type MenuName = 'layouts' | 'others' | 'add' | 'machine' | 'unplaced' | 'place';
 
 const replicaSteps = [1, 3, 5, 7];
 
@@ -48,6 +49,12 @@ export function toolbar(choices: ReshapeChoices, today: ReshapeChoices, view: Vi
   const undoesIf = (isToday: boolean) => (isToday ? html` data-undoes` : undefined);
   const step = (direction: 'less' | 'more', count: number | undefined) =>
     html`<button type="button" id="${id}-replicas-${direction}" aria-label="${format(messages[direction], { label: format(messages.replicas) })}" ${count === undefined ? html`aria-disabled="true"` : html`data-edit="replicas ${count}"${undoesIf(count === today.replicas)}`}>${direction === 'less' ? '−' : '+'}</button>`;
+  const machineItems = (verb: 'move' | 'place') => [
+    ...zones.map(({ name, place }) =>
+      item(`${verb} {} ${place}`, format(messages[verb], { zone: name }), html` data-to="${place}"`),
+    ),
+    item('remove {}', format(messages.remove)),
+  ];
   const menus = [
     menu(
       'layouts',
@@ -63,12 +70,8 @@ export function toolbar(choices: ReshapeChoices, today: ReshapeChoices, view: Vi
       'add',
       components.map((component) => item(`add 1 ${component} {}`, componentName(component, language))),
     ),
-    menu('machine', [
-      ...zones.map(({ name, place }) =>
-        item(`move {} ${place}`, format(messages.move, { zone: name }), html` data-to="${place}"`),
-      ),
-      item('remove {}', format(messages.remove)),
-    ]),
+    menu('machine', machineItems('move')),
+    menu('unplaced', machineItems('place')),
     menu('place', [
       item('leaders {}', format(messages.leaders)),
       item('remove {}', format(messages.removePlace)),

@@ -112,6 +112,10 @@ function drawing(sheet: OptionSheet, { zones, components }: ReshapeChoices, view
   const hasMachines = instancesIn(sheet.picture.topology).every(
     ({ id, domains }) => !domains.includes(`machine=${id}`),
   );
+  const columns = sheet.picture.cities.flatMap((city) => city.zones);
+  const unplaced = new Set(
+    columns.flatMap(({ node }) => (node.kind === 'unplaced' ? instancesIn(node) : [])),
+  );
   let isFirst = true;
   const buttons: PartButtons = {
     attributesFor: (title, domains, instances) => {
@@ -127,10 +131,14 @@ function drawing(sheet: OptionSheet, { zones, components }: ReshapeChoices, view
       )
         return undefined;
       const isMovable = machine !== undefined || isProcess;
+      // A machine of unknown location is not replaced by a new one. Its zone is only recorded.
+      const [menu, verb] = instances.some((one) => unplaced.has(one))
+        ? (['unplaced', 'place'] as const)
+        : (['machine', 'move'] as const);
       // The drawing is one stop of the Tab key, and the arrow keys move within it.
       const tabIndex = isFirst ? 0 : -1;
       isFirst = false;
-      return html`aria-label="${title}" tabindex="${tabIndex}" ${opensMenu(isMovable ? 'machine' : 'place', machine ?? first, view)}${isMovable ? html` data-movable` : undefined}`;
+      return html`aria-label="${title}" tabindex="${tabIndex}" ${opensMenu(isMovable ? menu : 'place', machine ?? first, view)}${isMovable ? html` data-movable="${verb}"` : undefined}`;
     },
   };
   const extrasOf = (card: TopologyNode): ZoneExtras | undefined => {
