@@ -35,7 +35,7 @@ export function measureClicks(): Promise<Figure[]> {
 async function clickTimes(report: FrameLocator): Promise<Times[]> {
   const times: Times[] = [];
   for (const title of parts) {
-    const button = report.locator(`.panel.open [title="${title}"][aria-pressed=false]`);
+    const button = report.locator(`.panel.open [aria-label="Fail ${title}"][aria-pressed=false]`);
     await button.waitFor();
     const timer = await report.locator('main').evaluateHandle(timeNextClick);
     await button.click();

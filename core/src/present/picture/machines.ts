@@ -8,8 +8,6 @@ import type { TopologyInstance, TopologyNode } from '../../model/results/topolog
 
 const newName = trAs('node', 'new');
 
-const maxNameLength = 14;
-
 /** The key of the row for machines that run several components. */
 export const sharedRow = 'shared';
 
@@ -46,13 +44,7 @@ export function machineNamer(topology: TopologyNode, language: Language): (node:
     if (isIpv4(name)) return isOneNetwork ? name.replace(/^\d+\.\d+/, '') : name;
     return areHostNamesUnique ? name.split('.', 1).join() : name;
   };
-  return (node) => {
-    const name = shortName(node.name, addressOf(node));
-    // Long names usually differ at their ends.
-    return name.length <= maxNameLength || isIpv4(name)
-      ? name
-      : `…${[...name].slice(1 - maxNameLength).join('')}`;
-  };
+  return (node) => shortName(node.name, addressOf(node));
 }
 
 /** Returns the racks and the machines below a location. */

@@ -126,9 +126,9 @@ function box(
   const notes = context.notesOf?.(instance) ?? [];
   const { comma, remark } = punctuation(context.language);
   const tooltip = notes.length === 0 ? title : title + remark(notes.join(comma));
-  // A store that bears the name of its machine stands for that machine.
+  // A store with the name of its machine, and any box with a host label, stands for that machine.
   const machineButton =
-    ownMachine && isStore(instance) && !context.picture.isDense
+    ownMachine && (isStore(instance) || ownMachine.kind === 'label') && !context.picture.isDense
       ? context.buttons.attributesFor(titleOf(ownMachine, context.language), ownMachine.domains, [instance])
       : undefined;
   const [fill, state] = [context.fillOf(instance), context.stateOf?.(instance)];
