@@ -41,6 +41,10 @@ const anchors = (text: string) =>
       .replaceAll(' ', '-'),
   );
 
+/** Splits a command as a shell does, where only single quotes occur. */
+const wordsOf = (command: string) =>
+  (command.match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", ''));
+
 /** Several pages show the same command. */
 const outputs = new Map<string, string>();
 
@@ -54,7 +58,7 @@ describe('the documentation', () => {
       const stdout = cached(
         outputs,
         command,
-        () => runInThread({ args: command.split(' '), cwd: process.cwd(), env: {} }).out,
+        () => runInThread({ args: wordsOf(command), cwd: process.cwd(), env: {} }).out,
       );
       const printed = flat(stdout);
       for (const part of output.split('…\n').map(flat)) {
