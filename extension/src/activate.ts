@@ -65,7 +65,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     rerun: (uri, outcome) => void simulate(services, uri, outcome),
   });
   const changes = new ChangePanels(context.workspaceState);
-  const reports = new ReportPanel(context.extensionUri, session, outcomes, changes);
+  const reports = new ReportPanel(context.extensionUri, session, outcomes, changes, context.workspaceState);
   const imports: ImportPanel = new ImportPanel(
     (clusterUri) => void importClipboard(session, imports, clusterUri),
   );

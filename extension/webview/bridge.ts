@@ -5,6 +5,7 @@
  */
 import { prepare, swapEvent } from '../../server/src/protocol/page-events';
 import { connectActs } from './acts/buttons';
+import { connectVersions } from './design/versions';
 import { connectFocus } from './form/focus';
 import { LiveInputs } from './live/inputs';
 import { type PageMessage, type PageState, plainButtonTypes, readDisplayedRun, readState } from './messages';
@@ -67,6 +68,7 @@ document.addEventListener('click', (event) => {
 });
 
 connectActs((message) => api.postMessage(message));
+connectVersions((message) => api.postMessage(message));
 connectFocus();
 
 new LiveInputs((message) => api.postMessage(message));

@@ -22,8 +22,10 @@ import {
 import { type WhatIfAnswer, type WhatIfParams, whatIfRequest } from '../../server/src/protocol/what-if';
 import type { Actions } from './acts/actions';
 import { runAfter } from './drawing/down';
+import type { Histories } from './live/history';
+import { type ProposalStorage, Proposals } from './live/proposals';
 import { StagedRequests } from './live/stages';
-import type { PageMessage, PageUpdate, ProposalDone, ReportUpdate } from './messages';
+import type { PageMessage, PageUpdate, ProposalUpdate, ReportUpdate } from './messages';
 
 /** The debounce delay between an edit and the refresh of the report. */
 const debounceMs = 250;
@@ -39,7 +41,7 @@ export interface ReportEditor {
   /** Replaces the displayed page with a new one. */
   load(html: string, uri: string): void;
   /** Sends an update to the displayed page. */
-  post(update: ReportUpdate | PageUpdate | ProposalDone): void;
+  post(update: ReportUpdate | PageUpdate | ProposalUpdate): void;
   /** Returns a sentence that says why there is no report: the document has no cluster, or `error` occurred. */
   explainMissingReport(error?: unknown): string;
   /** The label of the button that requests a missing report again. Without it, there is no such button. */
@@ -104,14 +106,23 @@ export class ReportHost {
     },
     (update) => this.editor.post(update),
   );
+  private readonly proposals: Proposals;
 
   constructor(
     private readonly editor: ReportEditor,
     private readonly actions: Pick<Actions, 'run'>,
-  ) {}
+    storage?: ProposalStorage,
+  ) {
+    this.proposals = new Proposals(storage);
+  }
 
-  /** Shows the report of a document. */
-  async show(uri: string, { shown, tab, answer }: ShowOptions = {}): Promise<void> {
+  /** Shows the report of a document, with today's cluster in the tab *Failures*. */
+  show(uri: string, options: ShowOptions = {}): Promise<void> {
+    this.proposals.triedCluster = undefined;
+    return this.update(uri, options);
+  }
+
+  private async update(uri: string, { shown, tab, answer }: ShowOptions): Promise<void> {
     if (uri !== this.uri) this.discardPage();
     else if (JSON.stringify(shown) !== JSON.stringify(this.shown)) this.markStale('run');
     [this.uri, this.shown, this.tab] = [uri, shown, tab];
@@ -122,8 +133,9 @@ export class ReportHost {
 
   /** Simulates a run in the report, or clears the simulation if `shown` is undefined. */
   simulate(shown: Shown | undefined): Promise<void> {
-    this.editor.draw(shown);
-    return this.show(this.uri, { shown, tab: shown && 'failures' });
+    this.leaveProposalFor(shown);
+    this.editor.draw(this.proposals.tried ? undefined : shown);
+    return this.update(this.uri, { shown, tab: shown && 'failures' });
   }
 
   /** Handles an edit of one of the report's files. The page fades immediately, and is refreshed once typing pauses. */
@@ -174,6 +186,9 @@ export class ReportHost {
     }
     if (message.type === 'ready' && message.uri === this.uri && this.page !== undefined) {
       this.frame = { html: this.loadedHtml, clicks: 0 };
+      this.proposals.load(this.uri);
+      const { histories } = this.proposals;
+      if (histories.length > 0) this.editor.post({ type: 'proposals', histories });
       this.publish();
     }
     // Until the new page reports `ready`, any message comes from the page of another document.
@@ -184,22 +199,29 @@ export class ReportHost {
       // that.
       this.frame = { html: '', clicks: this.frame.clicks + 1 };
       [this.shown, this.tab] = [runAfter(this.shown, message), undefined];
+      this.leaveProposalFor(this.shown);
       this.markStale('run');
       void this.refresh('headline first');
-      this.editor.draw(this.shown);
+      this.draw();
     } else if (message.type === 'simulate') {
       const { type: _, ...run } = message;
       void this.simulate(run);
     } else if (message.type === 'act') {
-      void this.actions.run(this.uri, message).then((hasChangedFiles) => {
+      const [{ uri }, { action, cluster = '' }] = [this, message];
+      void this.actions.run(uri, message).then((hasChangedFiles) => {
         if (!hasChangedFiles) return;
         // An edit would be made again on the new text.
-        if ('wanted' in message.action) this.editor.post({ type: 'done', cluster: message.cluster ?? '' });
+        if ('wanted' in action) {
+          this.proposals.finish(uri, cluster, action.wanted);
+          if (uri === this.uri) this.editor.post({ type: 'done', cluster, wanted: action.wanted });
+        }
         this.markStale('files');
         return this.refresh();
       });
     } else if (message.type === 'inputs') this.whatIfRequests.handleInputs(message);
     else if (message.type === 'foreseen') void this.whatIfRequests.foresee(message);
+    else if (message.type === 'proposals') this.onProposals(message.histories);
+    else if (message.type === 'version') void this.showVersion(message.cluster);
     else if (message.type === 'clear') void this.simulate(undefined);
     else this.editor.handleMessage(message);
   }
@@ -209,6 +231,37 @@ export class ReportHost {
     return path === undefined ? this.uri : this.page?.files?.[path];
   }
 
+  /** Stores the proposals, and keeps the tab *Failures* in step if it shows one of them. */
+  private onProposals(histories: Histories): void {
+    const before = JSON.stringify(this.proposals.tried);
+    this.proposals.save(this.uri, histories);
+    if (JSON.stringify(this.proposals.tried) === before) return;
+    // The run may name a machine that the proposal no longer has.
+    this.shown = undefined;
+    this.cancel();
+    this.markStale('run');
+    this.refreshSoon();
+  }
+
+  /** Opens the tab *Failures* with the proposal for a cluster, or with today's. The same parts stay down. */
+  private async showVersion(cluster: string | undefined): Promise<void> {
+    this.proposals.triedCluster = cluster;
+    const shown = cluster === undefined || this.proposals.canRun(this.shown) ? this.shown : undefined;
+    this.markStale('run');
+    await this.update(this.uri, { shown, tab: 'failures' });
+    // The run ends if this version lacks one of its parts.
+    if (shown && this.shown === shown && this.page?.problem !== undefined) await this.simulate(undefined);
+  }
+
+  private leaveProposalFor(shown: Shown | undefined): void {
+    if (!this.proposals.canRun(shown)) this.proposals.triedCluster = undefined;
+  }
+
+  /** Annotates the files with the run, unless that is about a proposal. */
+  private draw(answer?: Answer): void {
+    this.editor.draw(this.proposals.tried ? undefined : this.shown, answer);
+  }
+
   private async refresh(mode?: 'headline first'): Promise<void> {
     this.cancel();
     this.isRefreshDue = !this.editor.isVisible();
@@ -216,7 +269,7 @@ export class ReportHost {
     this.runningRequest = new AbortController();
     const { signal } = this.runningRequest;
     // Ignore an error of this request, because the full answer reports the same problem.
-    if (mode !== undefined) this.sendHeadline(signal).catch(() => undefined);
+    if (mode !== undefined && !this.proposals.tried) this.sendHeadline(signal).catch(() => undefined);
     const answer = await this.requestAnswer(signal).catch((error: unknown) => ({ error }));
     if (signal.aborted) return;
     this.runningRequest = undefined;
@@ -252,13 +305,15 @@ export class ReportHost {
   /** Requests the report with its simulation, or else without one. */
   private async requestAnswer(signal: AbortSignal): Promise<Answer | null> {
     const { editor, uri, shown, tab } = this;
+    const { tried } = this.proposals;
+    const target = { uri, ...(tried && { proposal: tried }) };
     const simulation =
-      shown && (await editor.request<SimulateAnswer>(simulateRequest, { uri, ...shown }, signal));
+      shown && (await editor.request<SimulateAnswer>(simulateRequest, { ...target, ...shown }, signal));
     if (simulation?.html) return simulation;
     signal.throwIfAborted();
     // If the run cannot be simulated, fall back to the plain report. Keep the run: a node that it names may reappear in
     // the file once the user has finished typing.
-    const params = { uri, tab: readTab(tab) };
+    const params = { ...target, tab: readTab(tab) };
     const page = await editor.request<ReportPage>(reportRequest, params, signal);
     return page && { ...page, ...(simulation?.problem !== undefined && { problem: simulation.problem }) };
   }
@@ -272,7 +327,7 @@ export class ReportHost {
       this.page = { ...page, files: { ...page.files, ...answer.files } };
       this.status = { stale: 'files', notice: broken };
       this.publish();
-      this.editor.draw(this.shown);
+      this.draw();
       return;
     }
     this.page = answer;
@@ -281,7 +336,7 @@ export class ReportHost {
       this.loadedHtml = answer.html;
       this.editor.load(answer.html, this.uri);
     } else this.publish();
-    this.editor.draw(this.shown, answer);
+    this.draw(answer);
   }
 
   /** Shows why there is no answer. The last page stays, with the values that were typed into it. */
@@ -289,7 +344,7 @@ export class ReportHost {
     this.status = { stale: 'files', notice: { sentence, retryLabel: this.editor.retryLabel } };
     if (this.page === undefined) this.editor.showNothing(sentence);
     else this.publish();
-    this.editor.draw(this.shown);
+    this.draw();
   }
 
   /** Flags the page as stale. The reason `files` takes precedence over `run`. */

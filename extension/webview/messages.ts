@@ -5,7 +5,9 @@
 import type { LossVerdict } from '../../server/src/protocol/loss-verdict';
 import type { BrokenFile } from '../../server/src/protocol/report-page';
 import { type ReportPlace, type Run, runOperations, type Shown } from '../../server/src/protocol/requests';
+import type { WantedValues } from '../../server/src/protocol/what-if';
 import { type ActMessage, readAct } from './acts/message';
+import { type Histories, readHistories } from './live/history';
 
 /** A click on an element that links to a place in the source. */
 export interface RevealMessage {
@@ -138,13 +140,30 @@ export interface ReportUpdate {
     | undefined;
 }
 
-/** The proposal for a cluster has been applied or kept, so the page must forget it. */
-export interface ProposalDone {
+/** The values `wanted` have been applied or kept. If they are the proposal for the cluster, the page must forget it. */
+interface ProposalDone {
   readonly type: 'done';
   readonly cluster: string;
+  readonly wanted: WantedValues;
+}
+
+/** The proposals of a report. The page sends them after each change, and a new page gets them back. */
+export interface ProposalsMessage {
+  readonly type: 'proposals';
+  readonly histories: Histories;
+}
+
+export type ProposalUpdate = ProposalDone | ProposalsMessage;
+
+/** A click that opens the tab *Failures* with the proposal for a cluster, or without `cluster` with today's. */
+interface VersionMessage {
+  readonly type: 'version';
+  readonly cluster: string | undefined;
 }
 
 export type PageMessage =
+  | ProposalsMessage
+  | VersionMessage
   | ActMessage
   | ReadyMessage
   | InputsMessage
@@ -175,6 +194,9 @@ export interface PageState {
 export function readMessage(value: unknown): PageMessage | undefined {
   if (!isRecord(value)) return undefined;
   if (value.type === 'act') return readAct(value);
+  if (value.type === 'proposals') return { type: 'proposals', histories: readHistories(value.histories) };
+  if (value.type === 'version')
+    return { type: 'version', cluster: typeof value.cluster === 'string' ? value.cluster : undefined };
   if (value.type === 'simulate') {
     const run = readRun(value);
     return run === undefined ? undefined : { type: 'simulate', ...run };

@@ -1,6 +1,6 @@
 import {
   CancellationTokenSource,
-  type Disposable,
+  Disposable,
   commands as editorCommands,
   l10n,
   type TextDocument,
@@ -22,10 +22,11 @@ import { Actions } from './acts/actions';
 import { editorHost } from './acts/editor-host';
 import type { ChangePanels } from './change-panels';
 import { type Answer, type ReportEditor, ReportHost, type ShowOptions } from './host';
+import { type ProposalStorage, storageKeyOf } from './live/proposals';
 import {
   type PageMessage,
   type PageUpdate,
-  type ProposalDone,
+  type ProposalUpdate,
   type ReportUpdate,
   readMessage,
   readState,
@@ -62,13 +63,20 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     private readonly session: Session,
     private readonly outcomes: Outcomes,
     changes: ChangePanels,
+    private readonly storage: ProposalStorage,
   ) {
-    this.host = new ReportHost(this, new Actions(editorHost(session, changes)));
+    this.host = new ReportHost(this, new Actions(editorHost(session, changes)), storage);
   }
 
   /** Registers the serializer with which VS Code restores the panel after a restart. */
   register(): Disposable {
-    return window.registerWebviewPanelSerializer(reportViewType, this);
+    return Disposable.from(
+      window.registerWebviewPanelSerializer(reportViewType, this),
+      // The next untitled document gets the same URI, and must not inherit a proposal.
+      workspace.onDidCloseTextDocument(({ isUntitled, uri }) => {
+        if (isUntitled) this.storage.update(storageKeyOf(uri.toString()), undefined);
+      }),
+    );
   }
 
   /**
@@ -132,7 +140,7 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     if (this.panel !== undefined) showPage(this.panel.webview, html, this.host.uri);
   }
 
-  post(update: ReportUpdate | PageUpdate | ProposalDone): void {
+  post(update: ReportUpdate | PageUpdate | ProposalUpdate): void {
     void this.panel?.webview.postMessage(update);
   }
 

@@ -43,4 +43,5 @@ export {
   whatIfKeys,
   workloadKeys,
 } from './what-if/control-definition';
+export { controlFor } from './what-if/control-for';
 export type { WhatIfControl, WhatIfStep } from './what-if/controls';

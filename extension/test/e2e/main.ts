@@ -18,6 +18,7 @@ import { firstMinute } from './first-minute';
 import { following } from './following';
 import { importClipboard } from './import';
 import { journey } from './journey';
+import { keptWork } from './kept-work';
 import { lenses } from './lenses';
 import { outcomes } from './outcomes';
 import { palette } from './palette';
@@ -44,6 +45,7 @@ const walks = {
   whatIf,
   purchases,
   reshape,
+  keptWork,
   closedFiles,
   design,
   importClipboard,

@@ -89,7 +89,7 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
       button('Keep as an alternative'),
       tab().getByRole('columnheader', { name: 'Alternative 1' }),
     );
-    assert.match(read('orders.alternatives/1/orders.yaml'), /^# The order database/);
+    assert.match(read('orders.alternatives/list.json'), /"move \S+ zone=z1"/);
     assert.equal(read('orders.yaml'), topology);
   });
 

@@ -3,11 +3,28 @@
  * Each cluster has one form of controls, and each control moves along a list of steps. The tab *Design* adds its
  * edits to the same proposal.
  */
-import { on } from '../../../server/src/protocol/page-events';
-import { type Control, proposalActionKinds, type WhatIfAction } from '../../../server/src/protocol/what-if';
+
+import { type Draft, emptyDraft, isEmpty, valuesOf } from '../../../server/src/protocol/draft';
+import { on, swapEvent } from '../../../server/src/protocol/page-events';
+import {
+  type Control,
+  proposalActionKinds,
+  type WantedValues,
+  type WhatIfAction,
+} from '../../../server/src/protocol/what-if';
 import { withEdit } from '../design/edit-list';
 import { connectGestures } from '../design/gestures';
 import { morphChildren } from '../swap/morph';
+import {
+  amended,
+  emptyHistory,
+  finished,
+  type Histories,
+  type History,
+  presentOf,
+  pushed,
+  stepped,
+} from './history';
 import { type ChosenSteps, choose, controlPosition, isValueInFiles, moved } from './steps';
 
 /** What the user points at. Its element is replaced with each answer, so it is known by its name. */
@@ -26,30 +43,38 @@ export function targetOf(element: HTMLElement): Target {
 
 /** Stores the values that the user has chosen. They outlive the controls, which are redrawn from the files after an edit. */
 export class Controls {
-  /** The chosen values, by the id of the cluster. */
-  private readonly choicesByCluster = new Map<string, ChosenSteps>();
-  /** The kind of the chosen remedy, by the id of the cluster. A remedy and single values exclude one another. */
-  private readonly remedyByCluster = new Map<string, string | undefined>();
+  /** The proposal with its earlier drafts, by the id of the cluster. */
+  private histories = new Map<string, History>();
+  /** The slider that is being dragged. A whole drag is one step of the history. */
+  private draggedSlider: HTMLElement | undefined;
+  /** The forms that have shown remedies. A new page gets them after its proposal. */
+  private readonly formsWithRemedies = new Set<string>();
 
-  /** The edits of the tab *Design*, by the id of the cluster. */
-  private readonly editsByCluster = new Map<string, readonly string[]>();
-
-  constructor(onChange: (form: HTMLElement) => void) {
-    const update = (element: HTMLElement, change: (cluster: string) => void) => {
+  constructor(
+    onChange: (form: HTMLElement) => void,
+    private readonly save: (histories: Histories) => void,
+  ) {
+    const updateHistory = (element: HTMLElement, change: (history: History) => History) => {
       const form = element.closest<HTMLElement>('[data-inputs]');
       if (form === null || element.ariaDisabled === 'true') return;
-      change(clusterOf(form));
+      this.change(clusterOf(form), change);
+      this.draggedSlider = element.matches('[type=range]') ? element : undefined;
       onChange(form);
       this.show(form);
     };
+    const update = (element: HTMLElement, change: (draft: Draft) => Draft) =>
+      updateHistory(element, (history) =>
+        (element === this.draggedSlider ? amended : pushed)(history, change(presentOf(history))),
+      );
     const updateChoices = (element: HTMLElement, change: (chosen: ChosenSteps) => ChosenSteps) =>
-      update(element, (cluster) => {
-        this.choicesByCluster.set(cluster, change(this.choicesByCluster.get(cluster) ?? {}));
-        this.remedyByCluster.set(
-          cluster,
-          element.ariaPressed === 'true' ? undefined : element.dataset.remedy,
-        );
-      });
+      update(element, ({ chosen, edits }) => ({
+        chosen: change(chosen),
+        remedy: element.ariaPressed === 'true' ? undefined : element.dataset.remedy,
+        edits,
+      }));
+    on('change', '[data-control] input', () => {
+      this.draggedSlider = undefined;
+    });
     on('input', '[data-control] input', (slider) => {
       const control = controlOf(slider);
       const stepIndex = Number((slider as HTMLInputElement).value);
@@ -62,45 +87,59 @@ export class Controls {
     on('click', '[data-remedy]', (button) => updateChoices(button, () => ({})));
     // A saving was tried on the files alone, so it replaces the whole proposal. A second click takes it back.
     on('click', '[data-saving]', (card) =>
-      update(card, (cluster) => {
-        this.forget(cluster);
-        if (card.ariaPressed !== 'true')
-          this.editsByCluster.set(cluster, card.dataset.saving?.split(';') ?? []);
-      }),
+      update(card, () => ({
+        chosen: {},
+        edits: (card.ariaPressed !== 'true' && card.dataset.saving?.split(';')) || [],
+      })),
     );
-    on('click', '[data-reset]', (button) => update(button, (cluster) => this.forget(cluster)));
+    on('click', '[data-reset]', (button) => update(button, () => emptyDraft));
+    on('click', '[data-reopen]', (button) => update(button, () => JSON.parse(button.dataset.reopen ?? '')));
+    on('click', '[data-history]', (button) =>
+      updateHistory(button, (history) => stepped(history, Number(button.dataset.history))),
+    );
     on('click', '[data-drop]', (chip) => {
       // Until the next answer, the other chips have the indexes of the old list.
       if (chip.closest('[data-inputs]')?.querySelector('[data-part=status][aria-busy=true]')) return;
-      update(chip, (cluster) => this.drop(cluster, chip.dataset.drop ?? ''));
+      update(chip, (draft) => withoutPart(draft, chip.dataset.drop ?? ''));
     });
     connectGestures((element, edit, undoes) =>
-      update(element, (cluster) =>
-        this.editsByCluster.set(cluster, withEdit(this.editsByCluster.get(cluster) ?? [], edit, undoes)),
-      ),
+      update(element, (draft) => ({ ...draft, edits: withEdit(draft.edits, edit, undoes) })),
     );
+    document.addEventListener(swapEvent, () => this.markClusters());
   }
 
-  /** Discards the whole proposal for a cluster. */
-  forget(cluster: string): void {
-    for (const byCluster of [this.choicesByCluster, this.remedyByCluster, this.editsByCluster])
-      byCluster.delete(cluster);
+  /** Takes over the proposals of an earlier page of the same document. */
+  restore(histories: Histories): void {
+    this.histories = new Map(histories);
+    this.markClusters();
   }
 
-  /** Takes back one part of a proposal: `remedy`, the control with that name, or the edit with that index. */
-  private drop(cluster: string, key: string): void {
-    const { [key]: _, ...others } = this.choicesByCluster.get(cluster) ?? {};
-    this.choicesByCluster.set(cluster, others);
-    if (key === 'remedy') this.remedyByCluster.delete(cluster);
-    this.editsByCluster.set(
-      cluster,
-      this.editsByCluster.get(cluster)?.filter((_, index) => String(index) !== key) ?? [],
-    );
+  /** Ends the proposal for a cluster, if it is what was applied or kept. */
+  finish(cluster: string, wanted: WantedValues): void {
+    this.change(cluster, (history) => finished(history, wanted));
+  }
+
+  private change(cluster: string, change: (history: History) => History): void {
+    const before = this.histories.get(cluster) ?? emptyHistory;
+    const after = change(before);
+    if (after === before) return;
+    this.save([...this.histories.set(cluster, after)]);
+    this.markClusters();
+  }
+
+  private amend(form: HTMLElement, fields: Partial<Draft>): void {
+    this.change(clusterOf(form), (history) => amended(history, { ...presentOf(history), ...fields }));
+  }
+
+  /** Marks the clusters that have a proposal, so that their tabs say which version they show. */
+  private markClusters(): void {
+    for (const form of document.querySelectorAll<HTMLElement>('.reshape'))
+      form.closest('.cluster')?.toggleAttribute('data-proposes', !isEmpty(this.draftOf(form)));
   }
 
   /** Returns the chosen values of a form, in the format of `regionwise/whatIf`. */
   valuesOf(form: HTMLElement): Record<string, string> {
-    return this.valuesWith(form, this.choicesOf(form), this.remedyByCluster.get(clusterOf(form)));
+    return valuesOf(this.draftOf(form));
   }
 
   /**
@@ -116,7 +155,7 @@ export class Controls {
       control === undefined
         ? []
         : [direction, -direction, 2 * direction].map((steps) =>
-            this.valuesWith(form, moved(control, this.choicesOf(form), steps)),
+            this.valuesWith(form, moved(control, this.draftOf(form).chosen, steps)),
           );
     const remedies = [...form.querySelectorAll<HTMLElement>('[data-remedy]')].map(
       ({ dataset }) => dataset.remedy,
@@ -128,26 +167,36 @@ export class Controls {
   }
 
   private valuesWith(form: HTMLElement, chosen: ChosenSteps, remedy?: string): Record<string, string> {
-    const edits = this.editsByCluster.get(clusterOf(form))?.join('\n');
-    const values = Object.entries(chosen).map(([name, { value }]) => [name, String(value)]);
-    return { ...(remedy === undefined ? Object.fromEntries(values) : { remedy }), ...(edits && { edits }) };
+    return valuesOf({ ...this.draftOf(form), chosen, remedy });
+  }
+
+  /** Takes the shorter list of edits that an answer offers, unless the user has changed the list since. */
+  dropCancelled(form: HTMLElement): void {
+    const { from, to } = JSON.parse(
+      form.querySelector<HTMLElement>('[data-shortened]')?.dataset.shortened ?? '{}',
+    );
+    if (JSON.stringify(from) === JSON.stringify(this.draftOf(form).edits)) this.amend(form, { edits: to });
   }
 
   /** Shows the proposal in a form's controls, and gives its buttons their actions. */
   show(form: HTMLElement): void {
     this.showChoices(form);
+    const history = this.historyOf(form);
+    for (const button of form.querySelectorAll<HTMLElement>('[data-history]'))
+      button.ariaDisabled = String(stepped(history, Number(button.dataset.history)) === history);
     const wanted = this.valuesOf(form);
     for (const card of form.querySelectorAll<HTMLElement>('[data-saving]'))
-      card.ariaPressed = String(card.dataset.saving === this.editsByCluster.get(clusterOf(form))?.join(';'));
+      card.ariaPressed = String(card.dataset.saving === this.draftOf(form).edits.join(';'));
     const isChanged = Object.keys(wanted).length > 0;
     // The page marks an outdated result with the attribute `inert`. Such a result cannot be applied.
     const isCurrent = form.querySelector('[data-part][inert]') === null;
-    form.querySelector('[data-reset]')?.setAttribute('aria-disabled', String(!isChanged));
+    for (const button of form.querySelectorAll('[data-reset], [data-version]'))
+      button.ariaDisabled = String(!isChanged);
     for (const button of form.querySelectorAll<HTMLElement>('[data-apply]')) {
       const kind = proposalActionKinds.find((one) => one === button.dataset.apply) ?? 'what-if';
       // A page can also show today's cluster alone, or with its alternatives.
       const isUsable = isCurrent && (isChanged || kind === 'page');
-      const action: WhatIfAction = { kind, wanted };
+      const action: WhatIfAction = { kind, wanted, replaces: button.dataset.replaces };
       button.ariaDisabled = String(!isUsable);
       if (isUsable) button.dataset.act = JSON.stringify(action);
       else delete button.dataset.act;
@@ -159,24 +208,37 @@ export class Controls {
     const elements = [...form.querySelectorAll<HTMLElement>('[data-control]')];
     if (elements.length === 0) return;
     const controls = elements.map(controlOf);
-    const pendingChoices = Object.entries(this.choicesOf(form)).filter(([name, step]) =>
+    const pendingChoices = Object.entries(this.draftOf(form).chosen).filter(([name, step]) =>
       controls.some((control) => control.name === name && !isValueInFiles(control, step)),
     );
     const chosen = Object.fromEntries(pendingChoices);
-    this.choicesByCluster.set(clusterOf(form), chosen);
+    this.amend(form, { chosen });
     for (const element of elements) showControl(element, chosen);
     const cards = [...form.querySelectorAll<HTMLElement>('[data-remedy]')];
-    const chosenCard = cards.find(
-      ({ dataset }) => dataset.remedy === this.remedyByCluster.get(clusterOf(form)),
-    );
+    const chosenCard = cards.find(({ dataset }) => dataset.remedy === this.draftOf(form).remedy);
     for (const card of cards) card.ariaPressed = String(card === chosenCard);
+    if (cards.length > 0) this.formsWithRemedies.add(form.id);
     // A remedy that has been applied is no longer on the page.
-    this.remedyByCluster.set(clusterOf(form), chosenCard?.dataset.remedy);
+    if (this.formsWithRemedies.has(form.id)) this.amend(form, { remedy: chosenCard?.dataset.remedy });
   }
 
-  private choicesOf(form: HTMLElement): ChosenSteps {
-    return this.choicesByCluster.get(clusterOf(form)) ?? {};
+  private historyOf(form: HTMLElement): History {
+    return this.histories.get(clusterOf(form)) ?? emptyHistory;
   }
+
+  private draftOf(form: HTMLElement): Draft {
+    return presentOf(this.historyOf(form));
+  }
+}
+
+/** Takes back one part of a proposal: `remedy`, the control with that name, or the edit with that index. */
+function withoutPart({ chosen, remedy, edits }: Draft, key: string): Draft {
+  const { [key]: _, ...others } = chosen;
+  return {
+    chosen: others,
+    remedy: key === 'remedy' ? undefined : remedy,
+    edits: edits.filter((_, index) => String(index) !== key),
+  };
 }
 
 function showControl(element: HTMLElement, chosen: ChosenSteps): void {

@@ -8,7 +8,15 @@
  *   until it has the latest answer.
  */
 import { on } from '../../../server/src/protocol/page-events';
-import type { ForeseenMessage, InputsMessage, PageUpdate, ProposalDone, ReportUpdate } from '../messages';
+import { isSameProposal } from '../../../server/src/protocol/what-if';
+import type {
+  ForeseenMessage,
+  InputsMessage,
+  PageUpdate,
+  ProposalsMessage,
+  ProposalUpdate,
+  ReportUpdate,
+} from '../messages';
 import { Controls, type Target, targetOf } from './controls';
 import { keepControlsInPlace, markBusy, replacePart, showStatus } from './parts';
 
@@ -19,7 +27,10 @@ type Field = HTMLInputElement | HTMLSelectElement;
 
 /** Sends a request when a form becomes visible, after each change or Enter, and when the files have changed. */
 export class LiveInputs {
-  private readonly controls = new Controls((form) => this.request(form, 0));
+  private readonly controls = new Controls(
+    (form) => this.request(form, 0),
+    (histories) => this.send({ type: 'proposals', histories }),
+  );
   /** The values of the fields that the user has changed, by name. */
   private readonly typed: Record<string, string> = {};
   /** The form of the last request. Only one form is visible at a time. */
@@ -34,7 +45,7 @@ export class LiveInputs {
   /** The answers for the values that the user may choose next, by the JSON of those values. */
   private readonly foreseenHtml = new Map<string, string>();
 
-  constructor(private readonly send: (message: InputsMessage | ForeseenMessage) => void) {
+  constructor(private readonly send: (message: InputsMessage | ForeseenMessage | ProposalsMessage) => void) {
     for (const type of ['pointerover', 'focusin'] as const)
       on(type, '[data-control] [data-step], [data-control], [data-remedy], [data-inputs]', (element) => {
         // Elsewhere in a form, only the remedies are foreseen, and the last control keeps its turn.
@@ -54,7 +65,7 @@ export class LiveInputs {
     });
     window.addEventListener(
       'message',
-      ({ data }: MessageEvent<PageUpdate | ReportUpdate | ProposalDone | 'refresh' | null>) => {
+      ({ data }: MessageEvent<PageUpdate | ReportUpdate | ProposalUpdate | 'refresh' | null>) => {
         if (data === null) return;
         // A message with a `type` updates the whole report. One without it answers a request of this form.
         if (data === 'refresh') this.requestAnew(debounceMs);
@@ -63,7 +74,9 @@ export class LiveInputs {
           if ('html' in data && data.foreseen)
             this.foreseenHtml.set(JSON.stringify(data.foreseen), data.html);
           else this.showAnswer(data);
-        } else if (data.type === 'done') this.controls.forget(data.cluster);
+        } else if (data.type === 'done') this.controls.finish(data.cluster, data.wanted);
+        // An update of the report follows, which requests the form anew.
+        else if (data.type === 'proposals') this.controls.restore(data.histories);
         else this.onReportUpdate(data);
       },
     );
@@ -135,19 +148,19 @@ export class LiveInputs {
   private showAnswer(update: PageUpdate): void {
     const { form } = this;
     if (form === undefined) return;
-    const countChoices = () => Object.keys(this.controls.valuesOf(form)).length;
-    const choicesBefore = countChoices();
+    const valuesBefore = this.controls.valuesOf(form);
     form.dataset.kept = '';
     const isLatest = update.serial === this.serial;
     if ('problem' in update) markBusy(form, !isLatest);
     keepControlsInPlace(form, () => {
       if ('problem' in update) showStatus(form, update.problem);
       else this.copyFromPage(update.html, isLatest);
+      this.controls.dropCancelled(form);
       this.controls.show(form);
     });
     // Showing the answer may drop a value that the user chose with a control, for example because the files now have
     // that value. The answer was computed with the dropped value, so request a new answer.
-    if (countChoices() < choicesBefore) this.request(form, 0);
+    if (!isSameProposal(this.controls.valuesOf(form), valuesBefore)) this.request(form, 0);
     else if ('html' in update) this.foresee();
   }
 

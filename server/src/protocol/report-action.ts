@@ -2,7 +2,7 @@
 
 import type { TextEdit } from 'vscode-languageserver';
 import type { TopologyQuestion } from './requests';
-import type { Rollout, WhatIfAction } from './what-if';
+import type { AlternativeAction, Rollout, WhatIfAction } from './what-if';
 
 /**
  * Computes the effect of a report's button from the current texts. The server may first return a question. The client
@@ -26,6 +26,7 @@ export type ReportAction =
   | ZonesAction
   | AskAction
   | WhatIfAction
+  | AlternativeAction
   | SaveReportAction;
 
 /** The action that returns the report as a page to save. */

@@ -46,7 +46,7 @@ export const designStages = ['drawing', 'survival', 'figures', 'change'] as cons
 
 export type DesignStage = (typeof designStages)[number];
 
-/** The alternatives of `shop.yaml` are kept in the folders `shop.alternatives/1` to `3`. */
+/** The alternatives of `shop.yaml` are kept in the folder `shop.alternatives`. */
 export const alternativesSuffix = '.alternatives';
 
 /**
@@ -64,6 +64,26 @@ export const proposalActionKinds = ['what-if', 'keep', 'page', 'steps'] as const
 export interface WhatIfAction {
   readonly kind: (typeof proposalActionKinds)[number];
   readonly wanted: WantedValues;
+  /** For `keep`: the name of the alternative that the proposal replaces. */
+  readonly replaces?: string | undefined;
+}
+
+export type AlternativeAction =
+  | { readonly kind: 'delete-alternative'; readonly name: string }
+  | { readonly kind: 'rename-alternative'; readonly name: string; readonly to: string };
+
+/** The most characters in the name of an alternative. */
+export const maxNameLength = 40;
+
+/** What `regionwise/report` and `regionwise/simulate` take beside their own parameters. */
+export interface ProposalParams {
+  /** The proposal that the tab *Failures* shows in the place of today's cluster. A scenario ignores it. */
+  readonly proposal?: Pick<WhatIfParams, 'cluster' | 'wanted'> | undefined;
+}
+
+/** Returns true if two proposals of the same format have the same parts, whatever the order of their keys. */
+export function isSameProposal(one: object, other: object): boolean {
+  return JSON.stringify(Object.entries(one).sort()) === JSON.stringify(Object.entries(other).sort());
 }
 
 /** The text of a file before and after an edit. */

@@ -6,6 +6,7 @@ import { type ReportTab, reportTabs } from '../protocol/requests';
 import { capacityView } from './acts/views';
 import { capacitySection } from './capacity/section';
 import { designFrame } from './compare/tab';
+import { type ProposedReport, versionNames, versionSwitch } from './compare/version';
 import { drawCluster } from './drawing';
 import { failuresSection } from './failures';
 import { findingList, findingsOutcome } from './findings';
@@ -60,22 +61,26 @@ interface SectionState {
   readonly isOpen: boolean;
   /** True if the report has no other cluster. */
   readonly isAlone: boolean;
+  readonly proposed?: ProposedReport | undefined;
 }
 
 export function clusterSection(
   cluster: ClusterReport,
   view: View,
-  { tab: wantedTab, isOpen, isAlone }: SectionState,
+  { tab: wantedTab, isOpen, isAlone, proposed }: SectionState,
 ): Markup {
   const { id, language } = view;
   const { size } = cluster;
   const files = [cluster.file, ...cluster.otherFiles];
   const outcomes = tabHeadlinesOf(cluster, language);
   const viewOf = (tab: ReportTab) => ({ ...view, id: `${id}-${tab}` });
+  const failing = proposed?.cluster ?? cluster;
+  const showsProposal = (tab: ReportTab) =>
+    view.hrefOf === undefined && (tab === 'design' || tab === 'capacity' || (tab === 'failures' && proposed));
   const panels: Readonly<Record<ReportTab, Markup>> = {
     overview: overviewSection(cluster, outcomes, clusterDrawing(cluster, view), view),
-    failures: failuresSection(cluster, outcomes.failures, viewOf('failures'), () =>
-      clusterDrawing(cluster, viewOf('failures')),
+    failures: failuresSection(failing, outcomes.failures, viewOf('failures'), () =>
+      clusterDrawing(failing, viewOf('failures')),
     ),
     capacity:
       size !== undefined
@@ -100,13 +105,13 @@ export function clusterSection(
   );
   const bodies = shownTabs.map(
     (tab) =>
-      html`<div class="panel${tab === openTab ? ' open' : ''}" role="tabpanel" id="${id}-${tab}" aria-labelledby="${id}-${tab}-tab"><p class="panel-title">${translate(tabNames[tab], language)}</p>${panels[tab]}</div>`,
+      html`<div class="panel${tab === openTab ? ' open' : ''}" role="tabpanel" id="${id}-${tab}" aria-labelledby="${id}-${tab}-tab"${showsProposal(tab) ? html` data-proposed` : undefined}><p class="panel-title">${translate(tabNames[tab], language)}</p>${tab === 'failures' ? versionSwitch(proposed, view) : undefined}${panels[tab]}</div>`,
   );
   const backLink = isAlone
     ? undefined
     : html`<a class="back" href="#clusters">← ${translate(messages.all, language)}</a>`;
   return html`<section class="cluster${isOpen ? ' open' : ''}" id="${id}">${backLink}
-<header><h2>${cluster.name} <small>${cluster.version}${cluster.isVersionAssumed && translate(messages.assumed, language)}</small></h2><div class="scripted" role="tablist" aria-label="${cluster.name}">${tabs}</div></header>
+<header><h2${versionNames(view)}>${cluster.name} <small>${cluster.version}${cluster.isVersionAssumed && translate(messages.assumed, language)}</small></h2><div class="scripted" role="tablist" aria-label="${cluster.name}">${tabs}</div></header>
 ${bodies}</section>`;
 }
 

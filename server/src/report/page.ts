@@ -6,6 +6,7 @@ import { type Language, tr, trAs, translate } from '#core/base';
 import type { ClusterReport, ReportData } from '#core/model';
 import type { ReportTab, Shown } from '../protocol/requests';
 import { clusterSection, tabHeadlinesOf, tabNames } from './cluster';
+import type { ProposedReport } from './compare/version';
 import { findingList } from './findings';
 import { actionButton, type Links, type View } from './links';
 import { html, type Markup, prose, resolveShellSentences, trusted } from './markup';
@@ -37,13 +38,18 @@ const messages = {
 export interface PageOptions extends Links, Pick<View, 'down'> {
   /** The tab to open. The default is the simulation's tab, or else the overview or the cluster list. */
   readonly tab?: ReportTab | undefined;
+  readonly proposed?: ProposedReport | undefined;
 }
 
 /**
  * Returns the whole page, with `{{nonce}}` left for `withNonce`. `shownRuns` describes the simulations in the page,
  * so that an editor can request them again.
  */
-export function reportPage(data: ReportData, { tab, ...links }: PageOptions = {}, shownRuns?: Shown): string {
+export function reportPage(
+  data: ReportData,
+  { tab, proposed, ...links }: PageOptions = {},
+  shownRuns?: Shown,
+): string {
   const { language, clusters, otherFiles, madeBy } = data;
   const hasOneCluster = clusters.length === 1;
   const simulatedIndex = clusters.findIndex(({ simulations }) => simulations?.length);
@@ -58,6 +64,7 @@ export function reportPage(data: ReportData, { tab, ...links }: PageOptions = {}
         tab: tab ?? (index === simulatedIndex ? 'failures' : 'overview'),
         isOpen: index === openIndex,
         isAlone: hasOneCluster,
+        proposed: proposed?.cluster.id === cluster.id ? proposed : undefined,
       },
     ),
   );

@@ -12,7 +12,7 @@ import { type Session, sessionLanguage } from '../session';
 type Operation = CreateFile | { textDocument: { uri: string; version: number | null }; edits: TextEdit[] };
 
 /** Returns the edits of one file with positions in its text before the change. */
-function textEditsOf({ before, edits }: FileChange): TextEdit[] {
+export function textEditsOf({ before, edits }: FileChange): TextEdit[] {
   const lines = new LineIndex(before);
   return edits.map(({ at, newText }) => ({ range: toRange(at, lines), newText }));
 }
@@ -87,6 +87,6 @@ export async function createFile(session: Session, uri: string, newText: string)
 }
 
 /** Returns the operation that creates a file. The client refuses the whole edit if the file exists. */
-function createFileOperation(uri: string): CreateFile {
+export function createFileOperation(uri: string): CreateFile {
   return { kind: 'create', uri, options: { overwrite: false, ignoreIfExists: false } };
 }

@@ -2,6 +2,7 @@ import type { CancellationToken } from 'vscode-languageserver';
 import { translate } from '#core/base';
 import type { ReportPage } from '../../protocol/report-page';
 import { type ReportParams, readTab } from '../../protocol/requests';
+import type { ProposalParams } from '../../protocol/what-if';
 import { readBoughtVersion } from '../documents/deployed';
 import type { OpenDocument } from '../documents/document';
 import { progressTexts } from '../messages';
@@ -10,18 +11,22 @@ import { languageOf, type Session } from '../session';
 import type { DeployedFiles } from '../work/change';
 import type { BuiltReport, ReportJobParams } from '../work/report';
 import type { OnProgress } from '../work/slices';
+import { validateTried } from './what-if';
 
 /** Answers `regionwise/report` with the report of a document's clusters as one page, or null if there is none. */
 export async function report(
   session: Session,
-  params: ReportParams,
+  params: ReportParams & ProposalParams,
   token: CancellationToken,
 ): Promise<ReportPage | null> {
   const document = session.documents.get(params.uri);
   if (document === undefined) return noReport(session, params.uri, 'the document is not open');
   const title = translate(progressTexts.report, languageOf(session, document.uri));
   const builtReport = await withProgress(session, { title, params, token }, (...jobControl) =>
-    makeReport(session, document, jobControl, { tab: readTab(params.tab) }),
+    makeReport(session, document, jobControl, {
+      tab: readTab(params.tab),
+      tried: validateTried(session, document, params.proposal).tried,
+    }),
   );
   if (builtReport !== undefined) return toReportPage(builtReport, fileUrisByPath(session, document));
   if (token.isCancellationRequested) return null;

@@ -11,6 +11,7 @@ import { formatOutcome, partNames, type SimulateResult } from '#core/model';
 import { simulateSummary } from '#core/present';
 import type { OutcomeLine, Run, SimulateAnswer, SimulateParams } from '../../protocol/requests';
 import { runName } from '../../protocol/run-name';
+import type { ProposalParams } from '../../protocol/what-if';
 import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { messages, progressTexts } from '../messages';
@@ -20,6 +21,7 @@ import type { SimulatedAnswer } from '../work/failure';
 import type { BuiltReport } from '../work/report';
 import { fileUrisByPath, type JobControl, makeReport, toReportPage } from './report';
 import { captionOf } from './run-caption';
+import { validateTried } from './what-if';
 
 const emptyAnswer: SimulateAnswer = { sentence: '', ok: false, lines: [], html: '', title: '' };
 
@@ -35,7 +37,7 @@ const maxReportTries = 3;
 /** Answers `regionwise/simulate` by simulating a failure, an operation or a scenario, and building a report with it. */
 export async function answerSimulate(
   session: Session,
-  params: SimulateParams,
+  params: SimulateParams & ProposalParams,
   token: CancellationToken,
 ): Promise<SimulateAnswer | null> {
   const { uri, fail, scenario } = params;
@@ -81,11 +83,20 @@ async function withRunDocument<T>(
 async function simulateAndReport(
   session: Session,
   document: OpenDocument,
-  { uri, withoutReport = false, workDoneToken: _, ...requestedRuns }: SimulateParams,
+  {
+    uri,
+    withoutReport = false,
+    workDoneToken: _,
+    proposal,
+    ...requestedRuns
+  }: SimulateParams & ProposalParams,
   [token, onProgress]: JobControl,
 ): Promise<SimulateAnswer | null> {
   const { compared: comparedRun, ...run } = requestedRuns;
   const language = languageOf(session, uri);
+  const hasScenario = (run.scenario ?? comparedRun?.scenario) !== undefined;
+  const { tried, problem } = validateTried(session, document, hasScenario ? undefined : proposal);
+  if (problem !== undefined) return { ...emptyAnswer, problem };
   const progressPerRun = withoutReport ? 1 : simulationShare / (comparedRun === undefined ? 1 : 2);
   const simulate = async (
     runDocument: OpenDocument,
@@ -94,7 +105,7 @@ async function simulateAndReport(
   ): Promise<SimulatedAnswer | null> => {
     // A job uses the document's latest reading, so bring that up to date.
     session.documents.read(runDocument);
-    const jobParams = { ...runToSimulate, path: runDocument.path, language };
+    const jobParams = { ...runToSimulate, path: runDocument.path, language, tried };
     const purpose = withoutReport ? 'verdict' : 'report';
     const onRunProgress = (fraction: number, headline?: string) =>
       onProgress(progressStart + progressPerRun * fraction, headline);
@@ -134,6 +145,7 @@ async function simulateAndReport(
     played: answer.played,
     simulatedIn: answer.cluster,
     shown: requestedRuns,
+    tried,
     language,
     ...(comparedAnswer && { compared: comparedAnswer.played }),
   };

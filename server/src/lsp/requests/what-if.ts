@@ -6,6 +6,7 @@ import { remedyKinds } from '#core/model';
 import { filesAbout, planPath, unanswerable } from '#core/workspace';
 import {
   designStages,
+  type ProposalParams,
   type WantedValues,
   type WhatIfAnswer,
   type WhatIfParams,
@@ -14,7 +15,8 @@ import { readAlternatives } from '../documents/alternatives';
 import { readBoughtVersion } from '../documents/deployed';
 import { fileHasSyntaxError, type OpenDocument, type Reading } from '../documents/document';
 import { languageOf, type Session } from '../session';
-import type { Alternative } from '../work/design-tab';
+import type { Alternatives } from '../work/proposal/alternatives';
+import type { Tried } from '../work/proposal/tried';
 import { KeptAnswers } from './kept-answers';
 
 const messages = {
@@ -24,7 +26,7 @@ const messages = {
   noName: tr('`{name}` cannot be changed. Use one of: {names}.'),
 };
 
-const lastAlternatives = new WeakMap<OpenDocument, readonly Alternative[]>();
+const lastAlternatives = new WeakMap<OpenDocument, readonly [cluster: string, Alternatives]>();
 
 /** Only the files that were asked about last have kept answers, so that the limit holds for the whole server. */
 const keptAnswers = new KeptAnswers();
@@ -44,11 +46,7 @@ export async function whatIf(
   const language = languageOf(session, uri);
   const reading = session.documents.read(document);
   if (token.isCancellationRequested) return null;
-  const clusters = [...reading.clusters, ...reading.analysis.clusters];
-  const requestedCluster = clusters.find(
-    (candidate) => wantedClusterId === undefined || clusterId(candidate) === wantedClusterId,
-  );
-  const validated = validateWhatIf(reading, requestedCluster, values, language);
+  const validated = validateWhatIf(reading, clusterIn(reading, wantedClusterId), values, language);
   if ('problem' in validated) return validated;
   const { cluster, wanted } = validated;
   const clusterParams = { path: cluster.path, language, cluster: clusterId(cluster) };
@@ -56,10 +54,11 @@ export async function whatIf(
   const designStage = designStages.find((one) => one === stage);
   if (designStage !== undefined) {
     // The drawing of an edit must not wait for files, so it uses the alternatives that were read last.
+    const [lastCluster, last] = lastAlternatives.get(document) ?? [];
     const alternatives =
-      (designStage === 'drawing' && lastAlternatives.get(document)) ||
-      (await readAlternatives(session, document, cluster.path));
-    lastAlternatives.set(document, alternatives);
+      (designStage === 'drawing' && lastCluster === clusterId(cluster) && last) ||
+      (await readAlternatives(session, document, cluster));
+    lastAlternatives.set(document, [clusterId(cluster), alternatives]);
     const params = { ...clusterParams, wanted, alternatives, form, stage: designStage };
     return (await session.jobRunner.run({ job: 'designTab', params, ...request })) ?? null;
   }
@@ -78,6 +77,30 @@ export async function whatIf(
     return html === undefined ? undefined : { html };
   };
   return (await (showsRequest ? compute() : keptAnswers.answer(reading, jobParams, compute))) ?? null;
+}
+
+function clusterIn({ clusters, analysis }: Reading, id: string | undefined): Cluster | undefined {
+  return [...clusters, ...analysis.clusters].find((one) => id === undefined || clusterId(one) === id);
+}
+
+/** Validates the proposal of a report or a simulation, if it has one. */
+export function validateTried(
+  session: Session,
+  document: OpenDocument,
+  proposal: ProposalParams['proposal'],
+): { readonly tried?: Tried; readonly problem?: string } {
+  if (!proposal) return {};
+  const reading = session.documents.read(document);
+  const language = languageOf(session, document.uri);
+  const validated = validateWhatIf(
+    reading,
+    clusterIn(reading, proposal.cluster),
+    proposal.wanted ?? {},
+    language,
+  );
+  if ('problem' in validated) return validated;
+  const { cluster, wanted } = validated;
+  return { tried: { path: cluster.path, cluster: clusterId(cluster), wanted } };
 }
 
 /**

@@ -20,9 +20,13 @@ import { clustersOfDocument } from './document-clusters';
 import type { JobParams } from './job-params';
 import { LruCache } from './lru-cache';
 import { fragmentOnlyProblem } from './part-only';
+import { openTried, type Tried } from './proposal/tried';
 
 /** The parameters of a simulation. If `scenario` is set, `path` is the scenario file. */
-export interface SimulationJobParams extends JobParams, Run {}
+export interface SimulationJobParams extends JobParams, Run {
+  /** The proposal to simulate in the place of today's cluster. */
+  readonly tried?: Tried | undefined;
+}
 
 /** A simulation's result or problem. `played` is the result, as `regionwise simulate --format json` prints it. */
 export type FailureAnswer = { readonly played: string } | { readonly problem: string };
@@ -39,10 +43,13 @@ const simulationCache = new LruCache<FailureAnswer>(4);
  * cluster can, returns the first problem. Returns undefined if the document has no cluster.
  */
 export function* failure(
-  analysis: Analysis,
-  { path, cluster: clusterIdOrName, ...request }: SimulationJobParams,
+  todaysAnalysis: Analysis,
+  { path, tried, cluster: clusterIdOrName = tried?.cluster, ...request }: SimulationJobParams,
 ): Generator<unknown, SimulatedAnswer | undefined> {
   const { language } = request;
+  const opened = tried && (yield* openTried(todaysAnalysis, tried, language));
+  if (opened?.ok === false) return { problem: render(opened.problem, language) };
+  const analysis = opened?.result.analysis ?? todaysAnalysis;
   if (request.scenario !== undefined) return yield* simulateScenario(analysis, path, language, request.seed);
   const clusters = clustersOfDocument(analysis, path).filter((cluster) =>
     matchesIdOrName(cluster, clusterIdOrName),

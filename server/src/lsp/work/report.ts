@@ -18,6 +18,7 @@ import { type DeployedFiles, deployedVersionOf } from './change';
 import { downParts } from './down-parts';
 import type { JobParams } from './job-params';
 import { LruCache } from './lru-cache';
+import { openTried, type Tried } from './proposal/tried';
 
 export interface ReportJobParams extends JobParams {
   /** The result of the simulation to show in the report, as the JSON text of a `SimulateResult`. */
@@ -29,6 +30,8 @@ export interface ReportJobParams extends JobParams {
   /** The parameters with which these simulations were requested. */
   readonly shown?: Shown;
   readonly tab?: ReportTab | undefined;
+  /** The proposal that the tab *Failures* shows. The simulations are then those of the proposal. */
+  readonly tried?: Tried | undefined;
   /** The version whose machines have been bought. */
   readonly bought?: DeployedFiles | undefined;
   /** The URI of each linked file by path, for a standalone page. */
@@ -70,12 +73,21 @@ export function* report(
     tab,
     links,
     bought,
+    tried,
   }: ReportJobParams,
 ): Generator<unknown, BuiltReport> {
   const title = `${translate(messages.report, language)} · ${path.split('/').at(-1)}`;
-  const ofFiles = yield* reportCacheOf(analysis).getOrCompute(title, () =>
-    reporting({ ...analysis, language }, { title, madeBy: { version } }),
-  );
+  const dataOf = (one: Analysis) =>
+    reportCacheOf(one).getOrCompute(title, () =>
+      reporting({ ...one, language }, { title, madeBy: { version } }),
+    );
+  const ofFiles = yield* dataOf(analysis);
+  const opened = tried && (yield* openTried(analysis, tried, language));
+  const proposal = opened?.ok ? opened.result : undefined;
+  const section =
+    proposal && (yield* dataOf(proposal.analysis)).clusters.find(({ id }) => id === tried?.cluster);
+  const proposed = section && { cluster: section, titles: proposal.titles };
+  const simulated = proposal?.analysis ?? analysis;
   const isPending = ({ id, path: clusterPath, size }: ClusterReport) => {
     const cluster = analysis.clusters.find(
       (one) => clusterId(one) === id && filesOf(one).includes(clusterPath),
@@ -91,7 +103,7 @@ export function* report(
     ...ofFiles,
     clusters: ofFiles.clusters.map((one) => ({ ...one, hasPendingOrder: isPending(one) })),
   };
-  const options = { tab, ...(links && { hrefOf: (file: string) => links[file] }) };
+  const options = { tab, proposed, ...(links && { hrefOf: (file: string) => links[file] }) };
   const shownClusters = analysis.clusters.filter((one) =>
     data.clusters.some(({ id, path }) => id === clusterId(one) && filesOf(one).includes(path)),
   );
@@ -102,26 +114,37 @@ export function* report(
   const pageInfo = { title, paths, broken: brokenFile(analysis, [path, ...paths], language) };
   if (resultJson === undefined) return { ...pageInfo, html: reportPage(data, options) };
   const result: SimulateResult = JSON.parse(resultJson);
-  const cluster = analysis.clusters.find(
+  const cluster = simulated.clusters.find(
     (one) => clusterId(one) === simulatedClusterId && one.path === result.path,
   );
   if (cluster === undefined) return { ...pageInfo, html: reportPage(data, options) };
   const comparedResult: SimulateResult | undefined =
     comparedJson === undefined ? undefined : JSON.parse(comparedJson);
-  const clusters = data.clusters.map((one) =>
+  const withRuns = (one: ClusterReport) =>
     one.id === simulatedClusterId && filesOf(cluster).includes(one.path)
       ? { ...one, simulations: [result], ...(comparedResult && { compared: comparedResult }) }
-      : one,
-  );
+      : one;
   const { sentence, ok } = result.verdict;
   // If the simulation stops processes, tell the page which parts of the cluster are down.
   const down =
     requestedRuns && takesDown(requestedRuns)
-      ? downParts(cluster, analysis.plans.get(cluster), requestedRuns)
+      ? downParts(cluster, simulated.plans.get(cluster), requestedRuns)
       : undefined;
+  // The lines of a proposal are in no file, and its run must not be restored on today's cluster.
+  if (proposed)
+    return {
+      ...pageInfo,
+      html: reportPage(data, {
+        ...options,
+        down,
+        tab: 'failures',
+        proposed: { ...proposed, cluster: withRuns(proposed.cluster) },
+      }),
+      failure: { sentence, ok, lines: [] },
+    };
   return {
     ...pageInfo,
-    html: reportPage({ ...data, clusters }, { ...options, down }, requestedRuns),
+    html: reportPage({ ...data, clusters: data.clusters.map(withRuns) }, { ...options, down }, requestedRuns),
     failure: { sentence, ok, lines: instanceOutcomeLines(analysis, cluster, result, language) },
   };
 }

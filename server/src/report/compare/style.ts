@@ -1,4 +1,6 @@
+import { alternativesStyle } from './alternatives';
 import { tableStyle } from './table';
+import { versionStyle } from './version';
 
 /**
  * The styles of the tab *Design*.
@@ -7,7 +9,7 @@ import { tableStyle } from './table';
  * - `.dragged` is the machine under the pointer, and `.target` the zone in which it would land.
  * - The tab has its own button that saves a page, so it hides that of the report's footer.
  */
-export const designStyle = `${tableStyle}
+export const designStyle = `${tableStyle}${alternativesStyle}${versionStyle}
 .reshape { container-type: inline-size; overflow-anchor: none; }
 .reshape [data-part=status] { display: flow-root; min-height: 84px; }
 .reshape .pending { margin-left: 37px; color: var(--faint); font-weight: 400; }

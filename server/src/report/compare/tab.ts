@@ -13,7 +13,8 @@ import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { fillLevelOf, type PartButtons, type ZoneExtras } from '../picture/appearance';
 import { drawPicture } from '../picture/grid';
-import { statusSign, verdictHeading } from '../summary';
+import { verdictHeading } from '../summary';
+import { type AlternativeRow, alternativeRows, misfitsOf, warningLine } from './alternatives';
 import { opensMenu, toolbar } from './menus';
 import { changeSentences } from './remarks';
 import { optionsTable, withColouredMarks } from './table';
@@ -22,6 +23,9 @@ const messages = {
   apply: tr('Apply'),
   keep: tr('Keep as an alternative'),
   page: tr('Save as page…'),
+  fail: tr('Try failures'),
+  undo: tr('Undo'),
+  redo: tr('Redo'),
   discard: tr('Discard'),
   start: tr('Reshape the cluster here. No file changes until you apply the proposal.'),
   unchanged: tr('No file has changed yet.'),
@@ -30,12 +34,11 @@ const messages = {
   add: tr('Add a node in {zone}'),
   addOne: tr('Add a {name} node in {zone}'),
   takeBack: tr('Take back: {title}'),
-  misfit: tr('“{title}” is left out. {problem}'),
   isNew: trAs('node', 'new'),
   fill: tr('disk {share} full'),
 };
 
-const partNames = ['status', 'tools', 'drawing', 'edits', 'table', 'notes'] as const;
+const partNames = ['status', 'tools', 'drawing', 'edits', 'table', 'alternatives', 'notes'] as const;
 
 function part(name: (typeof partNames)[number], content: Markup | undefined, { id }: View): Markup {
   // A part of the kind `result` or `status` fades while it waits for its answer.
@@ -49,7 +52,11 @@ export function designFrame(clusterView: View): Markup {
   const format = formatIn(view.language);
   const button = (kind: string, text: string, cssClass = 'act') =>
     html`<button type="button" class="${cssClass}" id="${view.id}-${kind}" data-apply="${kind}" data-cluster="${view.cluster}" aria-disabled="true">${text}</button>`;
-  const buttons = html`<p class="acts">${button('what-if', format(messages.apply), 'act apply')}${button('keep', format(messages.keep))}${button('page', format(messages.page))}<button type="button" class="again" id="${view.id}-discard" data-reset aria-disabled="true">${format(messages.discard)}</button></p>`;
+  const fail = html`<button type="button" class="act" data-version="proposal" data-cluster="${view.cluster}" aria-disabled="true">${format(messages.fail)}</button>`;
+  const step = (direction: number, text: string) =>
+    html`<button type="button" class="again" data-history="${direction}" aria-disabled="true">${text}</button>`;
+  const history = html`<span class="history">${step(-1, format(messages.undo))}${step(1, format(messages.redo))}</span>`;
+  const buttons = html`<p class="acts">${button('what-if', format(messages.apply), 'act apply')}${fail}${button('keep', format(messages.keep))}${button('page', format(messages.page))}<button type="button" class="again" id="${view.id}-discard" data-reset aria-disabled="true">${format(messages.discard)}</button>${history}</p>`;
   return html`<div class="what-if reshape" id="${view.id}" data-inputs data-tab="design" data-cluster="${view.cluster}">${partNames.map((name) => html`${name === 'notes' ? buttons : undefined}${part(name, undefined, view)}`)}</div>`;
 }
 
@@ -60,11 +67,14 @@ export interface DesignTab {
   readonly choices: ReshapeChoices;
   readonly todaysChoices: ReshapeChoices;
   readonly parts: readonly ProposalPart[];
+  readonly alternatives: { readonly rows: readonly AlternativeRow[]; readonly problem: string | undefined };
+  /** Set if some edits cancel each other. The page then takes the shorter list. */
+  readonly shortened: Readonly<Record<'from' | 'to', readonly string[]>> | undefined;
   readonly subtitles: readonly (string | undefined)[];
 }
 
 export function designParts(
-  { result, sheet, choices, todaysChoices, parts, subtitles }: DesignTab,
+  { result, sheet, choices, todaysChoices, parts, subtitles, alternatives, shortened }: DesignTab,
   view: View,
 ): Markup {
   const { language } = view;
@@ -84,7 +94,8 @@ export function designParts(
     status: html`${heading}<p class="about">${prose(about.filter(Boolean).join(' '))}</p>`,
     tools: toolbar(choices, todaysChoices, view),
     drawing: drawing(sheet, choices, view),
-    edits: partChips(parts, language),
+    edits: html`${partChips(parts, language)}${shortened && html`<span hidden data-shortened="${JSON.stringify(shortened)}"></span>`}`,
+    alternatives: alternativeRows(alternatives.rows, alternatives.problem, view),
     table: optionsTable(result, language, { subtitles, stepsButton }),
     notes: html`<ul class="notes">${notes.map((note) => html`<li>${withColouredMarks(toValue(note).text)}</li>`)}</ul>`,
   };
@@ -98,11 +109,7 @@ export function partChips(parts: readonly ProposalPart[], language: Language): M
     const text = render(title, language);
     return html`<button type="button" class="edit${problem && ' misfit'}" data-drop="${key}" aria-label="${format(messages.takeBack, { title: text })}">${text}</button>`;
   });
-  const problems = parts.map(
-    ({ title, problem }) =>
-      problem &&
-      html`<p class="misfit" role="alert">${statusSign('warning')}<span>${prose(format(messages.misfit, { title, problem }))}</span></p>`,
-  );
+  const problems = misfitsOf(parts, language).map(warningLine);
   return html`${chips.length > 0 ? html`<p class="edits">${chips}</p>` : undefined}${problems}`;
 }
 

@@ -57,7 +57,7 @@ describe('language server: the tab Design and Refactor', () => {
   it('shows up to three alternatives beside today, and keeps no fourth', async () => {
     const uri = open();
     const folder = uri.replace(/\.yaml$/, '.alternatives');
-    assert.match(JSON.stringify(await act(uri, 'keep')), /topology\.alternatives\/1\/topology\.yaml/);
+    assert.match(JSON.stringify(await act(uri, 'keep')), /topology\.alternatives\/list\.json/);
     for (const number of [1, 2, 3]) open(`${folder}/${number}`);
     assert.match(
       await shown(uri, ['add 3 tikv']),

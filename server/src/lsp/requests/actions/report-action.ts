@@ -16,6 +16,7 @@ import { editsDigest, fixDigest } from '../../../report/acts/fix-digest';
 import { languageOf, type Session } from '../../session';
 import { planFileOf } from '../new-plan';
 import { nextPlanStep, writablePlan } from '../plan-questions';
+import { alternativeAction } from './alternatives';
 import { saveReportAction } from './keep';
 import { type ActionTarget, editAnswer, pageOutdatedText } from './target';
 import { rolloutOf, whatIfAction } from './what-if';
@@ -52,6 +53,9 @@ export function reportAction(
     case 'page':
     case 'steps':
       return whatIfAction(target, action);
+    case 'rename-alternative':
+    case 'delete-alternative':
+      return alternativeAction(target, action);
     case 'report':
       return saveReportAction(target);
     default:

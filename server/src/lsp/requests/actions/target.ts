@@ -2,7 +2,7 @@
 
 import { type FileChange, formatIn, joinList, type Language, render, type Template, tr } from '#core/base';
 import type { Cluster } from '#core/input';
-import type { ReportActionAnswer } from '../../../protocol/report-action';
+import type { ActionEdit, ReportActionAnswer } from '../../../protocol/report-action';
 import type { OpenDocument, Reading } from '../../documents/document';
 import { whyNotEditable } from '../../documents/editable';
 import { documentChangesOf } from '../../documents/workspace-edit';
@@ -43,7 +43,7 @@ const messages = {
 export function editAnswer(
   { session, reading, language }: ActionTarget,
   changes: readonly FileChange[],
-  { done, open = messages.open }: { readonly done?: Template; readonly open?: Template } = {},
+  { done, open }: { readonly done?: Template; readonly open?: Template } = {},
 ): ReportActionAnswer {
   const format = formatIn(language);
   const paths = changes.map(({ path }) => path);
@@ -68,12 +68,28 @@ export function editAnswer(
   return {
     edit: { documentChanges },
     closedTexts,
-    words: {
-      done: format(done ?? (areAllFilesNew ? messages.created : messages.changed), { files: fileNames }),
-      refused: format(messages.refused, { files: fileNames }),
-      notUndone: format(messages.notUndone, { files: fileNames }),
-      undo: format(messages.undo),
-      open: format(open),
-    },
+    words: editWords(
+      fileNames,
+      language,
+      done ?? (areAllFilesNew ? messages.created : messages.changed),
+      open,
+    ),
+  };
+}
+
+/** Returns the texts that the client shows after an edit of `files`. */
+export function editWords(
+  files: string,
+  language: Language,
+  done: Template,
+  open: Template = messages.open,
+): ActionEdit['words'] {
+  const format = formatIn(language);
+  return {
+    done: format(done, { files }),
+    refused: format(messages.refused, { files }),
+    notUndone: format(messages.notUndone, { files }),
+    undo: format(messages.undo),
+    open: format(open),
   };
 }

@@ -6,7 +6,8 @@ import { isPlanName } from '#core/workspace';
 import type { ReportActionAnswer } from '../../../protocol/report-action';
 import type { EditedFile, Rollout, WhatIfAction } from '../../../protocol/what-if';
 import { validateWhatIf } from '../what-if';
-import { keepAction, pageAction } from './keep';
+import { keepAction, withoutApplied } from './alternatives';
+import { pageAction } from './keep';
 import { type ActionTarget, editAnswer } from './target';
 
 const messages = {
@@ -37,22 +38,25 @@ export function whatIfAction(
   const changes = whatIf.changes(wanted);
   if (!changes.ok) return { message: render(changes.problem, language) };
   if (changes.result.length === 0) return { message: translate(messages.same, language) };
-  if (action.kind === 'keep') return keepAction(target, whatIf, wanted);
+  if (action.kind === 'keep') return keepAction(target, cluster, wanted, action.replaces);
   if (action.kind === 'steps') return { rollout: editedFilesOf(target, cluster, changes.result) };
   const answer = editAnswer(target, changes.result);
   if (!('edit' in answer)) return answer;
   if (whatIf.changesHardware(wanted) || changes.result.some(({ path }) => !isPlanName(path)))
-    return { ...answer, rollout: rolloutOf(target, cluster, changes.result) };
+    return withoutApplied(target, cluster, wanted, {
+      ...answer,
+      rollout: rolloutOf(target, cluster, changes.result),
+    });
   const changesOnlyWorkload =
     wanted.remedy === 'objective' ||
     Object.keys(wanted).every((name) => workloadKeys.some((key) => key === name));
-  return {
+  return withoutApplied(target, cluster, wanted, {
     ...answer,
     words: {
       ...answer.words,
       note: translate(messages[changesOnlyWorkload ? 'workload' : 'plan'], language),
     },
-  };
+  });
 }
 
 /** Returns what the client needs to request the change plan of an edit. The document keeps its files from before that edit. */

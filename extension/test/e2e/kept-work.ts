@@ -1,0 +1,106 @@
+import { strict as assert } from 'node:assert';
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
+import type { Workbench } from './workbench';
+
+/** Tests that no work in the tab *Design* is lost. */
+export async function keptWork(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const folder = join(editor.workspace, 'kept-work');
+  cpSync('samples/three-zones', folder, { recursive: true });
+  const read = (name: string) => readFileSync(join(folder, name), 'utf8');
+  const stored = () => JSON.parse(read('topology.alternatives/list.json')).alternatives;
+  const panel = () => workbench.webview().locator('.panel.open');
+  const button = (name: string | RegExp) => panel().getByRole('button', { name, exact: true });
+  const column = (name: string) => panel().getByRole('columnheader', { name });
+  const openTab = (name: string) => {
+    const tab = (selected?: true) =>
+      workbench.webview().getByRole('tab', { name, ...(selected && { selected }) });
+    return workbench.clickUntil(tab(), tab(true));
+  };
+  const versionName = () =>
+    workbench
+      .webview()
+      .locator('header h2')
+      .evaluate((heading) => getComputedStyle(heading, '::after').content);
+  const chip = (role: string) => button(`Take back: Add 1 ${role} machine in z2`);
+  const add = async (role: string) => {
+    const entry = panel().getByRole('menuitem', { name: role, exact: true });
+    await workbench.clickUntil(button('Add a node in z2'), entry);
+    await entry.click();
+    await chip(role).waitFor();
+  };
+  const clearToasts = () => workbench.runCommand('Notifications: Clear All Notifications');
+
+  await tally.step('edits are undone and redone, and those that cancel each other go', async () => {
+    await workbench.closeAll();
+    await workbench.openFile('kept-work/topology.yaml');
+    await workbench.runCommand('Design: Reshape and Compare');
+    await add('TiDB');
+    await add('TiKV');
+    await workbench.page.keyboard.press('Control+z');
+    await chip('TiKV').waitFor({ state: 'detached' });
+    await workbench.page.keyboard.press('Control+Shift+z');
+    await chip('TiKV').waitFor();
+    await panel().locator('[data-movable][data-subject*=new-tidb]').first().press('Delete');
+    await chip('TiDB').waitFor({ state: 'detached' });
+    assert.equal(await button(/^Take back/).count(), 1);
+  });
+
+  await tally.step('the proposal and its history outlast another file and a reload', async () => {
+    await workbench.focusEditor();
+    await workbench.openFile('six-stores/topology.yaml');
+    await workbench.webview().locator('header h2', { hasText: 'six-stores' }).waitFor();
+    await workbench.openFile('kept-work/topology.yaml');
+    await workbench.webview().locator('[data-proposes]').waitFor();
+    await openTab('Overview');
+    assert.equal(await versionName(), '"Today"');
+    await openTab('Design');
+    await chip('TiKV').waitFor();
+    await workbench.reload();
+    await chip('TiKV').waitFor();
+    await button('Undo').click();
+    await chip('TiDB').waitFor();
+  });
+
+  await tally.step('a new machine of the proposal is failed', async () => {
+    await workbench.clickUntil(button('Try failures'), panel().getByText('This is the proposal'));
+    await panel().locator('[data-fail*=new-tikv]:visible').first().click();
+    await panel().locator('.down', { hasText: 'new-tikv' }).waitFor();
+    assert.equal(await versionName(), '"Proposal"');
+    await workbench.screenshot('kept-1-failed');
+    await workbench.clickUntil(button('Show today'), panel().getByText('This is today’s cluster'));
+    await workbench.screenshot('kept-2-today');
+    await openTab('Design');
+  });
+
+  await tally.step('an alternative is named, reopened, deleted and applied', async () => {
+    await workbench.clickUntil(button('Keep as an alternative'), column('Alternative 1'));
+    await clearToasts();
+    const field = panel().getByLabel('Name: Alternative 1');
+    await field.fill('');
+    await panel().getByText('needs a name of its own').waitFor();
+    await field.fill('More in z2');
+    await field.press('Enter');
+    await column('More in z2').waitFor();
+    await clearToasts();
+    await workbench.clickUntil(button('Reopen: More in z2'), chip('TiKV'));
+    await add('PD');
+    await panel().locator('.verdict:not(.pending)').waitFor();
+    await button('Delete: More in z2').scrollIntoViewIfNeeded();
+    await workbench.screenshot('kept-3-alternative');
+    await workbench.clickUntil(button('Keep as an alternative'), column('Alternative 1'));
+    await clearToasts();
+    await button('Delete: Alternative 1').click();
+    await column('Alternative 1').waitFor({ state: 'detached' });
+    assert.deepEqual(stored(), [{ name: 'More in z2', edits: ['add 1 tidb zone=z2', 'add 1 tikv zone=z2'] }]);
+    await clearToasts();
+    await workbench.clickUntil(button('Apply: More in z2'), workbench.tab('Change plan'));
+    await workbench.save();
+    assert.match(read('topology.yaml'), /new-tikv-1\.invalid/);
+    assert.deepEqual(stored(), []);
+    assert.deepEqual(workbench.policyViolations, []);
+    await workbench.closeAll();
+  });
+}

@@ -1,0 +1,34 @@
+/** Runs inside the report's page. It renames alternatives, switches the version of *Failures*, and has the keys of undo and redo. */
+
+import { on } from '../../../server/src/protocol/page-events';
+import type { PageMessage } from '../messages';
+
+export function connectVersions(send: (message: PageMessage) => void): void {
+  on('click', '[data-version]', ({ dataset: { version, cluster } }) =>
+    send({ type: 'version', cluster: version === 'proposal' ? cluster : undefined }),
+  );
+  on('input', '.alternative input', (field) => {
+    if (!(field instanceof HTMLInputElement)) return;
+    const fields = field.closest('[data-part]')?.querySelectorAll('input') ?? [];
+    const taken = [...fields].map((other) => (other === field ? '' : other.defaultValue));
+    const rule = field.parentElement?.querySelector('[role=alert]')?.textContent ?? '';
+    field.setCustomValidity(taken.includes(field.value.trim()) ? rule : '');
+  });
+  on('change', '.alternative input:valid', (field) => {
+    if (!(field instanceof HTMLInputElement) || field.value === field.defaultValue) return;
+    const action = { kind: 'rename-alternative', name: field.defaultValue, to: field.value } as const;
+    send({ type: 'act', action, cluster: field.dataset.cluster ?? '' });
+  });
+  on('keydown', 'body', (body, event) => {
+    const key = event.key.toLowerCase();
+    if (!(event.ctrlKey || event.metaKey) || event.altKey || (key !== 'z' && key !== 'y')) return;
+    const direction = key === 'z' && !event.shiftKey ? -1 : 1;
+    const button = body.querySelector<HTMLElement>(`.cluster.open .panel.open [data-history="${direction}"]`);
+    // A text field has an undo of its own.
+    if (button === null || document.activeElement?.matches('input, textarea')) return;
+    event.preventDefault();
+    // VS Code would otherwise run its own command for the key too.
+    event.stopPropagation();
+    button.click();
+  });
+}

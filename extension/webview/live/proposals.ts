@@ -1,0 +1,53 @@
+/** Holds the proposals of a report outside its page, because a page ends with another file or a reload. */
+
+import { isEmpty, valuesOf } from '../../../server/src/protocol/draft';
+import type { Shown } from '../../../server/src/protocol/requests';
+import type { ProposalParams, WantedValues } from '../../../server/src/protocol/what-if';
+import { emptyHistory, finished, type Histories, presentOf, readHistories } from './history';
+
+/** Storage that outlasts a reload, such as VS Code's `workspaceState`. */
+export interface ProposalStorage {
+  get(key: string): unknown;
+  update(key: string, value: unknown): unknown;
+}
+
+export const storageKeyOf = (uri: string) => `proposals ${uri}`;
+
+export class Proposals {
+  histories: Histories = [];
+  /** The cluster whose proposal the tab *Failures* shows. Undefined if it shows today's. */
+  triedCluster: string | undefined;
+
+  constructor(private readonly storage: ProposalStorage | undefined) {}
+
+  /** The proposal that the tab *Failures* shows. */
+  get tried(): ProposalParams['proposal'] {
+    const cluster = this.triedCluster;
+    const draft = presentOf(this.histories.find(([id]) => id === cluster)?.[1] ?? emptyHistory);
+    return isEmpty(draft) ? undefined : { cluster, wanted: valuesOf(draft) };
+  }
+
+  /** Returns false for a run in another cluster, and for a scenario, which names its own files. */
+  canRun({ scenario, compared, cluster = this.triedCluster }: Shown = {}): boolean {
+    return (scenario ?? compared?.scenario) === undefined && cluster === this.triedCluster;
+  }
+
+  /** Ends a stored proposal that was applied or kept. Its page may be gone before it can report that. */
+  finish(uri: string, cluster: string, wanted: WantedValues): void {
+    const stored = readHistories(this.storage?.get(storageKeyOf(uri)));
+    this.storage?.update(
+      storageKeyOf(uri),
+      stored.map(([id, history]) => [id, id === cluster ? finished(history, wanted) : history]),
+    );
+  }
+
+  load(uri: string): void {
+    this.histories = readHistories(this.storage?.get(storageKeyOf(uri)));
+  }
+
+  save(uri: string, histories: Histories): void {
+    this.histories = histories;
+    this.storage?.update(storageKeyOf(uri), histories);
+    if (this.tried === undefined) this.triedCluster = undefined;
+  }
+}

@@ -1,0 +1,27 @@
+/** Defines a draft: the parts of a proposal, as a page holds them and an editor stores them. */
+
+import type { ControlStep } from './what-if';
+
+export interface Draft {
+  /** The values that the user has changed, by control name. */
+  readonly chosen: Readonly<Record<string, ControlStep>>;
+  /** The kind of the chosen remedy. A remedy and single values exclude one another. */
+  readonly remedy?: string | undefined;
+  /** The edits of the tab *Design*. */
+  readonly edits: readonly string[];
+}
+
+export const emptyDraft: Draft = { chosen: {}, edits: [] };
+
+/** Returns a draft in the format of `regionwise/whatIf`. */
+export function valuesOf({ chosen, remedy, edits }: Draft): Record<string, string> {
+  const values = Object.entries(chosen).map(([name, { value }]) => [name, String(value)]);
+  return {
+    ...(remedy === undefined ? Object.fromEntries(values) : { remedy }),
+    ...(edits.length > 0 && { edits: edits.join('\n') }),
+  };
+}
+
+export function isEmpty(draft: Draft): boolean {
+  return Object.keys(valuesOf(draft)).length === 0;
+}
