@@ -17,9 +17,9 @@ const messages = {
   toProposal: tr('Show the proposal'),
 };
 
-/** The last rule hides the buttons that would act on today's files. */
+/** The name takes no room, so the first edit moves nothing. The last rule hides the buttons that would act on today's files. */
 export const versionStyle = `
-[data-proposes] > header h2::after { content: attr(data-today); margin-left: 8px; padding: 0 8px; border: 1px solid var(--faint); border-radius: 10px; font-size: 12px; font-weight: 400; line-height: 1; white-space: nowrap; }
+[data-proposes] > header h2::after { content: attr(data-today); position: absolute; right: 0; bottom: -9px; padding: 1px 8px; background: var(--bg); border: 1px solid var(--faint); border-radius: 10px; font-size: 12px; font-weight: 400; line-height: 1; white-space: nowrap; }
 [data-proposes]:has(> .open[data-proposed]) > header h2::after { content: attr(data-proposal); border-color: var(--link); color: var(--link); }
 .version { display: none; flex-wrap: wrap; align-items: center; gap: 4px 10px; margin: 10px 0; font-size: 13px; overflow-wrap: anywhere; }
 :is([data-proposes], [data-proposed]) .version { display: flex; }

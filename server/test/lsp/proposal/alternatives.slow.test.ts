@@ -105,6 +105,15 @@ describe('language server: alternatives and the proposal', () => {
     [['add 2 tikv zone=z4', 'remove zone=z4'], []],
     [['add 1 tikv zone=z1', 'remove machine=10.0.1.1'], undefined],
     [['add 2 tikv zone=z4', 'remove zone=z3'], undefined],
+    [['move machine=10.0.1.1 zone=z2', 'move machine=new-tikv-1.invalid zone=z1'], []],
+    [
+      ['move machine=10.0.1.1 zone=z2', 'move machine=new-tikv-1.invalid zone=z3'],
+      ['move machine=10.0.1.1 zone=z3'],
+    ],
+    [
+      ['add 1 tidb zone=z2', 'move machine=10.0.1.1 zone=z2', 'move machine=new-tidb-1.invalid zone=z1'],
+      undefined,
+    ],
   ] as const;
   for (const [edits, expected] of cancellations)
     it(`shortens [${edits}] to [${expected ?? edits}]`, async () => {
