@@ -22,7 +22,7 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
   const versionName = () =>
     workbench
       .webview()
-      .locator('header h2')
+      .locator('.cluster > header')
       .evaluate((heading) => getComputedStyle(heading, '::after').content);
   const chip = (role: string) => button(`Take back: Add 1 ${role} machine in z2`);
   const add = async (role: string) => {

@@ -111,7 +111,7 @@ export function clusterSection(
     ? undefined
     : html`<a class="back" href="#clusters">← ${translate(messages.all, language)}</a>`;
   return html`<section class="cluster${isOpen ? ' open' : ''}" id="${id}">${backLink}
-<header><h2${versionNames(view)}>${cluster.name} <small>${cluster.version}${cluster.isVersionAssumed && translate(messages.assumed, language)}</small></h2><div class="scripted" role="tablist" aria-label="${cluster.name}">${tabs}</div></header>
+<header${versionNames(view)}><h2>${cluster.name} <small>${cluster.version}${cluster.isVersionAssumed && translate(messages.assumed, language)}</small></h2><div class="scripted" role="tablist" aria-label="${cluster.name}">${tabs}</div></header>
 ${bodies}</section>`;
 }
 

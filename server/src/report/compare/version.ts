@@ -19,8 +19,8 @@ const messages = {
 
 /** The name takes no room, so the first edit moves nothing. The last rule hides the buttons that would act on today's files. */
 export const versionStyle = `
-[data-proposes] > header h2::after { content: attr(data-today); position: absolute; right: 0; bottom: -9px; padding: 1px 8px; background: var(--bg); border: 1px solid var(--faint); border-radius: 10px; font-size: 12px; font-weight: 400; line-height: 1; white-space: nowrap; }
-[data-proposes]:has(> .open[data-proposed]) > header h2::after { content: attr(data-proposal); border-color: var(--link); color: var(--link); }
+[data-proposes] > header::after { content: attr(data-today); position: absolute; right: 0; bottom: -9px; padding: 1px 8px; background: var(--bg); border: 1px solid var(--faint); border-radius: 10px; font-size: 12px; font-weight: 400; line-height: 1; white-space: nowrap; }
+[data-proposes]:has(> .open[data-proposed]) > header::after { content: attr(data-proposal); border-color: var(--link); color: var(--link); }
 .version { display: none; flex-wrap: wrap; align-items: center; gap: 4px 10px; margin: 10px 0; font-size: 13px; overflow-wrap: anywhere; }
 :is([data-proposes], [data-proposed]) .version { display: flex; }
 [data-proposed] .version ~ * :is([data-ask]:not([data-ask=clear]), .act[data-act], [data-line].link) { display: none; }`;
