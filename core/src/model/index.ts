@@ -6,14 +6,6 @@
 export { type Description, describeCluster } from './description/describe';
 export { type DomainChoice, listDomains, resolveFailure } from './description/failures/failure-domain';
 export { type Node, nodesOf } from './description/nodes';
-export type {
-  MachineGroup,
-  Picture,
-  PictureCity,
-  PictureMachine,
-  PictureRow,
-  PictureZone,
-} from './picture/picture';
 export { idsIn } from './results/absences';
 export { bucketPath, hasBucket, isBucket } from './results/bucket';
 export { type Budget, type BudgetPart, budgetMark } from './results/budget';
@@ -47,6 +39,14 @@ export {
   type OutcomeStatus,
   statusMarks,
 } from './results/outcome';
+export type {
+  MachineGroup,
+  Picture,
+  PictureCity,
+  PictureMachine,
+  PictureRow,
+  PictureZone,
+} from './results/picture/picture';
 export { addedCost, printAddedCost } from './results/proposal/added-cost';
 export type { ChangedLine, ChangeResult, ChangeStep } from './results/proposal/change-result';
 export type { ComparedOption, CompareResult } from './results/proposal/compare-result';

@@ -3,10 +3,10 @@
 import type { Language } from '../../base/messages/message';
 import type { Words } from '../../base/messages/rendered';
 import type { DocumentKind } from '../../input/cluster/cluster';
-import type { Picture } from '../picture/picture';
 import type { CheckedFile, FixResult } from './check-result';
 import type { NextStep } from './next-step';
 import type { AnswerOutcome, Headline } from './outcome';
+import type { Picture } from './picture/picture';
 import type { SimulateResult, SurviveResult } from './results';
 import type { SizeResult } from './size-result';
 import type { TopologyNode } from './topology';

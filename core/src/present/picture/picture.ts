@@ -3,8 +3,8 @@
 import { type Language, tr, translate } from '../../base/messages/message';
 import { isMachineLevel, isZoneLevel, rankOf } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
-import type { Picture, PictureCity } from '../../model/picture/picture';
 import { hasBucket } from '../../model/results/bucket';
+import type { Picture, PictureCity } from '../../model/results/picture/picture';
 import { instancesIn, type TopologyNode } from '../../model/results/topology';
 import { groupOf, inRow, machineNamer, machinesIn } from './machines';
 import { applicationText, bucketRemark, roundTripRemark, roundTripTexts, zoneRemarks } from './remarks';

@@ -5,7 +5,7 @@ import { formatIn, type Language, tr } from '../../base/messages/message';
 import { printHardwareBytes, printNumber } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import type { Description } from '../../model/description/describe';
-import type { PictureMachine, PictureRow } from '../../model/picture/picture';
+import type { PictureMachine, PictureRow } from '../../model/results/picture/picture';
 import { componentKeyOf, sharedRow } from './machines';
 
 const messages = {

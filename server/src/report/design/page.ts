@@ -69,10 +69,10 @@ main { max-width: 1440px; }
 .design :is(th, td) { padding: 0; }
 .design th { font-weight: 600; white-space: nowrap; }
 .design td { margin-left: auto; color: var(--faint); font-size: 12px; }
-.design h4, .design .topology figcaption, .design .heads > p, .design .machine > .name { display: none; }
+.design h4, .design .topology figcaption, .design .heads > p, .design .storage, .design .machine > .name { display: none; }
 .design .cards { container-name: none; }
 .design .card { flex-basis: 60px; }
-.design .cards :is(.store, .chip) { min-width: 16px; height: 16px; padding: 0 3px; font-size: 10px; line-height: 14px; }
+.design .cards :is(.store, .chip) { min-width: 16px; height: 16px; min-height: 0; padding: 0 3px; font-size: 10px; line-height: 14px; }
 .design .many .store { width: 16px; }
 .design .named :is(.rows, .rack > div) > [data-node] { font-size: 0; }
 .doubt { margin: 6px 0 0 37px; }

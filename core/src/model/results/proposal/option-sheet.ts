@@ -1,6 +1,6 @@
 /** Defines what a page shows of an option of `compare` besides its figures. It is not part of the JSON. */
 
-import type { Picture } from '../../picture/picture';
+import type { Picture } from '../picture/picture';
 
 export interface OptionSheet {
   readonly picture: Picture;
