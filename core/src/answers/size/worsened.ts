@@ -19,10 +19,11 @@ import { judgingLosses, levelIndex, levelsFrom, modelsToJudge } from '../judge/l
 import { judgingObjectives } from '../objectives/objectives';
 import { defaultHorizon } from './count-nodes';
 import { memoryTroubles } from './memory-check';
+import { proposedOrdersOf } from './needs';
 import { needSentence } from './order';
 import { guessesOf, orderTrouble } from './outcome';
 import { judgeOrders } from './size';
-import { findingOrders } from './verdict/accepted-orders';
+import { findingOrders, ordersOf } from './verdict/accepted-orders';
 
 /** A condition that does not hold, for one part of the cluster. */
 export interface Fault {
@@ -235,7 +236,11 @@ function* laterObjectiveFaults(cluster: Description): Steps<Fault[]> {
 
 /** Returns the conditions of `size` that do not hold. Missing nodes and memory count for each component. */
 function* sizeFaults(cluster: Description): Steps<Fault[]> {
-  const needs = yield* findingOrders(cluster, defaultHorizon);
+  const proposed = proposedOrdersOf(cluster, defaultHorizon);
+  yield;
+  // Trying an order of stores is slow, and can only raise its count. So it is tried here only if no store seems to lack.
+  const lacksStores = proposed.some(({ component, short }) => component === 'tikv' && short !== null);
+  const needs = lacksStores ? proposed : yield* findingOrders(cluster, defaultHorizon);
   const missingNodeFaults = needs.flatMap((need): Fault[] => {
     const { component, count, present, short } = need;
     if (short === null) return [];
@@ -248,7 +253,9 @@ function* sizeFaults(cluster: Description): Steps<Fault[]> {
     return [
       withFields(
         { ...faultOf('nodes', unmet), part: component, amount },
-        lazyFields({ why: () => needSentence(need) }),
+        lazyFields({
+          why: () => needSentence(ordersOf(cluster).find((order) => order.component === component) ?? need),
+        }),
       ),
     ];
   });
