@@ -2,6 +2,7 @@
 
 import { type Arguments, formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
+import { maxLimitSearchMonths } from '../../model/capacity/limit/deciding';
 import { levelWord } from '../../model/results/names';
 import type { ComparedOption, OptionDifference } from '../../model/results/proposal/compare-result';
 import { componentNames } from '../../model/sizing/components';
@@ -31,9 +32,6 @@ const messages = {
 
 /** Smaller differences are within the error of the estimates. */
 const least = { share: 0.1, months: 3 };
-
-/** No date is sought beyond eight years. */
-const lastMonth = 96;
 
 interface Weighed {
   readonly what: OptionDifference['what'];
@@ -124,7 +122,7 @@ type Dated = Pick<OptionFigures, 'untilMonth' | 'until'>;
 /** Weighs how long two versions last. With `isEnough`, the end of today's shortage is named instead of the months. */
 export function lastingDifference(today: Dated, option: Dated, isEnough: boolean): Weighed | undefined {
   const [before, after] = [today, option].map(
-    ({ untilMonth, until }) => untilMonth ?? (until === '' ? undefined : lastMonth),
+    ({ untilMonth, until }) => untilMonth ?? (until === '' ? undefined : maxLimitSearchMonths),
   );
   const what = 'capacity';
   // A shortage outweighs every ratio. Without growth, a cluster that is enough has no date.
