@@ -5,6 +5,7 @@ export { collect } from './collect';
 export { briefOf } from './compare/brief';
 export { type Comparison, comparing, comparingVersions } from './compare/compare';
 export { filesToWrite, wholeCluster } from './compare/files-to-write';
+export { optionVerdict } from './compare/headline';
 export { priceTag } from './compare/price-tag';
 export { sheetOf } from './compare/sheet';
 export { editedVersion, otherVersion, type Version } from './compare/versions';

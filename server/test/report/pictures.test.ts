@@ -78,6 +78,24 @@ describe('the drawing', () => {
       /8–16 cores · 64 GiB 2 TB per store/,
       'hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }\nhosts: { 10.0.1.1: { cpu: 8 } }',
     ],
+    [
+      'gives no fill without the size of the disks',
+      three,
+      /^(?!.*% full)/,
+      'observed: { storeUsed: 760 GB }',
+    ],
+    [
+      'gives the fill',
+      three,
+      /2 TB, 38 % full/,
+      'hardware: { tikv: { disk: 2 TB } }\nobserved: { storeUsed: 760 GB }',
+    ],
+    [
+      'gives no fill above the whole',
+      three,
+      /1 TB, too small/,
+      'hardware: { tikv: { disk: 1 TB } }\nworkload: { data: 90 TB }',
+    ],
     ['keeps names as text', topologyText(2, 1, (zone) => `<b>${zone}`), /&lt;b&gt;1/],
   ];
   for (const [name, text, wanted, plan] of rows) {

@@ -27,6 +27,7 @@ const messages = {
   benchmarks: tr(
     'The highest QPS is estimated from benchmarks. Your own queries may take several times the CPU.',
   ),
+  oldPrice: tr('The new hardware is priced like today’s, so its real cost may differ.'),
   statedTrip: tr('A round trip between two {level}s takes {time}.'),
   assumedTrip: tr('A round trip between two {level}s is assumed to take {time}.'),
 };
@@ -52,16 +53,23 @@ export function briefOf(
     isMeasured(described.demand, role, 'cpu'),
   );
   const unpriced = prospects.costPerMonth === null ? 0 : unpricedMachineCount(subject);
+  const balance = rendered<readonly BalanceLine[]>(
+    base ? balanceOf(base, own, addedCost(base.prospects, prospects, 'whole')) : [],
+    language,
+  );
+  const hasOldPrice =
+    base &&
+    prospects.costPerMonth !== null &&
+    hardwareDiffers(base.described.demand.subject, subject) &&
+    keepsPrice(balance);
   return {
     workload: render(workloadText(subject), language),
-    balance: rendered<readonly BalanceLine[]>(
-      base ? balanceOf(base, own, addedCost(base.prospects, prospects, 'whole')) : [],
-      language,
-    ),
+    balance,
     caveats: [
       ...(version?.caveats ?? []).map(({ template, args }) =>
         formatIn(language)(template.short ?? template, args),
       ),
+      ...(hasOldPrice ? [formatIn(language)(messages.oldPrice)] : []),
       ...warnings,
       ...notes.filter((note) => !editNotes.includes(note)),
     ],
@@ -82,6 +90,27 @@ export function briefOf(
 function sideOf(opened: OpenedCluster, options: ProspectOptions) {
   const prospects = toEnd(optionProspects(opened, options));
   return { described: describeCluster(opened.cluster, opened.plan), needs: prospects.size.needs, prospects };
+}
+
+function hardwareDiffers(before: Subject, after: Subject): boolean {
+  return (['tikv', 'tidb', 'pd', 'tiflash'] as const).some((role) =>
+    (['cpuCores', 'memoryBytes', 'diskBytes'] as const).some((key) => {
+      const [old, wanted] = [before.shapes[role][key], after.shapes[role][key]];
+      return old && wanted && old !== wanted;
+    }),
+  );
+}
+
+/** Returns true if machines change for free, or if one is bought at the price of another kind that is given up. */
+function keepsPrice(lines: readonly BalanceLine[]): boolean {
+  const machines = lines.flatMap(({ kind, item, count, costPerMonth }) =>
+    count ? { kind, item, price: (costPerMonth ?? 0) / count } : [],
+  );
+  return machines.some(({ kind, item, price }) =>
+    kind === 'change'
+      ? price === 0
+      : price > 0 && machines.some((other) => other.item !== item && Math.abs(price + other.price) < 1),
+  );
 }
 
 /** Names the distances that the latency rests on. */

@@ -2,6 +2,8 @@
 
 import {
   type Arguments,
+  formatIn,
+  type Language,
   type Message,
   message,
   type Template,
@@ -33,15 +35,14 @@ const messages = {
 
 /** Returns the mark of `last`, with its largest gain and its largest drawback. */
 export function compareHeadline(today: ComparedOption, last: ComparedOption): Unrendered<Headline> {
-  const { status, headline } = last.outcome;
+  const { headline } = last.outcome;
   if (last.isPending || today.isPending) return headlineOf('unknown', message(messages.pending));
   if (last === today) return last.outcome;
   const [template, args] = mainDifference(today, last);
-  const isRisky = last.change?.ok === false || last.drawbacks[0]?.what === 'survival';
   // A long path gives way to a few words. The drawback or the option's own headline may have to stand alone.
   const names = [messages.lastOption, messages.it].slice(last.edits ? 1 : 0).map((name) => message(name));
   return headlineOf(
-    status === 'ok' && isRisky ? 'warning' : status,
+    statusOf(last),
     message(template, { ...args, name: last.edits ? message(messages.proposal) : last.name, headline }),
     ...(template === messages.own
       ? [message(verbatim('{headline}'), { headline })]
@@ -50,6 +51,23 @@ export function compareHeadline(today: ComparedOption, last: ComparedOption): Un
       ? [message(messages.one, { name: message(messages.it), difference: args.drawback })]
       : []),
   );
+}
+
+/** Returns the same verdict for a list of several options. It always has the option's `name`, however long that is. */
+export function optionVerdict(
+  today: ComparedOption,
+  option: ComparedOption,
+  name: string,
+  language: Language,
+): Headline {
+  const [template, args] = mainDifference(today, option);
+  const headline = formatIn(language)(template, { ...args, name, headline: option.outcome.headline });
+  return { status: statusOf(option), headline };
+}
+
+function statusOf({ outcome: { status }, change, drawbacks }: ComparedOption): Headline['status'] {
+  const isRisky = change?.ok === false || drawbacks[0]?.what === 'survival';
+  return status === 'ok' && isRisky ? 'warning' : status;
 }
 
 function mainDifference(today: ComparedOption, last: ComparedOption): readonly [Template, Arguments] {
@@ -61,6 +79,9 @@ function mainDifference(today: ComparedOption, last: ComparedOption): readonly [
       one.status === 'failed' &&
       today.survives.some(({ level, status: old }) => level === one.level && old === 'ok'),
   );
+  // An option that cannot carry its load fails on every level. The load is then the news, and not the widest level.
+  if (last.outcome.decidedBy === 'load' && last.survives.every((one) => one.status === 'failed'))
+    return [messages.own, {}];
   // A bad mark needs its reason, unless today has it too.
   if (!losesLevel && (status === 'failed' || isWorse(status, today.outcome.status)))
     return [messages.own, {}];

@@ -4,12 +4,11 @@ import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { locationOf, machinesOf, nodesIn, zoneLevelOf } from '../../generate/reshape/locations';
-import { budgetsOf } from '../../model/budgets/budgets';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { OptionSheet } from '../../model/results/proposal/option-sheet';
 import { topologyOf } from '../../model/results/topology';
+import { fillsOf } from '../../present/picture/fills';
 import { pictureOf } from '../../present/picture/picture';
-import { isMainPartKnown, usedBytesOf } from '../../present/summaries/size-budgets';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 
 const messages = {
@@ -28,16 +27,11 @@ export function sheetOf(
   const described = describeCluster(opened.cluster, opened.plan);
   const before = today ? describeCluster(today.cluster, today.plan) : described;
   const oldIds = new Set(before.nodes.map(({ id }) => id));
-  const fills = budgetsOf(described, 0).flatMap((budget) =>
-    budget.resource === 'disk' && budget.totalBytes && isMainPartKnown({ ...budget, count: 1 })
-      ? budget.instances.map(({ id }) => [id, usedBytesOf(budget) / (budget.totalBytes ?? 1)] as const)
-      : [],
-  );
   return {
     picture: pictureOf(topologyOf(opened.cluster, new Map()), described, language),
     addedIds: new Set(described.nodes.flatMap(({ id }) => (oldIds.has(id) ? [] : id))),
     removed: removedParts(before, described, language),
-    fills: new Map(fills),
+    fills: fillsOf(described),
   };
 }
 

@@ -6,6 +6,7 @@ import { printHardwareBytes, printNumber } from '../../base/units/print';
 import type { Instance } from '../../input/cluster/cluster';
 import type { Description } from '../../model/description/describe';
 import type { PictureMachine, PictureRow } from '../../model/results/picture/picture';
+import { fillsOf } from './fills';
 import { componentKeyOf, sharedRow } from './machines';
 
 const messages = {
@@ -15,6 +16,8 @@ const messages = {
   onMachines: tr('on {count} machines'),
   cores: tr('{cores} cores'),
   disk: tr('{size} per store'),
+  full: tr('{size}, {percent} % full'),
+  overfull: tr('{size}, too small'),
 };
 
 /** The names of the rows, in the order in which a query passes through them. */
@@ -62,10 +65,10 @@ export function rowsOf(
   });
 }
 
-/** Returns the cores and the memory of the machines or Pods, and the disks of the stores. */
-function sizeLines(ids: ReadonlySet<string>, { demand }: Description, language: Language): string[] {
+/** Returns the cores and the memory of the machines or Pods, and the size and the fill of the stores' disks. */
+function sizeLines(ids: ReadonlySet<string>, described: Description, language: Language): string[] {
   const format = formatIn(language);
-  const { cluster } = demand.subject;
+  const { cluster } = described.demand.subject;
   const instances = cluster.instances.filter(({ id }) => ids.has(id));
   const sizes = instances.map(sizeOf);
   const cores = rangeOf(
@@ -83,9 +86,12 @@ function sizeLines(ids: ReadonlySet<string>, { demand }: Description, language: 
     stores.map(({ resources }) => resources.diskBytes?.value),
     printHardwareBytes,
   );
+  const fills = disk ? stores.map(({ id }) => fillsOf(described).get(id)) : [];
+  const percent = rangeOf(fills, (fill) => String(Math.round(100 * fill)));
+  const filled = fills.some((fill = 0) => fill > 1) ? messages.overfull : messages.full;
   return [
     [cores && format(messages.cores, { cores }), memory].filter(Boolean).join(' · '),
-    disk && format(messages.disk, { size: disk }),
+    disk && format(percent ? filled : messages.disk, { size: disk, percent }),
   ];
 }
 

@@ -3,7 +3,7 @@ import { message, verbatim } from '#core/base/messages/message';
 import { rendered } from '#core/base/messages/rendered';
 import { exactly } from '#core/base/units/quantity';
 import { differencesOf } from '#core/commands/compare/differences';
-import { compareHeadline } from '#core/commands/compare/headline';
+import { compareHeadline, optionVerdict } from '#core/commands/compare/headline';
 import { type OptionFigures, unreadFigures } from '#core/commands/compare/option';
 import { formatOutcome, type Headline } from '#core/model/results/outcome';
 import type { ComparedOption } from '#core/model/results/proposal/compare-result';
@@ -79,6 +79,35 @@ describe('the gains and drawbacks of an option', () => {
       });
       const outcome = compareHeadline(optionOf(today), optionOf({ ...today, ...changed }));
       assert.equal(formatOutcome(rendered<Headline>(outcome, 'en')), headline);
+    });
+});
+
+describe('an option that no longer survives a zone', () => {
+  for (const [machine, decidedBy, expected] of [
+    ['✕', 'load', '✕ B: The reason'],
+    ['✓', 'load', '✕ B no longer survives the loss of one zone'],
+    ['✕', 'quorums', '✕ B no longer survives the loss of one zone'],
+  ] as const)
+    it(`has the headline ${expected} with machine ${machine}, decided by ${decidedBy}`, () => {
+      const optionOf = (text: string, outcome: Headline): ComparedOption => {
+        const figures = { ...today, losses: lossesOf(text), outcome };
+        return {
+          ...{ ...figures, name: 'B', added: 0, removed: 0, change: null },
+          ...differencesOf(today, figures, 'en'),
+          survives: figures.losses.map(({ level, status }) => ({
+            level,
+            status: status === 'ok' ? status : 'failed',
+          })),
+        };
+      };
+      const before = optionOf('machine ✓, zone ✓', today.outcome);
+      const after = optionOf(`machine ${machine}, zone ✕`, {
+        status: 'failed',
+        headline: 'The reason',
+        decidedBy,
+      });
+      assert.equal(formatOutcome(rendered<Headline>(compareHeadline(before, after), 'en')), expected);
+      assert.equal(formatOutcome(optionVerdict(before, after, 'B', 'en')), expected);
     });
 });
 

@@ -4,14 +4,15 @@
  */
 
 import { formatIn, type Language, punctuation, tr, trAs } from '#core/base';
-import { briefOf, type Comparison, sheetOf } from '#core/commands';
+import { briefOf, type Comparison, optionVerdict, sheetOf } from '#core/commands';
+import { formatOutcome, type OptionSheet } from '#core/model';
 import { compareCost, compareTable, compareTroubles } from '#core/present';
 import { version } from '../../version';
 import { html, prose } from '../markup';
 import { wholePage } from '../page';
 import { sentencesOf } from '../sentences';
 import { pageStyle } from '../style';
-import { verdictHeading } from '../summary';
+import { statusSign, verdictHeading } from '../summary';
 import { balanceStyle, balanceTable } from './balance';
 import { changeSentences } from './remarks';
 import { clusterSvg } from './svg';
@@ -20,7 +21,8 @@ import { optionsTable, withColouredMarks } from './table';
 const messages = {
   title: tr('Options for {cluster}'),
   svg: tr('Save as SVG'),
-  squares: tr('TiKV is blue and TiFlash is violet. A bar shows the disk use, if it is known.'),
+  squares: tr('TiKV is blue and TiFlash is violet.'),
+  bars: tr('A bar shows how full a disk is.'),
   buy: tr('What to buy: {name}'),
   assumptions: trAs('heading', 'Assumptions'),
   noWorkload: tr('The files state no workload, so capacity and latency are not compared.'),
@@ -29,9 +31,10 @@ const messages = {
 
 const style = `${pageStyle}${balanceStyle}
 .subject { margin: 20px 0 14px; padding-bottom: 10px; border-bottom: 1px solid var(--line); font-size: 13px; }
-.subject b { display: block; font-size: 15px; }
+.subject :is(b, h1) { display: block; margin: 0; font-size: 15px; font-weight: 700; }
+.verdicts li { display: flex; gap: 10px; align-items: baseline; margin-top: 6px; font-size: 16px; font-weight: 600; }
 h2 { font-size: 13px; margin: 20px 0 8px; }
-.drawings { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(560px, 100%), 1fr)); gap: 4px 24px; }
+.drawings { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(500px, 100%), 1fr)); gap: 4px 24px; }
 .drawings svg { display: block; max-width: 100%; height: auto; margin-bottom: 6px; }
 .drawings h2 { display: flex; gap: 12px; align-items: baseline; }
 .drawings a { font-weight: 400; }
@@ -41,7 +44,8 @@ h2 { font-size: 13px; margin: 20px 0 8px; }
 @media print {
   .subject { margin: 0; font-size: 12px; }
   h1.verdict { font-size: 17px; }
-  h2 { margin: 12px 0 4px; }
+  .verdicts li { margin-top: 4px; font-size: 13px; }
+  h2 { margin: 8px 0 2px; }
   .drawings { grid-template-columns: repeat(2, minmax(0, 1fr)); }
   .drawings:not(:has(> :nth-child(3))) figure { grid-column: 1 / -1; display: grid; grid-template: auto 1fr / 36mm minmax(0, 1fr); column-gap: 4mm; }
   .drawings svg { grid-area: 1 / 2 / 3; width: 100%; max-height: 54mm; }
@@ -51,6 +55,8 @@ h2 { font-size: 13px; margin: 20px 0 8px; }
   figure, table { break-inside: avoid; }
   .options, .balance table, .notes, .assumes, .drawings figcaption { font-size: 11px; }
   :is(.options, .balance) tbody :is(th, td) { padding-block: 1px; }
+  .options, .drawings figcaption { line-height: 1.3; }
+  .options tbody th { white-space: nowrap; }
   .scrolls { overflow: visible; }
 }`;
 
@@ -89,7 +95,7 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
         .replace(/^-|-$/g, '')
         .toLowerCase() || index
     }.svg`;
-    return html`<figure><h2>${title} <a class="link" download="${name}" href="${file}">${format(messages.svg)}</a></h2>${clusterSvg(sheet, title)}<figcaption>${(index === 0 ? [format(messages.squares)] : changeSentences(sheet, language)).join(' ')}</figcaption></figure>`;
+    return html`<figure><h2>${title} <a class="link" download="${name}" href="${file}">${format(messages.svg)}</a></h2>${clusterSvg(sheet, title)}<figcaption>${(index === 0 ? legendOf(sheet).map((text) => format(text)) : changeSentences(sheet, language)).join(' ')}</figcaption></figure>`;
   });
   const orders = columns.map(({ title, balance, currency }) =>
     balance.length > 0
@@ -108,19 +114,36 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
     (text) => html`<p>${prose(text)}</p>`,
   );
   const assumptions = merged((column) => column.assumptions).map((text) => html`<li>${prose(text)}</li>`);
+  // One headline above several options would read as a recommendation, so each gets its own.
+  const [first, ...others] = result.options;
+  const verdicts =
+    first && others.length > 1
+      ? others.map((option, index) => optionVerdict(first, option, titles[index + 1] ?? '', language))
+      : [];
   const notes = [
-    ...compareTroubles(result, language).map(({ text }) => text),
+    ...compareTroubles(result, language)
+      .map(({ text }) => text)
+      .filter((text) => verdicts.every((verdict) => formatOutcome(verdict) !== text)),
     ...merged(({ caveats }) => caveats.map(withoutAdvice)),
   ].map((text) => html`<li>${withColouredMarks(text)}</li>`);
   const title = format(messages.title, {
     cluster: today.ok ? today.result.cluster.name : (result.options[0]?.name ?? ''),
   });
   const about = compareCost(result, language);
-  const body = html`<main><div class="subject"><b>${title}</b>${workloads}</div>${verdictHeading(result.outcome, 1)}${about && html`<p class="about">${prose(about)}</p>`}
+  const lead =
+    verdicts.length > 0
+      ? html`<div class="subject"><h1>${title}</h1>${workloads}</div><ul class="verdicts">${verdicts.map(({ status, headline }) => html`<li>${statusSign(status)}<span>${prose(headline)}</span></li>`)}</ul>`
+      : html`<div class="subject"><b>${title}</b>${workloads}</div>${verdictHeading(result.outcome, 1)}${about && html`<p class="about">${prose(about)}</p>`}`;
+  const body = html`<main>${lead}
 <div class="drawings">${drawings}</div>${optionsTable(result, language, { subtitles })}<ul class="notes">${notes}</ul>${orders}
 ${assumptions.length > 0 ? html`<h2>${format(messages.assumptions)}</h2><ul class="items assumes">${assumptions}</ul>` : undefined}
 <footer>Regionwise ${version}${options.today && ` · ${options.today}`}</footer></main>`;
   return wholePage(title, language, style, body, true);
+}
+
+/** Explains only what a picture has. The colours matter only where no row names the roles. */
+function legendOf({ picture, fills }: OptionSheet) {
+  return [...(picture.isDense ? [messages.squares] : []), ...(fills.size > 0 ? [messages.bars] : [])];
 }
 
 /** Leaves out the later sentences of a caveat that say what to type. The reader of the page edits no file. */
