@@ -92,6 +92,14 @@ export class Controls {
         edits: (card.ariaPressed !== 'true' && card.dataset.saving?.split(';')) || [],
       })),
     );
+    on('click', '[data-replacement]', (button) => {
+      // Until the next answer, the button has the edits for the earlier values.
+      if (button.closest('[aria-busy=true]')) return;
+      update(button, ({ chosen: { disk: _disk, memory: _memory, ...chosen } }) => ({
+        chosen,
+        edits: JSON.parse(button.dataset.replacement ?? ''),
+      }));
+    });
     on('click', '[data-reset]', (button) => update(button, () => emptyDraft));
     on('click', '[data-reopen]', (button) => update(button, () => JSON.parse(button.dataset.reopen ?? '')));
     on('click', '[data-history]', (button) =>
@@ -131,7 +139,7 @@ export class Controls {
     this.change(clusterOf(form), (history) => amended(history, { ...presentOf(history), ...fields }));
   }
 
-  /** Marks the clusters that have a proposal, so that their tabs say which version they show. */
+  /** Marks the clusters that have a proposal, so that their tab bars offer both versions. */
   private markClusters(): void {
     for (const form of document.querySelectorAll<HTMLElement>('.reshape'))
       form.closest('.cluster')?.toggleAttribute('data-proposes', !isEmpty(this.draftOf(form)));
@@ -244,7 +252,7 @@ function withoutPart({ chosen, remedy, edits }: Draft, key: string): Draft {
 function showControl(element: HTMLElement, chosen: ChosenSteps): void {
   const control = controlOf(element);
   const { steps, currentIndex, isSet, oldValueText } = controlPosition(control, chosen);
-  const chosenText = chosen[control.name]?.text;
+  const chosenText = control.editedText ?? chosen[control.name]?.text;
   element.classList.toggle('moved', chosenText !== undefined);
   // `present` is the value in the files. It is null if they give no value, or several.
   element.classList.toggle('unset', control.present === null);

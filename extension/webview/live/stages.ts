@@ -2,7 +2,7 @@
  * Computes the results of *What if* in three stages, from quick to slow:
  * - `bars`: how full each resource is;
  * - `verdict`: the verdict;
- * - `undefined` (no stage name): the whole page, including the remedies.
+ * - `undefined` (no stage name): the whole page, including the remedies, and the new machines that can replace resized ones.
  *
  * The tab *Design* has stages of its own, which begin with the drawing and end with the change plan.
  * While the user pauses, the values that may come next are requested too. The page keeps their answers.
@@ -106,6 +106,8 @@ export class StagedRequests {
       if (triesValues && !(await runStage('bars'))) return;
       if (!(await runStage('verdict', isDrag ? debounceMs : 0))) return;
     }
+    const { disk, memory, remedy } = message.inputs;
     if (!triesValues) await runStage(undefined);
+    else if (disk || memory || remedy === 'machines') await runStage(undefined, debounceMs);
   }
 }

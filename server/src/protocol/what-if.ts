@@ -124,6 +124,8 @@ export interface Control {
   readonly presentText: string;
   /** The present value as it is displayed, such as `?`. */
   readonly shown: string;
+  /** The displayed value after the edits of the proposal, if they change it. */
+  readonly editedText?: string | undefined;
 }
 
 export interface ControlStep {

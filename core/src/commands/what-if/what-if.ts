@@ -22,6 +22,7 @@ import { budgetsOf, mergedBudgets } from '../../model/budgets/budgets';
 import { describeCluster } from '../../model/description/describe';
 import type { Budget } from '../../model/results/budget';
 import type { Saving } from '../../model/results/proposal/saving';
+import { isWorse } from '../../model/results/verdict';
 import { standIn } from '../../rules/tiup/stand-in';
 import {
   asToday,
@@ -33,11 +34,13 @@ import {
 } from '../../workspace/proposal/proposal';
 import { unanswerable } from '../../workspace/unanswerable';
 import type { Workspace } from '../../workspace/workspace';
+import { editedControls } from './edited-controls';
 import { type CapacityHeadline, filesHeadline, triedHeadline } from './headline';
 import { addressNotes, removalNotes } from './machine-notes';
 import { type Proposed, Proposer, withAllParts } from './proposing';
 import { type ProspectOptions, type Prospects, prospectsOf } from './prospects';
-import { type Remedies, remediesOf } from './remedies';
+import { type Remedies, remediesOf, type TriedRemedy } from './remedies';
+import { asReplacement, inPlaceNote, setsHardware } from './replacement';
 import { savingOf } from './saving';
 
 const fragmentProblem = tr(
@@ -56,6 +59,8 @@ export interface WhatIfResult {
   readonly findings: readonly WhatIfFinding[];
   /** A note that `before` and `after` both ignore the dumps of the stores. Undefined if they use those dumps. */
   readonly caveat: string | undefined;
+  /** A sentence that says that today's machines or volumes are resized. Undefined if none is. */
+  readonly inPlace: string | undefined;
   /** Notes on what else the edits change, and on what is left to do by hand. */
   readonly notes: readonly string[];
 }
@@ -99,6 +104,36 @@ export class WhatIf {
         )
       : [],
   );
+
+  /** Returns the controls as the edits of a proposal leave them. */
+  *controlsAfter(wanted: Wanted): Steps<readonly WhatIfControl[]> {
+    const proposed = yield* this.proposing(wanted);
+    return proposed.ok
+      ? editedControls(this.controls(), wanted, proposed.result, this.options.language)
+      : this.controls();
+  }
+
+  /**
+   * Returns the edits that give new machines the hardware that `wanted` gives to today's. They take the place of its sizes,
+   * its remedy and its edits. Returns undefined if they cannot be made, or if their verdict is worse.
+   */
+  *replacing(wanted: Wanted): Steps<readonly string[] | undefined> {
+    const resized = setsHardware(wanted) ? yield* this.comparing(wanted) : undefined;
+    if (!resized?.ok || resized.result.inPlace === undefined) return undefined;
+    const remedy = yield* this.chosenRemedy(wanted);
+    const replacement = asReplacement(wanted, remedy?.remedy, this.proposer.withoutDumps().cluster);
+    const listed = yield* this.listing(replacement);
+    const made = listed.ok ? withAllParts(listed.result) : listed;
+    if (!made.ok) return undefined;
+    const [ifResized, { overall, size }] = [
+      resized.result.after,
+      yield* this.cachedProspects(made.result, this.options),
+    ];
+    return isWorse(overall.status, ifResized.overall.status) ||
+      isWorse(size.outcome.status, ifResized.size.outcome.status)
+      ? undefined
+      : replacement.edits;
+  }
 
   /** Returns the remedies for the files' shortage of capacity. The list is empty if they have none. */
   *remedying(): Steps<Remedies> {
@@ -166,7 +201,12 @@ export class WhatIf {
       ? triedHeadline(before, after, sideEffects, language)
       : filesHeadline(before, language);
     const budgets = budgetsIn(proposal);
-    return { ok: true, result: { isChanged, before, after, verdict, budgets, findings, caveat, notes } };
+    const resizing = setsHardware(wanted) ? inPlaceNote(proposal) : undefined;
+    const inPlace = resizing && render(resizing, language);
+    return {
+      ok: true,
+      result: { isChanged, before, after, verdict, budgets, findings, caveat, inPlace, notes },
+    };
   }
 
   private *cachedProspects(opened: OpenedCluster, options: ProspectOptions): Steps<Prospects> {
@@ -178,10 +218,12 @@ export class WhatIf {
   /** Returns the proposal, with the list of its parts. */
   *listing(wanted: Wanted): Steps<Result<Proposed>> {
     if (this.problem !== undefined) return { ok: false, problem: this.problem };
-    // A remedy that the files no longer need, as after *Apply*, changes nothing.
-    const remedy =
-      wanted.remedy && (yield* this.remedying()).tried.find((one) => one.remedy.kind === wanted.remedy);
-    return yield* this.proposer.proposing(wanted, remedy);
+    return yield* this.proposer.proposing(wanted, yield* this.chosenRemedy(wanted));
+  }
+
+  /** Returns undefined for a remedy that the files no longer need, as after *Apply*. */
+  private *chosenRemedy({ remedy: kind }: Wanted): Steps<TriedRemedy | undefined> {
+    return kind && (yield* this.remedying()).tried.find(({ remedy }) => remedy.kind === kind);
   }
 
   private *proposing(wanted: Wanted): Steps<Result<Proposal>> {

@@ -24,6 +24,8 @@ export interface WhatIfControl {
   readonly present: number | null;
   /** The present value as shown, such as `3 TB`, `2 TB–4 TB` or `unknown`. */
   readonly presentText: string;
+  /** The value as shown after the edits of a proposal, if they change it. */
+  readonly editedText?: string;
   /** The steps in ascending order, including the present value. Empty if the value cannot be changed. */
   readonly steps: readonly WhatIfStep[];
   /** The index in `steps` of the present value, or else of a typical value to start from. */

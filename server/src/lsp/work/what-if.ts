@@ -22,7 +22,7 @@ export interface WhatIfJobParams extends JobParams {
   readonly form: string;
   /**
    * Limits the job to a quick part. `bars` computes only the budget bars. `verdict` computes everything except the
-   * remedies, which take long to find.
+   * remedies and a replacement of machines, which take long to find.
    */
   readonly stage: WhatIfStage | undefined;
   /** The version whose machines have been bought. The purchase request asks for all others. */
@@ -64,7 +64,9 @@ export function* whatIf(
   const result = comparison.ok ? comparison.result : render(comparison.problem, language);
   const listed = yield* trial.listing(wanted);
   const edits = editsPart(listed.ok ? listed.result.parts : [], view).text;
-  const partsOf = (shown: typeof result) => whatIfParts(trial.controls(), shown, view).text + edits;
+  const controls = yield* trial.controlsAfter(wanted);
+  const replacement = stage === undefined ? yield* trial.replacing(wanted) : undefined;
+  const partsOf = (shown: typeof result) => whatIfParts(controls, shown, view, replacement).text + edits;
   // The remedies are those of the files, so they stay on the page while other values are tried.
   if (stage !== undefined || wanted.edits !== undefined || whatIfKeys.some((key) => key in wanted))
     return partsOf(result);

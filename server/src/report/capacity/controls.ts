@@ -77,8 +77,16 @@ function stepper(control: WhatIfControl, { id, language }: View): Markup {
 
 /** Returns the attribute `data-control`, which passes a control's steps and present value to the page's script. */
 function dataAttribute(control: WhatIfControl): Markup {
-  const { key: name, steps, start, present, presentText } = control;
-  const data: Control = { name, steps, start, present, presentText, shown: displayedValue(control) };
+  const { key: name, steps, start, present, presentText, editedText } = control;
+  const data: Control = {
+    name,
+    steps,
+    start,
+    present,
+    presentText,
+    editedText,
+    shown: displayedValue(control),
+  };
   return html`data-control="${JSON.stringify(data)}"`;
 }
 

@@ -54,6 +54,7 @@ export const whatIfStyle = `${remedyStyle}
 .stepper button { height: 24px; border: 1px solid var(--line); border-radius: 6px; color: var(--link); font-size: 15px; line-height: 1; touch-action: manipulation; }
 .stepper button:hover { border-color: var(--link); }
 .stepper button[aria-disabled=true] { border-color: var(--line); color: var(--faint); opacity: .5; cursor: default; }
+.tried-hardware .acts { margin-top: 8px; font-size: 13px; line-height: 26px; }
 .tried-findings p { display: flex; gap: 8px; align-items: baseline; margin-top: 8px; font-size: 13px; }
 .tried-findings .sign { font-size: 11px; }
 .tried-roles .answer { margin-top: 8px; border-bottom: 0; font-size: 13px; }

@@ -21,6 +21,7 @@ import { rolesTable } from './roles';
 
 const messages = {
   others: tr('Try other values'),
+  replace: tr('Replace them instead'),
   refused: tr('These values cannot be tried'),
   error: tr('New error: {message}'),
   warning: tr('New warning: {message}'),
@@ -34,7 +35,7 @@ const maxShownFindings = 3;
  * The parts below the controls, from top to bottom. `roles` is the table of components, and `folds` is the collapsed
  * calculation.
  */
-const resultNames = ['findings', 'roles', 'bars', 'curve', 'folds'] as const;
+const resultNames = ['hardware', 'findings', 'roles', 'bars', 'curve', 'folds'] as const;
 type Results = Partial<Record<(typeof resultNames)[number], Markup | undefined>>;
 
 /**
@@ -70,12 +71,13 @@ export function barsPart(budgets: readonly Budget[], view: View): Markup {
 
 /**
  * Returns all parts for the tried values. If `result` is a string, it is an error message. The old results then stay,
- * marked as stale.
+ * marked as stale. `replacement` has the edits that buy new machines instead of resizing today's.
  */
 export function whatIfParts(
   controls: readonly WhatIfControl[],
   result: WhatIfResult | string,
   view: View,
+  replacement?: readonly string[],
 ): Markup {
   const { language } = view;
   if (typeof result === 'string') {
@@ -86,9 +88,13 @@ export function whatIfParts(
     } as const;
     return html`${statusPart(refusal, view)}${controlsPart(controls, view)}${resultParts(undefined, view)}`;
   }
-  const { isChanged, before, after, budgets, verdict, notes } = result;
+  const { isChanged, before, after, budgets, verdict, notes, inPlace } = result;
+  const replaceButton =
+    replacement &&
+    html`<button type="button" class="act" data-replacement="${JSON.stringify(replacement)}">${translate(messages.replace, language)}</button>`;
   const results = {
     ...sizingResults(after.size, isChanged ? before.size : null, notes, view),
+    hardware: inPlace ? html`<p class="acts"><span>${inPlace}</span>${replaceButton}</p>` : undefined,
     findings: newFindings(result, language),
     bars: mainBars(budgets, language),
   };
