@@ -25,7 +25,7 @@ import { runAfter } from './drawing/down';
 import type { Histories } from './live/history';
 import { type ProposalStorage, Proposals } from './live/proposals';
 import { StagedRequests } from './live/stages';
-import type { PageMessage, PageUpdate, ProposalUpdate, ReportUpdate } from './messages';
+import type { PageMessage, PageUpdate, ProposalUpdate, ReportUpdate, VersionMessage } from './messages';
 
 /** The debounce delay between an edit and the refresh of the report. */
 const debounceMs = 250;
@@ -116,7 +116,7 @@ export class ReportHost {
     this.proposals = new Proposals(storage);
   }
 
-  /** Shows the report of a document, with today's cluster in the tab *Failures*. */
+  /** Shows the report of a document, with today's version of its clusters. */
   show(uri: string, options: ShowOptions = {}): Promise<void> {
     this.proposals.triedCluster = undefined;
     return this.update(uri, options);
@@ -221,7 +221,7 @@ export class ReportHost {
     } else if (message.type === 'inputs') this.whatIfRequests.handleInputs(message);
     else if (message.type === 'foreseen') void this.whatIfRequests.foresee(message);
     else if (message.type === 'proposals') this.onProposals(message.histories);
-    else if (message.type === 'version') void this.showVersion(message.cluster);
+    else if (message.type === 'version') void this.showVersion(message);
     else if (message.type === 'clear') void this.simulate(undefined);
     else this.editor.handleMessage(message);
   }
@@ -231,7 +231,7 @@ export class ReportHost {
     return path === undefined ? this.uri : this.page?.files?.[path];
   }
 
-  /** Stores the proposals, and keeps the tab *Failures* in step if it shows one of them. */
+  /** Stores the proposals, and keeps the report in step if it shows one of them. */
   private onProposals(histories: Histories): void {
     const before = JSON.stringify(this.proposals.tried);
     this.proposals.save(this.uri, histories);
@@ -243,12 +243,14 @@ export class ReportHost {
     this.refreshSoon();
   }
 
-  /** Opens the tab *Failures* with the proposal for a cluster, or with today's. The same parts stay down. */
-  private async showVersion(cluster: string | undefined): Promise<void> {
+  /** Shows the proposal for a cluster, or today's version. The same parts stay down. */
+  private async showVersion({ cluster, tab }: VersionMessage): Promise<void> {
+    // The page already shows the choice, so it needs the next answer even if that equals the last.
+    if (this.frame) this.frame.html = '';
     this.proposals.triedCluster = cluster;
     const shown = cluster === undefined || this.proposals.canRun(this.shown) ? this.shown : undefined;
     this.markStale('run');
-    await this.update(this.uri, { shown, tab: 'failures' });
+    await this.update(this.uri, { shown, tab });
     // The run ends if this version lacks one of its parts.
     if (shown && this.shown === shown && this.page?.problem !== undefined) await this.simulate(undefined);
   }

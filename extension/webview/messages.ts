@@ -155,9 +155,11 @@ export interface ProposalsMessage {
 
 export type ProposalUpdate = ProposalDone | ProposalsMessage;
 
-/** A click that opens the tab *Failures* with the proposal for a cluster, or without `cluster` with today's. */
-interface VersionMessage {
+/** Chooses the proposal for a cluster, or without `cluster` today's version. */
+export interface VersionMessage {
   readonly type: 'version';
+  /** The tab to open. Without it, the open tab stays. */
+  readonly tab?: 'failures';
   readonly cluster: string | undefined;
 }
 
@@ -196,7 +198,11 @@ export function readMessage(value: unknown): PageMessage | undefined {
   if (value.type === 'act') return readAct(value);
   if (value.type === 'proposals') return { type: 'proposals', histories: readHistories(value.histories) };
   if (value.type === 'version')
-    return { type: 'version', cluster: typeof value.cluster === 'string' ? value.cluster : undefined };
+    return {
+      type: 'version',
+      cluster: typeof value.cluster === 'string' ? value.cluster : undefined,
+      ...(value.tab === 'failures' && { tab: value.tab }),
+    };
   if (value.type === 'simulate') {
     const run = readRun(value);
     return run === undefined ? undefined : { type: 'simulate', ...run };

@@ -19,11 +19,7 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
       workbench.webview().getByRole('tab', { name, ...(selected && { selected }) });
     return workbench.clickUntil(tab(), tab(true));
   };
-  const versionName = () =>
-    workbench
-      .webview()
-      .locator('.cluster > header')
-      .evaluate((heading) => getComputedStyle(heading, '::after').content);
+  const version = () => workbench.webview().getByRole('combobox', { name: 'Showing:' });
   const chip = (role: string) => button(`Take back: Add 1 ${role} machine in z2`);
   const add = async (role: string) => {
     const entry = panel().getByRole('menuitem', { name: role, exact: true });
@@ -55,7 +51,7 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile('kept-work/topology.yaml');
     await workbench.webview().locator('[data-proposes]').waitFor();
     await openTab('Overview');
-    assert.equal(await versionName(), '"Today"');
+    assert.equal(await version().inputValue(), 'today');
     await openTab('Design');
     await chip('TiKV').waitFor();
     await workbench.reload();
@@ -68,9 +64,10 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.clickUntil(button('Try failures'), panel().getByText('This is the proposal'));
     await panel().locator('[data-fail*=new-tikv]:visible').first().click();
     await panel().locator('.down', { hasText: 'new-tikv' }).waitFor();
-    assert.equal(await versionName(), '"Proposal"');
+    assert.equal(await version().inputValue(), 'proposal');
     await workbench.screenshot('kept-1-failed');
-    await workbench.clickUntil(button('Show today'), panel().getByText('This is today’s cluster'));
+    await version().selectOption('today');
+    await panel().getByText('This is the proposal').waitFor({ state: 'detached' });
     await workbench.screenshot('kept-2-today');
     await openTab('Design');
   });

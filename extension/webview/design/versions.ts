@@ -1,12 +1,21 @@
-/** Runs inside the report's page. It renames alternatives, switches the version of *Failures*, and has the keys of undo and redo. */
+/** Runs inside the report's page. It renames alternatives, chooses the version that the tabs show, and has the keys of undo and redo. */
 
-import { on } from '../../../server/src/protocol/page-events';
+import { on, swapEvent } from '../../../server/src/protocol/page-events';
 import type { PageMessage } from '../messages';
 
 export function connectVersions(send: (message: PageMessage) => void): void {
-  on('click', '[data-version]', ({ dataset: { version, cluster } }) =>
-    send({ type: 'version', cluster: version === 'proposal' ? cluster : undefined }),
+  on('click', '[data-version]', ({ dataset: { cluster } }) =>
+    send({ type: 'version', cluster, tab: 'failures' }),
   );
+  on('change', '.version select', (chooser) => {
+    if (!(chooser instanceof HTMLSelectElement)) return;
+    send({ type: 'version', cluster: chooser.value === 'proposal' ? chooser.dataset.cluster : undefined });
+  });
+  // Once the user has chosen an option, a browser ignores the attribute `selected` of a later page.
+  document.addEventListener(swapEvent, () => {
+    for (const option of document.querySelectorAll<HTMLOptionElement>('.version [selected]'))
+      option.selected = true;
+  });
   on('input', '.alternative input', (field) => {
     if (!(field instanceof HTMLInputElement)) return;
     const fields = field.closest('[data-part]')?.querySelectorAll('input') ?? [];

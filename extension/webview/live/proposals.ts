@@ -15,12 +15,12 @@ export const storageKeyOf = (uri: string) => `proposals ${uri}`;
 
 export class Proposals {
   histories: Histories = [];
-  /** The cluster whose proposal the tab *Failures* shows. Undefined if it shows today's. */
+  /** The cluster whose proposal the report shows. Undefined if it shows today's. */
   triedCluster: string | undefined;
 
   constructor(private readonly storage: ProposalStorage | undefined) {}
 
-  /** The proposal that the tab *Failures* shows. */
+  /** The proposal that the report shows. */
   get tried(): ProposalParams['proposal'] {
     const cluster = this.triedCluster;
     const draft = presentOf(this.histories.find(([id]) => id === cluster)?.[1] ?? emptyHistory);

@@ -6,7 +6,7 @@ import { type ReportTab, reportTabs } from '../protocol/requests';
 import { capacityView } from './acts/views';
 import { capacitySection } from './capacity/section';
 import { designFrame } from './compare/tab';
-import { type ProposedReport, versionNames, versionSwitch } from './compare/version';
+import { type ProposedReport, proposalLine, versionChooser } from './compare/version';
 import { drawCluster } from './drawing';
 import { failuresSection } from './failures';
 import { findingList, findingsOutcome } from './findings';
@@ -71,23 +71,24 @@ export function clusterSection(
 ): Markup {
   const { id, language } = view;
   const { size } = cluster;
-  const files = [cluster.file, ...cluster.otherFiles];
-  const outcomes = tabHeadlinesOf(cluster, language);
-  const viewOf = (tab: ReportTab) => ({ ...view, id: `${id}-${tab}` });
-  const failing = proposed?.cluster ?? cluster;
-  const showsProposal = (tab: ReportTab) =>
-    view.hrefOf === undefined && (tab === 'design' || tab === 'capacity' || (tab === 'failures' && proposed));
+  // *Capacity* and *Design* start from today's files, and ask for the proposal themselves.
+  const editsProposal = (tab: ReportTab) => tab === 'capacity' || tab === 'design';
+  const shown = proposed?.cluster ?? cluster;
+  const shownView = { ...view, isProposal: shown !== cluster };
+  const files = [shown.file, ...shown.otherFiles];
+  const outcomes = tabHeadlinesOf(shown, language);
+  const viewOf = (tab: ReportTab) => ({ ...(editsProposal(tab) ? view : shownView), id: `${id}-${tab}` });
   const panels: Readonly<Record<ReportTab, Markup>> = {
-    overview: overviewSection(cluster, outcomes, clusterDrawing(cluster, view), view),
-    failures: failuresSection(failing, outcomes.failures, viewOf('failures'), () =>
-      clusterDrawing(failing, viewOf('failures')),
+    overview: overviewSection(shown, outcomes, clusterDrawing(shown, shownView), shownView),
+    failures: failuresSection(shown, outcomes.failures, viewOf('failures'), () =>
+      clusterDrawing(shown, viewOf('failures')),
     ),
     capacity:
       size !== undefined
         ? capacitySection(size, cluster, capacityView(cluster, viewOf('capacity')))
         : verdictHeading(outcomes.capacity),
     design: designFrame(viewOf('design')),
-    findings: html`${verdictHeading(outcomes.findings)}${findingList(files, view)}${instancesSection(cluster, view)}`,
+    findings: html`${verdictHeading(outcomes.findings)}${findingList(files, shownView)}${instancesSection(shown, shownView)}`,
   };
   const { length: findingCount } = files.flatMap(({ findings }) => findings);
   const findingsBadge =
@@ -95,9 +96,8 @@ export function clusterSection(
       ? undefined
       : html` <span class="count ${outcomes.findings.status === 'ok' ? 'hint' : outcomes.findings.status}">${findingCount}</span>`;
   // Only an editor can reshape a cluster, and only one that is whole.
-  const shownTabs = reportTabs.filter(
-    (tab) => tab !== 'design' || (view.hrefOf === undefined && cluster.survive !== undefined),
-  );
+  const canPropose = view.hrefOf === undefined && cluster.survive !== undefined;
+  const shownTabs = reportTabs.filter((tab) => tab !== 'design' || canPropose);
   const openTab = shownTabs.includes(wantedTab) ? wantedTab : 'overview';
   const tabs = shownTabs.map(
     (tab) =>
@@ -105,13 +105,13 @@ export function clusterSection(
   );
   const bodies = shownTabs.map(
     (tab) =>
-      html`<div class="panel${tab === openTab ? ' open' : ''}" role="tabpanel" id="${id}-${tab}" aria-labelledby="${id}-${tab}-tab"${showsProposal(tab) ? html` data-proposed` : undefined}><p class="panel-title">${translate(tabNames[tab], language)}</p>${tab === 'failures' ? versionSwitch(proposed, view) : undefined}${panels[tab]}</div>`,
+      html`<div class="panel${tab === openTab ? ' open' : ''}" role="tabpanel" id="${id}-${tab}" aria-labelledby="${id}-${tab}-tab"${canPropose && editsProposal(tab) ? html` data-edits` : undefined}><p class="panel-title">${translate(tabNames[tab], language)}</p>${proposed && !editsProposal(tab) ? proposalLine(proposed, view) : undefined}${panels[tab]}</div>`,
   );
   const backLink = isAlone
     ? undefined
     : html`<a class="back" href="#clusters">← ${translate(messages.all, language)}</a>`;
   return html`<section class="cluster${isOpen ? ' open' : ''}" id="${id}">${backLink}
-<header${versionNames(view)}><h2>${cluster.name} <small>${cluster.version}${cluster.isVersionAssumed && translate(messages.assumed, language)}</small></h2><div class="scripted" role="tablist" aria-label="${cluster.name}">${tabs}</div></header>
+<header${canPropose ? html` class="versioned"` : undefined}><h2>${cluster.name} <small>${cluster.version}${cluster.isVersionAssumed && translate(messages.assumed, language)}</small></h2><div class="scripted" role="tablist" aria-label="${cluster.name}">${tabs}</div>${canPropose ? versionChooser(shownView) : undefined}</header>
 ${bodies}</section>`;
 }
 

@@ -39,7 +39,7 @@ export function failuresSection(
     const ratesButton = lacksYear
       ? actionButton({ kind: 'ask', keys: ['failures'] }, translate(ratesLabel, language), view)
       : undefined;
-    return html`<div class="survival"><div class="actions">${editorRequestButton('scenarios', language)}${ratesButton}</div>${answer}</div>`;
+    return html`<div class="survival"><div class="actions">${editorRequestButton('scenarios', view)}${ratesButton}</div>${answer}</div>`;
   }
   const runSections = simulations.map((run, index) =>
     simulationSection(run, cluster, failuresView(cluster, { ...view, id: `${id}-run-${index + 1}` }, run)),

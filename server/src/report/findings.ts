@@ -55,7 +55,9 @@ export function findingList(files: readonly CheckedFile[], view: View): Markup {
 }
 
 function findingItem(path: string, finding: FindingResult, view: View): Markup {
-  const { severity, code, message, range, related, fixes } = finding;
+  const { severity, code, message, range, fixes } = finding;
+  // The other places mean nothing without their lines.
+  const related = view.isProposal ? [] : finding.related;
   const { language } = view;
   const link = (relatedPlace: (typeof related)[number]) =>
     placeLink(relatedPlace.path, relatedPlace.range.start, view);
@@ -70,7 +72,7 @@ function findingItem(path: string, finding: FindingResult, view: View): Markup {
     ...(repeatLinks.length === 0 ? [] : [html`<p>${repeatLinks}</p>`]),
   ];
   const buttons = fixes.flatMap((fix) => fixButton(path, finding, fix, view) ?? []);
-  // A saved page has no buttons, so it lists the titles of the fixes.
+  // A saved page and a proposal have no buttons, so they list the titles of the fixes.
   const fixesMarkup =
     buttons.length > 0
       ? html`<p class="acts">${buttons}</p>`

@@ -13,6 +13,8 @@ export interface Links {
    * links.
    */
   readonly hrefOf?: (path: string) => string | undefined;
+  /** True if the section shows a proposal. Its lines are in no file yet, so nothing may link to a file or change one. */
+  readonly isProposal?: boolean;
 }
 
 /** A failure domain that is down, with the ids of its nodes. */
@@ -52,8 +54,15 @@ const editorRequestLabels = {
  * Returns a link to a place in a file. An editor jumps to `data-line`. A browser opens the file if `hrefOf` gives a
  * link.
  */
-export function placeLink(path: string, position: Position, { hrefOf }: Links, text?: string): Markup {
-  const label = text ?? `${path.split('/').at(-1)}:${position.line + 1}`;
+export function placeLink(
+  path: string,
+  position: Position,
+  { hrefOf, isProposal }: Links,
+  text?: string,
+): Markup {
+  const fileName = path.split('/').at(-1);
+  if (isProposal) return html`<span>${text ?? fileName}</span>`;
+  const label = text ?? `${fileName}:${position.line + 1}`;
   const placeAttributes = html`data-path="${path}" data-line="${position.line}" data-character="${position.character}"`;
   if (hrefOf === undefined)
     return html`<button type="button" class="link" ${placeAttributes}>${label}</button>`;
@@ -70,19 +79,23 @@ export function tabLink(tab: ReportTab, label: Markup | string, { id }: View, cs
   return html`<a class="${cssClass}" href="#${/^cluster-\d+/.exec(id)?.[0]}-${tab}">${label}</a>`;
 }
 
-/** Returns a hidden button that an editor reveals and handles. */
-export function editorRequestButton(request: keyof typeof editorRequestLabels, language: Language): Markup {
+/** Returns a hidden button that an editor reveals and handles. All but `clear` work on today's files. */
+export function editorRequestButton(
+  request: keyof typeof editorRequestLabels,
+  { language, isProposal }: View,
+): Markup | undefined {
+  if (isProposal && request !== 'clear') return undefined;
   return html`<button type="button" class="again" data-ask="${request}" hidden>${translate(editorRequestLabels[request], language)}</button>`;
 }
 
-/** Returns a button that changes files, or undefined in a saved page, which has no editor to make the change. */
+/** Returns a button that changes files, or undefined for a proposal and in a saved page, which has no editor. */
 export function actionButton(
   action: ReportAction,
   label: Markup | string,
-  { hrefOf, cluster }: View,
+  { hrefOf, cluster, isProposal }: View,
   cssClass = 'act',
 ): Markup | undefined {
-  if (hrefOf !== undefined) return undefined;
+  if (hrefOf !== undefined || isProposal) return undefined;
   const clusterAttribute = cluster === undefined ? undefined : html` data-cluster="${cluster}"`;
   return html`<button type="button" class="${cssClass}" data-act="${JSON.stringify(action)}"${clusterAttribute}>${label}</button>`;
 }

@@ -8,7 +8,7 @@ import type { ReportTab, Shown } from '../protocol/requests';
 import { clusterSection, tabHeadlinesOf, tabNames } from './cluster';
 import type { ProposedReport } from './compare/version';
 import { findingList } from './findings';
-import { actionButton, type Links, type View } from './links';
+import type { Links, View } from './links';
 import { html, type Markup, prose, resolveShellSentences, trusted } from './markup';
 import { pageScript } from './script';
 import { pageStyle } from './style';
@@ -32,7 +32,6 @@ const messages = {
   cluster: tr('Cluster'),
   unknown: tr('Unknown'),
   otherFiles: tr('Other files'),
-  save: tr('Save this report as a page…'),
 };
 
 export interface PageOptions extends Links, Pick<View, 'down'> {
@@ -56,15 +55,18 @@ export function reportPage(
   // The index of the cluster that the page opens with, or -1 for the list of clusters.
   const openIndex = simulatedIndex < 0 && (hasOneCluster || tab !== undefined) ? 0 : simulatedIndex;
   const viewOf = (id: string): View => ({ ...links, language, id });
+  const withOtherFiles = (cluster: ClusterReport) =>
+    hasOneCluster ? { ...cluster, otherFiles: [...cluster.otherFiles, ...otherFiles] } : cluster;
+  const proposal = proposed?.cluster ? { ...proposed, cluster: withOtherFiles(proposed.cluster) } : proposed;
   const sections = clusters.map((cluster, index) =>
     clusterSection(
-      hasOneCluster ? { ...cluster, otherFiles: [...cluster.otherFiles, ...otherFiles] } : cluster,
+      withOtherFiles(cluster),
       { ...viewOf(`cluster-${index + 1}`), cluster: cluster.id },
       {
         tab: tab ?? (index === simulatedIndex ? 'failures' : 'overview'),
         isOpen: index === openIndex,
         isAlone: hasOneCluster,
-        proposed: proposed?.cluster.id === cluster.id ? proposed : undefined,
+        proposed: proposal?.id === cluster.id ? proposal : undefined,
       },
     ),
   );
@@ -77,7 +79,7 @@ export function reportPage(
 <h1 class="unseen">${data.title}</h1>
 ${hasOneCluster ? sections : html`${listSection}${sections}`}
 <p class="notice" role="status"></p>
-<footer>Regionwise ${madeBy.version}${madeBy.command && html` · <code>${madeBy.command}</code>`} ${actionButton({ kind: 'report' }, translate(messages.save, language), viewOf(''), 'link')}</footer>
+<footer>Regionwise ${madeBy.version}${madeBy.command && html` · <code>${madeBy.command}</code>`}</footer>
 </main>`;
   const isSaved = links.hrefOf !== undefined;
   return wholePage(data.title, language, pageStyle, body, isSaved);

@@ -68,8 +68,8 @@ export function simulationSection(result: SimulateResult, cluster: ClusterReport
         : format(messages.failure, { failure: joinList(result.failedNames, language) });
   // `view.down` lists the failed parts. It is set only if the user builds the failure by clicking in the drawing.
   const buttons = [
-    view.down && editorRequestButton('save', language),
-    (['another', 'compare', 'clear'] as const).map((request) => editorRequestButton(request, language)),
+    view.down && editorRequestButton('save', view),
+    (['another', 'compare', 'clear'] as const).map((request) => editorRequestButton(request, view)),
   ];
   // Omit the summary's `subject`, because the title already says what was simulated.
   const summary = { ...simulateSummary(result, { language, input: cluster.input }), subject: [] };

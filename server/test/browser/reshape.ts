@@ -55,7 +55,6 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
       await tab.getByText(/more rows are equal/).press('Enter');
       await equalRow.waitFor({ state });
     }
-    assert.ok(await report.getByText('Save this report').isHidden());
     assert.deepEqual(await audit(await frame(), everyRule), []);
     await page.emulateMedia({ colorScheme: 'dark' });
     assert.deepEqual(await audit(await frame(), coloursOnly), []);

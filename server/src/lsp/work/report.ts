@@ -10,6 +10,7 @@ import { filesAbout, planPath, proposalOf, withScenarioInstances } from '#core/w
 import type { BrokenFile } from '../../protocol/report-page';
 import type { OutcomeLine, ReportTab, Shown } from '../../protocol/requests';
 import { takesDown } from '../../protocol/run-name';
+import type { ProposedReport } from '../../report/compare/version';
 import { reportPage } from '../../report/page';
 import { version } from '../../version';
 import { toRange } from '../convert';
@@ -30,7 +31,7 @@ export interface ReportJobParams extends JobParams {
   /** The parameters with which these simulations were requested. */
   readonly shown?: Shown;
   readonly tab?: ReportTab | undefined;
-  /** The proposal that the tab *Failures* shows. The simulations are then those of the proposal. */
+  /** The proposal that the report shows. The simulations are then those of the proposal. */
   readonly tried?: Tried | undefined;
   /** The version whose machines have been bought. */
   readonly bought?: DeployedFiles | undefined;
@@ -86,7 +87,10 @@ export function* report(
   const proposal = opened?.ok ? opened.result : undefined;
   const section =
     proposal && (yield* dataOf(proposal.analysis)).clusters.find(({ id }) => id === tried?.cluster);
-  const proposed = section && { cluster: section, titles: proposal.titles };
+  const proposed: ProposedReport | undefined =
+    tried && opened?.ok === false
+      ? { id: tried.cluster, problem: render(opened.problem, language) }
+      : section && { id: section.id, cluster: section, titles: proposal.titles };
   const simulated = proposal?.analysis ?? analysis;
   const isPending = ({ id, path: clusterPath, size }: ClusterReport) => {
     const cluster = analysis.clusters.find(
@@ -131,7 +135,7 @@ export function* report(
       ? downParts(cluster, simulated.plans.get(cluster), requestedRuns)
       : undefined;
   // The lines of a proposal are in no file, and its run must not be restored on today's cluster.
-  if (proposed)
+  if (proposed?.cluster)
     return {
       ...pageInfo,
       html: reportPage(data, {

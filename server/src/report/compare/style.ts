@@ -7,7 +7,6 @@ import { versionStyle } from './version';
  * - `.tool` is a button of the toolbar, `.plus` adds a node to a zone, `.one-more` to a row of it, and `.edit` is the chip of one edit.
  * - `.new` marks a node that the proposal adds, and `.misfit` an edit that cannot be made.
  * - `.dragged` is the machine under the pointer, and `.target` the zone in which it would land.
- * - The tab has its own button that saves a page, so it hides that of the report's footer.
  */
 export const designStyle = `${tableStyle}${alternativesStyle}${versionStyle}
 .reshape { container-type: inline-size; overflow-anchor: none; }
@@ -43,7 +42,6 @@ p.misfit { display: flex; gap: 8px; align-items: baseline; margin-top: 8px; font
 .reshape > .acts { position: sticky; bottom: 0; margin: 4px 0 0; padding: 8px 0; background: var(--bg); }
 html:has(.panel.open .reshape) { scroll-padding-bottom: 72px; }
 .reshape > .acts [aria-disabled=true] { display: none; }
-html:has(.cluster.open .panel.open .reshape) footer button { display: none; }
 .reshape .notes { color: var(--faint); font-size: 12.5px; }
 @container (max-width: 600px) { .reshape [data-part=status] { min-height: 112px; } .options { font-size: 12.5px; } .options :is(th, td) { padding-right: 8px; } }
 @media (forced-colors: active) { .shape .cards :is(.store, .chip).new { border-color: Highlight; } .edit { border-color: CanvasText; } }`;

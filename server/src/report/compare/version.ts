@@ -1,53 +1,62 @@
 /**
- * Says which version of a cluster a tab shows: today's or the proposal. The page's script sets `data-proposes` on a cluster
- * that has a proposal. Without one, there is only one version, and nothing is said.
+ * Draws the control that chooses which version of a cluster the tabs show: today's or the proposal. The page's script sets
+ * `data-proposes` on a cluster that has a proposal. Without one, there is only one version, and the control is hidden.
  */
 
 import { formatIn, tr } from '#core/base';
 import type { ClusterReport } from '#core/model';
 import type { View } from '../links';
-import { html, type Markup } from '../markup';
+import { html, type Markup, prose } from '../markup';
 
 const messages = {
+  showing: tr('Showing:'),
   today: tr('Today'),
   proposal: tr('Proposal'),
-  isToday: tr('This is today’s cluster, without your proposal.'),
+  always: tr('This tab edits the proposal, so it always shows it.'),
   isProposal: tr('This is the proposal: {edits}'),
-  toToday: tr('Show today'),
-  toProposal: tr('Show the proposal'),
+  refused: tr('This is today’s cluster, because the proposal cannot be shown. {problem}'),
 };
 
-/** The name takes no room, so the first edit moves nothing. The last rule hides the buttons that would act on today's files. */
+/**
+ * The control takes its room from the cluster's name, so the first edit moves nothing. A tab that edits the proposal has
+ * plain text in its place. The panels fade while the chosen option is not yet the one that the page was drawn for.
+ */
 export const versionStyle = `
-[data-proposes] > header::after { content: attr(data-today); position: absolute; right: 0; bottom: -9px; padding: 1px 8px; background: var(--bg); border: 1px solid var(--faint); border-radius: 10px; font-size: 12px; font-weight: 400; line-height: 1; white-space: nowrap; }
-[data-proposes]:has(> .open[data-proposed]) > header::after { content: attr(data-proposal); border-color: var(--link); color: var(--link); }
-.version { display: none; flex-wrap: wrap; align-items: center; gap: 4px 10px; margin: 10px 0; font-size: 13px; overflow-wrap: anywhere; }
-:is([data-proposes], [data-proposed]) .version { display: flex; }
-[data-proposed] .version ~ * :is([data-ask]:not([data-ask=clear]), .act[data-act], [data-line].link) { display: none; }`;
+.version { display: none; order: 1; align-items: center; gap: 6px; color: var(--faint); font-size: 12.5px; white-space: nowrap; }
+[data-proposes] .version { display: flex; }
+.version :is(select, b) { height: 24px; padding: 0 4px; border: 1px solid var(--faint); border-radius: 6px; background: var(--bg); color: var(--fg); font: inherit; line-height: 22px; }
+.version select:has([value=proposal]:checked) { border-color: var(--link); color: var(--link); }
+.version b { padding: 0 8px; border-color: transparent; background: color-mix(in srgb, var(--link) 11%, var(--bg)); }
+.cluster:has(> .open[data-edits]) .version select, .cluster:not(:has(> .open[data-edits])) .version b { display: none; }
+.versioned:has(option:checked:not([selected])) ~ .panel:not([data-edits]), [data-stale=run] .proposed ~ .findings, [data-stale=run] .proposed ~ * .answer-rows { opacity: .35; }
+.versioned [role=tablist] { order: 2; }
+.cluster > .versioned h2 { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.proposed { margin: 10px 0; overflow-wrap: anywhere; }
+@media (width > 540px) { .cluster > .versioned { flex-wrap: nowrap; gap: 16px; } }
+@media (540px < width < 720px) { .version label { position: absolute; clip-path: inset(50%); } }
+@media (width <= 540px) { .version { position: absolute; top: 6px; right: 0; } [data-proposes] > .versioned h2 { padding-right: 165px; } }`;
 
-/** The proposal that the tab *Failures* shows in the place of today's cluster. */
-export interface ProposedReport {
-  readonly cluster: ClusterReport;
-  readonly titles: readonly string[];
+/** The proposal that *Overview*, *Failures* and *Findings* show in the place of the cluster with this id, or why they cannot. */
+export type ProposedReport = { readonly id: string } & (
+  | { readonly cluster: ClusterReport; readonly titles: readonly string[] }
+  | { readonly cluster?: undefined; readonly problem: string }
+);
+
+/** Returns the control for the tab bar. */
+export function versionChooser({ id, language, cluster, isProposal }: View): Markup {
+  const format = formatIn(language);
+  const options = (['today', 'proposal'] as const).map(
+    (version) =>
+      html`<option value="${version}"${version === (isProposal ? 'proposal' : 'today') ? html` selected` : undefined}>${format(messages[version])}</option>`,
+  );
+  return html`<div class="version"><label for="${id}-version">${format(messages.showing)}</label><select id="${id}-version" data-cluster="${cluster}">${options}</select><b title="${format(messages.always)}">${format(messages.proposal)}</b></div>`;
 }
 
-/** Returns the attributes of a cluster's heading, from which the style sheet takes the name of the version. */
-export function versionNames({ hrefOf, language }: View): Markup | undefined {
+/** Returns the first line of a tab for which the proposal is chosen. */
+export function proposalLine(proposed: ProposedReport, { language }: View): Markup {
   const format = formatIn(language);
-  return hrefOf
-    ? undefined
-    : html` data-today="${format(messages.today)}" data-proposal="${format(messages.proposal)}"`;
-}
-
-/** Returns the first line of the tab *Failures*, with the button that switches to the other version. */
-export function versionSwitch(
-  proposed: ProposedReport | undefined,
-  { hrefOf, language, cluster }: View,
-): Markup | undefined {
-  const format = formatIn(language);
-  const sentence = proposed
+  const sentence = proposed.cluster
     ? format(messages.isProposal, { edits: proposed.titles.join(' · ') })
-    : format(messages.isToday);
-  if (hrefOf !== undefined) return proposed && html`<p>${sentence}</p>`;
-  return html`<p class="version"><span>${sentence}</span><button type="button" class="again" data-version="${proposed ? 'today' : 'proposal'}" data-cluster="${cluster}">${format(proposed ? messages.toToday : messages.toProposal)}</button></p>`;
+    : prose(format(messages.refused, { problem: proposed.problem }));
+  return html`<p class="proposed note">${sentence}</p>`;
 }

@@ -73,7 +73,10 @@ export function leadOf(cluster: ClusterReport, outcomes: TabHeadlines, view: Vie
   if (outcome.status === 'ok')
     return {
       outcome,
-      reason: survive?.outcome.assumes ?? (size?.outcome.status === 'ok' ? size.answer : undefined),
+      // The answer of `size` says that nothing must be ordered, but a proposal may have new machines.
+      reason:
+        survive?.outcome.assumes ??
+        (size?.outcome.status === 'ok' && !view.isProposal ? size.answer : undefined),
     };
   // The step below the headline names the nodes that are down.
   if (cluster.restart !== undefined) return { outcome };

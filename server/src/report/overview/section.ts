@@ -48,5 +48,5 @@ export function overviewSection(
         )
       : copyButton(purchaseRequest(size, language), translate(copyRequestLabel, language), language));
   return html`<div class="overview">${button && html`<div class="actions">${button}</div>`}${verdictHeading(outcome)}${reason && html`<p class="about">${prose(reason)}</p>`}
-${cluster.restart && nextSteps([cluster.restart], { ...view, id: `${view.id}-restart` })}${answerRows(cluster, outcomes, view)}${drawing}${chipRows({ ...view, chips: rankedChips }).shown}${copyRequestButton && html`<p class="acts">${copyRequestButton}</p>`}</div>`;
+${cluster.restart && nextSteps([cluster.restart], { ...view, id: `${view.id}-restart` })}${answerRows(cluster, outcomes, view)}${drawing}${chipRows({ ...view, chips: rankedChips }).shown}${copyRequestButton && !view.isProposal ? html`<p class="acts">${copyRequestButton}</p>` : undefined}</div>`;
 }

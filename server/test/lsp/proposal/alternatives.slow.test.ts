@@ -121,6 +121,25 @@ describe('language server: alternatives and the proposal', () => {
       assert.deepEqual(JSON.parse(json.replace(/&quot;|&#34;/g, '"')).to, expected);
     });
 
+  it('says why the report cannot show a proposal', async () => {
+    const proposal = { wanted: { 'tiflash-write': '2' } };
+    const { html } = await client.request<{ html: string }>('regionwise/report', { uri, proposal });
+    assert.match(html, /value="today" selected.*the proposal cannot be shown/s);
+  });
+
+  it('saves a page with a verdict for each option, and names hardware at the old price', async () => {
+    count++;
+    const priced = filesOf({ ...threeZones, plan: `${threeZones.plan}\nprices: { node: 1 USD/h }\n` });
+    for (const { path, text } of priced.toReversed()) uri = client.openAt(uriOf(path), text);
+    listUri = uriOf('topology.alternatives/list.json');
+    await keep('add 1 tidb');
+    const action = { kind: 'page', wanted: { edits: 'replace tidb cpu=64' } };
+    const answer = await client.request<ReportActionAnswer>('regionwise/reportAction', { uri, action });
+    const text = 'page' in answer ? textOf(answer.page.html) : '';
+    assert.match(text, /✓ ?Alternative 1 .*✓ ?Proposal .*Today Save as SVG/);
+    assert.match(text, /(?<!, )Proposal: The new hardware is priced like today’s/);
+  });
+
   it('fails a proposal, and draws nothing on today’s lines', async () => {
     const simulate = (proposal?: object) =>
       client.request<SimulateAnswer>('regionwise/simulate', { uri, fail: 'zone=z1', proposal });

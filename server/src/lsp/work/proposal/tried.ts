@@ -1,4 +1,4 @@
-/** Opens a proposal for the tab *Failures*, so that it can be failed before it is applied. */
+/** Opens a proposal for the report, so that it can be read and failed before it is applied. */
 
 import { type Language, type Result, remembered } from '#core/base';
 import { type Analysis, analyse } from '#core/check';
