@@ -188,7 +188,8 @@ function timeline(
   const chartWithControls = html`<ul class="legend">${legend}</ul>${chart}
 <p class="moment"><button type="button" class="again scripted" data-pause="${format(messages.pause)}">${format(messages.play)}</button><b>${time}</b><span data-text>${initialMoment?.text}</span></p>`;
   // `survive.alone` holds the effect of losing each single failure domain or process.
-  const picture = drawCluster(shown, cluster.survive?.alone ?? [], appearance, {
+  const rows = shown.rows.map((row) => ({ ...row, lines: row.linesWithoutFill }));
+  const picture = drawCluster({ ...shown, rows }, cluster.survive?.alone ?? [], appearance, {
     ...view,
     cluster: cluster.id,
   });

@@ -60,13 +60,21 @@ export function rowsOf(
       key === sharedRow
         ? [format(count === 1 ? messages.oneShared : messages.shared, { count }), roles]
         : [roles, count > 1 && count < instances.length ? format(messages.onMachines, { count }) : ''];
-    const sizes = described ? sizeLines(new Set(instances.map(({ id }) => id)), described, language) : [];
-    return { key, name, title, lines: [...lines, ...sizes].filter(Boolean).map(withUnbrokenAmounts) };
+    const sizes = described && sizeLines(new Set(instances.map(({ id }) => id)), described, language);
+    const linesWith = (disk = '') =>
+      [...lines, sizes?.machine ?? '', disk].filter(Boolean).map(withUnbrokenAmounts);
+    return {
+      key,
+      name,
+      title,
+      lines: linesWith(sizes?.filledDisk || sizes?.disk),
+      linesWithoutFill: linesWith(sizes?.disk),
+    };
   });
 }
 
 /** Returns the cores and the memory of the machines or Pods, and the size and the fill of the stores' disks. */
-function sizeLines(ids: ReadonlySet<string>, described: Description, language: Language): string[] {
+function sizeLines(ids: ReadonlySet<string>, described: Description, language: Language) {
   const format = formatIn(language);
   const { cluster } = described.demand.subject;
   const instances = cluster.instances.filter(({ id }) => ids.has(id));
@@ -89,10 +97,11 @@ function sizeLines(ids: ReadonlySet<string>, described: Description, language: L
   const fills = disk ? stores.map(({ id }) => fillsOf(described).get(id)) : [];
   const percent = rangeOf(fills, (fill) => String(Math.round(100 * fill)));
   const filled = fills.some((fill = 0) => fill > 1) ? messages.overfull : messages.full;
-  return [
-    [cores && format(messages.cores, { cores }), memory].filter(Boolean).join(' · '),
-    disk && format(percent ? filled : messages.disk, { size: disk, percent }),
-  ];
+  return {
+    machine: [cores && format(messages.cores, { cores }), memory].filter(Boolean).join(' · '),
+    disk: disk && format(messages.disk, { size: disk }),
+    filledDisk: percent && format(filled, { size: disk, percent }),
+  };
 }
 
 /** Returns the size of a machine or a Pod. The limits of a process say nothing about its machine. */

@@ -32,9 +32,13 @@ export const versionStyle = `
 .versioned [role=tablist] { order: 2; }
 .cluster > .versioned h2 { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .proposed { margin: 10px 0; overflow-wrap: anywhere; }
-@media (width > 540px) { .cluster > .versioned { flex-wrap: nowrap; gap: 16px; } }
-@media (540px < width < 720px) { .version label { position: absolute; clip-path: inset(50%); } }
-@media (width <= 540px) { .version { position: absolute; top: 6px; right: 0; } [data-proposes] > .versioned h2 { padding-right: 165px; } }`;
+@media (width > 740px) { .cluster > .versioned { flex-wrap: nowrap; gap: 16px; } }
+@media (width <= 740px) {
+  .versioned ~ .panel { --below-header: 74px; }
+  .cluster > .versioned h2 { flex: 1 1 100%; margin-bottom: -4px; }
+  [data-proposes] > .versioned h2 { padding-right: 165px; }
+  .version { position: absolute; top: 6px; right: 0; }
+}`;
 
 /** The proposal that *Overview*, *Failures* and *Findings* show in the place of the cluster with this id, or why they cannot. */
 export type ProposedReport = { readonly id: string } & (

@@ -124,7 +124,7 @@ describe('language server: alternatives and the proposal', () => {
   it('says why the report cannot show a proposal', async () => {
     const proposal = { wanted: { 'tiflash-write': '2' } };
     const { html } = await client.request<{ html: string }>('regionwise/report', { uri, proposal });
-    assert.match(html, /value="today" selected.*the proposal cannot be shown/s);
+    assert.match(html, /the proposal cannot be shown\. The cluster has no value “tiflash-write”/);
   });
 
   it('saves a page with a verdict for each option, and names hardware at the old price', async () => {

@@ -27,6 +27,8 @@ export interface PictureRow {
   readonly title: string;
   /** The lines below the title, such as the size of the machines. */
   readonly lines: readonly string[];
+  /** The same lines for a simulation, in which the fill of the disks changes. */
+  readonly linesWithoutFill: readonly string[];
 }
 
 /** A frame around zones. The zones that are in no city share a frame without a `node`. */
