@@ -21,6 +21,7 @@ import {
 } from '../../server/src/protocol/requests';
 import { type WhatIfAnswer, type WhatIfParams, whatIfRequest } from '../../server/src/protocol/what-if';
 import type { Actions } from './acts/actions';
+import { answerEditForm } from './design/form-messages';
 import { runAfter } from './drawing/down';
 import type { Histories } from './live/history';
 import { type ProposalStorage, Proposals } from './live/proposals';
@@ -219,6 +220,7 @@ export class ReportHost {
         return this.refresh();
       });
     } else if (message.type === 'inputs') this.whatIfRequests.handleInputs(message);
+    else if (message.type === 'edit-form') void answerEditForm(this.editor, this.uri, message);
     else if (message.type === 'foreseen') void this.whatIfRequests.foresee(message);
     else if (message.type === 'proposals') this.onProposals(message.histories);
     else if (message.type === 'version') void this.showVersion(message);

@@ -2,11 +2,13 @@
  * Defines the messages between a webview's page and the extension. A page is not trusted, so its messages are
  * validated. A *run* is what a page simulates: a failure, an operation or a scenario.
  */
+
 import type { LossVerdict } from '../../server/src/protocol/loss-verdict';
 import type { BrokenFile } from '../../server/src/protocol/report-page';
 import { type ReportPlace, type Run, runOperations, type Shown } from '../../server/src/protocol/requests';
 import type { WantedValues } from '../../server/src/protocol/what-if';
 import { type ActMessage, readAct } from './acts/message';
+import { type EditFormMessage, type EditFormUpdate, readEditForm } from './design/form-messages';
 import { type Histories, readHistories } from './live/history';
 
 /** A click on an element that links to a place in the source. */
@@ -153,7 +155,7 @@ export interface ProposalsMessage {
   readonly histories: Histories;
 }
 
-export type ProposalUpdate = ProposalDone | ProposalsMessage;
+export type ProposalUpdate = ProposalDone | ProposalsMessage | EditFormUpdate;
 
 /** Chooses the proposal for a cluster, or without `cluster` today's version. */
 export interface VersionMessage {
@@ -167,6 +169,7 @@ export type PageMessage =
   | ProposalsMessage
   | VersionMessage
   | ActMessage
+  | EditFormMessage
   | ReadyMessage
   | InputsMessage
   | ForeseenMessage
@@ -196,6 +199,7 @@ export interface PageState {
 export function readMessage(value: unknown): PageMessage | undefined {
   if (!isRecord(value)) return undefined;
   if (value.type === 'act') return readAct(value);
+  if (value.type === 'edit-form') return readEditForm(value);
   if (value.type === 'proposals') return { type: 'proposals', histories: readHistories(value.histories) };
   if (value.type === 'version')
     return {

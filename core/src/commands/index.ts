@@ -25,6 +25,7 @@ export {
   withSaving,
   withTriedRemedies,
 } from './size';
+export { answeringForm, type FormRequest } from './what-if/answer-form';
 export { type CapacityHeadline, filesHeadline } from './what-if/headline';
 export type { ProposalPart } from './what-if/proposing';
 export type { Prospects } from './what-if/prospects';

@@ -1,7 +1,8 @@
 /**
  * Exports the code that writes a cluster's files. `design/` writes them from a workload, `new/` from a few answers,
  * and `import/` from a running cluster. `plan/` asks the user for the keys that a plan lacks, and `what-if/` writes
- * other values into the files. `reshape/` has the edits that change a cluster's shape.
+ * other values into the files. `reshape/` has the edits that change a cluster's shape, and `edit-forms/` the
+ * forms that ask for their values.
  */
 
 export { answerPlan } from './design/answer-fields';
@@ -10,6 +11,8 @@ export { relativeCostsNote } from './design/catalogue';
 export { startFromDesign } from './design/counted-start';
 export { costingObjectives, type Designed, designing } from './design/design';
 export { askWorkload } from './design/wizard';
+export type { EditFormKind } from './edit-forms/all';
+export type { EditField, EditForm } from './edit-forms/edit-form';
 export { addToImport } from './import/addition';
 export { type EarlierImport, importedPaths } from './import/earlier';
 export { dumpPath } from './import/from-dumps';
@@ -34,7 +37,13 @@ export { planDraft } from './plan/draft';
 export type { AnswerField } from './plan/field';
 export type { PlanFlags } from './plan/flags';
 export { answerForm } from './plan/form';
-export { type ReshapeChoices, reshapeChoices } from './reshape/choices';
+export {
+  type EditChoice,
+  machinesToPlace,
+  nextChoices,
+  type ReshapeChoices,
+  reshapeChoices,
+} from './reshape/choices';
 export { editsAt } from './reshape/line-choices';
 export {
   nodeKeys,

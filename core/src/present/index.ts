@@ -2,6 +2,7 @@
 
 export { type Baseline, baselineOf, readBaseline, withoutBaselineFindings } from './baseline';
 export { changeDocument, changeHeadings, maxLinksPerStep, stepFacts } from './change-document';
+export { addressOf, componentKeyOf, machinesIn } from './picture/machines';
 export { pictureOf } from './picture/picture';
 export { sarif } from './sarif';
 export { changeSummary } from './summaries/change';

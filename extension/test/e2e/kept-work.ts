@@ -93,7 +93,8 @@ export async function keptWork(workbench: Workbench, editor: Editor, tally: Tall
     await column('Alternative 1').waitFor({ state: 'detached' });
     assert.deepEqual(stored(), [{ name: 'More in z2', edits: ['add 1 tidb zone=z2', 'add 1 tikv zone=z2'] }]);
     await clearToasts();
-    await workbench.clickUntil(button('Apply: More in z2'), workbench.tab('Change plan'));
+    await workbench.clickUntil(button('Apply: More in z2'), button('Write the files'));
+    await workbench.clickUntil(button('Write the files'), workbench.tab('Change plan'));
     await workbench.save();
     assert.match(read('topology.yaml'), /new-tikv-1\.invalid/);
     assert.deepEqual(stored(), []);

@@ -21,6 +21,7 @@ import { journey } from './journey';
 import { keptWork } from './kept-work';
 import { lenses } from './lenses';
 import { outcomes } from './outcomes';
+import { ownMachines } from './own-machines';
 import { palette } from './palette';
 import { planning } from './plan';
 import { purchases } from './purchases';
@@ -45,6 +46,7 @@ const walks = {
   whatIf,
   purchases,
   reshape,
+  ownMachines,
   keptWork,
   closedFiles,
   design,

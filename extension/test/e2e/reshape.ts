@@ -97,7 +97,11 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
     'two cities stand beside today and the alternative, and are saved as one page',
     async () => {
       await choose(button('Layout: Three zones ▾'), 'Two cities');
-      await choose(button('zone z1'), 'Keep the leaders here');
+      await tab().getByRole('radio', { name: 'z3' }).check();
+      await button('Propose').click();
+      await button(/^Take back: Two cities/).waitFor();
+      await workbench.clickUntil(button('zone z1'), button('Keep the leaders here'));
+      await button('Keep the leaders here').click();
       await tab().getByText('★ leaders').waitFor();
       await choose(button('Add a node in z2'), 'TiDB');
       await row('One region fails', /✓ west\s+✕ east/);
@@ -121,9 +125,10 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
   await tally.step('typing makes the edits again, and Apply writes them all at once', async () => {
     await workbench.goTo(1, 2);
     await workbench.type(' New.');
-    await button('Take back: Two cities').waitFor();
+    await button(/^Take back: Two cities/).waitFor();
     await settled();
-    await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
+    await workbench.clickUntil(button('Apply'), button('Write the files'));
+    await workbench.clickUntil(button('Write the files'), workbench.tab('Change plan'));
     await workbench.save();
     assert.match(
       read('orders.yaml'),

@@ -39,6 +39,7 @@ export function connectActs(post: (message: ActMessage) => void): void {
   });
 }
 
+/** A button with `data-form` asks for values first, and its form posts the action. */
 function buttonOf({ target }: Event): HTMLElement | null {
-  return target instanceof Element ? target.closest<HTMLElement>('[data-act]') : null;
+  return target instanceof Element ? target.closest<HTMLElement>('[data-act]:not([data-form])') : null;
 }

@@ -8,21 +8,27 @@ const dragThresholdPx = 6;
 
 type OnEdit = (element: HTMLElement, edit: string, undoes: boolean) => void;
 
-export function connectGestures(onEdit: OnEdit): void {
+/** `onForm` opens the form that a button names. Its `opener` is that button, or the one that opened its menu. */
+export function connectGestures(
+  onEdit: OnEdit,
+  onForm: (button: HTMLElement, opener: HTMLElement) => void,
+): void {
   /** The button that opened the menu. */
   let opener: HTMLElement | undefined;
   connectArrowKeys('.shape', 'button');
-  connectArrowKeys('.menu', 'button:not([hidden])');
+  connectArrowKeys('.menu', 'button');
   on('click', '[data-menu]', (button) => {
     opener = button;
     openMenu(button);
   });
-  on('click', '[data-edit]', (button) => {
+  on('click', '[data-edit], [data-form]', (button, { detail }) => {
     const menu = button.closest<HTMLElement>('.menu');
-    const edit = (button.dataset.edit ?? '').replace('{}', () => opener?.dataset.subject ?? '').trim();
     menu?.hidePopover();
     if (menu) opener?.focus({ preventScroll: true });
-    onEdit(button, edit, 'undoes' in button.dataset);
+    const edit = button.dataset.edit?.replace('{}', () => opener?.dataset.subject ?? '').trim();
+    if (edit !== undefined) onEdit(button, edit, 'undoes' in button.dataset);
+    // A double click on *Apply* must not apply twice.
+    else if (detail <= 1) onForm(button, (menu && opener) ?? button);
   });
   on('keydown', '.menu', (menu, event) => {
     if (event.key !== 'Escape' && event.key !== 'Tab') return;
@@ -34,17 +40,15 @@ export function connectGestures(onEdit: OnEdit): void {
     if (key === 'Delete') onEdit(part, `remove ${part.dataset.subject}`, false);
   });
   on('pointerdown', '[data-movable]', (part, event) => {
-    // A finger scrolls the page, and moves a machine through its menu.
+    // A finger scrolls the page, and moves a machine through its form.
     if (event.button === 0 && event.pointerType !== 'touch') drag(part, event, onEdit);
   });
 }
 
-/** Shows a button's menu below it, or above it if there is no room. A machine is not offered its own zone. */
+/** Shows a button's menu below it, or above it if there is no room. */
 function openMenu(button: HTMLElement): void {
   const menu = document.getElementById(button.dataset.menu ?? '');
   if (menu === null) return;
-  for (const item of menu.querySelectorAll<HTMLElement>('[data-to]'))
-    item.hidden = item.dataset.to === zoneOf(button)?.dataset.place;
   menu.showPopover();
   const [{ left, top, bottom }, { width, height }] = [
     button.getBoundingClientRect(),
@@ -52,7 +56,7 @@ function openMenu(button: HTMLElement): void {
   ];
   menu.style.left = `${Math.max(4, Math.min(left, innerWidth - width - 20))}px`;
   menu.style.top = `${bottom + height + 8 < innerHeight ? bottom + 4 : Math.max(4, top - height - 4)}px`;
-  menu.querySelector<HTMLElement>('button:not([hidden])')?.focus({ preventScroll: true });
+  menu.querySelector<HTMLElement>('button')?.focus({ preventScroll: true });
 }
 
 function zoneOf(element: Element | null): HTMLElement | undefined {

@@ -13,6 +13,7 @@ import {
   type WhatIfAction,
 } from '../../../server/src/protocol/what-if';
 import { withEdit } from '../design/edit-list';
+import { EditForms } from '../design/forms';
 import { connectGestures } from '../design/gestures';
 import { morphChildren } from '../swap/morph';
 import {
@@ -49,10 +50,12 @@ export class Controls {
   private draggedSlider: HTMLElement | undefined;
   /** The forms that have shown remedies. A new page gets them after its proposal. */
   private readonly formsWithRemedies = new Set<string>();
+  readonly editForms: EditForms;
 
   constructor(
     onChange: (form: HTMLElement) => void,
     private readonly save: (histories: Histories) => void,
+    send: ConstructorParameters<typeof EditForms>[0],
   ) {
     const updateHistory = (element: HTMLElement, change: (history: History) => History) => {
       const form = element.closest<HTMLElement>('[data-inputs]');
@@ -110,8 +113,14 @@ export class Controls {
       if (chip.closest('[data-inputs]')?.querySelector('[data-part=status][aria-busy=true]')) return;
       update(chip, (draft) => withoutPart(draft, chip.dataset.drop ?? ''));
     });
-    connectGestures((element, edit, undoes) =>
-      update(element, (draft) => ({ ...draft, edits: withEdit(draft.edits, edit, undoes) })),
+    this.editForms = new EditForms(send, {
+      valuesOf: (tab) => this.valuesOf(tab),
+      setEdits: (tab, edits) => update(tab, (draft) => ({ ...draft, edits })),
+    });
+    connectGestures(
+      (element, edit, undoes) =>
+        update(element, (draft) => ({ ...draft, edits: withEdit(draft.edits, edit, undoes) })),
+      (button, opener) => this.editForms.open(button, opener),
     );
     document.addEventListener(swapEvent, () => this.markClusters());
   }
@@ -124,6 +133,7 @@ export class Controls {
 
   /** Ends the proposal for a cluster, if it is what was applied or kept. */
   finish(cluster: string, wanted: WantedValues): void {
+    this.editForms.close();
     this.change(cluster, (history) => finished(history, wanted));
   }
 
@@ -131,6 +141,7 @@ export class Controls {
     const before = this.histories.get(cluster) ?? emptyHistory;
     const after = change(before);
     if (after === before) return;
+    this.editForms.close();
     this.save([...this.histories.set(cluster, after)]);
     this.markClusters();
   }

@@ -9,14 +9,7 @@
  */
 import { on } from '../../../server/src/protocol/page-events';
 import { isSameProposal } from '../../../server/src/protocol/what-if';
-import type {
-  ForeseenMessage,
-  InputsMessage,
-  PageUpdate,
-  ProposalsMessage,
-  ProposalUpdate,
-  ReportUpdate,
-} from '../messages';
+import type { PageMessage, PageUpdate, ProposalUpdate, ReportUpdate } from '../messages';
 import { Controls, type Target, targetOf } from './controls';
 import { keepControlsInPlace, markBusy, replacePart, showStatus } from './parts';
 
@@ -30,6 +23,7 @@ export class LiveInputs {
   private readonly controls = new Controls(
     (form) => this.request(form, 0),
     (histories) => this.send({ type: 'proposals', histories }),
+    (message) => this.send(message),
   );
   /** The values of the fields that the user has changed, by name. */
   private readonly typed: Record<string, string> = {};
@@ -45,7 +39,7 @@ export class LiveInputs {
   /** The answers for the values that the user may choose next, by the JSON of those values. */
   private readonly foreseenHtml = new Map<string, string>();
 
-  constructor(private readonly send: (message: InputsMessage | ForeseenMessage | ProposalsMessage) => void) {
+  constructor(private readonly send: (message: PageMessage) => void) {
     for (const type of ['pointerover', 'focusin'] as const)
       on(type, '[data-control] [data-step], [data-control], [data-remedy], [data-inputs]', (element) => {
         // Elsewhere in a form, only the remedies are foreseen, and the last control keeps its turn.
@@ -77,6 +71,7 @@ export class LiveInputs {
         } else if (data.type === 'done') this.controls.finish(data.cluster, data.wanted);
         // An update of the report follows, which requests the form anew.
         else if (data.type === 'proposals') this.controls.restore(data.histories);
+        else if (data.type === 'edit-form') this.controls.editForms.showAnswer(data);
         else this.onReportUpdate(data);
       },
     );
@@ -202,5 +197,9 @@ function updateField(fresh: Field, isChanged: boolean): void {
 }
 
 function isField(target: unknown): target is Field {
-  return (target instanceof HTMLInputElement || target instanceof HTMLSelectElement) && target.name !== '';
+  return (
+    (target instanceof HTMLInputElement || target instanceof HTMLSelectElement) &&
+    target.name !== '' &&
+    target.closest('.edit-form') === null
+  );
 }

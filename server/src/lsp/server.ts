@@ -14,6 +14,7 @@ import type {
 } from 'vscode-languageserver';
 import { clustersRequest } from '../protocol/clusters';
 import { type DesignAnswer, designRequest, type WizardAnswer } from '../protocol/design';
+import { type EditFormAnswer, editFormRequest } from '../protocol/edit-form';
 import { type ImportAnswer, importRequest } from '../protocol/import';
 import { lossVerdictRequest } from '../protocol/loss-verdict';
 import { type PlanFormAnswer, planFormRequest } from '../protocol/plan-form';
@@ -85,6 +86,7 @@ import { reportAction } from './requests/actions/report-action';
 import { answerChange } from './requests/change-plan';
 import { clusters, noClusters } from './requests/clusters';
 import { answerDesign } from './requests/design';
+import { editForm } from './requests/edit-form';
 import { expectations } from './requests/expectations';
 import { explain } from './requests/explain';
 import { failureChoices } from './requests/failure-choices';
@@ -274,6 +276,10 @@ function registerRequestHandlers(session: Session): void {
   connection.onRequest<DesignAnswer | null, void>(
     designRequest,
     wrap(designRequest, nullAnswer, answerDesign),
+  );
+  connection.onRequest<EditFormAnswer | null, void>(
+    editFormRequest,
+    wrap(editFormRequest, nullAnswer, editForm),
   );
   connection.onRequest<WhatIfAnswer | null, void>(whatIfRequest, wrap(whatIfRequest, nullAnswer, whatIf));
   connection.onRequest<ImportAnswer | null, void>(importRequest, wrap(importRequest, nullAnswer, importText));

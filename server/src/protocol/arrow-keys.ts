@@ -10,7 +10,7 @@ export function connectArrowKeys(
     ...(one.closest(groupSelector)?.querySelectorAll<HTMLElement>(itemSelector) ?? []),
   ];
   on('keydown', `${groupSelector} ${itemSelector}`, (current, event) => {
-    const items = itemsInGroupOf(current);
+    const items = itemsInGroupOf(current).filter((item) => item.getClientRects().length > 0);
     const index = items.indexOf(current);
     const [before, after] = [items.at(index - 1), items[(index + 1) % items.length]];
     const next = {

@@ -64,6 +64,8 @@ export const proposalActionKinds = ['what-if', 'keep', 'page', 'steps'] as const
 export interface WhatIfAction {
   readonly kind: (typeof proposalActionKinds)[number];
   readonly wanted: WantedValues;
+  /** For *Apply*: the edits of `wanted`, followed by those that give its new machines their addresses. */
+  readonly edits?: readonly string[];
   /** For `keep`: the name of the alternative that the proposal replaces. */
   readonly replaces?: string | undefined;
 }

@@ -47,6 +47,11 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     await button('Discard').click();
     await button('Layout: Three zones ▾').click();
     await tab.getByRole('menuitem', { name: 'Two cities' }).click();
+    await button('Propose').click();
+    await tab.getByRole('radiogroup').getByRole('alert').waitFor();
+    assert.deepEqual(await audit(await frame(), everyRule), []);
+    await tab.getByRole('radio', { name: 'z3' }).check();
+    await button('Propose').click();
     await counts(/One region fails/);
     await tab.getByRole('button', { name: /steps?, about/ }).waitFor({ timeout: 120_000 });
     await screenshot('cities');
@@ -93,7 +98,7 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     await saved.close();
   });
   await tally.step(
-    'a machine of unknown location gets its zone by a drag or its menu, and is not replaced',
+    'a machine of unknown location gets its zone by a drag or its form, and is not replaced',
     async () => {
       await page.getByRole('button', { name: 'Paste your own' }).click();
       await page.locator('#message', { hasText: 'Paste a TiUP topology' }).waitFor();
@@ -105,7 +110,8 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
       await button('PD pd1:2379').dragTo(zone('z1'), { steps: 5 });
       await zone('z1').getByText('pd1').waitFor();
       await button('PD pd2:2379').press('Enter');
-      await tab.getByRole('menuitem', { name: 'It is in z2' }).press('Enter');
+      await tab.locator('.edit-form input:focus').waitFor();
+      await press('Tab', 'ArrowDown', 'ArrowDown', 'Enter', 'Enter');
       await zone('z2').getByText('pd2').waitFor();
       assert.equal(await tab.locator('.shape :is(.unplaced, .new)').count(), 0);
       await button('Add a PD node in z3').press('Enter');

@@ -287,6 +287,13 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     const { html } = await client.request<{ html: string }>(method, { uri, wanted: { data: 2e12 } });
     assert.match(html, /Storage: .*2 TB/);
   },
+  async 'regionwise/editForm'(method) {
+    const form = { uri, kind: 'place', subject: 'zone=z1' };
+    const { html } = await client.request<{ html: string }>(method, { ...form, subject: 'zone=<u>"' });
+    assert.match(html, /value="&lt;u&gt;&quot;"/);
+    const answer = await client.request(method, { ...form, submit: 'set', values: { name: 'fra1' } });
+    assert.deepEqual(answer, { edits: ['rename zone=z1 fra1'] });
+  },
   async 'regionwise/newTopology'(method) {
     const answers: Record<string, string> = {};
     for (;;) {

@@ -116,7 +116,7 @@ hardware: { default: { cpu: 32, memory: 128 GiB, disk: 1 TB } }
     assert.match(present ?? '', /^S3 [\d.]+ [GT]B in \S+ today$/);
     assert.equal(simulated, present);
     const unplanned = reportData(readFileSync('samples/disaggregated/topology.yaml', 'utf8'));
-    assert.equal(buckets(unplanned)[0], 'S3 The amount of data is unknown');
+    assert.match(buckets(unplanned)[0] ?? '', /^S3 \S+ · size unknown$/);
     assert.deepEqual(buckets(reportData(topologyText(1, 1))), []);
   });
 });

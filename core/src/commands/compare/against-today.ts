@@ -40,7 +40,9 @@ export function againstToday(
   const format = formatIn(language);
   const before = describeCluster(today.opened.cluster, today.opened.plan);
   const after = describeCluster(option.opened.cluster, option.opened.plan);
-  const hidesDistances = today.figures.writeMs !== null && showsWiderDistances(before, after);
+  const hidesDistances =
+    today.figures.writeMs !== null &&
+    (showsWiderDistances(before, after) || statesAssumedTrip(before, after));
   const keys = otherWorkloadKeys(today.opened, option.opened);
   return {
     added: machinesOnlyIn(after, before),
@@ -76,6 +78,14 @@ function showsWiderDistances(before: Description, after: Description): boolean {
     widestLevelAmong(nodes.filter(({ id }) => ids.has(id))),
   );
   return shown !== stated && shown !== 'host' && stated !== 'region';
+}
+
+/** Returns true if the option states a round trip for which today's latency uses an assumed one. Knowing it is no gain. */
+function statesAssumedTrip(before: Description, after: Description): boolean {
+  const levels = ['host', 'zone', 'region'] as const;
+  return levels
+    .slice(0, levels.indexOf(widestLevel(before.demand.subject) ?? 'host') + 1)
+    .some((level) => after.source.plan?.network[level] && !before.source.plan?.network[level]);
 }
 
 function hasFarMinority({ demand: { subject } }: Description): boolean {

@@ -39,6 +39,11 @@ export function caveatsOf(proposal: Proposal): Message[] {
   ];
 }
 
+/** Returns the edits that settle a caveat if they follow the present ones. */
+export function settlingEdits(proposal: Proposal): string[] {
+  return [...leftInOneZone(proposal), ...zoneWithoutPd(proposal)].map(({ args }) => String(args?.edit));
+}
+
 function valuesOn(nodes: readonly Node[], level: string): string[] {
   return [...new Set(nodes.flatMap((node) => domainOf(node, level) ?? []))];
 }

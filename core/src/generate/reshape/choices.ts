@@ -3,13 +3,16 @@
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, tr } from '../../base/messages/message';
 import { isZoneLevel, levelNamed } from '../../input/cluster/level-names';
+import { isStandIn } from '../../input/cluster/stand-ins';
 import { voterCount } from '../../model/description/classes';
 import { type Description, describeCluster } from '../../model/description/describe';
+import { domainOf } from '../../model/description/nodes';
 import type { Component } from '../../model/results/resource';
 import { componentNames, instancesOf } from '../../model/sizing/components';
-import type { OpenedCluster } from '../../workspace/proposal/proposal';
+import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
 import { type LayoutName, layoutNames } from '../new/named-layouts';
-import { parseEdit } from './cluster-edit';
+import { settlingEdits } from './caveats';
+import { editTitle, parseEdit } from './cluster-edit';
 import { leaderPlacesOf } from './leader-rules';
 import { locationOf, machinesOf, newDomainName, placeLevelsOf, storesOf, zoneLevelOf } from './locations';
 import { kindRefusal } from './reshape';
@@ -35,6 +38,8 @@ export interface ZoneChoice {
 }
 
 export interface ReshapeChoices {
+  /** False for a manifest, whose Pods cannot be edited one by one. */
+  readonly hasMachines: boolean;
   /** The layout that the cluster has, if it is one of them. */
   readonly layout: LayoutName | undefined;
   readonly layouts: readonly LayoutName[];
@@ -86,6 +91,7 @@ export function reshapeChoices(opened: OpenedCluster): ReshapeChoices {
     ),
   ];
   return {
+    hasMachines: cluster.kubernetes === undefined,
     layout: leaderPlacesOf(opened).far ? 'two-cities' : evenLayoutOf(described),
     layouts: layoutNames.filter((name) => takes(opened, `layout ${name}`)),
     replicas: voterCount(described.classes[0]?.rules ?? []),
@@ -114,4 +120,27 @@ function evenLayoutOf(described: Description): LayoutName | undefined {
 export function takes(opened: OpenedCluster, text: string): boolean {
   const edit = parseEdit(text);
   return edit.ok && kindRefusal(opened, edit.result) === undefined;
+}
+
+/**
+ * Returns the addresses of the machines whose zone today's files do not state. Such a machine may be in any zone already,
+ * so another zone for it is a correction (`place`), and no reason to replace it (`move`).
+ */
+export function machinesToPlace({ cluster, plan, today }: Proposal): Set<string> {
+  const described = describeCluster(cluster, plan);
+  const level = zoneLevelOf(described) ?? 'zone';
+  const addresses = new Set(
+    described.nodes.flatMap(({ machineName }) => (isStandIn(machineName) ? [] : machineName)),
+  );
+  for (const node of describeCluster(today.cluster, today.plan).nodes)
+    if (domainOf(node, level) !== undefined) addresses.delete(node.machineName);
+  return addresses;
+}
+
+/** Returns the edits that the caveats of a proposal recommend next, such as a PD for its new zone. */
+export function nextChoices(proposal: Proposal): EditChoice[] {
+  return settlingEdits(proposal).flatMap((edit) => {
+    const parsed = parseEdit(edit);
+    return parsed.ok ? { edit, title: editTitle(parsed.result) } : [];
+  });
 }

@@ -12,8 +12,9 @@ import { componentNames, componentOf, instancesOf, machineOf } from '../../model
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { namedLayouts } from '../new/named-layouts';
 import { type EditChoice, type ReshapeChoices, reshapeChoices, takes } from './choices';
+import { storesHaveNoSite } from './layouts/site-levels';
 import { leaderPlacesOf } from './leader-rules';
-import { locationOf, nodesIn, placeLevelsOf, storesOf, zoneLevelOf } from './locations';
+import { locationOf, nodesIn, placeLevelsOf, zoneLevelOf } from './locations';
 
 const titles = {
   replicas: tr('Keep {count} replicas'),
@@ -120,19 +121,16 @@ function levelEdits(context: Context): LineChoice[] {
   const { opened, described, level, zones, layout, layouts } = context;
   const placing = [`place all ${level}=`, exampleZones(context)];
   // A layout keeps the machines that fit, so it needs to know where they are.
-  const isBare =
-    !opened.cluster.kubernetes &&
-    zones.length === 0 &&
-    storesOf(described).every(({ plannedKeys }) => !plannedKeys);
+  const isBare = storesHaveNoSite(described);
   const { leader } = leaderPlacesOf(opened);
   return [
     asking(titles.placeAll, prompts.places, placing, { level }),
     ...layouts
       .filter((one) => one !== layout)
       .map((one) => {
-        const args = { level, name: message(namedLayouts[one].title) };
+        const args = { level: 'zone', name: message(namedLayouts[one].title) };
         return isBare
-          ? asking(titles.layout, prompts.places, [...placing, `\nlayout ${one}`], args)
+          ? asking(titles.layout, prompts.places, ['place all zone=', 'a,b,c', `\nlayout ${one}`], args)
           : { edit: `layout ${one}`, title: message(titles.layout, args) };
       }),
     ...(isBare

@@ -175,7 +175,8 @@ export function equipping(isNew: (instance: Instance) => boolean, hardware: NewH
   );
 }
 
-function plannedAmount(instance: Instance, resource: Resource): number | undefined {
+/** Returns the cores or the bytes that the plan gives the machine of an instance. */
+export function plannedAmount(instance: Instance, resource: Resource): number | undefined {
   return resource === 'cpu' ? instance.resources.machineCores?.value : plannedSize(instance, resource);
 }
 
@@ -259,7 +260,12 @@ const scaledLimit: Scale<Edit> = (cluster, instance, resource, factor) => {
 };
 
 /** Returns a machine's entry under `hosts`. Of listed disks, those with data get the size, and all keep their paths and speeds. */
-function planEntry({ plan }: Proposal, machine: Machine, resource: Resource, amount: number): PlanEntry {
+export function planEntry(
+  { plan }: Proposal,
+  machine: Machine,
+  resource: Resource,
+  amount: number,
+): PlanEntry {
   const [address, yaml] = [machineOf(machine[0]), hardwareText(resource, amount)];
   const users = machine.some(isStore) ? machine.filter(isStore) : machine;
   const sections = [

@@ -4,7 +4,7 @@ import { groupBy } from '../../base/collections/maps';
 import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { isMachineLevel, isWithinZone, levelNamed, rankOf } from '../../input/cluster/level-names';
-import type { Description } from '../../model/description/describe';
+import { type Description, describeCluster } from '../../model/description/describe';
 import { splitPath } from '../../model/description/failures/failure-domain';
 import { domainOf, type Node } from '../../model/description/nodes';
 import { plannedKeysOf } from '../../model/description/planned-places';
@@ -14,7 +14,7 @@ import { isValidLabelValue, refuseName } from '../plan/zones';
 import { abbreviatedList } from '../what-if/nodes';
 import { addingLevel, labelling, withHostLevel } from './levels';
 import { isIn, type Location, machinesOf, storesOf } from './locations';
-import { nodesNamed, withCohosted } from './named-machines';
+import { nodesNamed } from './named-machines';
 import { described, inTurn, withNotes } from './steps';
 
 export interface PlaceEdit {
@@ -60,7 +60,6 @@ export function place(proposal: Proposal, edit: PlaceEdit): Result<Proposal> {
   const others = cluster.nodes.filter(({ machineName }) => !locations.has(machineName));
   for (const [address, location] of locations)
     locations.set(address, { ...enclosingPlaces(cluster.levels, others, location), ...location });
-  const nodes = withCohosted(proposal, named.result);
   const levels = [...new Set([...locations.values()].flatMap((location) => Object.keys(location)))];
   const valueAt = (level: string) => (address: string) => locations.get(address)?.[level];
   const lacking = (level: string) =>
@@ -79,7 +78,7 @@ export function place(proposal: Proposal, edit: PlaceEdit): Result<Proposal> {
     ...levels.map((level) => labelling(level, valueAt(level), waiting.includes(level) ? 'plan' : 'stores')),
     ...(added.length > 0 && !added.some(isMachineLevel) ? [withHostLevel] : []),
     ...added.map((level) => addingLevel(level, ([node]) => domainOf(node, level))),
-  )(withNotes(proposal, ...notesOn(nodes, locations), ...waitingNotes));
+  )(withNotes(proposal, ...notesOn(proposal, locations), ...waitingNotes));
 }
 
 /** Reads the values of each level, from coarse to fine. Names that the cluster has keep its spelling. */
@@ -131,7 +130,7 @@ function dealtLocations(nodes: readonly Node[], values: ReadonlyMap<string, read
  * Deals machines out to `count` places, role by role and TiKV first. Returns the index of each address's place. A shared
  * machine keeps the place that its first role got, and counts there for its other roles.
  */
-function dealtOut(nodes: readonly Node[], count: number): Map<string, number> {
+export function dealtOut(nodes: readonly Node[], count: number): Map<string, number> {
   const turns = new Map<string, number>();
   const ordered = [...storesOf({ nodes }), ...nodes.filter(({ role }) => role === 'pd'), ...nodes];
   for (const peers of groupBy(ordered, (node) => componentOf(node) ?? node.role).values()) {
@@ -164,7 +163,7 @@ function enclosingPlaces(levels: readonly string[], others: readonly Node[], loc
   );
 }
 
-function notesOn(nodes: readonly Node[], locations: ReadonlyMap<string, Location>) {
+function notesOn({ today }: Proposal, locations: ReadonlyMap<string, Location>) {
   const labelsOf = (address: string) => Object.entries(locations.get(address) ?? {});
   const places = groupBy([...locations.keys()], (address) =>
     labelsOf(address)
@@ -172,7 +171,7 @@ function notesOn(nodes: readonly Node[], locations: ReadonlyMap<string, Location
       .join('/'),
   );
   const corrected = machinesOf(
-    nodes.filter((node) =>
+    describeCluster(today.cluster, today.plan).nodes.filter((node) =>
       labelsOf(node.machineName).some(([level, value]) => (domainOf(node, level) ?? value) !== value),
     ),
   ).map(([{ machineName }]) => machineName);

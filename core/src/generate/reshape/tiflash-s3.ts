@@ -5,7 +5,7 @@
 
 import { advisedShapes } from '../../base/facts/hardware';
 import { atLeast } from '../../base/facts/versions';
-import { message, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { replaceScalar, setPath } from '../../base/text/edit/edit';
 import { asMap, mapAt, textAt } from '../../base/text/tree/walk';
@@ -32,9 +32,9 @@ export interface TiflashS3Edit {
 }
 
 const messages = {
-  bucket: tr('Give only the name of the bucket, as in `bucket=orders-lake`.'),
+  bucket: tr('Give only the name of the bucket, such as `orders-lake`.'),
   endpoint: tr(
-    'Give the address of the service without keys, bucket or path, as in `endpoint=https://s3.us-east-1.amazonaws.com`.',
+    'Give the address of the service without keys, bucket or path, such as `https://s3.us-east-1.amazonaws.com`.',
   ),
   version: tr(
     'TiFlash on S3 needs v7.0 or newer, and this cluster has {version}. Upgrade it first, or use `add 2 tiflash` for local disks.',
@@ -46,17 +46,29 @@ const messages = {
   rebuilt: tr('The coupled TiFlash nodes are removed first, and their replicas are built again from TiKV.'),
 };
 
+/** The number of Write Nodes, and of Compute Nodes, if the edit names none. */
+export const defaultS3Nodes = 2;
+
+export function bucketProblem(text: string): Message | undefined {
+  return /^\w[\w.-]*$/.test(text) ? undefined : message(messages.bucket);
+}
+
+export function endpointProblem(text: string): Message | undefined {
+  return /^https?:\/\/(?:[\w.-]+|\[[\da-f:]+\])(?::\d+)?\/?$/i.test(text)
+    ? undefined
+    : message(messages.endpoint);
+}
+
 /** Reads the words after `tiflash-s3`. Returns undefined if they have another form. */
 export function parseTiflashS3(words: readonly string[]): Result<TiflashS3Edit> | undefined {
   const pairs = pairsOf(words, ['bucket', 'endpoint', 'write', 'compute']) ?? {};
   const { bucket, endpoint } = pairs;
   if (bucket === undefined || endpoint === undefined) return undefined;
-  if (!/^\w[\w.-]*$/.test(bucket)) return refused(messages.bucket);
-  if (!/^https?:\/\/(?:[\w.-]+|\[[\da-f:]+\])(?::\d+)?\/?$/i.test(endpoint))
-    return refused(messages.endpoint);
+  const problem = bucketProblem(bucket) ?? endpointProblem(endpoint);
+  if (problem !== undefined) return { ok: false, problem };
   const [write, compute] = [
-    countOf(pairs.write ?? '2', maxMachines),
-    countOf(pairs.compute ?? '2', maxMachines),
+    countOf(pairs.write ?? String(defaultS3Nodes), maxMachines),
+    countOf(pairs.compute ?? String(defaultS3Nodes), maxMachines),
   ];
   if (!write.ok) return write;
   if (!compute.ok) return compute;

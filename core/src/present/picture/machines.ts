@@ -20,7 +20,7 @@ export function componentKeyOf({ role, tiflashMode }: TopologyInstance): string 
   return tiflashMode === undefined ? role : `${role}-${tiflashMode}`;
 }
 
-function addressOf({ domains }: TopologyNode): string | undefined {
+export function addressOf({ domains }: TopologyNode): string | undefined {
   return domains.findLast((domain) => domain.startsWith('machine='))?.slice('machine='.length);
 }
 

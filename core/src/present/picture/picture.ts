@@ -53,6 +53,7 @@ export function pictureOf(
     );
     return {
       node: city,
+      level,
       remark: described && level ? roundTripRemark(level, described, language) : '',
       link: described && city && index > 0 ? roundTripTexts('region', described, language) : undefined,
       zones: groups.map((group) => {

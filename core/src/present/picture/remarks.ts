@@ -7,6 +7,7 @@ import { bucketBudgets } from '../../model/budgets/disk/space';
 import { mainCopiesOf } from '../../model/capacity/places/main-copies';
 import type { Description } from '../../model/description/describe';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
+import { bucketPath } from '../../model/results/bucket';
 import { instancesIn, type TopologyNode } from '../../model/results/topology';
 import { isMainPartKnown } from '../summaries/size-budgets';
 import { bucketText } from '../summaries/size-lines';
@@ -23,7 +24,7 @@ const messages = {
   allLeaders: tr('★ leaders'),
   someLeaders: trAs('zone', 'leads'),
   noLeaders: trAs('zone', 'no leaders'),
-  unsized: tr('The amount of data is unknown'),
+  unsized: tr('{bucket} · size unknown'),
 };
 
 export function applicationText({ source: { plan } }: Description, language: Language): string {
@@ -94,5 +95,5 @@ export function bucketRemark(described: Description | undefined, language: Langu
   const [budget] = described ? bucketBudgets(described, 0).map((one) => ({ ...one, count: 1 })) : [];
   return budget && isMainPartKnown(budget)
     ? bucketText(budget, language)
-    : formatIn(language)(messages.unsized);
+    : formatIn(language)(messages.unsized, { bucket: budget?.scope ?? bucketPath });
 }

@@ -3,7 +3,7 @@
 import { render, toEnd } from '#core/base';
 import type { Analysis } from '#core/check';
 import { comparingVersions, editedVersion, sheetOf } from '#core/commands';
-import { reshapeChoices, type Wanted } from '#core/generate';
+import { machinesToPlace, nextChoices, reshapeChoices, type Wanted } from '#core/generate';
 import type { DesignStage } from '../../protocol/what-if';
 import { comparePage } from '../../report/compare/page';
 import { designParts } from '../../report/compare/tab';
@@ -51,6 +51,8 @@ export function* designTab(
     choices: reshapeChoices(edited.length > 0 ? proposal : today),
     alternatives: { rows: columns, problem: alternatives.problem },
     shortened: shorter && { from: wanted.edits ?? [], to: shorter },
+    toPlace: machinesToPlace(proposal),
+    next: edited.length > 0 ? nextChoices(proposal) : [],
     todaysChoices: reshapeChoices(today),
   };
   return { html: designParts(tab, { id: form, language, cluster }).text };

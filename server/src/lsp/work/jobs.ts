@@ -6,6 +6,7 @@ import { failure } from './failure';
 import { holdings } from './holdings';
 import { lossVerdict } from './loss-verdict';
 import { plan } from './plan';
+import { editForm } from './proposal/edit-form';
 import { report, savedReport } from './report';
 import { survival } from './survival';
 import { takeDowns } from './take-downs';
@@ -42,6 +43,7 @@ export const jobs = {
   savedComparison: designTab,
   savedReport,
   editProblems,
+  editForm,
 };
 
 export type JobName = keyof typeof jobs;

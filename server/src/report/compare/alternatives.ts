@@ -7,6 +7,7 @@ import { maxNameLength } from '../../protocol/what-if';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { statusSign } from '../summary';
+import { opensForm } from './edit-form';
 
 const messages = {
   name: trAs('alternative', 'Name'),
@@ -81,7 +82,10 @@ function controlsOf({ name, draft, warnings }: AlternativeRow, { id, cluster, la
     button('reopen', html`data-reopen="${JSON.stringify(draft)}"`),
     warnings.length > 0
       ? undefined
-      : button('apply', html`data-act="${JSON.stringify({ kind: 'what-if', wanted: valuesOf(draft) })}"`),
+      : button(
+          'apply',
+          html`${opensForm('addresses')} data-act="${JSON.stringify({ kind: 'what-if', wanted: valuesOf(draft) })}"`,
+        ),
     button('delete', html`data-act="${JSON.stringify({ kind: 'delete-alternative', name })}"`),
     button('replace', html`data-apply="keep" data-replaces="${name}" aria-disabled="true"`),
   ];

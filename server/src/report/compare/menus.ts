@@ -9,6 +9,7 @@ import { namedLayouts, type ReshapeChoices } from '#core/generate';
 import { componentName } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
+import { opensForm } from './edit-form';
 
 const messages = {
   layout: tr('Layout'),
@@ -19,14 +20,12 @@ const messages = {
   zone: tr('+ Zone'),
   node: tr('+ Node'),
   others: trAs('menu', 'More'),
-  move: tr('Move to {zone}'),
-  place: tr('It is in {zone}'),
-  remove: tr('Remove'),
-  leaders: tr('Keep the leaders here'),
-  removePlace: tr('Remove with all its machines'),
+  place: tr('Zones…'),
+  hardware: tr('Change the {name} machines…'),
+  s3: tr('Run TiFlash on S3…'),
 };
 
-type MenuName = 'layouts' | 'others' | 'add' | 'machine' | 'unplaced' | 'place';
+type MenuName = 'layouts' | 'others' | 'add';
 
 const replicaSteps = [1, 3, 5, 7];
 
@@ -39,7 +38,7 @@ export function opensMenu(name: MenuName, subject: string, { id }: View): Markup
 export function toolbar(choices: ReshapeChoices, today: ReshapeChoices, view: View): Markup {
   const { id, language } = view;
   const format = formatIn(language);
-  const { layout, layouts, replicas, zones, addZone, components, others } = choices;
+  const { layout, layouts, replicas, zones, addZone, components, others, hasMachines } = choices;
   const item = (edit: string, text: string, attributes?: Markup) =>
     html`<button type="button" role="menuitem" tabindex="-1" data-edit="${edit}"${attributes}>${text}</button>`;
   const menu = (name: MenuName, items: readonly Markup[]) =>
@@ -49,33 +48,34 @@ export function toolbar(choices: ReshapeChoices, today: ReshapeChoices, view: Vi
   const undoesIf = (isToday: boolean) => (isToday ? html` data-undoes` : undefined);
   const step = (direction: 'less' | 'more', count: number | undefined) =>
     html`<button type="button" id="${id}-replicas-${direction}" aria-label="${format(messages[direction], { label: format(messages.replicas) })}" ${count === undefined ? html`aria-disabled="true"` : html`data-edit="replicas ${count}"${undoesIf(count === today.replicas)}`}>${direction === 'less' ? '−' : '+'}</button>`;
-  const machineItems = (verb: 'move' | 'place') => [
-    ...zones.map(({ name, place }) =>
-      item(`${verb} {} ${place}`, format(messages[verb], { zone: name }), html` data-to="${place}"`),
-    ),
-    item('remove {}', format(messages.remove)),
-  ];
-  const menus = [
-    menu(
-      'layouts',
-      layouts.map((name) =>
-        item(`layout ${name}`, format(namedLayouts[name].title), undoesIf(name === today.layout)),
+  const formItem = (form: Markup, text: string) =>
+    html`<button type="button" role="menuitem" tabindex="-1" ${form}>${text}</button>`;
+  const layoutItems = layouts.map((name) => {
+    const title = format(namedLayouts[name].title);
+    return name === today.layout
+      ? item(`layout ${name}`, title, undoesIf(true))
+      : formItem(opensForm('layout', name), title);
+  });
+  const otherItems = [
+    ...(hasMachines ? components : []).map((component) =>
+      formItem(
+        opensForm('role', component),
+        format(messages.hardware, { name: componentName(component, language) }),
       ),
     ),
-    menu(
-      'others',
-      others.map(({ edit, title }) => item(edit, render(title, language))),
-    ),
+    ...others.map(({ edit, title }) => item(edit, render(title, language))),
+    ...(hasMachines && !components.includes('tiflash-write')
+      ? [formItem(opensForm('tiflash-s3'), format(messages.s3))]
+      : []),
+  ];
+  const placeButton = html`<button type="button" class="tool" ${opensForm('unplaced')}>${format(messages.place)}</button>`;
+  const menus = [
+    menu('layouts', layoutItems),
+    menu('others', otherItems),
     menu(
       'add',
       components.map((component) => item(`add 1 ${component} {}`, componentName(component, language))),
     ),
-    menu('machine', machineItems('move')),
-    menu('unplaced', machineItems('place')),
-    menu('place', [
-      item('leaders {}', format(messages.leaders)),
-      item('remove {}', format(messages.removePlace)),
-    ]),
   ];
   return html`<div class="tools">${opener('layouts', layout ? format(messages.layoutIs, { name: format(namedLayouts[layout].title) }) : format(messages.layout))}
 <span class="tool steps">${format(messages.replicas)} ${step(
@@ -85,5 +85,5 @@ export function toolbar(choices: ReshapeChoices, today: ReshapeChoices, view: Vi
     'more',
     replicaSteps.find((count) => count > replicas),
   )}</span>
-${addZone && html`<button type="button" class="tool" id="${id}-zone" data-edit="${addZone}">${format(messages.zone)}</button>`}${zones.length === 0 ? opener('add', format(messages.node)) : undefined}${others.length > 0 ? opener('others', format(messages.others)) : undefined}</div>${menus}`;
+${addZone && html`<button type="button" class="tool" id="${id}-zone" data-edit="${addZone}">${format(messages.zone)}</button>`}${zones.length === 0 && hasMachines ? placeButton : undefined}${zones.length === 0 ? opener('add', format(messages.node)) : undefined}${otherItems.length > 0 ? opener('others', format(messages.others)) : undefined}</div>${menus}`;
 }

@@ -1,4 +1,5 @@
 import { alternativesStyle } from './alternatives';
+import { editFormStyle } from './edit-form';
 import { tableStyle } from './table';
 import { versionStyle } from './version';
 
@@ -8,7 +9,7 @@ import { versionStyle } from './version';
  * - `.new` marks a node that the proposal adds, and `.misfit` an edit that cannot be made.
  * - `.dragged` is the machine under the pointer, and `.target` the zone in which it would land.
  */
-export const designStyle = `${tableStyle}${alternativesStyle}${versionStyle}
+export const designStyle = `${tableStyle}${alternativesStyle}${editFormStyle}${versionStyle}
 .reshape { container-type: inline-size; overflow-anchor: none; }
 .reshape [data-part=status] { display: flow-root; min-height: 84px; }
 .reshape .pending { margin-left: 37px; color: var(--faint); font-weight: 400; }
@@ -23,7 +24,10 @@ button.tool:hover { border-color: var(--link); }
 .menu button:is(:hover, :focus-visible) { background: color-mix(in srgb, var(--link) 16%, var(--raised)); outline-offset: -2px; }
 .shape { user-select: none; }
 .shape figcaption { margin-top: 6px; font-size: 12px; }
-.shape .card > p > button.name:not([data-movable])::after { content: " ▾"; color: var(--faint); font-size: 11px; font-weight: 400; }
+.shape button.remark { min-height: 24px; text-align: inherit; line-height: inherit; text-decoration: underline dotted var(--faint); text-underline-offset: 3px; }
+.shape button.remark:hover { color: var(--link); }
+.shape .client > span:has(button) { padding-block: 0; }
+@container picture (max-width: 560px) { .one-more { display: none; } }
 .plus, .one-more { width: 24px; height: 24px; border: 1px solid transparent; border-radius: 4px; color: var(--link); line-height: 1; }
 .plus { float: right; margin-top: 2px; border: 1px dashed var(--edge); }
 :is(.plus, .one-more):hover { border: 1px solid var(--link); }

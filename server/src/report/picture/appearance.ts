@@ -32,9 +32,18 @@ export interface DrawingAppearance {
   readonly isNew?: (instance: TopologyInstance) => boolean;
   /** Returns what a zone gets besides its nodes: attributes, markup beside its name, and markup at the end of a row. */
   readonly extrasOf?: (zone: TopologyNode) => ZoneExtras | undefined;
+  /** Returns the attributes that make a text of the picture a button. */
+  readonly buttonOf?: (text: PictureText) => Markup | undefined;
   /** The heading, in place of the default one. */
   readonly title?: Markup;
   readonly bucketState?: NodeState | undefined;
+}
+
+/** A text that names no node: the head of a row, a round trip or the application. */
+export interface PictureText {
+  readonly kind: 'role' | 'link' | 'application';
+  /** The key of the row, or the level of the round trip. */
+  readonly subject?: string | undefined;
 }
 
 export interface ZoneExtras {

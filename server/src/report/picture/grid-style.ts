@@ -33,7 +33,7 @@ function gridRules(first: number, last: number, widthPx: number): string {
   & .rows[data-role]::before { content: none; }
   & .trip { display: block; grid-column: span ${tracks.link}; align-self: center; margin: 0; padding: 0; border: 0; text-align: center; }
   & .trip small { display: block; font-size: clamp(9px, 1.7cqw, 11.5px); }
-  & .trip :first-child { border-bottom: 1.5px solid var(--faint); }
+  & .trip > :first-child { border-bottom: 1.5px solid var(--faint); }
 } }`;
 }
 

@@ -16,7 +16,7 @@ import {
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
 import { instanceRoleName, roleName } from '../role-names';
-import { classOf, type DrawingAppearance, isStore, type PartButtons } from './appearance';
+import { classOf, type DrawingAppearance, isStore, type PartButtons, type PictureText } from './appearance';
 
 /** The widths of a zone and of a link in tracks of the grid, and the most tracks that a grid has. */
 export const tracks = { zone: 5, link: 2, max: 40 };
@@ -48,19 +48,26 @@ export function drawPicture(
     }
   }
   const heads = rows.map(
-    ({ title, lines }) => html`<p><b>${title}</b>${lines.map((line) => html` <small>${line}</small>`)}</p>`,
+    ({ key, title, lines }) =>
+      html`<p><b>${remarkOf({ kind: 'role', subject: key }, title, context)}</b>${lines.map((line) => html` <small>${line}</small>`)}</p>`,
   );
   const client =
-    application && html`<div class="client"${applicationTrack}><span>${application}</span></div>`;
+    application &&
+    html`<div class="client"${applicationTrack}><span>${remarkOf({ kind: 'application' }, application, context)}</span></div>`;
   return html`<div class="cards ${isDense ? 'many' : 'named'}"${isDense ? undefined : html` data-tracks="${trackCount}" data-rows="${rows.length}"`}><div class="sheet"><div class="heads">${heads}</div>${client}${cities.map((city) => frame(city, context))}${bucket(context)}</div></div>`;
 }
 
-function frame({ node, remark, link, zones }: PictureCity, context: Context): Markup {
+function remarkOf(about: PictureText, text: string, { buttonOf }: Context): Markup | string {
+  const button = buttonOf?.(about);
+  return button ? part(html`class="remark"`, button, text) : text;
+}
+
+function frame({ node, remark, level, link, zones }: PictureCity, context: Context): Markup {
   const head =
     node || remark
-      ? html`<p>${node && label(node, node.name, context)} <small>${remark}</small></p>`
+      ? html`<p>${node && label(node, node.name, context)} <small>${remark && remarkOf({ kind: 'link', subject: level }, remark, context)}</small></p>`
       : undefined;
-  return html`${link && html`<p class="trip">${link.map((line) => html`<small>${line}</small> `)}</p>`}<div class="region${head && ' framed'}" data-zones="${zones.length}">${head}${zones.map((zone) => card(zone, context))}</div>`;
+  return html`${link && html`<p class="trip">${link.map((line, index) => html`<small>${index > 0 ? line : remarkOf({ kind: 'link', subject: 'region' }, line, context)}</small> `)}</p>`}<div class="region${head && ' framed'}" data-zones="${zones.length}">${head}${zones.map((zone) => card(zone, context))}</div>`;
 }
 
 function card({ node, name, remarks, cells }: PictureZone, context: Context): Markup {

@@ -31,7 +31,7 @@ export interface SiteLevels {
 }
 
 /** Returns the number of values that TiKV's stores have on a level. */
-function valueCount(cluster: Description, level: string): number {
+export function valueCount(cluster: Description, level: string): number {
   return new Set(storesOf(cluster).flatMap((store) => domainOf(store, level)?.toLowerCase() ?? [])).size;
 }
 
@@ -58,6 +58,14 @@ function statedKey(cluster: Description, level: keyof SiteLevels): string {
       storesOf(cluster).flatMap(({ domains }) => [...domains.keys()]),
       level,
     ) ?? level
+  );
+}
+
+/** Returns true if no file gives any store a zone or a region, so that a layout must ask where the machines are. */
+export function storesHaveNoSite(cluster: Description): boolean {
+  const levels = ['zone', 'region'] as const;
+  return (
+    !cluster.isKubernetes && levels.every((level) => valueCount(cluster, statedKey(cluster, level)) === 0)
   );
 }
 

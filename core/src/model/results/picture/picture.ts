@@ -36,6 +36,8 @@ export interface PictureCity {
   readonly node: TopologyNode | undefined;
   /** The round trip between its zones, or an empty text. */
   readonly remark: string;
+  /** The level whose round trip that is. */
+  readonly level: 'zone' | 'region' | undefined;
   /** The lines of text on the link from the city before it. */
   readonly link: readonly string[] | undefined;
   readonly zones: readonly PictureZone[];

@@ -35,14 +35,15 @@ export function whatIfAction(
   const { cluster, wanted } = validated;
   if (action.kind === 'page') return pageAction(target, cluster, wanted);
   const whatIf = new WhatIf(analysis, cluster, { language, today: analysis.today });
-  const changes = whatIf.changes(wanted);
+  const made = Array.isArray(action.edits) ? { ...wanted, edits: action.edits.map(String) } : wanted;
+  const changes = whatIf.changes(made);
   if (!changes.ok) return { message: render(changes.problem, language) };
   if (changes.result.length === 0) return { message: translate(messages.same, language) };
   if (action.kind === 'keep') return keepAction(target, cluster, wanted, action.replaces);
   if (action.kind === 'steps') return { rollout: editedFilesOf(target, cluster, changes.result) };
   const answer = editAnswer(target, changes.result);
   if (!('edit' in answer)) return answer;
-  if (whatIf.changesHardware(wanted) || changes.result.some(({ path }) => !isPlanName(path)))
+  if (whatIf.changesHardware(made) || changes.result.some(({ path }) => !isPlanName(path)))
     return withoutApplied(target, cluster, wanted, {
       ...answer,
       rollout: rolloutOf(target, cluster, changes.result),

@@ -1,0 +1,76 @@
+/** Opens a form of the tab *Design*, and tries its answers before they join the proposal. */
+
+import { type Message, message, tr } from '../../base/messages/message';
+import type { Steps } from '../../base/steps';
+import { editFormOf } from '../../generate/edit-forms/all';
+import type { EditField, EditForm, Typed } from '../../generate/edit-forms/edit-form';
+import type { Wanted } from '../../generate/what-if/control-definition';
+import { standInsOf } from '../../input/cluster/stand-ins';
+import type { WhatIf } from './what-if';
+
+const messages = {
+  gone: tr('The cluster no longer has this part. Select another one.'),
+  empty: tr('This needs a value.'),
+  choose: tr('Choose one of these.'),
+};
+
+export interface FormRequest {
+  readonly kind: string;
+  readonly subject: string;
+  /** The id of the clicked button. Without it, the form is only opened. */
+  readonly submit?: string | undefined;
+  /** The texts of the changed fields. */
+  readonly values?: Readonly<Record<string, string>> | undefined;
+}
+
+export type FormAnswer =
+  | { readonly form: EditForm }
+  /** The whole list of the proposal's edits, with the new ones at its end. */
+  | { readonly edits: readonly string[] }
+  | { readonly problem: Message; readonly field?: string | undefined };
+
+/** Returns the form, or the result of its answers. A form without fields is answered at once. */
+export function* answeringForm(trial: WhatIf, wanted: Wanted, request: FormRequest): Steps<FormAnswer> {
+  const { kind, subject, submit, values = {} } = request;
+  const edits = [...(wanted.edits ?? [])];
+  // Another layout takes the place of the last one, which may have removed machines that this one keeps.
+  if (kind === 'layout' && edits.at(-1)?.startsWith('layout ')) edits.pop();
+  const start = yield* trial.listing({ ...wanted, edits });
+  if (!start.ok) return { problem: start.problem };
+  const form = editFormOf(start.result.proposal, kind, subject);
+  if (form === undefined) return { problem: message(messages.gone) };
+  const button = form.submits.find(({ id }) => id === submit || form.fields.length === 0);
+  if (button === undefined) return { form };
+
+  const typed: Typed = Object.fromEntries(
+    form.fields.flatMap(({ id, value }) => {
+      const text = Object.hasOwn(values, id) ? String(values[id]).replace(/\s+/g, ' ').trim() : value;
+      return text === value ? [] : [[id, text]];
+    }),
+  );
+  for (const field of form.fields) {
+    const problem = problemOf(field, typed[field.id]);
+    if (problem !== undefined) return { problem, field: field.id };
+  }
+  let standIns = standInsOf(start.result.proposal.cluster);
+  let newMachine: string | undefined;
+  for (const { edit, field } of button.stepsOf(typed)) {
+    edits.push(typeof edit === 'string' ? edit : edit(newMachine));
+    const tried = yield* trial.listing({ ...wanted, edits });
+    if (!tried.ok) return { problem: tried.problem };
+    const problem = tried.result.parts.at(-1)?.problem;
+    if (problem !== undefined) return { problem, field };
+    const before = standIns;
+    standIns = standInsOf(tried.result.proposal.cluster);
+    newMachine = standIns.find((one) => !before.includes(one));
+  }
+  return { edits };
+}
+
+function problemOf(field: EditField, text: string | undefined): Message | undefined {
+  const { value, options, isRequired, takesNewName } = field;
+  if (text === undefined && (value !== '' || !isRequired)) return undefined;
+  if (options && !takesNewName && options.every((option) => option.value !== text))
+    return message(messages.choose);
+  return text ? field.problemOf?.(text) : message(messages.empty);
+}

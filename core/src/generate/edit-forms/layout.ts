@@ -1,0 +1,110 @@
+/** The question that a layout asks before it keeps or removes machines. */
+
+import { roleName } from '../../base/facts/roles';
+import { message, tr } from '../../base/messages/message';
+import type { Description } from '../../model/description/describe';
+import { domainOf } from '../../model/description/nodes';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import { exampleRegions, layoutNames, type NamedLayout, namedLayouts } from '../new/named-layouts';
+import { farByTimeouts } from '../reshape/layouts/settings';
+import { siteLevelsOf, storesHaveNoSite } from '../reshape/layouts/site-levels';
+import { machinesOf } from '../reshape/locations';
+import { dealtOut } from '../reshape/place';
+import { described } from '../reshape/steps';
+import {
+  type EditField,
+  type EditForm,
+  nameOptions,
+  nameProblem,
+  plain,
+  stepFor,
+  type Typed,
+} from './edit-form';
+import { roundTrip } from './places';
+
+const messages = {
+  where: tr('Where are today’s {count} machines?'),
+  spread: tr('They are in three sites already, or not set up yet. I will sort them.'),
+  together: tr('They are all in one site. Replace some with machines in two other sites.'),
+  far: tr('Which site is far away?'),
+  farSite: tr('{zone} (far)'),
+  propose: tr('Propose'),
+};
+
+const siteNames = ['z1', 'z2', 'z3'];
+
+/** Returns the form of a layout. It has no fields if the files leave nothing open. */
+export function layoutForm(proposal: Proposal, key: string): EditForm | undefined {
+  const name = layoutNames.find((one) => one === key);
+  if (name === undefined) return undefined;
+  const [layout, cluster] = [namedLayouts[name], described(proposal)];
+  const count = machinesOf(cluster.nodes).length;
+  const hasNoSite = storesHaveNoSite(cluster);
+  const where: EditField | undefined =
+    hasNoSite && count >= 3
+      ? {
+          id: 'where',
+          value: '',
+          isRequired: true,
+          options: (['spread', 'together'] as const).map((value) => ({
+            value,
+            label: message(messages[value]),
+          })),
+        }
+      : undefined;
+  const far = layout.hasFarCity && !hasNoSite ? farField(proposal, layout) : undefined;
+  const trip = layout.regions.length > 1 ? roundTrip(proposal, 'region') : undefined;
+  const sorting = where ? sortingFields(cluster, layout) : [];
+  const placeOf = (zones: readonly string[]) => {
+    const regions = zones.map((zone) => exampleRegions[siteNames.indexOf(zone)]);
+    return `${layout.level === 'region' ? `region=${regions} ` : ''}zone=${zones}`;
+  };
+  // The places come first, because the layout removes the machines that a site has too many of.
+  const placing = (typed: Typed) => [
+    { field: 'where', edit: `place all ${placeOf(siteNames)}` },
+    ...sorting.flatMap(({ id }) => stepFor(typed, id, (zone) => `place ${id} ${placeOf([zone])}`)),
+  ];
+  const stepsOf = (typed: Typed) => {
+    const isSpread = typed.where === 'spread';
+    const farName = layout.hasFarCity && (isSpread ? siteNames.at(-1) : (typed.far ?? far?.value));
+    return [
+      ...(isSpread ? placing(typed) : []),
+      ...(trip?.stepsOf(typed) ?? []),
+      { field: far?.id, edit: farName ? `layout ${name} far=${farName}` : `layout ${name}` },
+    ];
+  };
+  return {
+    title: message(layout.title),
+    question: where ? message(messages.where, { count }) : far && message(messages.far),
+    fields: [where, ...sorting, far, trip?.field].filter((field) => field !== undefined),
+    submits: [{ id: 'set', label: message(messages.propose), stepsOf }],
+  };
+}
+
+/** Offers the cities if there are several, and otherwise the zones. Only raised election timeouts choose one in advance. */
+function farField(proposal: Proposal, layout: NamedLayout): EditField {
+  const cluster = described(proposal);
+  const { region = '', zone = 'zone' } = siteLevelsOf(cluster, layout);
+  const optionsOn = (level: string) =>
+    nameOptions(cluster.nodes.flatMap((node) => domainOf(node, level) ?? []));
+  const level = optionsOn(region).length > 1 ? region : zone;
+  const options = optionsOn(level).length > 1 ? optionsOn(level) : [];
+  const value = (options.length > 0 && farByTimeouts(proposal, level)) || '';
+  return { id: 'far', value, options, takesNewName: true, isRequired: true, problemOf: nameProblem };
+}
+
+/** Returns a field for the site of each machine. It starts with the site that `place all` gives that machine. */
+function sortingFields({ nodes }: Description, { hasFarCity }: NamedLayout): EditField[] {
+  const turns = dealtOut(nodes, siteNames.length);
+  const options = siteNames.map((zone) => ({
+    value: zone,
+    label: hasFarCity && zone === siteNames.at(-1) ? message(messages.farSite, { zone }) : plain(zone),
+  }));
+  return machinesOf(nodes).map(([{ machineName, role }, other]) => ({
+    id: `machine=${machineName}`,
+    label: plain(other ? machineName : `${roleName(role)} ${machineName}`),
+    value: siteNames[turns.get(machineName) ?? 0] ?? '',
+    options,
+    followsFirstAnswer: true,
+  }));
+}

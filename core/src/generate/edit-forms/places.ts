@@ -1,0 +1,131 @@
+/** The forms about places: the name of one, the zones of unplaced machines, a round trip, and the application's zone. */
+
+import { groupBy } from '../../base/collections/maps';
+import { message, tr } from '../../base/messages/message';
+import { isWithinZone } from '../../input/cluster/level-names';
+import { splitPath } from '../../model/description/failures/failure-domain';
+import { domainOf } from '../../model/description/nodes';
+import { usualRoundTripMs } from '../../model/facts/round-trips';
+import type { Proposal } from '../../workspace/proposal/proposal';
+import { writtenAt } from '../plan/field';
+import { locationOf, machinesOf, zoneLevelOf } from '../reshape/locations';
+import { described } from '../reshape/steps';
+import {
+  type EditField,
+  type EditForm,
+  type FormSubmit,
+  levelLabel,
+  nameOptions,
+  nameProblem,
+  plain,
+  stepFor,
+  type Typed,
+} from './edit-form';
+import { notGiven } from './hardware-fields';
+
+const messages = {
+  change: tr('Set'),
+  name: tr('Name'),
+  rename: tr('Rename'),
+  leaders: tr('Keep the leaders here'),
+  remove: tr('Remove with all its machines'),
+  namesakes: tr('Every {level} that is named {name} gets the new name.'),
+  unplaced: tr('Location unknown'),
+  where: tr('In which zones are these machines?'),
+  zones: tr('Zones'),
+  dealt: tr('The machines are assigned to the zones in turn. Drag a machine afterwards to correct its zone.'),
+  zone: tr('Between zones'),
+  region: tr('Between regions'),
+  trip: tr('Round trip'),
+  assumed: tr('{count} ms assumed'),
+  application: tr('Application'),
+};
+
+const setting = (stepsOf: FormSubmit['stepsOf']) => [{ id: 'set', label: message(messages.change), stepsOf }];
+
+/** Returns the form of a place such as `zone=z1/rack=r2`. */
+export function placeForm(proposal: Proposal, path: string): EditForm | undefined {
+  const { kind: level, value: name } = splitPath(path, described(proposal).levels).at(-1) ?? {};
+  if (level === undefined || name === undefined) return undefined;
+  const stepsOf = (typed: Typed) => stepFor(typed, 'name', (text) => `rename ${level}=${name} ${text}`);
+  return {
+    title: plain(`${level} ${name}`),
+    fields: [{ id: 'name', label: message(messages.name), value: name, width: 15, problemOf: nameProblem }],
+    submits: [{ id: 'set', label: message(messages.rename), stepsOf }],
+    choices: [
+      ...(isWithinZone(level) ? [] : [{ edit: `leaders ${path}`, title: message(messages.leaders) }]),
+      { edit: `remove ${path}`, title: message(messages.remove) },
+    ],
+    hint: isWithinZone(level) ? message(messages.namesakes, { level, name }) : undefined,
+  };
+}
+
+/** Returns the form that gives zones to all machines that the picture has in none. */
+export function unplacedForm(proposal: Proposal): EditForm | undefined {
+  const cluster = described(proposal);
+  const level = zoneLevelOf(cluster) ?? 'zone';
+  const unplaced = machinesOf(cluster.nodes)
+    .filter((nodes) => nodes.every((node) => locationOf(node, [level])[level] === undefined))
+    .flat();
+  if (unplaced.length === 0) return undefined;
+  const byRole = groupBy(cluster.nodes, ({ role }) => role);
+  const operands = [...groupBy(unplaced, ({ role }) => role)].flatMap(([role, nodes]) =>
+    nodes.length === byRole.get(role)?.length
+      ? role
+      : nodes.map(({ machineName }) => `machine=${machineName}`),
+  );
+  const machines = unplaced.length === cluster.nodes.length ? 'all' : [...new Set(operands)].join();
+  const known = [...new Set(cluster.nodes.flatMap((node) => domainOf(node, level) ?? []))];
+  const namesIn = (text: string) => text.split(/[\s,，、]+/).filter(Boolean);
+  const field: EditField = {
+    id: 'zones',
+    label: message(messages.zones),
+    value: known.join(', '),
+    placeholder: plain('a, b, c'),
+    width: 24,
+    isRequired: true,
+    problemOf: (text) => namesIn(text).flatMap((name) => nameProblem(name) ?? [])[0],
+  };
+  return {
+    title: message(messages.unplaced),
+    question: message(messages.where),
+    fields: [field],
+    submits: setting(({ zones = field.value }) => [
+      { field: field.id, edit: `place ${machines} ${level}=${namesIn(zones).join()}` },
+    ]),
+    hint: message(messages.dealt),
+  };
+}
+
+/** Returns the field for the round trip on a level, with its steps. A bare number is in ms. */
+export function roundTrip({ plan }: Proposal, level: 'zone' | 'region') {
+  const field: EditField = {
+    id: 'trip',
+    label: message(messages.trip),
+    value: writtenAt(plan, `network.${level}`),
+    placeholder: message(messages.assumed, { count: usualRoundTripMs[level].mid }),
+  };
+  const stepsOf = (typed: Typed) =>
+    stepFor(typed, field.id, (text) => `set network.${level}=${text.replace(/^[\d.]+$/, '$& ms')}`);
+  return { field, stepsOf };
+}
+
+export function linkForm(proposal: Proposal, level: string): EditForm | undefined {
+  if (level !== 'zone' && level !== 'region') return undefined;
+  const { field, stepsOf } = roundTrip(proposal, level);
+  return { title: message(messages[level]), fields: [field], submits: setting(stepsOf) };
+}
+
+export function applicationForm(proposal: Proposal): EditForm {
+  const cluster = described(proposal);
+  const level = zoneLevelOf(cluster) ?? 'zone';
+  const value = writtenAt(proposal.plan, 'workload.zone');
+  const names = [value, ...cluster.nodes.map((node) => domainOf(node, level) ?? '')].filter(Boolean);
+  return {
+    title: message(messages.application),
+    fields: [
+      { id: 'zone', label: levelLabel(level), value, placeholder: notGiven, options: nameOptions(names) },
+    ],
+    submits: setting((typed) => stepFor(typed, 'zone', (text) => `set workload.zone=${text}`)),
+  };
+}

@@ -1,0 +1,29 @@
+/** The background job behind the forms of the tab *Design*. */
+
+import { render } from '#core/base';
+import type { Analysis } from '#core/check';
+import { answeringForm, type FormRequest } from '#core/commands';
+import type { Wanted } from '#core/generate';
+import type { EditFormAnswer } from '../../../protocol/edit-form';
+import { drawEditForm } from '../../../report/compare/edit-form';
+import type { JobParams } from '../job-params';
+import { trialOf } from '../what-if';
+
+export interface EditFormJobParams extends JobParams, FormRequest {
+  /** The id of a cluster in the file at `path`. */
+  readonly cluster: string;
+  readonly wanted: Wanted;
+}
+
+/** Returns undefined if the files lack the cluster. */
+export function* editForm(
+  analysis: Analysis,
+  params: EditFormJobParams,
+): Generator<unknown, EditFormAnswer | undefined> {
+  const { language, wanted } = params;
+  const trial = trialOf(analysis, params)?.trial;
+  if (trial === undefined) return undefined;
+  const answer = yield* answeringForm(trial, wanted, params);
+  if ('form' in answer) return { html: drawEditForm(answer.form, language).text };
+  return 'problem' in answer ? { ...answer, problem: render(answer.problem, language) } : answer;
+}
