@@ -2,6 +2,7 @@
 
 import { formatIn, type Language, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
+import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import { widestLevelAmong } from '../../model/description/application';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
@@ -74,8 +75,11 @@ function showsWiderDistances(before: Description, after: Description): boolean {
   // A Pod keeps its name when it is replaced in another zone.
   if (after.isKubernetes) return false;
   const ids = new Set(before.nodes.flatMap(({ role, id }) => (role === 'tikv' ? id : [])));
-  const [stated, shown] = [before, after].map(({ nodes }) =>
-    widestLevelAmong(nodes.filter(({ id }) => ids.has(id))),
+  const [stated, shown] = [before, after].map(({ nodes, source }) =>
+    widestLevelAmong(
+      nodes.filter(({ id }) => ids.has(id)),
+      distanceLabelsOf(source.cluster).region,
+    ),
   );
   return shown !== stated && shown !== 'host' && stated !== 'region';
 }

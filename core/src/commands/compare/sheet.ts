@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { roleName } from '../../base/facts/roles';
 import { formatIn, type Language, tr } from '../../base/messages/message';
-import { locationOf, machinesOf, nodesIn, zoneLevelOf } from '../../generate/reshape/locations';
+import { columnLevelOf, locationOf, machinesOf, nodesIn } from '../../generate/reshape/locations';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { OptionSheet } from '../../model/results/proposal/option-sheet';
 import { topologyOf } from '../../model/results/topology';
@@ -39,7 +39,7 @@ export function sheetOf(
 function removedParts(before: Description, after: Description, language: Language): string[] {
   const format = formatIn(language);
   const ids = new Set(after.nodes.map(({ id }) => id));
-  const level = zoneLevelOf(before) ?? '';
+  const level = columnLevelOf(before) ?? '';
   const byZone = groupBy(
     before.nodes.filter(({ id }) => !ids.has(id)),
     (node) => locationOf(node, [level])[level],

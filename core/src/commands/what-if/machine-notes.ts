@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, tr } from '../../base/messages/message';
+import { placedNotes } from '../../generate/reshape/place';
 import { abbreviatedList } from '../../generate/what-if/nodes';
 import { standInsOf } from '../../input/cluster/stand-ins';
 import { guessedOnlyToday } from '../../input/cluster/subnets';
@@ -16,15 +17,17 @@ const messages = {
   removed: tr('These {name} are removed: {addresses}.'),
 };
 
-/** Returns the notes on the addresses and places that the user must still give. */
-export function addressNotes({ cluster }: Proposal): Message[] {
+/** Returns the notes on the addresses and places that the user must still give, and on the places just given. */
+export function addressNotes(proposal: Proposal): Message[] {
+  const { cluster } = proposal;
   const lists = [
     [messages.standIns, standInsOf(cluster)],
     [messages.guessed, guessedOnlyToday(cluster)],
   ] as const;
-  return lists.flatMap(([template, addresses]) =>
+  const open = lists.flatMap(([template, addresses]) =>
     addresses.length === 0 ? [] : message(template, { addresses: abbreviatedList(addresses) }),
   );
+  return [...open, ...placedNotes(proposal)];
 }
 
 /** Returns a note for each component that loses nodes. Kubernetes chooses which Pods are removed, so none names them. */

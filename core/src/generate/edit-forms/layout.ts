@@ -3,7 +3,7 @@
 import { roleName } from '../../base/facts/roles';
 import { message, tr } from '../../base/messages/message';
 import type { Description } from '../../model/description/describe';
-import { domainOf } from '../../model/description/nodes';
+import { domainOf, type Node } from '../../model/description/nodes';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { exampleRegions, layoutNames, type NamedLayout, namedLayouts } from '../new/named-layouts';
 import { farByTimeouts } from '../reshape/layouts/settings';
@@ -20,6 +20,7 @@ import {
   stepFor,
   type Typed,
 } from './edit-form';
+import { notGiven } from './hardware-fields';
 import { roundTrip } from './places';
 
 const messages = {
@@ -27,6 +28,9 @@ const messages = {
   spread: tr('They are in three sites already, or not set up yet. I will sort them.'),
   together: tr('They are all in one site. Replace some with machines in two other sites.'),
   far: tr('Which site is far away?'),
+  unplaced: tr(
+    'The zone of these machines is unknown. If you leave one open, the layout keeps that machine.',
+  ),
   farSite: tr('{zone} (far)'),
   propose: tr('Propose'),
 };
@@ -55,6 +59,8 @@ export function layoutForm(proposal: Proposal, key: string): EditForm | undefine
   const far = layout.hasFarCity && !hasNoSite ? farField(proposal, layout) : undefined;
   const trip = layout.regions.length > 1 ? roundTrip(proposal, 'region') : undefined;
   const sorting = where ? sortingFields(cluster, layout) : [];
+  const level = siteLevelsOf(cluster, layout).zone ?? '';
+  const unplaced = hasNoSite || cluster.isKubernetes ? [] : unplacedFields(cluster, level);
   const placeOf = (zones: readonly string[]) => {
     const regions = zones.map((zone) => exampleRegions[siteNames.indexOf(zone)]);
     return `${layout.level === 'region' ? `region=${regions} ` : ''}zone=${zones}`;
@@ -69,6 +75,7 @@ export function layoutForm(proposal: Proposal, key: string): EditForm | undefine
     const farName = layout.hasFarCity && (isSpread ? siteNames.at(-1) : (typed.far ?? far?.value));
     return [
       ...(isSpread ? placing(typed) : []),
+      ...unplaced.flatMap(({ id }) => stepFor(typed, id, (zone) => `place ${id} ${level}=${zone}`)),
       ...(trip?.stepsOf(typed) ?? []),
       { field: far?.id, edit: farName ? `layout ${name} far=${farName}` : `layout ${name}` },
     ];
@@ -76,8 +83,9 @@ export function layoutForm(proposal: Proposal, key: string): EditForm | undefine
   return {
     title: message(layout.title),
     question: where ? message(messages.where, { count }) : far && message(messages.far),
-    fields: [where, ...sorting, far, trip?.field].filter((field) => field !== undefined),
+    fields: [where, ...sorting, far, trip?.field, ...unplaced].filter((field) => field !== undefined),
     submits: [{ id: 'set', label: message(messages.propose), stepsOf }],
+    hint: unplaced.length > 0 ? message(messages.unplaced) : undefined,
   };
 }
 
@@ -100,11 +108,27 @@ function sortingFields({ nodes }: Description, { hasFarCity }: NamedLayout): Edi
     value: zone,
     label: hasFarCity && zone === siteNames.at(-1) ? message(messages.farSite, { zone }) : plain(zone),
   }));
-  return machinesOf(nodes).map(([{ machineName, role }, other]) => ({
-    id: `machine=${machineName}`,
-    label: plain(other ? machineName : `${roleName(role)} ${machineName}`),
-    value: siteNames[turns.get(machineName) ?? 0] ?? '',
+  return machinesOf(nodes).map((machine) => ({
+    ...fieldFor(machine),
+    value: siteNames[turns.get(machine[0].machineName) ?? 0] ?? '',
     options,
     followsFirstAnswer: true,
   }));
+}
+
+/** Returns an optional field for each machine that a layout counts, but whose zone no file states. */
+function unplacedFields({ nodes }: Description, level: string): EditField[] {
+  const options = nameOptions(nodes.flatMap((node) => domainOf(node, level) ?? []));
+  return machinesOf(
+    options.length > 0 ? nodes.filter(({ role }) => ['tikv', 'pd', 'tidb'].includes(role)) : [],
+  )
+    .filter((machine) => machine.every((node) => domainOf(node, level) === undefined))
+    .map((machine) => ({ ...fieldFor(machine), value: '', placeholder: notGiven, options }));
+}
+
+function fieldFor([{ machineName, role }, other]: readonly [Node, ...Node[]]) {
+  return {
+    id: `machine=${machineName}`,
+    label: plain(other ? machineName : `${roleName(role)} ${machineName}`),
+  };
 }

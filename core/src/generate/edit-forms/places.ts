@@ -8,7 +8,7 @@ import { domainOf } from '../../model/description/nodes';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { writtenAt } from '../plan/field';
-import { locationOf, machinesOf, zoneLevelOf } from '../reshape/locations';
+import { columnLevelOf, locationOf, machinesOf } from '../reshape/locations';
 import { described } from '../reshape/steps';
 import {
   type EditField,
@@ -63,7 +63,7 @@ export function placeForm(proposal: Proposal, path: string): EditForm | undefine
 /** Returns the form that gives zones to all machines that the picture has in none. */
 export function unplacedForm(proposal: Proposal): EditForm | undefined {
   const cluster = described(proposal);
-  const level = zoneLevelOf(cluster) ?? 'zone';
+  const level = columnLevelOf(cluster) ?? 'zone';
   const unplaced = machinesOf(cluster.nodes)
     .filter((nodes) => nodes.every((node) => locationOf(node, [level])[level] === undefined))
     .flat();
@@ -118,7 +118,7 @@ export function linkForm(proposal: Proposal, level: string): EditForm | undefine
 
 export function applicationForm(proposal: Proposal): EditForm {
   const cluster = described(proposal);
-  const level = zoneLevelOf(cluster) ?? 'zone';
+  const level = columnLevelOf(cluster) ?? 'zone';
   const value = writtenAt(proposal.plan, 'workload.zone');
   const names = [value, ...cluster.nodes.map((node) => domainOf(node, level) ?? '')].filter(Boolean);
   return {

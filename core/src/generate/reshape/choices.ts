@@ -14,7 +14,7 @@ import { type LayoutName, layoutNames } from '../new/named-layouts';
 import { settlingEdits } from './caveats';
 import { editTitle, parseEdit } from './cluster-edit';
 import { leaderPlacesOf } from './leader-rules';
-import { locationOf, machinesOf, newDomainName, placeLevelsOf, storesOf, zoneLevelOf } from './locations';
+import { columnLevelOf, locationOf, machinesOf, newDomainName, placeLevelsOf, storesOf } from './locations';
 import { kindRefusal } from './reshape';
 
 const titles = {
@@ -57,7 +57,7 @@ export interface ReshapeChoices {
 export function reshapeChoices(opened: OpenedCluster): ReshapeChoices {
   const { cluster, plan } = opened;
   const described = describeCluster(cluster, plan);
-  const level = zoneLevelOf(described) ?? '';
+  const level = columnLevelOf(described) ?? '';
   const names = described.nodes.flatMap((node) => locationOf(node, [level])[level] ?? []);
   const zones = [...groupBy(cluster.kubernetes ? [] : names, (name) => name.toLowerCase()).values()].map(
     ([name]) => ({
@@ -128,7 +128,7 @@ export function takes(opened: OpenedCluster, text: string): boolean {
  */
 export function machinesToPlace({ cluster, plan, today }: Proposal): Set<string> {
   const described = describeCluster(cluster, plan);
-  const level = zoneLevelOf(described) ?? 'zone';
+  const level = columnLevelOf(described) ?? 'zone';
   const addresses = new Set(
     described.nodes.flatMap(({ machineName }) => (isStandIn(machineName) ? [] : machineName)),
   );

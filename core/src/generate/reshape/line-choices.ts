@@ -14,7 +14,7 @@ import { namedLayouts } from '../new/named-layouts';
 import { type EditChoice, type ReshapeChoices, reshapeChoices, takes } from './choices';
 import { storesHaveNoSite } from './layouts/site-levels';
 import { leaderPlacesOf } from './leader-rules';
-import { locationOf, nodesIn, placeLevelsOf, zoneLevelOf } from './locations';
+import { columnLevelOf, locationOf, nodesIn, placeLevelsOf } from './locations';
 
 const titles = {
   replicas: tr('Keep {count} replicas'),
@@ -99,7 +99,7 @@ export function editsAt(opened: OpenedCluster, isHere: (place: Place) => boolean
   const isAtLevels = role === 'tikv' || isAt(locationLabels.at, isolationLevel.at);
   if (instance === undefined && role === undefined && !isAtReplicas && !isAtLevels) return [];
   const described = describeCluster(cluster, plan);
-  const context = { opened, described, level: zoneLevelOf(described) ?? 'zone', ...reshapeChoices(opened) };
+  const context = { opened, described, level: columnLevelOf(described) ?? 'zone', ...reshapeChoices(opened) };
   return [
     ...(instance ? instanceEdits(context, instance, isHere) : []),
     ...(role ? sectionEdits(context, role) : []),

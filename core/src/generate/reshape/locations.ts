@@ -5,6 +5,7 @@ import { nextNumberedName } from '../../base/collections/natural';
 import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import type { StoreLabel } from '../../engines/placement/model/store';
+import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import {
   isMachineLevel,
   isWithinZone,
@@ -46,6 +47,11 @@ export function placeLevelsOf({ levels, nodes }: Pick<Description, 'levels' | 'n
 export function zoneLevelOf(cluster: Pick<Description, 'levels' | 'nodes'>): string | undefined {
   const levels = placeLevelsOf(cluster);
   return levels.find(isZoneLevel) ?? levels[0];
+}
+
+/** Returns the level of the picture's columns. Unlike `zoneLevelOf`, it is `dc` if `[zone, dc]` describes two cities. */
+export function columnLevelOf(described: Description): string | undefined {
+  return distanceLabelsOf(described.source.cluster).zone ?? zoneLevelOf(described);
 }
 
 export function storesOf({ nodes }: Pick<Description, 'nodes'>): Node[] {

@@ -1,7 +1,7 @@
 /** The edit `place MACHINES zone=Z[,Z…]`: it states where existing machines are, and adds or removes none. */
 
 import { groupBy } from '../../base/collections/maps';
-import { message, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { isMachineLevel, isWithinZone, levelNamed, rankOf } from '../../input/cluster/level-names';
 import { type Description, describeCluster } from '../../model/description/describe';
@@ -13,7 +13,7 @@ import type { Proposal } from '../../workspace/proposal/proposal';
 import { isValidLabelValue, refuseName } from '../plan/zones';
 import { abbreviatedList } from '../what-if/nodes';
 import { addingLevel, labelling, withHostLevel } from './levels';
-import { isIn, type Location, machinesOf, storesOf } from './locations';
+import { isIn, type Location, locationOf, machinesOf, storesOf } from './locations';
 import { nodesNamed } from './named-machines';
 import { described, inTurn, withNotes } from './steps';
 
@@ -74,11 +74,14 @@ export function place(proposal: Proposal, edit: PlaceEdit): Result<Proposal> {
     const addresses = machinesOf(lacking(level)).map(([{ machineName }]) => machineName);
     return message(messages.waiting, { level, addresses: abbreviatedList(addresses) });
   });
+  const placedLevels = new Map(proposal.placedLevels);
+  for (const address of locations.keys())
+    placedLevels.set(address, [...new Set([...(placedLevels.get(address) ?? []), ...levels])]);
   return inTurn(
     ...levels.map((level) => labelling(level, valueAt(level), waiting.includes(level) ? 'plan' : 'stores')),
     ...(added.length > 0 && !added.some(isMachineLevel) ? [withHostLevel] : []),
     ...added.map((level) => addingLevel(level, ([node]) => domainOf(node, level))),
-  )(withNotes(proposal, ...notesOn(proposal, locations), ...waitingNotes));
+  )(withNotes({ ...proposal, placedLevels }, ...notesOn(proposal, locations), ...waitingNotes));
 }
 
 /** Reads the values of each level, from coarse to fine. Names that the cluster has keep its spelling. */
@@ -165,20 +168,27 @@ function enclosingPlaces(levels: readonly string[], others: readonly Node[], loc
 
 function notesOn({ today }: Proposal, locations: ReadonlyMap<string, Location>) {
   const labelsOf = (address: string) => Object.entries(locations.get(address) ?? {});
-  const places = groupBy([...locations.keys()], (address) =>
-    labelsOf(address)
-      .map((label) => label.join('='))
-      .join('/'),
-  );
   const corrected = machinesOf(
     describeCluster(today.cluster, today.plan).nodes.filter((node) =>
       labelsOf(node.machineName).some(([level, value]) => (domainOf(node, level) ?? value) !== value),
     ),
   ).map(([{ machineName }]) => machineName);
-  return [
-    ...[...places].map(([path, addresses]) =>
-      message(messages.placed, { place: path, addresses: addresses.join(', ') }),
-    ),
-    ...(corrected.length > 0 ? [message(messages.corrected, { addresses: abbreviatedList(corrected) })] : []),
-  ];
+  return corrected.length > 0 ? [message(messages.corrected, { addresses: abbreviatedList(corrected) })] : [];
+}
+
+/** Says where the placed machines are after all edits, which may have corrected or renamed their places. */
+export function placedNotes(proposal: Proposal): Message[] {
+  const { placedLevels } = proposal;
+  if (placedLevels === undefined) return [];
+  const nodes = described(proposal).nodes.filter(({ machineName }) => placedLevels.has(machineName));
+  const pathOf = ([node]: readonly [Node, ...Node[]]) =>
+    Object.entries(locationOf(node, placedLevels.get(node.machineName) ?? []))
+      .map((label) => label.join('='))
+      .join('/');
+  return [...groupBy(machinesOf(nodes), pathOf)].map(([path, machines]) =>
+    message(messages.placed, {
+      place: path,
+      addresses: machines.map(([{ machineName }]) => machineName).join(', '),
+    }),
+  );
 }

@@ -57,6 +57,7 @@ export function leaderDistanceOf(
   plan: Plan | undefined,
   nodes: readonly Node[],
   classes: readonly DataClass[],
+  cityLabel: string | undefined,
 ): Subject['leaderDistance'] {
   if (!hasConstraints(classes)) return undefined;
   const stores = nodes.filter(({ role }) => role === 'tikv');
@@ -67,29 +68,41 @@ export function leaderDistanceOf(
   const beside = zone === undefined ? leaders : nodes.filter((node) => isInZone(node, zone));
   if (leaders.length === 0 || beside.length === 0) return undefined;
   // A query passes through TiDB and asks PD, so the nearest of each count too.
-  const places = [...new Map([...leaders, ...beside].map((node) => [placesOf(node).join(), node])).values()];
+  const places = [
+    ...new Map([...leaders, ...beside].map((node) => [placesOf(node, cityLabel).join(), node])).values(),
+  ];
   const distances = ['tidb', 'pd'].map((role) => {
-    const levels = nodes.flatMap((node) => (node.role === role ? widestLevelAmong([...places, node]) : []));
-    return distanceLevels.find((level) => levels.includes(level)) ?? widestLevelAmong(places);
+    const levels = nodes.flatMap((node) =>
+      node.role === role ? widestLevelAmong([...places, node], cityLabel) : [],
+    );
+    return distanceLevels.find((level) => levels.includes(level)) ?? widestLevelAmong(places, cityLabel);
   });
   return distanceLevels.findLast((level) => distances.includes(level));
 }
 
 const distanceLevels = ['host', 'zone', 'region'] as const;
 
+/** `cityLabel` is the cluster's own location label for its cities. The plan may also give a region that PD does not know. */
+function namesCities(key: string, cityLabel: string | undefined): boolean {
+  return rankOf(key) === 0 || key === cityLabel?.toLowerCase();
+}
+
 /** Returns the labels of a node that name a region or a zone. */
-function placesOf({ domains }: Node): [key: string, value: string][] {
-  return [...domains].filter(([key]) => rankOf(key) === 0 || isZoneLevel(key));
+function placesOf({ domains }: Node, cityLabel: string | undefined): [key: string, value: string][] {
+  return [...domains].filter(([key]) => namesCities(key, cityLabel) || isZoneLevel(key));
 }
 
 /** Returns the widest level on which the known places of these nodes differ. */
-export function widestLevelAmong(nodes: readonly Node[]): (typeof distanceLevels)[number] {
-  const places = nodes.flatMap(placesOf);
+export function widestLevelAmong(
+  nodes: readonly Node[],
+  cityLabel: string | undefined,
+): (typeof distanceLevels)[number] {
+  const places = nodes.flatMap((node) => placesOf(node, cityLabel));
   const lastValues = new Map(places);
   const keys = places.flatMap(([key, value]) =>
     value.toLowerCase() === lastValues.get(key)?.toLowerCase() ? [] : key,
   );
-  return keys.length === 0 ? 'host' : keys.every(isZoneLevel) ? 'zone' : 'region';
+  return keys.length === 0 ? 'host' : keys.some((key) => namesCities(key, cityLabel)) ? 'region' : 'zone';
 }
 
 function hasConstraints(classes: readonly DataClass[]): boolean {
@@ -111,11 +124,16 @@ function storesOfRule({ labelConstraints }: Rule, stores: readonly Node[]): Node
  * Returns true if rules keep the leader and a majority of each Region in one cloud region, as in the layout of two cities.
  * A write then waits for no other region.
  */
-export function commitsInOneRegion(nodes: readonly Node[], classes: readonly DataClass[]): boolean {
+export function commitsInOneRegion(
+  nodes: readonly Node[],
+  classes: readonly DataClass[],
+  cityLabel: string | undefined,
+): boolean {
   // Without constraints, the copies are spread over all regions.
   if (!hasConstraints(classes)) return false;
   const stores = nodes.filter(({ role }) => role === 'tikv');
-  const regionOf = ({ domains }: Node) => [...domains].find(([key]) => rankOf(key) === 0)?.[1].toLowerCase();
+  const regionOf = ({ domains }: Node) =>
+    [...domains].find(([key]) => namesCities(key, cityLabel))?.[1].toLowerCase();
   return classes.every(({ rules, share }) => {
     const voting = rules.filter((rule) => !isForTiflash(rule) && rule.role !== 'learner');
     const [region, otherRegion] = new Set(leadingStores({ rules }, stores).map(regionOf));

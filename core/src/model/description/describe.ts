@@ -14,6 +14,7 @@ import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
 import { asRunning, dumpedCommandsOf } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
+import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import type { RunningRegions } from '../../input/cluster/running';
 import { podsWithAssumedZone, withUnnamedZones } from '../../input/formats/operator/domains';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
@@ -214,8 +215,8 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
     measuredUnder(classes),
     {
       application: applicationOf(plan, nodes, classes),
-      leaderDistance: leaderDistanceOf(plan, nodes, classes),
-      commitsInOneRegion: commitsInOneRegion(nodes, classes),
+      leaderDistance: leaderDistanceOf(plan, nodes, classes, distanceLabelsOf(cluster).region),
+      commitsInOneRegion: commitsInOneRegion(nodes, classes, distanceLabelsOf(cluster).region),
     },
   );
   const demand = demandOf(subject);

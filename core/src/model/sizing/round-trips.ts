@@ -1,8 +1,8 @@
 /** Computes the network round trips of a query, assuming that copies are spread evenly over the stores' locations. */
 
 import type { GivenValue } from '../../engines/formula/sheet';
-import { rankOf } from '../../input/cluster/level-names';
-import { instanceLocations } from '../../input/cluster/location';
+import { distanceLabelsOf, storeValueCount } from '../../input/cluster/distance-labels';
+import { isWithinZone, isZoneLevel, rankOf } from '../../input/cluster/level-names';
 import { usualRoundTripMs } from '../facts/round-trips';
 import { sources } from './assumptions';
 import { givenValue } from './given';
@@ -31,14 +31,10 @@ export function roundTripInputs(subject: Subject): [string, GivenValue][] {
  * undefined.
  */
 export function widestLevel({ cluster }: Subject): Level | undefined {
-  const locations = instanceLocations(cluster);
-  const stores = cluster.instances.filter(({ role }) => role === 'tikv');
-  const isSpread = (index: number) =>
-    new Set(stores.flatMap((store) => locations.get(store)?.location[index] ?? [])).size > 1;
-  return (['region', 'zone'] as const).find((level) =>
-    // Labels of equal rank name the same level, whatever the topology calls it.
-    cluster.replication.locationLabels.value.some(
-      (label, index) => rankOf(label) === rankOf(level) && isSpread(index),
-    ),
+  const spread = cluster.replication.locationLabels.value.filter(
+    (label) => !isWithinZone(label) && storeValueCount(cluster, label) > 1,
   );
+  if (spread.some((label) => rankOf(label) === 0 || label === distanceLabelsOf(cluster).region))
+    return 'region';
+  return spread.some(isZoneLevel) ? 'zone' : undefined;
 }

@@ -1,6 +1,7 @@
 /** Builds the architecture picture of a cluster, which every tab, the saved pages and the SVG draw. */
 
 import { type Language, tr, translate } from '../../base/messages/message';
+import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import { isMachineLevel, isZoneLevel, rankOf } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 import { hasBucket } from '../../model/results/bucket';
@@ -33,10 +34,12 @@ export function pictureOf(
   const isGuessed = ({ id }: { readonly id: string }) => guessedIds.has(id);
   const shortNameOf = isDense ? () => '' : machineNamer(topology, language);
   const nameOf = (node: TopologyNode) => shortNameOf(node) + (node.instances.some(isGuessed) ? '?' : '');
-  const frames = framesOf(topology).map(({ node, columns }) => ({
-    node,
-    groups: columns.map((column) => groupOf(column, nameOf)),
-  }));
+  const frames = framesOf(topology, described && distanceLabelsOf(described.source.cluster).region).map(
+    ({ node, columns }) => ({
+      node,
+      groups: columns.map((column) => groupOf(column, nameOf)),
+    }),
+  );
   const allGroups = frames.flatMap(({ groups }) => groups);
   const rows = rowsOf(allGroups.flatMap(machinesIn), described, language);
   const remarks =
@@ -88,9 +91,12 @@ export function pictureOf(
 }
 
 /** Returns the columns in their frames: the cities, then the zones without a city, and then all that has no zone. */
-function framesOf(topology: TopologyNode): { node?: TopologyNode; columns: TopologyNode[] }[] {
+function framesOf(
+  topology: TopologyNode,
+  cityLabel: string | undefined,
+): { node?: TopologyNode; columns: TopologyNode[] }[] {
   const cities = topology.children.filter(
-    ({ level, children }) => rankOf(level) === 0 && children.some(isColumn),
+    ({ level, children }) => (rankOf(level) === 0 || level === cityLabel) && children.some(isColumn),
   );
   const others = columnsOf({
     ...topology,

@@ -5,6 +5,7 @@ import { type Template, tr } from '../../base/messages/message';
 import type { MapNode, Pair, YamlNode } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import type { Cluster } from '../../input/cluster/cluster';
+import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import { isMachineLevel, levelNamed } from '../../input/cluster/level-names';
 import { measuredRoles, measuresRole, type Plan } from '../../input/formats/plan/plan';
 import { intendedLevel } from '../../input/formats/schema/intended-word';
@@ -91,6 +92,7 @@ interface Facts {
   readonly hasRole: (role: string) => boolean;
   /** True if TiFlash has separate Write and Compute Nodes, with its data in S3. */
   readonly hasS3: boolean;
+  readonly distanceLabels: ReturnType<typeof distanceLabelsOf>;
   /** Returns true if the name means the machines, or one of the cluster's label keys. */
   readonly hasLevel: (name: string) => boolean;
 }
@@ -113,6 +115,7 @@ function factsOf(cluster: Cluster, plan: Plan, { ofRole }: RuleContext): Facts {
     hasRole: (role) =>
       cluster.instances.some((instance) => instance.role === role) || rolesInPlan.includes(role),
     hasS3: ofRole('tiflash').some(({ tiflashMode }) => tiflashMode === 'write' || tiflashMode === 'compute'),
+    distanceLabels: distanceLabelsOf(cluster),
     hasLevel: (name) => isMachineLevel(name) || levelNamed(levels, name) !== undefined,
   };
 }
@@ -136,7 +139,7 @@ function mapAtPath(root: YamlNode | undefined, path: IdleKey['path']): MapNode |
  * Returns the keys that are idle because the cluster or the plan lacks what they refer to, or because only the
  * `design` command reads them.
  */
-function keysWithoutTarget({ plan, hasRole, hasS3, hasLevel }: Facts): IdleKey[] {
+function keysWithoutTarget({ plan, hasRole, hasS3, hasLevel, distanceLabels }: Facts): IdleKey[] {
   const { workload, observed, objectives, failures } = plan;
   const idle: IdleKey[] = [];
   const addIf = (isIdle: boolean, section: string, key: string, reason: Template) => {
@@ -162,7 +165,8 @@ function keysWithoutTarget({ plan, hasRole, hasS3, hasLevel }: Facts): IdleKey[]
   for (const level of failures.levels.keys()) {
     addIf(level !== 'disk' && !hasLevel(level), 'failures', level, reasons.level);
   }
-  for (const level of ['zone', 'region']) addIf(!hasLevel(level), 'network', level, reasons.level);
+  for (const level of ['zone', 'region'] as const)
+    addIf(!hasLevel(level) && !distanceLabels[level], 'network', level, reasons.level);
   for (const [key] of tiflashMeasures) addIf(!hasRole('tiflash'), 'observed', key, reasons.noTiflash);
   addIf(!hasRole('tiflash'), 'workload', 'analytics', reasons.noTiflash);
   const hasTiflashLoad = hasTiflashQueries(plan);

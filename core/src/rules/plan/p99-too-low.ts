@@ -3,7 +3,7 @@
 import { majority } from '../../base/facts/majority';
 import { tr } from '../../base/messages/message';
 import { printQuantity } from '../../base/units/print';
-import { levelNamed } from '../../input/cluster/level-names';
+import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import type { Network, Plan, Planned } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
 import { describeCluster } from '../../model/description/describe';
@@ -47,9 +47,9 @@ interface RoundTrip {
 function roundTrip(description: Description, { network }: Plan): RoundTrip | undefined {
   for (const level of ['region', 'zone', 'host'] as const) {
     const time = network[level];
-    const label = levelNamed(description.levels, level);
+    const label = level === 'host' ? undefined : distanceLabelsOf(description.source.cluster)[level];
     if (time === undefined || (label === undefined && level !== 'host')) continue;
-    const votersByClass = votersBy(description, level === 'host' ? undefined : label);
+    const votersByClass = votersBy(description, label);
     if (votersByClass.some(({ all, maxInOneDomain }) => maxInOneDomain < majority(all)))
       return { level, time };
   }

@@ -50,6 +50,8 @@ export interface Proposal extends OpenedCluster, Addressing {
   readonly caveats?: readonly Message[];
   /** Set after a layout: the location label of its zones, on which each machine needs a place. */
   readonly siteLevel?: string;
+  /** The machines whose places an edit has stated, by address, each with the levels of that edit. */
+  readonly placedLevels?: ReadonlyMap<string, readonly string[]>;
   /** True if TiKV has new hardware, but still the price of the old one. */
   readonly hasOldPrice?: true;
   /** True if the dump of the stores was left out, and the plan has what it measured. */

@@ -78,6 +78,7 @@ describe('the forms of the tab Design', () => {
     ['hybrid', 'layout three-zones: set', { where: 'spread', [kv]: 'z2' }, `place all zone=z1,z2,z3; place ${kv} zone=z2; layout three-zones`],
     ['hybrid', 'layout two-cities: set', { where: 'spread' }, 'place all zone=z1,z2,z3; layout two-cities far=z3'],
     ['zones', 'layout two-cities: set', { far: 'z2', trip: '8ms' }, 'set network.region=8ms; layout two-cities far=z2'],
+    ['guessed', 'layout two-cities: set', { far: 'z3', 'machine=10.0.1.101': 'z2' }, 'place machine=10.0.1.101 zone=z2; layout two-cities far=z3'],
     ['cities', 'layout three-zones', {}, 'layout three-zones'],
     ['zones', 'tiflash-s3: set', { bucket: 'lake', endpoint: 'https://s3.example' }, 'tiflash-s3 bucket=lake endpoint=https://s3.example'],
     ['zones; add 2 tikv', 'addresses: apply', { [second]: '10.0.2.9' }, `rename ${second} 10.0.2.9`],
@@ -104,6 +105,28 @@ describe('the forms of the tab Design', () => {
 });
 
 describe('a fact that a form states', () => {
+  it('counts alike whatever the labels of the two cities are named', () => {
+    const latencies = ['region zone', 'zone dc', 'area az'].map((names) => {
+      const [city = '', zone = ''] = names.split(' ');
+      const files = clusters.cities().map(({ path, text }) => ({
+        path,
+        text: text.replace(/\b(?:region|zone)\b/g, (word) => (word === 'region' ? city : zone)),
+      }));
+      const result = compare(files, [], { edits: ['set network.region=50 ms'] });
+      return result.ok ? result.result.options[1]?.writeMs?.mid : undefined;
+    });
+    assert.ok((latencies[0] ?? 0) > 50);
+    assert.equal(new Set(latencies).size, 1);
+  });
+
+  it('is noted as it is after all edits', () => {
+    const edits = ['place tikv zone=a,b,c', `place ${kv} zone=b`, 'rename c d'];
+    const notes = JSON.stringify(compare(clusters.hybrid(), [], { edits })).match(
+      /(?<=machines are in )zone[^"]*/g,
+    );
+    assert.deepEqual(notes, ['zone=b: 10.0.1.1, 10.0.2.1.', 'zone=d: 10.0.3.1.']);
+  });
+
   for (const [name, edit, isCompared] of [
     ['cities', 'set network.region=2 ms', false],
     ['zones', 'set network.zone=5 ms', false],
