@@ -120,7 +120,7 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
   await acts(page, tally, () => report(page));
   await tally.step('pasted output becomes a cluster, or says why not', () => pasteOutput(page));
   await whatIf(page, tally);
-  await versions(page, tally);
+  if (isExhaustive) await versions(page, tally);
   await reshape(page, tally);
   await tally.step('a scenario of a sample is played from the menu', async () => {
     await page.locator('#samples').selectOption('scenarios');

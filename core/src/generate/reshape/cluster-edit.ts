@@ -2,9 +2,8 @@
 
 import { type Message, message, tr, verbatim } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
-import { partName } from '../../model/results/names';
 import type { Component } from '../../model/results/resource';
-import { componentNames } from '../../model/sizing/components';
+import { componentNames, scopeName } from '../../model/sizing/components';
 import { layoutNames, namedLayouts } from '../new/named-layouts';
 import { type LayoutEdit, parseLayout } from './layout';
 import { hardwareKeys, hardwareText } from './new-hardware';
@@ -170,7 +169,7 @@ export function editTitle(edit: ClusterEdit): Message {
   const domainName = (domain: string) =>
     domain
       .split(',')
-      .map((path) => partName(path))
+      .map((path) => scopeName(path))
       .join(', ');
   switch (edit.kind) {
     case 'add':
@@ -213,7 +212,7 @@ export function editTitle(edit: ClusterEdit): Message {
         ? message(namedLayouts[edit.name].title)
         : message(titles.far, { place: edit.far });
     case 'rename':
-      return message(titles.rename, { key: edit.from, to: edit.to });
+      return message(titles.rename, { key: lastValue(edit.from), to: edit.to });
     case 'set':
       return message(verbatim('{assignment}'), { assignment: edit.assignment });
     default:
