@@ -206,10 +206,24 @@ function fieldHazard(path: string, old: Json | undefined, value: Json | undefine
     typeof side === 'object' && !Array.isArray(side) ? Object.keys(side ?? {}) : [],
   );
   return keys.length === 0
-    ? hazardOf('operator', path, { before: old?.toString(), after: value?.toString() })
+    ? (hazardOf('operator', path, { before: old?.toString(), after: value?.toString() }) ??
+        lostSecret(path, old, value))
     : keys
         .map((key) => fieldHazard(`${path}.${key}`, valueAt(old, [key]), valueAt(value, [key])))
         .find(Boolean);
+}
+
+/** Kubernetes has `Secret` in the name of each field that refers to one. Only a Secret that is no longer named can do harm. */
+function lostSecret(path: string, old: Json | undefined, value: Json | undefined): Hazard | undefined {
+  const namesIn = (json: Json | undefined, at: string): string[] =>
+    typeof json === 'string' && /secret/i.test(at)
+      ? [json]
+      : Object.entries((typeof json === 'object' && json) || {}).flatMap(([key, inner]) =>
+          namesIn(inner, `${at}.${key}`),
+        );
+  const kept = namesIn(value, path);
+  const isLost = namesIn(old, path).some((name) => !kept.includes(name));
+  return isLost && operatorClass(path)?.how === 'restart' ? 'secret' : undefined;
 }
 
 /** Returns true if the only change is a `storage` value that TiDB Operator v1 ignores, like TiDB's `requests.storage`. */

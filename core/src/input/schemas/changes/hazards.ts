@@ -18,6 +18,8 @@ export type Hazard =
   | 'requests'
   /** Whether stored data is kept and stays correct. */
   | 'data'
+  /** Which Secrets a Pod can use. */
+  | 'secret'
   /** Stored data, clients or other nodes may depend on the value in some other way. */
   | 'unknown';
 

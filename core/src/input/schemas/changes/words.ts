@@ -55,5 +55,10 @@ export const hazardExplanations: Readonly<Record<Hazard, Template>> = {
     'A change of {subject} can make reads, writes or DDL fail that work today. Try it with your applications first.',
   ),
   data: tr('A change of {subject} can lose data, or give wrong results. Take a backup first.'),
-  unknown: tr('Stored data, clients or other nodes may depend on {subject}, so a change of it gets no tick.'),
+  secret: tr(
+    'A change of {subject} takes a Secret from the Pods. Check that they can still pull their images, start and connect.',
+  ),
+  unknown: tr(
+    'Stored data, clients or other nodes may depend on {subject}, so Regionwise cannot tell whether a change is safe.',
+  ),
 };
