@@ -27,6 +27,7 @@ import { planning } from './plan';
 import { purchases } from './purchases';
 import { reshape } from './reshape';
 import { scenarios } from './scenarios';
+import { tutorial } from './tutorial';
 import { whatIf } from './what-if';
 import { Workbench } from './workbench';
 
@@ -48,6 +49,7 @@ const walks = {
   reshape,
   ownMachines,
   keptWork,
+  tutorial,
   closedFiles,
   design,
   importClipboard,

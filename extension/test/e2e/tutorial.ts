@@ -1,0 +1,120 @@
+import { strict as assert } from 'node:assert';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Tally } from '../../../tools/ci/tally';
+import type { Editor } from './editor';
+import { waitForLineMark } from './outcomes';
+import type { Workbench } from './workbench';
+
+const answers = {
+  Data: '6 TB',
+  'Peak QPS': '20k',
+  'Data growth': '30 %',
+  TiKV: '16c 64G',
+  'TiKV: with a disk of': '2 TB',
+  TiDB: '16c 32G',
+};
+
+/** Follows the tutorial with the topology on its page, and takes the screenshots for the README and the guides. */
+export async function tutorial(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {
+  const { page } = workbench;
+  const guide = readFileSync('docs/guide/tutorial.md', 'utf8');
+  const topology = /```yaml\n([^`]+)```/.exec(guide)?.[1] ?? '';
+  const folder = join(editor.workspace, 'tutorial');
+  const planPath = join(folder, 'shop.plan.yaml');
+  /** Returns a pattern for a text that the tutorial must quote. The editor draws other spaces than the page has. */
+  const quoted = (text: string) => {
+    assert.ok(guide.includes(text), `The tutorial does not say: ${text}`);
+    return new RegExp(text.replace(/[.?|]/g, '\\$&').replaceAll(' ', '\\s*'));
+  };
+  const lens = (hasText: string) => page.locator('.codelens-decoration a', { hasText }).first();
+  const panel = () => workbench.webview().locator('.panel.open');
+  const verdict = (hasText: RegExp) => panel().locator('.verdict', { hasText }).first();
+  const button = (name: string | RegExp) => workbench.webview().getByRole('button', { name, exact: true });
+  const radio = (name: string) => workbench.webview().getByRole('radio', { name, exact: true });
+  const hasSideBar = await page.locator('.part.sidebar').isVisible();
+  const toggleSideBar = () => workbench.runCommand('View: Toggle Primary Side Bar Visibility');
+
+  await tally.step('the tutorial’s topology has a verdict and sizes without a plan', async () => {
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'shop.yaml'), topology);
+    await workbench.closeAll();
+    await workbench.openFile('tutorial/shop.yaml');
+    if (hasSideBar) await toggleSideBar();
+    await workbench.lenses(quoted('✕ Zone loss destroys data'));
+    await workbench.lenses(quoted('Serves 17k to 71k QPS, if each has 16 cores'));
+    await workbench.lenses(quoted('Holds about 7 TB, if each disk has 1.5 TB'));
+    await workbench.clickUntil(lens('Report'), verdict(/✕/));
+    await workbench.screenshot('tutorial-overview');
+  });
+
+  await tally.step('the fix and the confirmed zones turn ✕ into ✓, and create the plan', async () => {
+    await workbench.goTo(4, 10);
+    await workbench.quickFix(/Rename.*location-labels/);
+    await workbench.save();
+    await workbench.lenses(quoted('? Probably survives a zone'));
+    await verdict(/Probably/).waitFor();
+    assert.equal(existsSync(planPath), false);
+    await workbench.clickUntil(button(/^zones by subnet/).first(), verdict(/Survives/));
+    await workbench.lenses(quoted('✓ Survives any one zone'));
+    assert.ok(existsSync(planPath));
+    await workbench.runCommand('Notifications: Clear All Notifications');
+  });
+
+  await tally.step('the cluster survives z2, but not h7 as well', async () => {
+    await workbench.runCommand('Regionwise: Simulate Failure…');
+    await workbench.pick('Zone z2');
+    await verdict(quoted('Survives the loss of zone z2')).waitFor();
+    await waitForLineMark(workbench, '10.1.2.1', /✕ down/);
+    await workbench.screenshot('tutorial-failure');
+    await workbench.runCommand('Regionwise: Simulate Failure…');
+    await page.getByPlaceholder('What else fails?').fill('h7');
+    await workbench.pick('h7 (10.1.3.11)');
+    await verdict(quoted('A third of the data is offline')).waitFor();
+    await workbench.clickUntil(lens('Clear'), lens('Simulate…'));
+  });
+
+  await tally.step('the tutorial’s workload needs 12 TiKV', async () => {
+    await workbench.runCommand('Regionwise: Size This Cluster…');
+    await radio('raw, one copy').check();
+    for (const [name, value] of Object.entries(answers))
+      await workbench.webview().getByRole('textbox', { name, exact: true }).fill(value);
+    for (const name of ['a zone', 'AWS list']) await radio(name).check();
+    await workbench.lenses(quoted('▲ Needs 12, has 9 | Disk 45 % of 2 TB | Memory 58 % of 64 GiB'));
+    await button('Save the plan').click();
+    await workbench.tab(/^Size /).waitFor({ state: 'detached' });
+    await workbench.lenses(quoted('Add 3 TiKV'));
+  });
+
+  await tally.step('three more TiKV are previewed, applied and taken back', async () => {
+    await workbench.showReport('Capacity');
+    const remedy = panel().locator('[data-remedy=nodes]', { hasText: /Add 3 TiKV.*USD a month/s });
+    await remedy.waitFor();
+    await workbench.screenshot('tutorial-remedies');
+    await workbench.clickUntil(remedy, remedy.and(workbench.webview().locator('[aria-pressed=true]')));
+    await panel().getByText('12 TiKV would last until').first().waitFor();
+    await workbench.clickUntil(button('Apply'), workbench.tab('Change plan'));
+    await workbench.webview().getByRole('heading', { name: '1. Add 3 TiKV' }).waitFor();
+    await workbench.clickUntil(button('Undo'), page.locator('body:not(:has(.tab:has-text("Change plan")))'));
+    await remedy.waitFor();
+    await workbench.save();
+  });
+
+  await tally.step('two cities are compared, and the topology keeps only the fix', async () => {
+    await workbench.showReport('Design');
+    const twoCities = panel().getByRole('menuitem', { name: 'Two cities' });
+    await workbench.clickUntil(button(/^Layout/), twoCities);
+    await twoCities.click();
+    await radio('z3').check();
+    await button('Propose').click();
+    await button(/steps, about/).waitFor({ timeout: 120_000 });
+    await workbench.screenshot('tutorial-design');
+    await workbench.clickUntil(button('Discard'), panel().getByText('Reshape the cluster here'));
+    assert.equal(
+      readFileSync(join(folder, 'shop.yaml'), 'utf8'),
+      topology.replace('location-label:', 'location-labels:'),
+    );
+    await workbench.closeAll();
+    if (hasSideBar) await toggleSideBar();
+  });
+}
