@@ -5,17 +5,26 @@ import { commands } from '../../server/src/cli/commands';
 import { commonFlags } from '../../server/src/cli/flags';
 import { flagSyntax } from '../../server/src/cli/help';
 
-const listed = commands.filter(({ hidden }) => hidden !== true);
+const introduction = [
+  '`regionwise help COMMAND` also prints examples and exit codes, and `regionwise --version` prints the version.',
+  'Each section lists the flags that only its command has. The others are under [Shared flags](#shared-flags).',
+  '',
+  '- The *plan* is [the file](plan.md) beside a topology that states its workload, hardware and objectives.',
+  '- A *dump* is [saved output of pd-ctl](command-line.md#dumps-of-a-running-cluster).',
+  '- A *domain* is [a part that can fail](command-line.md#failure-domains), such as `zone=z1`. Its *level* is its kind, such as `zone`.',
+  '- *Today* is the deployed cluster, with which [other options](proposals.md) are compared.',
+  '- A *remedy* is [a way to get enough capacity](size.md#remedies), such as more nodes or larger machines.',
+].join('\n');
 
 /** Returns the Markdown that lists every command. A flag that several commands share appears once. */
 export function flagsPage(): string {
-  const allRows = new Set(listed.flatMap(rowsOf));
+  const allRows = new Set(commands.flatMap(rowsOf));
   const shared = [...allRows].filter((row) => usersOf(row).length > 1);
   return [
     '# Commands and flags',
     '```sh\nregionwise help simulate\n```',
-    '`regionwise help COMMAND` also prints examples and exit codes.',
-    ...listed.map((command) => section(command, shared)),
+    introduction,
+    ...commands.map((command) => section(command, shared)),
     '## Shared flags',
     [
       '| flag | meaning | commands |',
@@ -34,7 +43,7 @@ function section(command: Command, shared: readonly string[]): string {
 }
 
 function usersOf(row: string): string[] {
-  return listed.filter((command) => rowsOf(command).includes(row)).map(({ name }) => `\`${name}\``);
+  return commands.filter((command) => rowsOf(command).includes(row)).map(({ name }) => `\`${name}\``);
 }
 
 function rowsOf({ flags }: Command): string[] {

@@ -33,20 +33,27 @@ const wildcardNames: Readonly<Record<string, string>> = {
 
 /** Returns the Markdown that lists the keys of a plan. */
 export function planKeysPage(): string {
-  return keysPage('Keys of a plan', 'workload: { data: 500 GB }', '[The plan](plan.md)', planTree);
+  const about =
+    'A [plan](plan.md) is a file such as `topology.plan.yaml`. It states what the topology beside it cannot: the workload, the hardware and your objectives. ' +
+    'A *share* is a percentage, and *one copy* means the size of the data without its further replicas.';
+  return keysPage('Keys of a plan', 'workload: { data: 500 GB }', about, planTree);
 }
 
 /** Returns the Markdown that lists the keys of a scenario. */
 export function scenarioKeysPage(): string {
   const example = 'events: [{ at: 0 s, fail: zone=z3 }]';
-  return keysPage('Keys of a scenario', example, '[Scenarios](scenarios.md)', scenarioTree);
+  const about =
+    'A [scenario](scenarios.md) is a file with failures and operations to simulate, and with the results that you expect. ' +
+    'Some keys refer to the cluster’s [plan](plan.md), the file with its workload, or to *dumps*, which are [saved output of pd-ctl](command-line.md#dumps-of-a-running-cluster).';
+  return keysPage('Keys of a scenario', example, about, scenarioTree);
 }
 
-function keysPage(title: string, example: string, link: string, tree: KeyNode): string {
+function keysPage(title: string, example: string, about: string, tree: KeyNode): string {
   return [
     `# ${title}`,
     `\`\`\`yaml\n${example}\n\`\`\``,
-    `${link} explains the file. In a key, \`[]\` is an item of a list and \`*\` is a name of your choice.`,
+    about,
+    'In a key, `[]` is an item of a list and `*` is a name of your choice.',
     ...[...tree.children].map(([name, node]) => section(name, node)),
   ].join('\n\n');
 }

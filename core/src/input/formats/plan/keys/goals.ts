@@ -226,7 +226,7 @@ export const sizingMethodKeySpecs: readonly KeySpec[] = [
     path: 'profile',
     type: { kind: 'word', words: [...profiles].reverse() },
     description: tr(
-      'physical: compression, amplification and reserves as the engines have them. textbook: the factors 1.5 × 1.2 of TiDB’s capacity-planning text. Both are always printed.',
+      'physical: compression, amplification and reserves as the engines have them. textbook: the factors 1.5 × 1.2 of TiDB’s capacity-planning text. `size --all` prints both.',
     ),
     fallback: 'physical',
     example: 'physical',
