@@ -59,7 +59,7 @@ function bundle(outfile) {
     target: 'node20',
     mainFields: ['module', 'main'],
     tsconfig: 'tsconfig.base.json',
-    external: ['esbuild', '@swc/core', 'playwright-core'],
+    external: ['esbuild', '@swc/core', 'playwright-core', 'typescript'],
     sourcemap: true,
     sourcesContent: false,
     logLevel: 'warning',

@@ -27,12 +27,18 @@ export interface ClusterOptions extends CommonOptions {
   readonly clusterName?: string | undefined;
 }
 
+/**
+ * This is a method's type, whose parameters TypeScript compares in both directions. So a callback that is typed without
+ * a preview still compiles when a function starts to pass one.
+ */
+type StepCallback<Result> = { onStep(share?: number, preview?: Result): void }['onStep'];
+
 export interface ProgressOptions<Result = never> {
   /**
    * A callback that runs every few milliseconds. `share` is the fraction done, from 0 to 1, if known. `preview` is
    * passed once, when the main result is ready and only optional parts remain to be computed.
    */
-  readonly onStep?: ((share?: number, preview?: Result) => void) | undefined;
+  readonly onStep?: StepCallback<Result> | undefined;
 }
 
 export interface CheckOptions extends CommonOptions {
