@@ -20,8 +20,8 @@ export const ownFiles: BenchFiles = {
 };
 
 /**
- * The files that other language servers were measured with, where the cases are at hand: made by their
- * own generator in a folder that is gone afterwards.
+ * Generates the files that other language servers were measured with, if their generator is in the folder `cases`.
+ * docs/internals/ci.md describes that folder, which is not in the repository.
  */
 export function caseFiles(cases: string): BenchFiles[] {
   const folder = join(cases, 'lsp-bench');

@@ -11,6 +11,7 @@ import { ApiServer } from './api-server';
 import { checks } from './checks';
 
 async function main(): Promise<void> {
+  // docs/internals/ci.md describes this folder, which is not in the repository.
   const crds = resolve(process.env.CASES ?? '../shared', 'vectors/crds');
   const missing = [
     ...['etcd', 'kube-apiserver', 'kubectl', 'bash', 'dash'].filter(
@@ -18,7 +19,7 @@ async function main(): Promise<void> {
     ),
     ...(existsSync(crds) ? [] : [crds]),
   ];
-  assert.ok(missing.length === 0, `Missing: ${missing.join(', ')}. CONTRIBUTING.md says how to get them.`);
+  assert.ok(missing.length === 0, `Missing: ${missing.join(', ')}. See docs/internals/tests.md.`);
   const server = new ApiServer();
   for (const signal of ['SIGINT', 'SIGTERM'])
     process.once(signal, () => server.stop().finally(() => process.exit(1)));

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Handler } from './http';
 
+// docs/internals/ci.md describes this folder, which is not in the repository.
 export const recordings = resolve(process.env.CASES ?? '../shared', 'vectors/pd-http/v8.5.0');
 export const hasRecordings = existsSync(recordings);
 

@@ -67,6 +67,7 @@ export const sharedDiskFormulas: readonly Formula[] = [
 
 /**
  * The `textbook` profile uses the fixed factors of TiDB's capacity-planning text. The explanations call it "the text".
+ * docs/internals/sizing.md says what that text is.
  */
 export const textbookDiskFormulas: readonly Formula[] = [
   {
