@@ -101,6 +101,10 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
   });
 
   await tally.step('two cities are compared, and the topology keeps only the fix', async () => {
+    const size = page.viewportSize();
+    assert.ok(size);
+    // The screenshot needs room for the picture and the whole table.
+    await page.setViewportSize({ width: 1700, height: 1300 });
     await workbench.showReport('Design');
     const twoCities = panel().getByRole('menuitem', { name: 'Two cities' });
     await workbench.clickUntil(button(/^Layout/), twoCities);
@@ -109,6 +113,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await button('Propose').click();
     await button(/steps, about/).waitFor({ timeout: 120_000 });
     await workbench.screenshot('tutorial-design');
+    await page.setViewportSize(size);
     await workbench.clickUntil(button('Discard'), panel().getByText('Reshape the cluster here'));
     assert.equal(
       readFileSync(join(folder, 'shop.yaml'), 'utf8'),

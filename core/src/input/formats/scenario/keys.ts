@@ -218,6 +218,13 @@ const comparisonExamples: Partial<Record<DimensionName, string>> = {
   count: '< 100000',
 };
 
+/** The examples for the shares that nobody expects to be zero. */
+const shareExamples: Partial<Record<string, string>> = {
+  usedShare: '< 80 %',
+  accepted: '> 99 %',
+  hottest: '< 50 %',
+};
+
 const expectationKeys: readonly KeySpec[] = [
   {
     path: 'expect',
@@ -235,7 +242,7 @@ const expectationKeys: readonly KeySpec[] = [
       path: `expect[].${name.replaceAll('.', '\\.')}`,
       type: { kind: 'comparison', dimension },
       description,
-      example: comparisonExamples[dimension] ?? '< 30 s',
+      example: shareExamples[name] ?? comparisonExamples[dimension] ?? '< 30 s',
     }),
   ),
   {
