@@ -29,8 +29,7 @@ export async function buildPlayground(): Promise<string> {
     style: style.code,
     server: await pack(server.code),
     frame,
-    // No text of a sample may end the element that holds it.
-    samples: JSON.stringify(readSamples()).replaceAll('<', '\\u003c'),
+    samples: await pack(JSON.stringify(readSamples())),
     script,
   };
   const page = read(join(source, 'page.html')).replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name] ?? '');

@@ -23,6 +23,7 @@ import { FailureMenu } from './failure-menu';
 import { findings } from './findings';
 import { FormDialog } from './form-dialog';
 import { translate, type Word, words } from './messages';
+import { unpack } from './packed-text';
 import type { Sample } from './sample';
 import { startServer } from './server';
 
@@ -31,7 +32,7 @@ const timeout = 600_000;
 
 let language: Language = /^zh/i.test(navigator.language) ? 'zh-cn' : 'en';
 const say = (word: Word): string => words[word][language];
-const samples: readonly Sample[] = JSON.parse(dataOf('samples-data'));
+let samples: readonly Sample[] = [];
 const menu = byId<HTMLSelectElement>('samples');
 const share = byId('share');
 const addPlan = byId('add-plan');
@@ -156,7 +157,6 @@ async function openAddress(): Promise<void> {
   if (opened !== undefined) open(opened);
 }
 
-menu.append(...samples.map(({ name }) => new Option(name)));
 menu.addEventListener('change', () => {
   const sample = samples.find(({ name }) => name === menu.value);
   if (sample !== undefined) void turnTo(sample);
@@ -203,6 +203,8 @@ async function start(): Promise<void> {
     settings: () => ({ language, codeLens: { enabled: false } }),
     listFolder: ({ uri }) => ({ names: editors.namesIn(uri) }),
   });
+  samples = JSON.parse(await unpack(dataOf('samples-data')));
+  menu.append(...samples.map(({ name }) => new Option(name)));
   await openAddress();
   client.connect(await server);
   answers.turn();
