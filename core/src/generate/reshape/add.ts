@@ -11,6 +11,7 @@ import { kubernetesSize } from '../what-if/sizes';
 import { type Location, nodesIn, readPlace } from './locations';
 import { adding, chosenMachines, podZoneRefusal } from './machines';
 import { changed, described } from './steps';
+import { alreadyOnS3 } from './tiflash-s3';
 
 const messages = {
   needsBucket: tr(
@@ -29,6 +30,8 @@ export function add(
   const name = componentNames[component];
   const isFirst = instancesOf(cluster, component).length === 0;
   if (isFirst && component.startsWith('tiflash-')) return refused(messages.needsBucket, { name });
+  if (isFirst && component === 'tiflash' && cluster.instances.some(({ role }) => role === 'tiflash'))
+    return refused(alreadyOnS3);
   const place: Result<Location> =
     placeText === undefined ? { ok: true, result: {} } : readPlace(described(proposal), placeText);
   if (cluster.kubernetes === undefined)

@@ -39,12 +39,15 @@ const messages = {
   version: tr(
     'TiFlash on S3 needs v7.0 or newer, and this cluster has {version}. Upgrade it first, or use `add 2 tiflash` for local disks.',
   ),
-  already: tr('TiFlash is on S3 already. Use `add tiflash-write` or `add tiflash-compute` for more nodes.'),
   keys: tr(
     'No access keys are written. Give the new machines a role for the bucket, or set S3_ACCESS_KEY_ID and S3_SECRET_ACCESS_KEY there. No other cluster may use {root} in the bucket.',
   ),
   rebuilt: tr('The coupled TiFlash nodes are removed first, and their replicas are built again from TiKV.'),
 };
+
+export const alreadyOnS3 = tr(
+  'TiFlash is on S3 already. Use `add tiflash-write` or `add tiflash-compute` for more nodes.',
+);
 
 /** The number of Write Nodes, and of Compute Nodes, if the edit names none. */
 export const defaultS3Nodes = 2;
@@ -84,7 +87,7 @@ export function tiflashS3(proposal: Proposal, edit: TiflashS3Edit): Result<Propo
   if (!atLeast(version, 'v7.0.0')) return refused(messages.version, { version });
   const cluster = described(proposal);
   const old = cluster.nodes.filter(({ role }) => role === 'tiflash');
-  if (old.length > instancesOf(proposal.cluster, 'tiflash').length) return refused(messages.already);
+  if (old.length > instancesOf(proposal.cluster, 'tiflash').length) return refused(alreadyOnS3);
   // Of two cities, the near one runs the queries.
   const { far } = leaderPlacesOf(proposal);
   const farNodes = far ? nodesIn(cluster, { [far.key]: far.value }) : [];

@@ -46,6 +46,8 @@ export function withControlValue(proposal: Proposal, [key, value]: ControlValue)
   const control = controlFor(proposal, key);
   if (control?.write === undefined) return refused(messages.noSuchControl, { key });
   if (control.refusal !== undefined) return { ok: false, problem: control.refusal };
+  // An earlier value may have led here already, as five replicas lead to five stores.
+  if (control.present === value) return { ok: true, result: proposal };
   const changes = control.write(value);
   if (!changes.ok) return changes;
   const after = withControlEdits(proposal, changes.result);

@@ -78,8 +78,12 @@ describe('What if, before and after', () =>
 describe('What if, once it is applied', function () {
   this.timeout(0);
 
-  for (const path of ['three-zones/topology.yaml', 'kubernetes/tidb-cluster.yaml'])
-    for (const tikv of [3, 12])
+  for (const path of [
+    'three-zones/topology.yaml',
+    'kubernetes/tidb-cluster.yaml',
+    'disaggregated/topology.yaml',
+  ])
+    for (const tikv of path.startsWith('disaggregated') ? [5] : [3, 12])
       it(`has ${tikv} TiKV as wanted, although five replicas would add stores: ${path}`, () => {
         const files = [sample(path)];
         const edits = whatIfOn(files).changes({ tikv, replicas: 5 });
@@ -108,7 +112,13 @@ describe('What if, once it is applied', function () {
         for (const [at, { text }] of question.files.entries()) {
           const [before, after] = [text, applied[at]?.text ?? ''].map((one) => one.split(question.lineBreak));
           assert.ok(after?.every((line) => !/[\r\n]/.test(line)));
-          const kept = before?.filter((line) => line.startsWith('#') || !mayChange.test(line)) ?? [];
+          // The sample's comment on the isolation of zones must go exactly if that setting goes.
+          const isStale = (line: string) =>
+            line.includes('# A copy that cannot be placed in a zone') &&
+            !after?.join().includes('isolation-level: zone');
+          assert.deepEqual(after?.filter(isStale), []);
+          const kept =
+            before?.filter((line) => (line.startsWith('#') || !mayChange.test(line)) && !isStale(line)) ?? [];
           let from = 0;
           for (const line of kept) {
             from = (after?.indexOf(line, from) ?? -1) + 1;

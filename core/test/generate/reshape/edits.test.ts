@@ -174,3 +174,28 @@ describe('edits of a cluster with dumps', () => {
       [3, 1],
     ));
 });
+
+describe('adding TiFlash to a cluster on S3', () => {
+  for (const name of ['disaggregated', 'disaggregated-kubernetes'])
+    it(`asks for the kind of node: ${name}`, () => {
+      const result = tryEdits(sample(name), ['add tiflash']);
+      assert.match(
+        result.ok ? '' : render(result.problem, 'en'),
+        /`add tiflash-write` or `add tiflash-compute`/,
+      );
+    });
+});
+
+describe('different places for stores that share a label through an anchor', () => {
+  const stores = ['&z z1', '*z', '*z'].map(
+    (zone, n) => `  - { host: kv${n}, config: &c${n} { server.labels: { zone: ${zone} } } }
+  - { host: kv${n}, port: 20161, status_port: 20181, config: *c${n} }\n`,
+  );
+  const text = `server_configs: { pd: { replication.location-labels: [zone] } }
+pd_servers: [{ host: pd }]\ntikv_servers:\n${stores.join('')}`;
+  for (const zones of ['z1,z2,z3', 'a,b,c'])
+    it(`are refused because of that anchor: ${zones}`, () => {
+      const result = tryEdits([{ path: 'topology.yaml', text }], [`place tikv zone=${zones}`]);
+      assert.match(result.ok ? '' : render(result.problem, 'en'), /YAML anchor/);
+    });
+});

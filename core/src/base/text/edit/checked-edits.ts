@@ -20,6 +20,9 @@ const messages = {
   changesAnchoredValue: tr(
     'This edit would also change {key} in {path}, which comes from a YAML anchor. Give it a value of its own first.',
   ),
+  splitsAnchor: tr(
+    'This edit needs different values where {path} shares one through a YAML anchor. Give each node its own lines first.',
+  ),
   tooManyAliases: tr(
     'The aliases of {path} expand too far to check this edit, so it was not made. Edit the file by hand.',
   ),
@@ -67,7 +70,12 @@ function checkFile(file: ParsedFile, requestedEdits: readonly Edit[]): Result<Fi
   const { path, text } = file;
   const fileName = path.slice(path.lastIndexOf('/') + 1);
   const syntaxRefusal = { ok: false, problem: message(messages.syntax, { path: fileName }) } as const;
-  if (haveOverlap(splicesOf(requestedEdits))) return syntaxRefusal;
+  if (haveOverlap(splicesOf(requestedEdits))) {
+    const areAliasesToBlame = !haveOverlap(splicesOf(requestedEdits.filter(({ at }) => !at.block.via)));
+    return areAliasesToBlame
+      ? { ok: false, problem: message(messages.splitsAnchor, { path: fileName }) }
+      : syntaxRefusal;
+  }
   if (file.problems.some(({ code }) => code === 'yaml/alias-expansion'))
     return { ok: false, problem: message(messages.tooManyAliases, { path: fileName }) };
   const wasJson = isJson(text);
