@@ -34,6 +34,8 @@ describe('the fuzzer', () => {
     '? \u200b-',
     '\u2028...',
     '%YAML',
+    '[a，<<:]',
+    '{a: 1, b、<<: 2}',
     '%YAML 1.2',
     'a: &b\n  c: &b d\n<<: *b',
   ])
@@ -43,6 +45,11 @@ describe('the fuzzer', () => {
   it('finds nothing in an SQL comment that starts with an unusual space', () => {
     for (const space of '\u0085\u00a0\u3000')
       assert.equal(tryText(sql, `create placement policy--${space} R`), undefined);
+  });
+
+  it('finds nothing in an SQL list whose closing bracket is inside a string', () => {
+    for (const list of [`[ "]"''`, '["" "]"', `{+a '}' ''`])
+      assert.equal(tryText(sql, `CREATE PLACEMENT POLICY p CONSTRAINTS ${list}`), undefined);
   });
 
   /** Readers with a fault of their own, and the shortest text that shows it. */

@@ -130,6 +130,12 @@ function repairLookalikes(block: Block, before: Attempt, problems: SyntaxProblem
   const after = attempt(block.text, mergeRepairs(before.repairs, repairs));
   const hasFewerFaults = after.faults.length < before.faults.length;
   if (!hasFewerFaults && (before.faults.length > 0 || after.faults.length > 0)) return before;
+  // Some errors, such as a `<<` without a map, show only in the tree. A repair must not add one to a valid text.
+  const treeErrors = ({ document, toBlockOffset }: Attempt) =>
+    (document ? convertDocument(document, block, toBlockOffset, []).problems : []).filter(
+      ({ code }) => code === 'yaml/syntax',
+    );
+  if (!hasFewerFaults && treeErrors(after).length > treeErrors(before).length) return before;
   for (const repair of repairs.slice(0, limits.problems)) {
     const at = { block, from: repair.from, to: repair.to };
     const args = {

@@ -250,7 +250,11 @@ class StatementReader extends TokenReader {
       this.block.text.slice(from, from + 1000),
     )?.[0];
     if (text === undefined) return undefined;
-    while ((this.tokens[this.tokenIndex]?.from ?? Infinity) < from + text.length) this.tokenIndex++;
+    let end = this.tokenIndex;
+    while ((this.tokens[end]?.from ?? Infinity) < from + text.length) end++;
+    // A bracket inside a string or a comment does not close the list.
+    if (this.tokens[end - 1]?.to !== from + text.length) return undefined;
+    this.tokenIndex = end;
     return { text, at: this.place(from, from + text.length) };
   }
 
