@@ -85,10 +85,7 @@ describe('a part of a cluster', () => {
       const base = { 't.yaml': topology(), 't.plan.yaml': plan };
       const scaleOut = `${pd.length > 0 ? `pd_servers:\n${hosts(...pd)}` : ''}tikv_servers:\n${added}`;
       const merged = codesOf({ ...base, 't.yaml': topology(store(3, 2) + added, hosts(...pd)) });
-      assert.deepEqual(
-        new Set(codesOf({ ...base, 'scale-out.yaml': scaleOut })),
-        new Set([...codesOf(base), ...merged]),
-      );
+      assert.deepEqual(new Set(codesOf({ ...base, 'scale-out.yaml': scaleOut })), new Set(merged));
     });
     fc.assert(law, runs(150, 6));
   }).timeout(0);

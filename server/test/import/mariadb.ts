@@ -261,7 +261,7 @@ describe('import from a real MariaDB', () => {
   function accepted(statements: readonly string[], database: string): string[] {
     // After an error the count of rows is -1.
     const input = [
-      `CREATE DATABASE ${database}; USE ${database};`,
+      `DROP DATABASE IF EXISTS ${database}; CREATE DATABASE ${database}; USE ${database};`,
       ...statements.map((one) => `${one}; SELECT row_count();`),
     ].join('\n');
     const { stdout } = spawnSync('mariadb', [...connection(), '--force', '--skip-column-names'], {
@@ -271,7 +271,9 @@ describe('import from a real MariaDB', () => {
     });
     const counts = stdout.trim().split('\n');
     assert.equal(counts.length, statements.length);
-    return statements.filter((_, at) => counts[at] !== '-1');
+    const taken = statements.filter((_, at) => counts[at] !== '-1');
+    // A refused RENAME INDEX still keeps MariaDB from dropping a foreign key's index, so the rest runs again alone.
+    return taken.length === statements.length ? taken : accepted(taken, database);
   }
 
   for (let run = 0; run < runs(100).numRuns; run++)

@@ -39,6 +39,10 @@ function assertReached({ state, start }: Runbook, today: Shape, wanted: Shape): 
       server_configs[role],
     );
   }
+  // While rules decide the copies, PD keeps these two settings. It only loses an isolation level that may be no label any more.
+  const losesIsolation =
+    today.hostKey !== wanted.hostKey && (today.rules !== 'none' || today.isolation === today.hostKey);
+  const inPd = wanted.rules === 'none' ? wanted : { ...today, ...(losesIsolation && { isolation: '' }) };
   const { replication, schedule } = cluster.view.config;
   assert.deepEqual(
     [
@@ -48,7 +52,7 @@ function assertReached({ state, start }: Runbook, today: Shape, wanted: Shape): 
       replication.isolationLevel,
       replication.strictlyMatchLabel,
     ],
-    [wanted.version, wanted.replicas, ['zone', wanted.hostKey], wanted.isolation, wanted.isStrict],
+    [wanted.version, inPd.replicas, ['zone', wanted.hostKey], inPd.isolation, wanted.isStrict],
   );
   assert.deepEqual(
     [
