@@ -34,7 +34,11 @@ export function* answeringForm(trial: WhatIf, wanted: Wanted, request: FormReque
   const { kind, subject, submit, values = {} } = request;
   const edits = [...(wanted.edits ?? [])];
   // Another layout takes the place of the last one, which may have removed machines that this one keeps.
-  if (kind === 'layout' && edits.at(-1)?.startsWith('layout ')) edits.pop();
+  if (kind === 'layout' && edits.at(-1)?.startsWith('layout ')) {
+    edits.pop();
+    // The form of two cities has added this objective, which another layout may not need.
+    if (edits.at(-1)?.startsWith('set objectives.survive=')) edits.pop();
+  }
   const start = yield* trial.listing({ ...wanted, edits });
   if (!start.ok) return { problem: start.problem };
   const form = editFormOf(start.result.proposal, kind, subject);

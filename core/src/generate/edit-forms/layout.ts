@@ -6,8 +6,9 @@ import type { Description } from '../../model/description/describe';
 import { domainOf, type Node } from '../../model/description/nodes';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { exampleRegions, layoutNames, type NamedLayout, namedLayouts } from '../new/named-layouts';
+import { zoneObjectiveEdits } from '../reshape/caveats';
 import { farByTimeouts } from '../reshape/layouts/settings';
-import { siteLevelsOf, storesHaveNoSite } from '../reshape/layouts/site-levels';
+import { siteLevelsOf, storesHaveNoSite, valueCount } from '../reshape/layouts/site-levels';
 import { machinesOf } from '../reshape/locations';
 import { dealtOut } from '../reshape/place';
 import { described } from '../reshape/steps';
@@ -59,7 +60,12 @@ export function layoutForm(proposal: Proposal, key: string): EditForm | undefine
   const far = layout.hasFarCity && !hasNoSite ? farField(proposal, layout) : undefined;
   const trip = layout.regions.length > 1 ? roundTrip(proposal, 'region') : undefined;
   const sorting = where ? sortingFields(cluster, layout) : [];
-  const level = siteLevelsOf(cluster, layout).zone ?? '';
+  const { region = '', zone: level = 'zone' } = siteLevelsOf(cluster, layout);
+  // Today's cluster is not asked to survive the loss of its only city, so the proposal is not either.
+  const objective =
+    layout.hasFarCity && (where || !hasNoSite) && valueCount(cluster, region) < 2
+      ? zoneObjectiveEdits(proposal, level)
+      : [];
   const unplaced = hasNoSite || cluster.isKubernetes ? [] : unplacedFields(cluster, level);
   const placeOf = (zones: readonly string[]) => {
     const regions = zones.map((zone) => exampleRegions[siteNames.indexOf(zone)]);
@@ -75,8 +81,10 @@ export function layoutForm(proposal: Proposal, key: string): EditForm | undefine
     const farName = layout.hasFarCity && (isSpread ? siteNames.at(-1) : (typed.far ?? far?.value));
     return [
       ...(isSpread ? placing(typed) : []),
+      ...(typed.where === 'together' ? [{ field: 'where', edit: `place all zone=${siteNames[0]}` }] : []),
       ...unplaced.flatMap(({ id }) => stepFor(typed, id, (zone) => `place ${id} ${level}=${zone}`)),
       ...(trip?.stepsOf(typed) ?? []),
+      ...objective.map((edit) => ({ edit })),
       { field: far?.id, edit: farName ? `layout ${name} far=${farName}` : `layout ${name}` },
     ];
   };

@@ -6,7 +6,9 @@ import { describeCluster } from '../../model/description/describe';
 import { domainOf, type Node } from '../../model/description/nodes';
 import { componentNames } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
+import { writtenAt } from '../plan/field';
 import { abbreviatedList } from '../what-if/nodes';
+import { leaderPlacesOf } from './leader-rules';
 import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
 import { described } from './steps';
 
@@ -18,6 +20,9 @@ const messages = {
     ),
     short: tr('The place of some machines is unknown, so they stay.'),
   },
+  mainCity: tr(
+    'No layout of two cities survives the loss of the main city. To accept that, add the edit `{edit}`.',
+  ),
   oneZone: tr('All {name} stay in {zone}. The edit `{edit}` puts one into another zone.'),
   pdMajority: tr(
     'The new zone {zone} has no PD, so the loss of {crowded} still stops the cluster. The edit `{edit}` spreads PD too.',
@@ -36,12 +41,15 @@ export function caveatsOf(proposal: Proposal): Message[] {
     ...unplacedMachines(proposal),
     ...leftInOneZone(proposal),
     ...zoneWithoutPd(proposal),
+    ...judgedByCity(proposal),
   ];
 }
 
 /** Returns the edits that settle a caveat if they follow the present ones. */
 export function settlingEdits(proposal: Proposal): string[] {
-  return [...leftInOneZone(proposal), ...zoneWithoutPd(proposal)].map(({ args }) => String(args?.edit));
+  return [...leftInOneZone(proposal), ...zoneWithoutPd(proposal), ...judgedByCity(proposal)].map(({ args }) =>
+    String(args?.edit),
+  );
 }
 
 function valuesOn(nodes: readonly Node[], level: string): string[] {
@@ -113,4 +121,16 @@ function zoneWithoutPd(proposal: Proposal): Message[] {
   const isOneMove = byZone.size > 1 && members.length % 2 === 1 && 2 * (inside.length - 1) < members.length;
   const edit = isOneMove ? `move pd=${inside.at(-1)?.id} ${level}=${zone}` : 'layout three-zones';
   return [message(messages.pdMajority, { zone, crowded, edit })];
+}
+
+/** Returns the edit that asks two cities to survive only a zone, unless the plan has an objective already. */
+export function zoneObjectiveEdits({ plan }: Proposal, level: string): string[] {
+  return writtenAt(plan, 'objectives.survive') === '' ? [`set objectives.survive=${level}`] : [];
+}
+
+/** Without an objective, a cluster is judged on its coarsest level, on which the layout of two cities always fails. */
+function judgedByCity(proposal: Proposal): Message[] {
+  const level = proposal.siteLevel;
+  if (level === undefined || leaderPlacesOf(proposal).far === undefined) return [];
+  return zoneObjectiveEdits(proposal, level).map((edit) => message(messages.mainCity, { edit }));
 }

@@ -13,13 +13,12 @@ import {
   type NamedLayout,
   namedLayouts,
 } from '../new/named-layouts';
-import { writtenAt } from '../plan/field';
 import { isValidLabelValue, refuseName } from '../plan/zones';
 import { orderEdits } from '../what-if/nodes';
 import { withCaveat } from './caveats';
 import { fillingSites } from './layouts/fill';
 import { farByTimeouts, withTikvSettings } from './layouts/settings';
-import { type SiteLevels, siteLevelsOf, valueCount, withSiteLevels } from './layouts/site-levels';
+import { type SiteLevels, siteLevelsOf, withSiteLevels } from './layouts/site-levels';
 import { type Site, sitesOf, zonesOf } from './layouts/sites';
 import { contradictsRules, hasOwnRules, leaderPlacesOf, placingLeaders } from './leader-rules';
 import { withHostLevel } from './levels';
@@ -32,9 +31,6 @@ const messages = {
   farLeaders: tr('The leaders are kept in {place}, so it cannot be far. Put the edit `{edit}` first.'),
   lostRegion: tr(
     'Three zones are in one region, so the machines in {regions} are removed. To stay there, write `{edit}`.',
-  ),
-  objective: tr(
-    'Two cities cannot survive the loss of the main city. So the plan now has `objectives.survive: {level}`.',
   ),
   newFarCity: tr(
     'The far city is taken to be new, so {zone} is given up. If {zone} is the far site, write `layout two-cities far={zone}`.',
@@ -73,7 +69,6 @@ export function layout(proposal: Proposal, edit: LayoutEdit): Result<Proposal> {
     withSiteLevels(named, far),
     rearranging(named, far),
     withTikvSettings(named),
-    ...(named.hasFarCity && valueCount(described(proposal), region ?? '') < 2 ? [keepingZoneObjective] : []),
     withOrderedNodes,
   )(proposal);
 }
@@ -133,24 +128,6 @@ function namingLostSite(
     ? withCaveat(proposal, message(messages.newFarCity, { zone: lost.name }))
     : proposal;
 }
-
-/**
- * Without an objective, a cluster is judged on its coarsest level. The new level of the cities would make the proposal
- * fail a loss that today's cluster is not asked to survive.
- */
-const keepingZoneObjective: Step = (proposal) => {
-  const level = proposal.siteLevel;
-  const isOpen = level !== undefined && writtenAt(proposal.plan, 'objectives.survive') === '';
-  return changed(
-    proposal,
-    isOpen
-      ? {
-          entries: [{ path: ['objectives', 'survive'], yaml: level }],
-          notes: [message(messages.objective, { level })],
-        }
-      : {},
-  );
-};
 
 function settingIsolation(level: string): Step {
   return (proposal) => {

@@ -25,7 +25,7 @@ export function withFlags(original: Proposal, flags: PlanFlags, namesFlag = true
   if (!entries.ok) return entries;
   const { workload, objectives } = planOfEntries(entries.result).plan;
   const near = intendedLevel(objectives.survive, original.cluster);
-  if (near !== undefined) return refused(messages.level, { level: flags.survive ?? '', near });
+  if (near !== undefined) return refused(messages.level, { level: objectives.survive?.value ?? '', near });
   const proposal = (workload.data && withoutDumps(original)) || original;
   const sideEffects: ControlEdits[] = [];
   for (const [figure, controlOf] of [

@@ -4,7 +4,7 @@ import { toEnd } from '#core/base/steps';
 import { answeringForm } from '#core/commands/what-if/answer-form';
 import { WhatIf } from '#core/commands/what-if/what-if';
 import { compare } from '#core/index';
-import { edited, filesOf, opened, sample, threeZones } from './clusters';
+import { filesOf, opened, sample, threeZones } from './clusters';
 
 const clusters = {
   // Zone z has the TiKV 10.0.z.1 and .2, the PD .101 and the TiDB .111. All have 32 cores, 128 GiB and 2 TB.
@@ -35,6 +35,7 @@ function answer(start: string, form: string, values: Record<string, string> = {}
   return `${fields.join(' ')} → ${result.form.submits.map(({ id }) => id)}`;
 }
 
+const objective = 'set objectives.survive=zone';
 const kv = 'machine=10.0.1.1';
 const [first, second] = ['new-tikv-1.invalid', 'new-tikv-2.invalid'];
 
@@ -74,11 +75,14 @@ describe('the forms of the tab Design', () => {
     ['cities', 'link region: set', { trip: '8' }, 'set network.region=8 ms'],
     ['zones', 'application: set', { zone: 'z2' }, 'set workload.zone=z2'],
     ['hybrid', 'unplaced: set', { zones: 'a, b，c' }, 'place all zone=a,b,c'],
-    ['hybrid', 'layout three-zones: set', { where: 'together' }, 'layout three-zones'],
+    ['hybrid', 'layout three-zones: set', { where: 'together' }, 'place all zone=z1; layout three-zones'],
     ['hybrid', 'layout three-zones: set', { where: 'spread', [kv]: 'z2' }, `place all zone=z1,z2,z3; place ${kv} zone=z2; layout three-zones`],
-    ['hybrid', 'layout two-cities: set', { where: 'spread' }, 'place all zone=z1,z2,z3; layout two-cities far=z3'],
-    ['zones', 'layout two-cities: set', { far: 'z2', trip: '8ms' }, 'set network.region=8ms; layout two-cities far=z2'],
-    ['guessed', 'layout two-cities: set', { far: 'z3', 'machine=10.0.1.101': 'z2' }, 'place machine=10.0.1.101 zone=z2; layout two-cities far=z3'],
+    ['hybrid', 'layout two-cities: set', { where: 'spread' }, `place all zone=z1,z2,z3; ${objective}; layout two-cities far=z3`],
+    ['zones', 'layout two-cities: set', { far: 'z2', trip: '8ms' }, `set network.region=8ms; ${objective}; layout two-cities far=z2`],
+    ['guessed', 'layout two-cities: set', { far: 'z3', 'machine=10.0.1.101': 'z2' }, `place machine=10.0.1.101 zone=z2; ${objective}; layout two-cities far=z3`],
+    ['hybrid', 'layout two-cities: set', { where: 'together' }, `place all zone=z1; ${objective}; layout two-cities`],
+    ['cities', 'layout two-cities: set', { far: 'far3' }, 'layout two-cities far=far3'],
+    ['zones; set objectives.survive=host', 'layout two-cities: set', { far: 'z3' }, 'layout two-cities far=z3'],
     ['cities', 'layout three-zones', {}, 'layout three-zones'],
     ['zones', 'tiflash-s3: set', { bucket: 'lake', endpoint: 'https://s3.example' }, 'tiflash-s3 bucket=lake endpoint=https://s3.example'],
     ['zones; add 2 tikv', 'addresses: apply', { [second]: '10.0.2.9' }, `rename ${second} 10.0.2.9`],
@@ -139,14 +143,13 @@ describe('a fact that a form states', () => {
       assert.deepEqual([gains, drawbacks, !revealsDistances], [[], [], isCompared]);
     });
 
-  for (const [name, edits, objective] of [
-    ['zones', [], 'zone'],
-    ['guessed', [], 'zone'],
-    ['zones', ['set objectives.survive=host'], 'host'],
-    ['cities', [], undefined],
-  ] as const)
-    it(`leaves two cities judged on today’s level: ${name} ${edits}`, () => {
-      const files = edited(clusters[name](), ...edits, 'layout two-cities far=z3');
-      assert.equal(/survive: (\w+)/.exec(files.map(({ text }) => text).join())?.[1], objective);
-    });
+  it('is named by a caveat if two cities fail only for lack of an objective', () => {
+    const optionAfter = (...edits: string[]) => {
+      const result = compare(clusters.zones(), [], { edits: ['layout two-cities far=z3', ...edits] });
+      const { outcome, caveats = [] } = (result.ok && result.result.options[1]) || {};
+      return [outcome?.status, /`(.*)`/.exec(caveats.join())?.[1]];
+    };
+    assert.deepEqual(optionAfter(), ['failed', objective]);
+    assert.deepEqual(optionAfter(objective), ['ok', undefined]);
+  });
 });

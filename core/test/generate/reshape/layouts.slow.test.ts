@@ -27,11 +27,13 @@ function outcomeOf(files: Files, edits: string) {
   const [old = [], wanted = []] = [today, after.result].map((one) => [
     ...new Set(one.cluster.instances.map(({ host }) => host?.value)),
   ]);
+  const caveats = caveatsOf(after.result).map((one) => render(one, 'en'));
+  // These clusters have no objective, so two cities always end with the caveat that asks for one.
+  if (/two-cities(?!.*layout)/.test(edits))
+    assert.match(caveats.pop() ?? '', /`set objectives\.survive=\w+`/);
   return {
     machines: `+${wanted.filter((one) => !old.includes(one)).length} -${old.filter((one) => !wanted.includes(one)).length}`,
-    caveats: caveatsOf(after.result)
-      .map((one) => render(one, 'en'))
-      .join(' '),
+    caveats: caveats.join(' '),
   };
 }
 
