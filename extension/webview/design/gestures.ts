@@ -68,9 +68,11 @@ function drag(part: HTMLElement, start: PointerEvent, onEdit: OnEdit): void {
   const listening = new AbortController();
   const { signal } = listening;
   let [isDragging, target] = [false, zoneOf(null)];
+  const picture = part.closest('.shape');
   const end = () => {
     listening.abort();
     part.classList.remove('dragged');
+    picture?.classList.remove('dragging');
     part.style.translate = '';
     target?.classList.remove('target');
   };
@@ -79,6 +81,7 @@ function drag(part: HTMLElement, start: PointerEvent, onEdit: OnEdit): void {
     isDragging ||= Math.hypot(x, y) > dragThresholdPx;
     if (!isDragging) return;
     part.classList.add('dragged');
+    picture?.classList.add('dragging');
     part.style.translate = `${x}px ${y}px`;
     target?.classList.remove('target');
     const zone = zoneOf(document.elementFromPoint(clientX, clientY));

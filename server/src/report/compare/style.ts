@@ -7,7 +7,8 @@ import { versionStyle } from './version';
  * The styles of the tab *Design*.
  * - `.tool` is a button of the toolbar, `.plus` adds a node to a zone, `.one-more` to a row of it, and `.edit` is the chip of one edit.
  * - `.new` marks a node that the proposal adds, and `.misfit` an edit that cannot be made.
- * - `.dragged` is the machine under the pointer, and `.target` the zone in which it would land.
+ * - `.dragged` is the machine under the pointer, and `.target` the zone in which it would land. The script marks the picture
+ *   with `.dragging`, because a rule such as `:has(…) *` makes the browser restyle all nodes after each update.
  */
 export const designStyle = `${tableStyle}${alternativesStyle}${editFormStyle}${versionStyle}
 .reshape { container-type: inline-size; overflow-anchor: none; }
@@ -27,13 +28,13 @@ button.tool:hover { border-color: var(--link); }
 .shape button.remark { min-height: 24px; text-align: inherit; line-height: inherit; text-decoration: underline dotted var(--faint); text-underline-offset: 3px; }
 .shape button.remark:hover { color: var(--link); }
 .shape .client > span:has(button) { padding-block: 0; }
-@container picture (max-width: 560px) { .one-more { display: none; } }
+@container picture (width < 620px) { .one-more, .rows.vacant::before { display: none; } }
 .plus, .one-more { width: 24px; height: 24px; border: 1px solid transparent; border-radius: 4px; color: var(--link); line-height: 1; }
 .plus { float: right; margin-top: 2px; border: 1px dashed var(--edge); }
 :is(.plus, .one-more):hover { border: 1px solid var(--link); }
 .shape .cards :is(.store, .chip).new { border: 2px dashed var(--green); font-weight: 600; line-height: 20px; }
 .shape [data-movable] { cursor: grab; }
-.shape:has(.dragged), .shape:has(.dragged) * { cursor: grabbing; }
+.shape.dragging, .shape.dragging * { cursor: grabbing; }
 .shape .dragged { position: relative; z-index: 3; opacity: .75; pointer-events: none; }
 .shape .card.target { outline: 2px dashed var(--link); outline-offset: -2px; }
 .edits { display: flex; flex-wrap: wrap; gap: 6px; margin: 10px 0 0; }

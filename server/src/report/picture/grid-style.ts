@@ -60,7 +60,7 @@ ${countRules}
 .sheet:has(> .region ~ .region) > .storage::after { order: -1; scale: 1 -1; }
 .framed { row-gap: 3px; padding: 2px 6px 6px; border-radius: 10px; background: color-mix(in srgb, var(--fg) 5%, var(--bg)); }
 .region > p { grid-column: 1 / -1; padding: 0 0 2px .8cqw; line-height: 1.3; }
-.trip { display: flex; gap: 6px; margin: -6px 0 -6px 50%; padding: 4px 6px; border-left: 1.5px solid var(--faint); }
+.trip { display: flex; align-items: baseline; gap: 6px; margin: -6px 0 -6px 50%; padding: 4px 6px; border-left: 1.5px solid var(--faint); }
 .trip :first-child { color: var(--fg); }
 .card { flex: 1 1 112px; min-width: 0; padding: 2px clamp(4px, 1cqw, 10px) 4px; border: 1px solid var(--edge); border-radius: 8px; background: var(--bg); }
 .card.unplaced { border: 1px dashed var(--faint); }

@@ -76,7 +76,7 @@ function card({ node, name, remarks, cells }: PictureZone, context: Context): Ma
   const title = html`<p>${head}${label(node, name, context)} <small>${remarks.map((text, index) => html`${index > 0 ? ' · ' : ''}<span class="unit">${text}</span>`)}</small></p>`;
   const contents = cells.map((cell, index) => {
     const row = isDense ? undefined : rows[index];
-    return html`<div class="rows"${row?.name && html` data-role="${row.name}"`}>${group(cell, context)}${row && tailOf?.(row)}</div>`;
+    return html`<div class="rows${tailOf && cell.racks.length + cell.machines.length === 0 ? ' vacant' : ''}"${row?.name && html` data-role="${row.name}"`}>${group(cell, context)}${row && tailOf?.(row)}</div>`;
   });
   return html`<div class="card${node.kind === 'unplaced' || node.kind === 'unscheduled' ? ' unplaced' : ''}"${attributes}>${title}${contents}</div>`;
 }
