@@ -2,6 +2,15 @@
 
 export { changing } from './change';
 export { collect } from './collect';
+export {
+  alternativeListName,
+  alternativesSuffix,
+  isAlternativeList,
+  type ListEntry,
+  parseList,
+  printList,
+  wantedOf,
+} from './compare/alternative-list';
 export { briefOf } from './compare/brief';
 export { type Comparison, comparing, comparingVersions } from './compare/compare';
 export { filesToWrite, wholeCluster } from './compare/files-to-write';

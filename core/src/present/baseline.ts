@@ -153,6 +153,11 @@ function keyOf({ path, code, fingerprint, anchor }: BaselineEntry): string {
   return [path, code, fingerprint, anchor].join('\n');
 }
 
+/** Returns whether a text is meant as a baseline, even if it no longer parses, as after a merge conflict. */
+export function looksLikeBaseline(text: string): boolean {
+  return new RegExp(`"schema"\\s*:\\s*"${baselineSchema}"`).test(text);
+}
+
 /** Parses a baseline. Returns undefined if the text is not a valid baseline. */
 export function readBaseline(text: string): Baseline | undefined {
   try {

@@ -1,6 +1,12 @@
 /** Exports the renderers of results for people and tools: summaries, Markdown, SARIF and baselines. */
 
-export { type Baseline, baselineOf, readBaseline, withoutBaselineFindings } from './baseline';
+export {
+  type Baseline,
+  baselineOf,
+  looksLikeBaseline,
+  readBaseline,
+  withoutBaselineFindings,
+} from './baseline';
 export { changeDocument, changeHeadings, maxLinksPerStep, stepFacts } from './change-document';
 export { addressOf, componentKeyOf, machinesIn } from './picture/machines';
 export { pictureOf } from './picture/picture';

@@ -46,9 +46,6 @@ export const designStages = ['drawing', 'survival', 'figures', 'change'] as cons
 
 export type DesignStage = (typeof designStages)[number];
 
-/** The alternatives of `shop.yaml` are kept in the folder `shop.alternatives`. */
-export const alternativesSuffix = '.alternatives';
-
 /**
  * New HTML for the report, or the reason why there is none. Each element replaces the report's element with the same
  * `data-part` attribute.
@@ -101,6 +98,8 @@ export interface EditedFile {
 export interface Rollout {
   readonly cluster: string;
   readonly edited: readonly EditedFile[];
+  /** Warnings to read before running the commands that deploy the edit. */
+  readonly warnings?: readonly string[];
 }
 
 export interface RolloutParams extends ChangeParams {

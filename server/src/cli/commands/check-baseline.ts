@@ -4,9 +4,11 @@ import { dirname, relative, resolve } from 'node:path';
 import { type Message, message } from '#core/base';
 import { type CheckResult, toJson } from '#core/model';
 import { type Baseline, baselineOf, readBaseline, withoutBaselineFindings } from '#core/present';
+import { decode } from '../../files/decode';
 import { errorCodeOrMessage } from '../../files/read-text';
 import { type Call, type Refusal, refuse } from '../command';
 import { readAtMost } from '../files/bounded';
+import { absolutePath } from '../files/location';
 import type { InputSet } from '../files/read';
 import { writeText } from '../files/write-text';
 import { cliMessages } from '../messages';
@@ -25,8 +27,8 @@ export async function openBaseline({ flags, terminal }: Call): Promise<Baseline 
   const path = flags.text('baseline');
   if (path === undefined || flags.has('write-baseline')) return undefined;
   try {
-    const bytes = await readAtMost(resolve(terminal.cwd, path), maxBaselineBytes);
-    return (bytes && readBaseline(bytes.toString())) ?? refuse(message(cliMessages.noBaseline, { path }));
+    const bytes = await readAtMost(absolutePath(terminal.cwd, path), maxBaselineBytes);
+    return (bytes && readBaseline(decode(bytes))) ?? refuse(message(cliMessages.noBaseline, { path }));
   } catch (error) {
     if (errorCodeOrMessage(error) === 'ENOENT') return refuse(message(cliMessages.noBaseline, { path }));
     return refuse(message(cliMessages.unreadable, { path, reason: errorCodeOrMessage(error) }));
@@ -42,7 +44,7 @@ export function withoutAccepted(
 ): CheckResult {
   const path = flags.text('baseline');
   if (baseline === undefined || path === undefined) return result;
-  const folder = dirname(resolve(terminal.cwd, path));
+  const folder = dirname(absolutePath(terminal.cwd, path));
   const isDeletedFile = (entryPath: string) => !existsSync(resolve(folder, entryPath));
   return withoutBaselineFindings(
     result,
@@ -68,7 +70,7 @@ export async function writeBaseline(
   { flags, terminal }: Call,
 ): Promise<Message | Refusal> {
   const path = flags.text('baseline') ?? '';
-  const folder = dirname(resolve(terminal.cwd, path));
+  const folder = dirname(absolutePath(terminal.cwd, path));
   const baseline = baselineOf(result, pathsRelativeTo(folder, input, terminal.cwd));
   const problem = await writeText(toJson(baseline), path, terminal.cwd);
   if (problem !== undefined) return refuse(problem);
@@ -79,5 +81,5 @@ export async function writeBaseline(
 
 /** Returns a function that makes paths relative to `folder`, so that a baseline works from any working directory. */
 function pathsRelativeTo(folder: string, { absolutePaths }: InputSet, cwd: string): (path: string) => string {
-  return (path) => relative(folder, absolutePaths.get(path) ?? resolve(cwd, path)).replaceAll('\\', '/');
+  return (path) => relative(folder, absolutePaths.get(path) ?? absolutePath(cwd, path)).replaceAll('\\', '/');
 }

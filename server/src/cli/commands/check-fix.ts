@@ -1,13 +1,18 @@
 /** Implements `check --fix`, which writes the safe fixes to the files, shows a diff, or prints the fixed text. */
 
-import { type Message, message } from '#core/base';
+import { groupBy, type Message, message, tr } from '#core/base';
 import { type AnalysisOptions, type FixedFiles, fixAll } from '#core/check';
 import type { FixedResult } from '#core/model';
 import { type Call, type Refusal, refuse } from '../command';
+import { realPath } from '../files/location';
 import type { InputSet } from '../files/read';
-import { replaceFile } from '../files/replace';
+import { type Replacement, replaceFile } from '../files/replace';
 import { cliMessages } from '../messages';
 import { unifiedDiff } from '../output/diff';
+
+const rivalFixes = tr(
+  '{path} and {other} are one file, but they need different fixes, so it was not changed. Fix it under one of these names.',
+);
 
 export interface FixOutcome {
   /** The files after the fixes. */
@@ -57,20 +62,25 @@ export async function applySafeFixes(
  * reported.
  */
 async function writeFixedFiles(input: InputSet, fixedFiles: FixedFiles): Promise<FixOutcome> {
+  const replacements = input.files.flatMap(({ path, text: oldText }, index): Replacement[] => {
+    const [absolute, newText] = [input.absolutePaths.get(path), fixedFiles.files[index]?.text ?? oldText];
+    return absolute === undefined || newText === oldText ? [] : [{ path, absolute, oldText, newText }];
+  });
   const problemsByPath = new Map<string, Message>();
-  const files = [];
-  for (const [index, file] of input.files.entries()) {
-    const fixedFile = fixedFiles.files[index] ?? file;
-    const absolute = input.absolutePaths.get(file.path);
-    const problem =
-      fixedFile.text === file.text || absolute === undefined
-        ? undefined
-        : await replaceFile({ path: file.path, absolute, oldText: file.text, newText: fixedFile.text });
-    if (problem !== undefined) problemsByPath.set(file.path, problem);
-    files.push(problem === undefined ? fixedFile : file);
+  // Links may give one file several names, each with its own plan and settings. It is written once, if they agree.
+  for (const [first, ...others] of groupBy(replacements, ({ absolute }) => realPath(absolute)).values()) {
+    if (first === undefined) continue;
+    const rival = others.find(({ newText }) => newText !== first.newText);
+    const problem = rival
+      ? message(rivalFixes, { path: first.path, other: rival.path })
+      : await replaceFile(first);
+    if (problem !== undefined) for (const { path } of [first, ...others]) problemsByPath.set(path, problem);
   }
+  const files = input.files.map((file, index) =>
+    problemsByPath.has(file.path) ? file : (fixedFiles.files[index] ?? file),
+  );
   return {
-    input: { ...input, files, refusals: [...input.refusals, ...problemsByPath.values()] },
+    input: { ...input, files, refusals: [...input.refusals, ...new Set(problemsByPath.values())] },
     fixed: fixedFiles.fixed.filter(({ path }) => !problemsByPath.has(path)),
     usesStandardOutput: false,
   };

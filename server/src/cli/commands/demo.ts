@@ -1,4 +1,4 @@
-import { posix, resolve } from 'node:path';
+import { posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { message, render, tr, translate } from '#core/base';
 import { analyse } from '#core/check';
@@ -8,6 +8,7 @@ import { type Call, type Command, isRefusal, type Refusal, refuse } from '../com
 import { commandLine } from '../command-line';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
+import { absolutePath } from '../files/location';
 import { writeReport } from '../files/write-report';
 import { htmlFlag } from '../flags';
 import { cliMessages } from '../messages';
@@ -79,7 +80,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   );
   const problem = await writeReport({ ...reportData, clusters }, htmlPath, terminal.cwd);
   if (problem !== undefined) return refuse(problem);
-  const url = pathToFileURL(resolve(terminal.cwd, htmlPath)).href;
+  const url = pathToFileURL(absolutePath(terminal.cwd, htmlPath)).href;
   terminal.out(
     `\n${render(message(reportWrittenMessage, { path: style.strong(htmlPath), url }), language)}\n`,
   );

@@ -1,5 +1,4 @@
 import { stat } from 'node:fs/promises';
-import { resolve } from 'node:path';
 import { limits, message, toEnd, tr } from '#core/base';
 import { designing, platforms } from '#core/generate';
 import { builtInCatalogues, environments } from '#core/input';
@@ -9,6 +8,7 @@ import { designPage } from '../../report/design/page';
 import { designRequest } from '../../report/design/request';
 import { type Call, type Command, type Flag, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
+import { absolutePath } from '../files/location';
 import { readInput } from '../files/read';
 import { filesIn } from '../files/write-new';
 import { writeFilesAndPage } from '../files/write-report';
@@ -129,7 +129,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const [unreadable] = [...planInput.refusals, ...(todayInput?.refusals ?? [])];
   if (unreadable !== undefined) return refuse(unreadable);
   const [path = '-'] = paths;
-  const planStats = path === '-' ? undefined : await stat(resolve(terminal.cwd, path));
+  const planStats = path === '-' ? undefined : await stat(absolutePath(terminal.cwd, path));
   if (paths.length > 1 || planStats?.isDirectory())
     return refuse(message(messages.onePlan, { paths: paths.join(', ') }));
   // Refuse an oversized file here, because `readInput` silently truncates an oversized file of unknown kind.

@@ -1,4 +1,3 @@
-import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { message, render, type Template, tr, translate } from '#core/base';
 import { analyse, scenarioIn } from '#core/check';
@@ -14,6 +13,7 @@ import { type Call, type Command, isRefusal, type Refusal, refuse } from '../com
 import { commandLine } from '../command-line';
 import { type ExitCode, exitCode } from '../exit';
 import { readForAnswer } from '../files/input';
+import { absolutePath } from '../files/location';
 import type { InputSet } from '../files/read';
 import { writeReport } from '../files/write-report';
 import {
@@ -194,7 +194,9 @@ function scenariosOf(
 ): string[] {
   const scenarioFlagPath = flags.text('scenario');
   const namedPaths = new Set(
-    (scenarioFlagPath === undefined ? paths : [scenarioFlagPath]).map((path) => resolve(terminal.cwd, path)),
+    (scenarioFlagPath === undefined ? paths : [scenarioFlagPath]).map((path) =>
+      absolutePath(terminal.cwd, path),
+    ),
   );
   return files
     .filter(
@@ -248,7 +250,7 @@ async function writeSimulationReport(
     .map((cluster) => ({ ...cluster, simulations: [result] }));
   const problem = await writeReport({ ...reportData, clusters, otherFiles: [] }, htmlPath, terminal.cwd);
   if (problem !== undefined) return refuse(problem);
-  const url = pathToFileURL(resolve(terminal.cwd, htmlPath)).href;
+  const url = pathToFileURL(absolutePath(terminal.cwd, htmlPath)).href;
   terminal.err(
     `\n${render(message(reportWrittenMessage, { path: style.strong(htmlPath), url }), language)}\n`,
   );

@@ -1,7 +1,6 @@
 /** Implements `import FILE --update`, which adds saved command output to the folder of an earlier import. */
 
 import { readFile, rename } from 'node:fs/promises';
-import { resolve } from 'node:path';
 import { message, render, tr } from '#core/base';
 import { addToImport, dumpPath, importedPaths } from '#core/generate';
 import { importSummary } from '#core/present';
@@ -14,6 +13,7 @@ import { type ExitCode, exitCode } from '../exit';
 import { cliMessages } from '../messages';
 import { printAnswer } from '../output/print-answer';
 import { withDrafts } from './drafts';
+import { absolutePath } from './location';
 import { replaceFile } from './replace';
 import { pathIn } from './spelling';
 
@@ -30,7 +30,7 @@ export async function addToFolder(
 ): Promise<ExitCode | Refusal> {
   const { language, terminal } = call;
   const topologyName = 'topology.yaml';
-  const absolutePathOf = (name: string) => resolve(terminal.cwd, folder, name);
+  const absolutePathOf = (name: string) => absolutePath(terminal.cwd, pathIn(folder, name));
   // The files of the earlier import. The dump of Regions is left out, because it may have gigabytes.
   const existingFiles: InputFile[] = [];
   for (const path of importedPaths(topologyName).filter((name) => name !== dumpPath('regions'))) {

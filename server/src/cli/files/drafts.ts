@@ -4,10 +4,11 @@
  */
 
 import { chmod, chown, readdir, rm, rmdir, stat, writeFile } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import { type Message, message } from '#core/base';
 import { errorCodeOrMessage } from '../../files/read-text';
 import { cliMessages } from '../messages';
+import { absolutePath } from './location';
 import { makeFolder } from './put';
 import { withDeferredSignals } from './signals';
 
@@ -46,7 +47,7 @@ export function withDrafts(
     const createdFolders: string[] = [];
     try {
       for (const { path, text, copyOf } of files) {
-        const target = resolve(cwd, path);
+        const target = absolutePath(cwd, path);
         const folder = dirname(target);
         const draft = join(folder, `.regionwise-${process.pid}-${drafts.length}`);
         try {
@@ -54,7 +55,7 @@ export function withDrafts(
           const isFirstDraftInFolder = !drafts.some((other) => dirname(other.target) === folder);
           if (isFirstDraftInFolder) await removeAbandonedDrafts(folder);
           drafts.push({ path, draft, target });
-          await writeDraft(draft, text, copyOf && resolve(cwd, copyOf), signal);
+          await writeDraft(draft, text, copyOf && absolutePath(cwd, copyOf), signal);
           signal.throwIfAborted();
         } catch (error) {
           return message(cliMessages.cannotWrite, { path, reason: errorCodeOrMessage(error) });

@@ -4,18 +4,17 @@ import {
   chmod,
   chown,
   type FileHandle,
-  lstat,
   mkdir,
   open,
   readFile,
-  readlink,
   rename,
   rm,
   stat,
   writeFile,
 } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import { errorCodeOrMessage } from '../../files/read-text';
+import { realPath } from './location';
 import { withDeferredSignals } from './signals';
 
 /**
@@ -30,7 +29,7 @@ export async function writeFileAtomically(path: string, content: string | Uint8A
   // If the shell redirects with `> FILE`, then `/dev/stdout` is that file. Replacing it would lose everything that is
   // printed later, so write to the open descriptor.
   if (descriptor !== undefined) return writeFileSync(descriptor, content);
-  const target = await resolveLinks(path);
+  const target = realPath(path);
   await makeFolder(dirname(target));
   const temporaryPath = join(dirname(target), `.regionwise-${randomUUID()}`);
   await withDeferredSignals(async () => {
@@ -66,20 +65,6 @@ function openDescriptorOf(path: string): number | undefined {
       return false;
     }
   });
-}
-
-/** The maximum number of symbolic links to follow, as in Linux. */
-const maxLinks = 40;
-
-/** Follows symbolic links and returns the final path, which need not exist yet. */
-async function resolveLinks(path: string): Promise<string> {
-  let target = path;
-  for (let links = 0; links < maxLinks; links++) {
-    const stats = await lstat(target).catch(() => undefined);
-    if (stats?.isSymbolicLink() !== true) return target;
-    target = resolve(dirname(target), await readlink(target));
-  }
-  return target;
 }
 
 /**

@@ -1,6 +1,5 @@
 import { createReadStream } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
-import { resolve } from 'node:path';
 import { groupBy, type Message, message, sum, tr } from '#core/base';
 import { excerptLimits, type SplitFile } from '#core/input';
 import { errorCodeOrMessage } from '../../files/read-text';
@@ -8,6 +7,7 @@ import { type Refusal, refuse } from '../command';
 import { cliMessages } from '../messages';
 import type { Terminal } from '../terminal';
 import { inputTooLongMessage } from './bounded';
+import { absolutePath } from './location';
 import { sampleStream } from './sample-stream';
 
 const emptyFolderMessage = tr('The folder {path} has no files. Its subfolders are not read.');
@@ -48,13 +48,13 @@ export async function readNamedFiles(
 async function sizesOf(paths: readonly string[], cwd: string): Promise<Map<string, number>> {
   const sizes = new Map<string, number>();
   for (const named of new Set(paths)) {
-    const entries = await readdir(resolve(cwd, named), { withFileTypes: true }).catch(() => []);
+    const entries = await readdir(absolutePath(cwd, named), { withFileTypes: true }).catch(() => []);
     const names = entries.flatMap((entry) =>
       entry.isDirectory() || entry.name.startsWith('.') ? [] : entry.name,
     );
     const inside = named === '-' ? [] : names.sort().map((name) => `${named.replace(/[/\\]+$/, '')}/${name}`);
     for (const path of inside.length > 0 ? inside : [named]) {
-      const stats = path === '-' ? undefined : await stat(resolve(cwd, path)).catch(() => undefined);
+      const stats = path === '-' ? undefined : await stat(absolutePath(cwd, path)).catch(() => undefined);
       // The size of a pipe or a gzip says nothing about its rows.
       const bytes =
         stats?.isFile() && !path.endsWith('.gz') ? stats.size : (stats?.size ?? 0) + excerptLimits.all;
@@ -91,12 +91,12 @@ async function readPath(
   maxRowBytes: number,
 ): Promise<SplitFile | Message> {
   try {
-    const stats = path === '-' ? undefined : await stat(resolve(cwd, path));
+    const stats = path === '-' ? undefined : await stat(absolutePath(cwd, path));
     if (stats?.isDirectory()) return message(emptyFolderMessage, { path });
     const name = stats ? path : '<stdin>';
     const file = await sampleStream(
       name,
-      stats ? createReadStream(resolve(cwd, path)) : stdin(),
+      stats ? createReadStream(absolutePath(cwd, path)) : stdin(),
       stats?.size ?? 0,
       maxRowBytes,
     );

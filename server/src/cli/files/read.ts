@@ -4,20 +4,21 @@
  */
 
 import { readdir, stat } from 'node:fs/promises';
-import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative } from 'node:path';
 import { limits, type Message, message, nearest } from '#core/base';
+import { alternativesSuffix } from '#core/commands';
 import { looksPasted } from '#core/input';
 import { analyseFile, type Governed, type InputFile, isDumpName, isPlanName } from '#core/workspace';
 import { decode, decodeText } from '../../files/decode';
 import { maxBytesOf, toRelatedFile, whyUnreadable } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
 import { errorCodeOrMessage, readText } from '../../files/read-text';
-import { alternativesSuffix } from '../../protocol/what-if';
 import { cliMessages } from '../messages';
 import type { Terminal } from '../terminal';
 import { inputTooLongMessage, readAtMost, readStream } from './bounded';
 import { isCandidateInput, readFirstBytes } from './candidates';
 import { type Entry, listFolderEntries } from './entries';
+import { absolutePath, inRealFolder, realPath } from './location';
 import { type LocatedFile, RelatedFileFinder } from './related-files';
 import { SettingsLookup } from './settings';
 import { withListedSpelling } from './spelling';
@@ -59,15 +60,38 @@ export async function readInput(
   stdinFilename?: string,
   withDumps = true,
 ): Promise<InputSet> {
+  const operands = await readOperands(paths, terminal, stdinFilename);
+  const related = await readRelatedFiles(operands.filesByAbsolutePath, withDumps);
+  if (!related.hasLeftLink) return withRelatedFiles(operands, related.files, terminal.cwd);
+  // The core finds `../base.yaml` by its display path. Behind a linked folder, only real folders give the right one.
+  const moved = inRealFolders(operands, terminal.cwd);
+  const { files } = await readRelatedFiles(moved.filesByAbsolutePath, withDumps);
+  return withRelatedFiles(moved, files, terminal.cwd);
+}
+
+/** What the operands name, without the related files. */
+interface Operands extends Omit<InputSet, 'absolutePaths'> {
+  /** The files by absolute path. The value is undefined if the file was unreadable. */
+  readonly filesByAbsolutePath: ReadonlyMap<string, InputFile | undefined>;
+  /** The absolute paths of the operands. */
+  readonly roots: readonly string[];
+}
+
+async function readOperands(
+  paths: readonly string[],
+  terminal: Terminal,
+  stdinFilename: string | undefined,
+): Promise<Operands> {
   const files: InputFile[] = [];
   const refusals: Message[] = [];
   const folderErrors: Message[] = [];
-  /** The files read so far, by absolute path. The value is undefined if the file was unreadable. */
   const filesByAbsolutePath = new Map<string, InputFile | undefined>();
+  // A folder may be named both directly and through a link.
+  const seenInRealFolder = new Set<string>();
   // The absolute path of each operand, with the letter case that it has on disk.
   const absoluteByOperand = new Map<string, string>();
   for (const path of paths)
-    absoluteByOperand.set(path, await withListedSpelling(resolve(terminal.cwd, path)));
+    absoluteByOperand.set(path, await withListedSpelling(absolutePath(terminal.cwd, path)));
   const absoluteOperands = new Set(absoluteByOperand.values());
   let stdinPath: string | undefined;
   for (const path of paths) {
@@ -76,7 +100,7 @@ export async function readInput(
       const absolute =
         stdinFilename === undefined
           ? undefined
-          : await withListedSpelling(resolve(terminal.cwd, stdinFilename));
+          : await withListedSpelling(absolutePath(terminal.cwd, stdinFilename));
       stdinPath =
         absolute === undefined
           ? defaultStdinName
@@ -98,7 +122,9 @@ export async function readInput(
     }
     const toDisplayPath = (file: string) => displayPath(file, terminal.cwd, isAbsolute(path));
     for (const file of expansion.files) {
-      if (filesByAbsolutePath.has(file)) continue;
+      const identity = inRealFolder(file);
+      if (filesByAbsolutePath.has(file) || seenInRealFolder.has(identity)) continue;
+      seenInRealFolder.add(identity);
       const fileOrError = await readInputFile(file, toDisplayPath(file), absoluteOperands.has(file));
       filesByAbsolutePath.set(file, 'text' in fileOrError ? fileOrError : undefined);
       if ('text' in fileOrError)
@@ -114,12 +140,41 @@ export async function readInput(
       ),
     );
   }
-  const relatedFiles = await readRelatedFiles(filesByAbsolutePath, withDumps);
+  const roots = [...absoluteByOperand].flatMap(([path, absolute]) => (path === '-' ? [] : absolute));
+  return {
+    ...{ files, filesByAbsolutePath, refusals, folderErrors, roots },
+    ...(stdinPath === undefined ? {} : { stdinPath }),
+  };
+}
+
+/** Returns the same files under the paths that they have in their real folders. */
+function inRealFolders(operands: Operands, cwd: string): Operands {
+  const realPathOf = (path: string) =>
+    displayPath(inRealFolder(absolutePath(cwd, path)), cwd, isAbsolute(path));
+  const moved = (file: InputFile) => ({ ...file, path: realPathOf(file.path) });
+  return {
+    ...operands,
+    files: operands.files.map(moved),
+    filesByAbsolutePath: new Map(
+      [...operands.filesByAbsolutePath].map(([path, file]) => [inRealFolder(path), file && moved(file)]),
+    ),
+    roots: operands.roots.flatMap((root) => [inRealFolder(root), realPath(root)]),
+    ...(operands.stdinPath === undefined ? {} : { stdinPath: realPathOf(operands.stdinPath) }),
+  };
+}
+
+/** Joins the operands with their related files and their settings files. */
+async function withRelatedFiles(
+  { files, filesByAbsolutePath, roots, ...operands }: Operands,
+  relatedFiles: readonly LocatedFile[],
+  cwd: string,
+): Promise<InputSet> {
   // Refuse an unreadable related file if it is needed directly or is a dump (`state`). For a file that is needed only
   // indirectly (`companion`), such as the plan of a related topology, the core library decides.
-  refusals.push(
+  const refusals = [
+    ...operands.refusals,
     ...relatedFiles.flatMap(({ file }) => (file.companion && !file.state ? [] : (file.unreadable ?? []))),
-  );
+  ];
   const readableFiles = [...filesByAbsolutePath].flatMap(([absolute, file]) =>
     file === undefined ? [] : [{ file, absolute }],
   );
@@ -131,22 +186,8 @@ export async function readInput(
     ...files.filter(({ path }) => !dumpPaths.has(path)),
     ...relatedFiles.map(({ file }) => file),
   ];
-  const projectRoots = [
-    terminal.cwd,
-    ...[...absoluteByOperand].flatMap(([path, absolute]) => (path === '-' ? [] : absolute)),
-  ];
-  const inputWithSettings = await withSettingsFiles(
-    allFiles,
-    absoluteByPath,
-    terminal.cwd,
-    new SettingsLookup(projectRoots),
-  );
-  return {
-    ...inputWithSettings,
-    refusals,
-    folderErrors,
-    ...(stdinPath === undefined ? {} : { stdinPath }),
-  };
+  const lookup = new SettingsLookup([cwd, ...roots]);
+  return { ...operands, ...(await withSettingsFiles(allFiles, absoluteByPath, cwd, lookup)), refusals };
 }
 
 /**
@@ -186,7 +227,7 @@ async function withSettingsFiles(
 async function readRelatedFiles(
   filesByAbsolutePath: ReadonlyMap<string, InputFile | undefined>,
   withDumps: boolean,
-): Promise<LocatedFile[]> {
+): Promise<{ readonly files: LocatedFile[]; readonly hasLeftLink: boolean }> {
   const readRelated = async (absolute: string, path: string) =>
     toRelatedFile(path, await readText(nodeDisk, absolute, maxBytesOf(path)));
   // The search of a folder also finds `state/rules.json`. Beside a topology, that is a dump and no file of rules.
@@ -198,7 +239,7 @@ async function readRelatedFiles(
   for (const [absolute, file] of givenFiles) {
     if (file !== undefined) relatedFiles.push(...(await finder.findFor({ file, absolute })));
   }
-  return relatedFiles;
+  return { files: relatedFiles, hasLeftLink: finder.hasLeftLink };
 }
 
 /** The files that one operand expands to, as absolute paths. */

@@ -19,6 +19,7 @@ import {
   resolvePath,
   topologiesOf,
 } from '#core/workspace';
+import { absolutePath } from './location';
 import { isSameName } from './spelling';
 
 /** A file with its absolute path. */
@@ -36,6 +37,8 @@ export class RelatedFileFinder {
   private readonly listingCache = new Map<string, Promise<readonly string[]>>();
   /** The folders that need no further search: all their candidate files are known, or they have too many to read. */
   private readonly finishedFolders = new Set<string>();
+  /** True once a file has named another by a `..` that leaves a linked folder. */
+  hasLeftLink = false;
 
   /**
    * `givenFiles` has the files of the run by absolute path. `withDumps` enables the search for dumps, and is false if
@@ -55,7 +58,7 @@ export class RelatedFileFinder {
     const related = [...(await this.findByName(source)), ...(await this.findByContent(source))];
     const { path, text } = source.file;
     for (const name of baseInOtherFolder(path, findDirectives({ path, text, start: 0 }, []))) {
-      const absolute = resolve(dirname(source.absolute), name);
+      const absolute = this.locate(source.absolute, name);
       const file = this.knownFiles.get(absolute);
       if (file !== undefined) related.push(...(await this.findByContent({ file, absolute })));
     }
@@ -71,11 +74,7 @@ export class RelatedFileFinder {
     const scenario = scenarioIn(file);
     const related: LocatedFile[] = [];
     for (const name of scenario === undefined ? [] : topologiesOf(scenario)) {
-      const topologies = await this.readIfNew(
-        resolve(dirname(absolute), name),
-        resolvePath(file.path, name),
-        {},
-      );
+      const topologies = await this.readIfNew(this.locate(absolute, name), resolvePath(file.path, name), {});
       for (const topology of topologies) related.push(topology, ...(await this.findFor(topology)));
     }
     // `companion` marks a file that is read only because another file needs it. Such a file gets no findings.
@@ -105,7 +104,7 @@ export class RelatedFileFinder {
         ...(getsFindings ? {} : { companion: true as const }),
       };
       related.push(
-        ...(await this.readIfNew(resolve(dirname(absolute), name), resolvePath(path, name), fileFlags)),
+        ...(await this.readIfNew(this.locate(absolute, name), resolvePath(path, name), fileFlags)),
       );
     }
     return related;
@@ -140,6 +139,13 @@ export class RelatedFileFinder {
     );
     for (const other of newlyRelated) this.knownFiles.set(other.absolute, other.file);
     return newlyRelated.map(({ file, absolute }) => ({ file: { ...file, companion: true }, absolute }));
+  }
+
+  /** Returns the absolute path of the file that the file `from` calls `name`. */
+  private locate(from: string, name: string): string {
+    const absolute = absolutePath(dirname(from), name);
+    this.hasLeftLink ||= absolute !== resolve(dirname(from), name);
+    return absolute;
   }
 
   /** Reads a file and records it as known. Returns an empty list if the file was already known or does not exist. */

@@ -1,6 +1,7 @@
 /** This module handles how paths differ on Windows and macOS: wildcards, letter case and backslashes. */
 import { lstat, readdir } from 'node:fs/promises';
-import { basename, dirname, join, resolve, sep } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
+import { absolutePath } from './location';
 
 /**
  * Expands `*` and `?` in the operands, because Windows shells do not. The matches of each operand are sorted by name.
@@ -16,17 +17,17 @@ export async function expandWildcards(operands: readonly string[], cwd: string):
 }
 
 async function matchesOf(pattern: string, cwd: string): Promise<string[]> {
-  if (await exists(resolve(cwd, pattern))) return [pattern];
+  if (await exists(absolutePath(cwd, pattern))) return [pattern];
   if (!/[*?]/.test(pattern) || dirname(pattern) === pattern) return [];
   const matchesName = nameMatcher(basename(pattern));
   const matchingPaths: string[] = [];
   for (const folder of await matchesOf(dirname(pattern), cwd)) {
-    const names = await readdir(resolve(cwd, folder)).catch(() => []);
+    const names = await readdir(absolutePath(cwd, folder)).catch(() => []);
     matchingPaths.push(
       ...names
         .filter(matchesName)
         .sort()
-        .map((name) => join(folder, name)),
+        .map((name) => joinAsTyped(folder, name)),
     );
   }
   return matchingPaths;
@@ -71,5 +72,12 @@ function exists(absolute: string): Promise<boolean> {
 
 /** Joins a folder and a name with `/` on every system, because results and printed commands use that form. */
 export function pathIn(folder: string, name: string): string {
-  return join(folder, name).replaceAll(sep, '/');
+  return joinAsTyped(folder, name).replaceAll(sep, '/');
+}
+
+/** Joins a folder and a name. A `..` after a name stays in the folder, because that name may be a link. */
+function joinAsTyped(folder: string, name: string): string {
+  return sep === '/' && /[^./]\/+\.\.(?:\/|$)/.test(folder)
+    ? `${folder.replace(/\/+$/, '')}/${name}`
+    : join(folder, name);
 }

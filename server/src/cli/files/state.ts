@@ -1,4 +1,4 @@
-import { isAbsolute, join, resolve } from 'node:path';
+import { isAbsolute, join } from 'node:path';
 import { type Message, message } from '#core/base';
 import { dumpKindByContent, jsonStart } from '#core/input';
 import { type InputFile, isDumpName } from '#core/workspace';
@@ -9,6 +9,7 @@ import { cliMessages } from '../messages';
 import { Progress } from '../progress';
 import type { Terminal } from '../terminal';
 import { listFolderEntries } from './entries';
+import { absolutePath } from './location';
 import { LongFile } from './long-file';
 import { displayPath } from './read';
 
@@ -24,7 +25,7 @@ export interface StateFiles {
  */
 export async function readStateFiles(folder: string, terminal: Terminal): Promise<StateFiles> {
   const { cwd } = terminal;
-  const absoluteFolder = resolve(cwd, folder);
+  const absoluteFolder = absolutePath(cwd, folder);
   const namesOrError = await jsonFilesOf(absoluteFolder, folder);
   if (!Array.isArray(namesOrError)) return { files: [], refusals: [namesOrError] };
   const files: { readonly file: InputFile; readonly absolute: string }[] = [];

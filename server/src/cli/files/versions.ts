@@ -1,9 +1,9 @@
 /** This module reads the operands of the commands that take several versions of a cluster: files, folders or `REVISION:PATH`. */
 
 import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
 import type { InputFile } from '#core/workspace';
 import { type Call, isRefusal, type Refusal, refuse } from '../command';
+import { absolutePath } from './location';
 import { readInput } from './read';
 import { parseRevisionOperand, readRevision } from './revision';
 import { readStateFiles } from './state';
@@ -39,7 +39,9 @@ export async function readVersion(
   { terminal, flags }: Call,
 ): Promise<readonly InputFile[] | Refusal> {
   // An operand that is not on the disk may have the form `REVISION:PATH`.
-  const gitOperand = existsSync(resolve(terminal.cwd, operand)) ? undefined : parseRevisionOperand(operand);
+  const gitOperand = existsSync(absolutePath(terminal.cwd, operand))
+    ? undefined
+    : parseRevisionOperand(operand);
   const withDumps = flags.text('state') === undefined;
   const input = await (gitOperand === undefined
     ? readInput([operand], terminal, undefined, withDumps)

@@ -1,18 +1,20 @@
 import { rename, rm, writeFile } from 'node:fs/promises';
-import { resolve } from 'node:path';
 import { type Message, message } from '#core/base';
 import { isSettings } from '#core/input';
 import type { InputFile } from '#core/workspace';
 import { errorCodeOrMessage } from '../../files/read-text';
 import { cliMessages } from '../messages';
 import { type Draft, type NewFile, withDrafts } from './drafts';
+import { absolutePath } from './location';
 import { pathIn } from './spelling';
 
 /** Returns the files for the folder of `--output`. Settings that come from that very folder are there already. */
 export function filesIn(folder: string, files: readonly InputFile[], cwd: string): NewFile[] {
   return files
     .map(({ path, text, copyOf }) => ({ path: pathIn(folder, path), text, copyOf }))
-    .filter(({ path, copyOf = '' }) => !isSettings(path) || resolve(cwd, path) !== resolve(cwd, copyOf));
+    .filter(
+      ({ path, copyOf = '' }) => !isSettings(path) || absolutePath(cwd, path) !== absolutePath(cwd, copyOf),
+    );
 }
 
 /**

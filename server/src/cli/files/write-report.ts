@@ -1,19 +1,20 @@
 import { createHash } from 'node:crypto';
-import { dirname, isAbsolute, relative, resolve } from 'node:path';
+import { dirname, isAbsolute, relative } from 'node:path';
 import { type Message, message, render } from '#core/base';
 import type { ReportData } from '#core/model';
 import { reportPage, withNonce } from '../../report/page';
 import type { Call } from '../command';
 import { cliMessages } from '../messages';
 import type { NewFile } from './drafts';
+import { absolutePath } from './location';
 import { harmOfPage } from './protected';
 import { writeNewFiles } from './write-new';
 import { writeText } from './write-text';
 
 /** Writes the HTML report to `file`, and creates missing folders. Returns an error message on failure. */
 export async function writeReport(data: ReportData, file: string, cwd: string): Promise<Message | undefined> {
-  const target = resolve(cwd, file);
-  const page = reportPage(data, { hrefOf: (path) => hrefOf(resolve(cwd, path), dirname(target)) });
+  const target = absolutePath(cwd, file);
+  const page = reportPage(data, { hrefOf: (path) => hrefOf(absolutePath(cwd, path), dirname(target)) });
   return writePage(page, file, cwd);
 }
 

@@ -1,13 +1,13 @@
-import { resolve } from 'node:path';
 import { type Message, message, sanitize } from '#core/base';
 import { errorCodeOrMessage } from '../../files/read-text';
 import { cliMessages } from '../messages';
+import { absolutePath } from './location';
 import { writeFileAtomically } from './put';
 
 /** Writes an output file. On failure, returns an error message and leaves an existing file unchanged. */
 export async function writeText(text: string, file: string, cwd: string): Promise<Message | undefined> {
   try {
-    await writeFileAtomically(resolve(cwd, file), sanitize(text));
+    await writeFileAtomically(absolutePath(cwd, file), sanitize(text));
     return undefined;
   } catch (error) {
     // A reader that closes the pipe early, such as `head`, is not an error.

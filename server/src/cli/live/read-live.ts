@@ -1,6 +1,5 @@
 /** This module implements `import --pd URL --prometheus URL`. */
 
-import { resolve } from 'node:path';
 import { message, render } from '#core/base';
 import {
   asPartial,
@@ -17,6 +16,7 @@ import type { InputFile } from '#core/workspace';
 import { errorCodeOrMessage } from '../../files/read-text';
 import type { Call, FlagValues } from '../command';
 import { readAtMost } from '../files/bounded';
+import { absolutePath } from '../files/location';
 import { Progress } from '../progress';
 import { Client, type ClientOptions, LiveError } from './client';
 import { type Endpoint, readEndpoint } from './endpoint';
@@ -124,7 +124,7 @@ async function readCertificates(
     if (path === undefined) continue;
     if (!endpoints.some((endpoint) => endpoint?.address.startsWith('https:')))
       throw new LiveError(message(messages.needsHttps));
-    const bytesOrErrorCode = await readAtMost(resolve(terminal.cwd, path), maxCertificateBytes).catch(
+    const bytesOrErrorCode = await readAtMost(absolutePath(terminal.cwd, path), maxCertificateBytes).catch(
       errorCodeOrMessage,
     );
     // Undefined means that the file is too large.

@@ -4,7 +4,6 @@
  */
 
 import { lstat, readFile, rename, rm } from 'node:fs/promises';
-import { resolve } from 'node:path';
 import { message, render } from '#core/base';
 import { dumpPath, type Imported, updatePlan } from '#core/generate';
 import { toJson } from '#core/model';
@@ -13,6 +12,7 @@ import { errorCodeOrMessage } from '../../files/read-text';
 import { type Call, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { removeMatchingFiles, withDrafts } from '../files/drafts';
+import { absolutePath } from '../files/location';
 import { replaceFile } from '../files/replace';
 import { pathIn } from '../files/spelling';
 import { cliMessages } from '../messages';
@@ -33,7 +33,7 @@ export async function updateFolder(
   imported: Imported,
 ): Promise<ExitCode | Refusal> {
   const { flags, language, terminal } = call;
-  const absolutePathOf = (name: string) => resolve(terminal.cwd, folder, name);
+  const absolutePathOf = (name: string) => absolutePath(terminal.cwd, pathIn(folder, name));
   const newTextOf = (name: string) => String(imported.files.find((file) => file.path === name)?.text ?? '');
   const planPath = pathIn(folder, planName);
   const oldText = await readFile(absolutePathOf(planName)).then(decode, (error: unknown) =>

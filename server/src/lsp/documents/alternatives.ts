@@ -4,11 +4,10 @@
  */
 
 import { formatIn, tr } from '#core/base';
+import { alternativeListName, alternativesSuffix, type ListEntry, parseList, wantedOf } from '#core/commands';
 import { type Cluster, clusterId } from '#core/input';
-import { alternativesSuffix } from '../../protocol/what-if';
 import { languageOf, type Session } from '../session';
 import type { Alternative, Alternatives } from '../work/proposal/alternatives';
-import { type ListEntry, parseList, wantedOf } from './alternative-list';
 import type { OpenDocument } from './document';
 import { resolveUri } from './neighbours';
 
@@ -44,7 +43,7 @@ export async function readList(
   document: OpenDocument,
   cluster: Cluster,
 ): Promise<ListFile> {
-  const file = `${folderOf(cluster)}/list.json`;
+  const file = `${folderOf(cluster)}/${alternativeListName}`;
   const uri = uriBeside(session, document, cluster, file);
   const otherIds = session.documents
     .read(document)

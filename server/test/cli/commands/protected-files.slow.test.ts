@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { linkSync, readdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
+import { linkSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Desk, topologyText } from '../command';
 import { runInProcess } from '../in-process';
@@ -21,6 +21,8 @@ const files = {
   'other/tikv.toml': '[storage]',
   'other/state/paused-schedulers.json': '[]',
   'other/monday.json': stores,
+  'a.alternatives/list.json': '<<<<<<< HEAD',
+  'other/kept.json': '{"alternatives":[{"name":"More","edits":["add 3 tikv"]}]}',
   'other/pasted.txt': `» store\n${stores}`,
 };
 
@@ -69,6 +71,31 @@ describe('an output of a command', () => {
     await assertRefused('simulate a.yaml --scenario FILE --html FILE', 'notes');
     await run('check a.yaml --baseline known.json --write-baseline');
     await assertRefused('check a.yaml --baseline FILE --output json=FILE', 'known.json');
+  });
+
+  const baseline = '{\n  "schema": "regionwise/baseline/1",\n  "findings": []\n}\n';
+  for (const [kind, bytes] of [
+    ['plain', Buffer.from(baseline)],
+    ['in UTF-16', Buffer.from(`\ufeff${baseline}`, 'utf16le')],
+    ['with a merge conflict', Buffer.from(`<<<<<<< HEAD\n${baseline}=======\n`)],
+    [
+      'long, with sorted keys',
+      Buffer.from(`{"findings":[${' '.repeat(300_000)}],"schema":"regionwise/baseline/1"}`),
+    ],
+  ] as const)
+    it(`replaces a baseline only with a baseline: ${kind}`, async () => {
+      writeFileSync(at('accepted'), bytes);
+      for (const writer of writers.slice(1)) await assertRefused(writer, 'accepted');
+      assert.equal((await run('check a.yaml --baseline accepted --write-baseline')).code, 0);
+    });
+
+  it('writes a baseline over nothing else but an empty file', async () => {
+    desk.write({ 'NOTES.md': '# Notes', 'empty.json': '\n' });
+    await run('check a.yaml --output json=report.json');
+    for (const file of ['NOTES.md', 'report.json'])
+      await assertRefused('check faulty.yaml --fix --baseline FILE --write-baseline', file);
+    assert.equal((await run('check a.yaml --baseline empty.json --write-baseline')).code, 0);
+    assert.equal((await run('check a.yaml --output markdown=NOTES.md')).code, 0);
   });
 
   for (const page of ['new/a.yaml', 'new', 'a.yaml/page.html'])

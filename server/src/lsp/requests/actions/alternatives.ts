@@ -1,12 +1,12 @@
 /** Handles the buttons that change the list of alternatives. */
 
 import { changeBetween, formatIn, type Template, tr, translate } from '#core/base';
+import { type ListEntry, printList, wantedOf } from '#core/commands';
 import type { Wanted } from '#core/generate';
 import { type Cluster, clusterId } from '#core/input';
 import type { ActionEdit, ReportActionAnswer } from '../../../protocol/report-action';
 import { type AlternativeAction, isSameProposal, maxNameLength } from '../../../protocol/what-if';
 import { nameRule } from '../../../report/compare/alternatives';
-import { type ListEntry, printList, wantedOf } from '../../documents/alternative-list';
 import { type ListFile, numberedName, readCopies, readList } from '../../documents/alternatives';
 import { createFileOperation, textEditsOf } from '../../documents/workspace-edit';
 import { messages as commonMessages } from '../../messages';
