@@ -212,6 +212,10 @@ export class Session implements Disposable {
       runsCommands: true,
       asksEdits: true,
       untrusted: !workspace.isTrusted,
+      // Only the user's own settings can have `git.path`, so a workspace cannot choose the program.
+      gitPaths: [
+        workspace.getConfiguration('git').inspect<string | string[] | null>('path')?.globalValue ?? [],
+      ].flat(),
     };
     return {
       documentSelector,

@@ -11,25 +11,51 @@ const maxOutputBytes = 64 * 1024 ** 2;
 /** The mode by which git marks a symbolic link. */
 const linkMode = '120000';
 
+/** What the search for git needs to know of the machine. */
+export interface Machine {
+  readonly platform: string;
+  readonly env: NodeJS.ProcessEnv;
+  readonly exists: (path: string) => boolean;
+  /** Returns whether a Mac has Apple's developer tools. */
+  readonly hasDeveloperTools: () => Promise<boolean>;
+}
+
+let developerToolsCheck: Promise<boolean> | undefined;
+
+const thisMachine: Machine = {
+  platform: process.platform,
+  env: process.env,
+  exists: existsSync,
+  hasDeveloperTools: () =>
+    (developerToolsCheck ??= promisify(execFile)('/usr/bin/xcode-select', ['-p']).then(
+      () => true,
+      () => false,
+    )),
+};
+
 /**
- * Returns the program to run. Windows looks for a bare name in the current folder first, which may be the workspace. So
- * there only the absolute folders of PATH are searched. Throws if none of them has git.
+ * Returns the program to run: the first of the `configured` paths that exists, or else the git on PATH. Rejects if there
+ * is none.
+ *
+ * Windows looks for a bare name in the current folder first, which may be the workspace, so only absolute folders are
+ * searched. On a Mac without developer tools, `/usr/bin/git` only opens a dialog that offers to install them.
  */
-export function gitProgram(
-  platform: string,
-  env: NodeJS.ProcessEnv,
-  exists: (path: string) => boolean = existsSync,
-): string {
-  if (platform !== 'win32') return 'git';
-  const folders =
-    Object.entries(env)
-      .find(([name]) => name.toUpperCase() === 'PATH')?.[1]
-      ?.split(';') ?? [];
-  const program = folders
-    .map((folder) => win32.join(folder.replaceAll('"', ''), 'git.exe'))
-    .find((path) => /^(?:[a-z]:\\|\\\\)/i.test(path) && exists(path));
-  if (program === undefined) throw new Error('spawn git ENOENT');
-  return program;
+export async function gitProgram(
+  configured: readonly string[],
+  { platform, env, exists, hasDeveloperTools }: Machine = thisMachine,
+): Promise<string> {
+  const isWindows = platform === 'win32';
+  const { delimiter, join } = isWindows ? win32 : posix;
+  const folders = Object.entries(env).find(([name]) => name.toUpperCase() === 'PATH')?.[1] ?? '';
+  const onPath = folders
+    .split(delimiter)
+    .map((folder) => (isWindows ? join(folder.replaceAll('"', ''), 'git.exe') : join(folder, 'git')));
+  for (const path of [...configured, ...(isWindows || platform === 'darwin' ? onPath : [])]) {
+    if (!(isWindows ? /^(?:[a-z]:[\\/]|\\\\)/i : /^\//).test(path) || !exists(path)) continue;
+    if (platform !== 'darwin' || path !== '/usr/bin/git' || (await hasDeveloperTools())) return path;
+  }
+  if (isWindows || platform === 'darwin') throw new Error('spawn git ENOENT');
+  return 'git';
 }
 
 /** A file or a folder in a revision. Paths are relative to the repository root. */
@@ -49,11 +75,12 @@ export interface GitEntry {
 export class Git {
   /**
    * `folder` is a folder inside the repository. If `isOffline` is true, objects that are missing from a partial clone
-   * are not fetched.
+   * are not fetched. `programs` are the paths of git that the user has configured.
    */
   constructor(
     private readonly folder: string,
     private readonly isOffline = false,
+    private readonly programs: readonly string[] = [],
   ) {}
 
   /**
@@ -104,7 +131,7 @@ export class Git {
     try {
       const options = { env, encoding: 'buffer', maxBuffer: maxOutputBytes, windowsHide: true } as const;
       const running = promisify(execFile)(
-        gitProgram(process.platform, env),
+        await gitProgram(this.programs),
         ['-C', this.folder, ...args],
         options,
       );

@@ -8,6 +8,7 @@ export { clusterId } from './cluster/cluster-id';
 export { filesOf, isDescribedIn, isIn } from './cluster/described-in';
 export { isMachineLevel, rankOf } from './cluster/level-names';
 export type { Origin, Sourced } from './cluster/source';
+export { standInsOf } from './cluster/stand-ins';
 export { configHelp } from './config/help';
 export { findPath } from './formats/keys';
 export { withUnnamedZones } from './formats/operator/domains';

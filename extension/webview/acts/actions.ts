@@ -45,11 +45,13 @@ export interface ActionHost {
   openForm(uri: string, cluster: string | undefined, keys: readonly string[] | undefined): void;
   /**
    * Applies all changes as one undoable step, or none of them. Returns `outdated` if a text has changed meanwhile.
-   * `words` has the texts for notifying the user. A host that knows why it must refuse returns a `message`.
+   * `words` has the texts for notifying the user. A host that knows why it must refuse returns a `message`. With
+   * `savesAll`, the files are saved too, and count as refused if one of them cannot be saved.
    */
   apply(
     changes: readonly FileChange[],
     words: ActionEdit['words'],
+    savesAll: boolean,
   ): Promise<'done' | 'outdated' | 'refused' | { readonly message: string }>;
   show(message: string): void;
   /** Lets the user save a page. `uri` is that of the report's document. */
@@ -93,7 +95,13 @@ export class Actions {
     let answer = await host.request(params);
     for (let attempt = 1; 'edit' in answer; attempt++) {
       const { words, rollout }: ActionEdit = answer;
-      const outcome = await host.apply(changesOf(answer), words);
+      const changes = changesOf(answer);
+      // The files of one edit fit only together, and the steps of a change read the topology from the disk.
+      const outcome = await host.apply(
+        changes,
+        words,
+        changes.length > 1 || params.action.kind === 'what-if',
+      );
       // `rollout` is set if the edit must also be applied to the running cluster.
       if (outcome === 'done' && rollout !== undefined) void host.showChangePlan({ uri: params.uri, rollout });
       if (outcome === 'done') return true;
@@ -101,7 +109,7 @@ export class Actions {
       const refusal = typeof outcome === 'string' ? { message: words.refused } : outcome;
       answer = isWorthRepeating ? await host.request(params) : refusal;
     }
-    if ('message' in answer) host.show(answer.message);
+    if ('message' in answer && answer.message !== '') host.show(answer.message);
     if ('page' in answer) await host.savePage(answer.page, params.uri);
     if ('rollout' in answer)
       await host.showChangePlan({ uri: params.uri, rollout: answer.rollout }, 'unapplied');

@@ -1,14 +1,11 @@
-import { EventEmitter, Range, type Uri, WorkspaceEdit, window, workspace } from 'vscode';
+import { EventEmitter, Range, type TextDocument, type Uri, WorkspaceEdit, window, workspace } from 'vscode';
 
 /** A changed file. `before` is undefined if the file is new. */
 export interface EditedFile {
   readonly uri: Uri;
   readonly before: string | undefined;
   readonly after: string;
-  /**
-   * True if the extension saved the file. It saves only files that were not open in an editor and had no unsaved
-   * changes.
-   */
+  /** True if the extension saved the file. It then saves the old text too, when the edit is undone. */
   readonly isSaved: boolean;
 }
 
@@ -29,28 +26,33 @@ export class AppliedEdit {
 
   async undo(): Promise<void> {
     if (this.isUndone) return;
-    if (!(await this.restore())) return void window.showWarningMessage(this.cannotUndoWarning);
+    if (!(await restore(this.editedFiles))) return void window.showWarningMessage(this.cannotUndoWarning);
     this.isUndone = true;
     this.undoneEmitter.fire();
   }
+}
 
-  /** Restores the old texts. Returns false if a file has been edited since, or if VS Code refuses. */
-  private async restore(): Promise<boolean> {
-    // Reopen the documents, because VS Code eventually closes a document that no editor shows.
-    const files = await Promise.all(
-      this.editedFiles.map(async (file) => ({
-        ...file,
-        document: await workspace.openTextDocument(file.uri),
-      })),
-    );
-    if (files.some(({ document, after }) => document.getText() !== after)) return false;
-    const edit = new WorkspaceEdit();
-    for (const { document, before } of files) {
-      if (before === undefined) edit.deleteFile(document.uri);
-      else edit.replace(document.uri, new Range(0, 0, document.lineCount, 0), before);
-    }
-    if (!(await workspace.applyEdit(edit))) return false;
-    for (const { document, isSaved } of files) if (isSaved) await document.save();
-    return true;
+/** Restores the old texts. Returns false if a file has been edited since, or if VS Code refuses. */
+export async function restore(editedFiles: readonly EditedFile[]): Promise<boolean> {
+  // Reopen the documents, because VS Code eventually closes a document that no editor shows.
+  const files = await Promise.all(
+    editedFiles.map(async (file) => ({ ...file, document: await workspace.openTextDocument(file.uri) })),
+  );
+  if (files.some(({ document, after }) => document.getText() !== after)) return false;
+  const edit = new WorkspaceEdit();
+  for (const { document, before } of files) {
+    if (before === undefined) edit.deleteFile(document.uri);
+    else edit.replace(document.uri, new Range(0, 0, document.lineCount, 0), before);
   }
+  if (!(await workspace.applyEdit(edit))) return false;
+  for (const { document, before, isSaved } of files)
+    if (isSaved && before !== undefined) await save(document);
+  return true;
+}
+
+/** Saves a document, and returns whether the disk has its text. VS Code itself tells the user why it has not. */
+export async function save(document: TextDocument): Promise<boolean> {
+  // A document that was never saved has no place on the disk, and saving it would open a dialog.
+  if (document.isUntitled || !document.isDirty) return true;
+  return (await document.save().then(Boolean, () => false)) || !document.isDirty;
 }

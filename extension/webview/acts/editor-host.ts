@@ -23,19 +23,28 @@ import { showChangePlan } from '../../src/commands/compare-deployed';
 import { reopen } from '../../src/documents';
 import type { ChangePanels } from '../change-panels';
 import { type ActionHost, type FileChange, isMadeFor } from './actions';
-import { AppliedEdit, type EditedFile } from './applied-edit';
+import { AppliedEdit, type EditedFile, restore, save } from './applied-edit';
 
 export function editorHost(session: Session, changePanels: ChangePanels): ActionHost {
   let latestEdit: AppliedEdit | undefined;
   return {
     request: async (params) => {
       await reopen(Uri.parse(params.uri));
+      if (params.action.kind === 'page') {
+        const title = l10n.t('Preparing the page');
+        // A cancelled or failed request needs no further message.
+        return (
+          (await session.requestWithProgress<ReportActionAnswer>(title, reportActionRequest, params)) ?? {
+            message: '',
+          }
+        );
+      }
       const answer = await session.request<ReportActionAnswer | null>(reportActionRequest, params);
       return answer ?? { message: l10n.t('The request failed. The log says why.') };
     },
     openForm: (uri, cluster, keys) =>
       void editorCommands.executeCommand(commands.sizeCluster, uri, keys, cluster),
-    apply: async (files, words) => {
+    apply: async (files, words, savesAll) => {
       const [taken] = await existingNewFiles(files);
       if (taken !== undefined) {
         const path = workspace.asRelativePath(taken);
@@ -46,7 +55,7 @@ export function editorHost(session: Session, changePanels: ChangePanels): Action
           ),
         };
       }
-      const editedFiles = await applyChanges(files, true);
+      const editedFiles = await applyChanges(files, savesAll ? 'all' : 'hidden');
       // A string is the reason why nothing was changed.
       if (typeof editedFiles === 'string') return editedFiles;
       // `words` has the texts for the notifications, in the document's language.
@@ -80,11 +89,13 @@ async function savePage({ name, html }: SavedPage, documentUri: string): Promise
   const folder = documentUri.startsWith('untitled:')
     ? workspace.workspaceFolders?.[0]?.uri
     : Uri.joinPath(Uri.parse(documentUri), '..');
-  const uri = await window.showSaveDialog({
+  const chosen = await window.showSaveDialog({
     ...(folder && { defaultUri: Uri.joinPath(folder, name) }),
     filters: { HTML: ['html'] },
   });
-  if (uri === undefined) return;
+  if (chosen === undefined) return;
+  // The dialog lets the user pick any file, such as the topology. A page must not replace it.
+  const uri = /\.html?$/i.test(chosen.path) ? chosen : chosen.with({ path: `${chosen.path}.html` });
   const path = workspace.asRelativePath(uri);
   try {
     await workspace.fs.writeFile(uri, new TextEncoder().encode(html));
@@ -94,17 +105,24 @@ async function savePage({ name, html }: SavedPage, documentUri: string): Promise
   const buttons = uri.scheme === 'file' ? [l10n.t('Open in Browser')] : [];
   void window
     .showInformationMessage(l10n.t('Saved {0}.', path), ...buttons)
-    .then((clicked) => (clicked ? env.openExternal(uri) : undefined));
+    .then((clicked) => (clicked ? openPage(uri) : undefined));
+}
+
+async function openPage(uri: Uri): Promise<void> {
+  const isWindows = typeof process === 'object' && process.platform === 'win32';
+  if (!isWindows || /^[ -~]*$/.test(uri.fsPath)) return void env.openExternal(uri);
+  const { openOnWindows } = await import('../../src/open-page-windows');
+  await openOnWindows(uri.fsPath).catch(() => editorCommands.executeCommand('revealFileInOS', uri));
 }
 
 /**
- * Applies all changes as one step, or none of them. With `savesHiddenFiles`, also saves each file that is not visible
- * in an editor, unless it already had unsaved edits. Returns `outdated` if a file has changed since the edits were
- * computed.
+ * Applies all changes as one step, or none of them. `saves` says which files are then saved: `hidden` means those that
+ * no editor shows and that had no unsaved edits. If one cannot be saved, all are changed back. Returns `outdated` if a
+ * file has changed since the edits were computed.
  */
 export async function applyChanges(
   changes: readonly FileChange[],
-  savesHiddenFiles: boolean,
+  saves: 'all' | 'hidden' | 'none',
 ): Promise<EditedFile[] | 'outdated' | 'refused'> {
   const files = await Promise.all(
     changes.map(async (change) => {
@@ -115,7 +133,8 @@ export async function applyChanges(
         uri,
         oldDocument,
         before: oldDocument?.getText(),
-        isSaved: savesHiddenFiles && oldDocument?.isDirty === false && !editorOf(uri),
+        wasDirty: oldDocument?.isDirty === true,
+        isSaved: saves === 'all' || (saves === 'hidden' && oldDocument?.isDirty === false && !editorOf(uri)),
       };
     }),
   );
@@ -129,14 +148,29 @@ export async function applyChanges(
     else for (const { range, newText } of edits) edit.replace(uri, toRange(range), newText);
   }
   if (!(await workspace.applyEdit(edit))) return 'refused';
-  return Promise.all(
-    files.map(async ({ uri, before, isSaved, edits: [firstEdit] }): Promise<EditedFile> => {
-      const document = await workspace.openTextDocument(uri);
-      if (firstEdit !== undefined) editorOf(uri)?.revealRange(toRange(firstEdit.range));
-      if (isSaved) await document.save();
-      return { uri, before, after: document.getText(), isSaved };
-    }),
-  );
+  const edited: EditedFile[] = [];
+  let isRefused = false;
+  // Files with unsaved edits come last, so that a failure rarely leaves those edits saved.
+  for (const file of [...files].sort((a, b) => Number(a.wasDirty) - Number(b.wasDirty))) {
+    const {
+      uri,
+      before,
+      wasDirty,
+      edits: [firstEdit],
+    } = file;
+    const document = await workspace.openTextDocument(uri);
+    if (firstEdit !== undefined) editorOf(uri)?.revealRange(toRange(firstEdit.range));
+    if (file.isSaved && !isRefused) isRefused = !(await save(document));
+    edited.push({
+      uri,
+      before,
+      after: document.getText(),
+      isSaved: file.isSaved && !(isRefused && wasDirty),
+    });
+  }
+  if (!isRefused) return edited;
+  await restore(edited);
+  return 'refused';
 }
 
 /**

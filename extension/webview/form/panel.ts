@@ -89,7 +89,7 @@ export class FormPanel implements WebviewPanelSerializer {
           return answer ?? { message: l10n.t('The request failed. The log says why.') };
         },
         apply: async (changes) => {
-          const changed = await applyChanges(changes, false);
+          const changed = await applyChanges(changes, 'none');
           return typeof changed === 'string' ? changed : 'done';
         },
         load: ({ title, html }) => {

@@ -30,6 +30,8 @@ export interface Client {
   readonly asksEdits: boolean;
   /** True if the workspace was not trusted when the server started. */
   readonly isUntrusted: boolean;
+  /** The paths of git that the user has configured in the editor. */
+  readonly gitPaths: readonly string[];
   /** True if the client can open a file on request, in the editor or in a browser. */
   readonly showsDocuments: boolean;
   /**
@@ -92,6 +94,7 @@ export function readClient(params: InitializeParams): Client {
     asksEdits: options.asksEdits === true,
     runsCommands: options.runsCommands === true,
     isUntrusted: options.untrusted === true,
+    gitPaths: options.gitPaths ?? [],
     showsDocuments: window?.showDocument?.support === true,
     // Only a literal can be resolved.
     takesActionLiterals:
@@ -140,6 +143,7 @@ function readOptions(rawOptions: unknown): InitializationOptions {
     asksEdits: Reflect.get(rawOptions, 'asksEdits') === true,
     runsCommands: Reflect.get(rawOptions, 'runsCommands') === true,
     untrusted: Reflect.get(rawOptions, 'untrusted') === true,
+    gitPaths: [Reflect.get(rawOptions, 'gitPaths')].flat().filter((path) => typeof path === 'string'),
     ...(language === undefined ? {} : { language }),
     ...(rulePages === undefined ? {} : { rulePages }),
   };

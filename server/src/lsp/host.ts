@@ -31,8 +31,11 @@ export interface Host {
    * system.
    */
   readonly writePage?: (name: string, text: string) => Promise<WrittenPage>;
-  /** Returns a git reader for the folder at a `file:` URI. Absent if the runtime cannot start programs. */
-  readonly gitIn?: (uri: string) => Git;
+  /**
+   * Returns a git reader for the folder at a `file:` URI. `programs` are the user's own paths of git.
+   * Absent if the runtime cannot start programs.
+   */
+  readonly gitIn?: (uri: string, programs: readonly string[]) => Git;
   /**
    * Starts a worker thread. `onEnd` receives the reason why the thread ended or failed to start, and may be called
    * more than once.

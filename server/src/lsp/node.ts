@@ -54,7 +54,7 @@ export const nodeHost: ServerRuntime['host'] = {
     await writeFile(path, text);
     return { uri: pathToFileURL(path).href, path };
   },
-  gitIn: (uri) => new Git(fileURLToPath(uri), true),
+  gitIn: (uri, programs) => new Git(fileURLToPath(uri), true, programs),
   startThread: (onMessage, onEnd) => {
     const worker = new Worker(join(__dirname, '../server/bin/server.cjs'), { argv: [workerName] });
     worker.on('message', onMessage);

@@ -1,7 +1,7 @@
 /** This module defines the request behind the report's buttons that change files. */
 
 import type { TextEdit } from 'vscode-languageserver';
-import type { TopologyQuestion } from './requests';
+import type { TopologyQuestion, WorkDone } from './requests';
 import type { AlternativeAction, Rollout, WhatIfAction } from './what-if';
 
 /**
@@ -10,7 +10,7 @@ import type { AlternativeAction, Rollout, WhatIfAction } from './what-if';
  */
 export const reportActionRequest = 'regionwise/reportAction';
 
-export interface ReportActionParams {
+export interface ReportActionParams extends WorkDone {
   /** The URI of the report's document. */
   readonly uri: string;
   /** The id of one of the document's clusters. The default is the first. */

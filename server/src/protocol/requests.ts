@@ -395,4 +395,6 @@ export interface InitializationOptions {
   readonly asksEdits?: boolean;
   /** True if the workspace is not trusted. The server then does not run git until it receives `regionwise/trust`. */
   readonly untrusted?: boolean;
+  /** Absolute paths of git. The first that exists is used in place of the one on `PATH`. */
+  readonly gitPaths?: readonly string[];
 }

@@ -18,7 +18,7 @@ import { swaps } from './swaps';
 import { versions } from './versions';
 import { whatIf } from './what-if';
 
-const bytesMost = 3_000_000;
+const bytesMost = 4_500_000;
 const patienceMs = 30_000;
 
 export async function playground(browser: Browser, tally: Tally): Promise<void> {

@@ -45,6 +45,8 @@ export interface ClientOptions {
   readonly beforeRead?: (uri: string) => Promise<unknown> | undefined;
   /** URI of the folder that is open; else none is. */
   readonly root?: string;
+  /** The URIs of several open folders, in place of `root`. */
+  readonly folders?: readonly string[];
   /** Answers to `workspace/configuration`; may be replaced while the server runs. */
   readonly settings?: unknown;
   /** The same by section and document, for servers that ask for several. */
@@ -153,6 +155,7 @@ export class LanguageClient {
     const result = await this.request<InitializeResult>('initialize', {
       processId: this.server.pid === undefined ? null : process.pid,
       rootUri: root,
+      workspaceFolders: this.options.folders?.map((uri) => ({ uri, name: uri })),
       capabilities: {
         ...capabilities,
         ...(pull ? { workspace: { ...capabilities.workspace, diagnostics: { refreshSupport: true } } } : {}),

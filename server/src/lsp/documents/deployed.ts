@@ -94,7 +94,7 @@ const gitTextCache = new WeakMap<OpenDocument, ReadonlyMap<string, string>>();
 
 /** Reads the document and the related files of its folder as they are in a git revision. */
 async function readFromGit(
-  { host, isTrusted }: Session,
+  { host, isTrusted, client }: Session,
   document: OpenDocument,
   revision: string,
 ): Promise<Result<DeployedFiles>> {
@@ -103,7 +103,7 @@ async function readFromGit(
     return { ok: false, problem: message(messages.noGit) };
   const baseName = (file: string) => file.slice(file.lastIndexOf('/') + 1);
   try {
-    const git = host.gitIn(folderUri(uri));
+    const git = host.gitIn(folderUri(uri), client.gitPaths);
     const entry = await git.entry(revision, baseName(path));
     const texts = new Map<string, string>();
     const folderFiles: InputFile[] = [];

@@ -1,12 +1,12 @@
 import type { WorkspaceFoldersChangeEvent } from 'vscode-languageserver';
 import { isSettings } from '#core/input';
 import { type AnalysedFile, type InputFile, isDumpName, isPlanName, sameFolder } from '#core/workspace';
-import { toPath } from '../convert';
 import { OpenDocument, type Reading } from './document';
 import { type SettingsCandidate, settingsCandidatesOf } from './folder-settings';
 import { type FolderListingCache, folderUri } from './folders';
 import { type Neighbour, namedTopologies, neighboursOf } from './neighbours';
 import { changeOpenFolders, type OpenFolders } from './open-folders';
+import { toPath } from './paths';
 import type { RelatedFile, RelatedFileCache } from './related-files';
 import { Siblings } from './siblings';
 
@@ -67,9 +67,15 @@ export class Documents {
     return this.all().find((document) => document.path === path);
   }
 
+  /** Returns the open document or the related file with this path. */
+  knownAt(path: string): RelatedFile | undefined {
+    const file = this.atPath(path) ?? this.relatedFiles.atPath(path);
+    return file && this.available(file);
+  }
+
   /** Returns the URI for the path of an open document or a related file. */
   uriAt(path: string): string | undefined {
-    return (this.atPath(path) ?? this.relatedFiles.atPath(path))?.uri;
+    return this.knownAt(path)?.uri;
   }
 
   /** Returns the current analysis of a document, and starts loading any related files that it lacks. */
@@ -178,7 +184,8 @@ export class Documents {
     return this.all().filter(
       (other) =>
         other.uri !== uri &&
-        (sameFolder(other.path, path) || this.neighbours(other).some((neighbour) => neighbour.path === path)),
+        (sameFolder(other.path, path) ||
+          this.neighbours(other).some((one) => one.path === path || one.uri === uri)),
     );
   }
 
@@ -211,8 +218,20 @@ export class Documents {
     return file === undefined ? [] : namedTopologies(uri, file);
   }
 
+  /**
+   * Returns a related file under the path by which a document names it. That is not the file's own path if a `..` leads
+   * into or out of the workspace. The URI decides which file it is, so an open file has the editor's text even then.
+   */
+  private available({ uri, path }: Pick<Neighbour, 'uri' | 'path'>): RelatedFile | undefined {
+    const file = this.atPath(path) ?? this.get(uri) ?? this.relatedFiles.get(uri);
+    if (file === undefined || file.path === path) return file;
+    return file instanceof OpenDocument
+      ? { uri, path, revision: file.revision, getText: () => file.getText() }
+      : { ...file, path };
+  }
+
   private analysed({ uri, path }: Neighbour): AnalysedFile | undefined {
-    const file = this.atPath(path) ?? this.relatedFiles.get(uri);
+    const file = this.available({ uri, path });
     return file && this.siblings.analysed(file);
   }
 
@@ -254,7 +273,7 @@ export class Documents {
     const alwaysIncluded: RelatedFile[] = [];
     const candidates: RelatedFile[] = [];
     for (const { uri, path, named, isRelevant } of this.neighbours(document)) {
-      const file = isSettings(path) ? undefined : (this.atPath(path) ?? this.relatedFiles.get(uri));
+      const file = isSettings(path) ? undefined : this.available({ uri, path });
       // A missing file has no text. It is kept only if the document refers to it (`named`), so that it is reported.
       if (file === undefined || (!named && file.getText() === undefined)) continue;
       // Only a file that was found by listing the folder has an `isRelevant` function.
@@ -286,7 +305,7 @@ export class Documents {
     readonly file: RelatedFile;
   }[] {
     const existing = settingsCandidatesOf(uri, path, this.workspaceFolders).flatMap((candidate) => {
-      const file = this.atPath(candidate.path) ?? this.relatedFiles.get(candidate.uri);
+      const file = this.available(candidate);
       return file?.getText() === undefined ? [] : [{ candidate, file }];
     });
     const firstByFolder = new Map([...existing].reverse().map((one) => [one.candidate.folder, one] as const));

@@ -30,7 +30,8 @@ export class Siblings {
     const text = file.getText();
     if (text === undefined) return undefined;
     const cachedEntry = this.analysisCache.get(file.uri);
-    if (cachedEntry?.revision === file.revision) return cachedEntry.file;
+    if (cachedEntry?.revision === file.revision && cachedEntry.file.path === file.path)
+      return cachedEntry.file;
     const analysedFile = analyseFile(file.path, text, cachedEntry?.file);
     this.analysisCache.set(file.uri, { revision: file.revision, file: analysedFile });
     return analysedFile;

@@ -71,6 +71,6 @@ function planUri({ uri, path }: Pick<OpenDocument, 'uri' | 'path'>): string | un
 }
 
 /** Returns the text of an open document or a related file, or undefined if there is no such file. */
-export function knownTextAt({ documents, relatedFiles }: Session, path: string): string | undefined {
-  return (documents.atPath(path) ?? relatedFiles.atPath(path))?.getText();
+export function knownTextAt({ documents }: Session, path: string): string | undefined {
+  return documents.knownAt(path)?.getText();
 }

@@ -6,6 +6,7 @@ import { failure } from './failure';
 import { holdings } from './holdings';
 import { lossVerdict } from './loss-verdict';
 import { plan } from './plan';
+import { proposalChanges } from './proposal/changes';
 import { editForm } from './proposal/edit-form';
 import { report, savedReport } from './report';
 import { survival } from './survival';
@@ -44,6 +45,7 @@ export const jobs = {
   savedReport,
   editProblems,
   editForm,
+  proposalChanges,
 };
 
 export type JobName = keyof typeof jobs;

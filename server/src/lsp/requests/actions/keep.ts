@@ -1,19 +1,22 @@
 /** Handles the two buttons that save a page. */
 
-import { translate } from '#core/base';
+import { tr } from '#core/base';
 import type { Wanted } from '#core/generate';
 import { type Cluster, clusterId } from '#core/input';
 import type { ReportActionAnswer } from '../../../protocol/report-action';
 import { withNonce } from '../../../report/page';
 import { readAlternatives } from '../../documents/alternatives';
-import { type ActionTarget, pageOutdatedText } from './target';
+import { type ActionTarget, runForButton } from './target';
+
+const progressTitle = tr('Preparing the page');
 
 /** Returns the page that compares today's cluster with its alternatives and the proposal. */
 export async function pageAction(
-  { session, document, language }: ActionTarget,
+  target: ActionTarget,
   cluster: Cluster,
   wanted: Wanted,
 ): Promise<ReportActionAnswer> {
+  const { session, document, language } = target;
   const { path } = cluster;
   const alternatives = await readAlternatives(session, document, cluster);
   const params = {
@@ -24,22 +27,17 @@ export async function pageAction(
     alternatives,
     stage: 'change',
   } as const;
-  const answer = await session.jobRunner.run({ job: 'savedComparison', params, document });
-  if (answer === undefined) return { message: translate(pageOutdatedText, language) };
+  const ran = await runForButton(target, progressTitle, 'savedComparison', params);
+  if ('message' in ran) return ran;
+  const { answer } = ran;
   return 'html' in answer ? savedPage(path, 'options', answer.html) : { message: answer.problem };
 }
 
 /** Returns the report as the command line saves it. */
-export async function saveReportAction({
-  session,
-  document,
-  language,
-}: ActionTarget): Promise<ReportActionAnswer> {
-  const { path } = document;
-  const html = await session.jobRunner.run({ job: 'savedReport', params: { path, language }, document });
-  return html === undefined
-    ? { message: translate(pageOutdatedText, language) }
-    : savedPage(path, 'report', html);
+export async function saveReportAction(target: ActionTarget): Promise<ReportActionAnswer> {
+  const { path } = target.document;
+  const ran = await runForButton(target, progressTitle, 'savedReport', { path, language: target.language });
+  return 'message' in ran ? ran : savedPage(path, 'report', ran.answer);
 }
 
 function savedPage(path: string, kind: string, html: string): ReportActionAnswer {

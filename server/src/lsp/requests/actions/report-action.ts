@@ -1,3 +1,4 @@
+import type { CancellationToken } from 'vscode-languageserver';
 import { render, tr, translate } from '#core/base';
 import { checkFixes, toFindingResult, withFindingsOf } from '#core/check';
 import { orderFix } from '#core/commands';
@@ -26,8 +27,10 @@ const unknownAction = tr('This button belongs to another version of Regionwise. 
 /** Answers `regionwise/reportAction` with the next question or the edit for a button of the report. */
 export function reportAction(
   session: Session,
-  { uri, cluster: wantedClusterId, action, answers = {} }: ReportActionParams,
+  params: ReportActionParams,
+  token: CancellationToken,
 ): ReportActionAnswer | Promise<ReportActionAnswer> {
+  const { uri, cluster: wantedClusterId, action, answers = {} } = params;
   const language = languageOf(session, uri);
   const document = session.documents.get(uri);
   if (document === undefined) return { message: translate(pageOutdatedText, language) };
@@ -38,7 +41,7 @@ export function reportAction(
   const cluster = clusters.find(
     (candidate) => wantedClusterId === undefined || clusterId(candidate) === wantedClusterId,
   );
-  const target: ActionTarget = { session, document, reading, cluster, language };
+  const target: ActionTarget = { session, document, reading, cluster, language, request: { params, token } };
   switch (action.kind) {
     case 'fix':
       return fixAction(target, action);
@@ -52,7 +55,7 @@ export function reportAction(
     case 'keep':
     case 'page':
     case 'steps':
-      return whatIfAction(target, action);
+      return whatIfAction(target, action).then((answer) => answer ?? reportAction(session, params, token));
     case 'rename-alternative':
     case 'delete-alternative':
       return alternativeAction(target, action);

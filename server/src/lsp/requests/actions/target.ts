@@ -7,7 +7,9 @@ import type { OpenDocument, Reading } from '../../documents/document';
 import { whyNotEditable } from '../../documents/editable';
 import { documentChangesOf } from '../../documents/workspace-edit';
 import { messages as commonMessages } from '../../messages';
+import { type ProgressRequest, withProgress } from '../../progress';
 import type { Session } from '../../session';
+import type { JobAnswerOf, JobName, JobParamsOf } from '../../work/jobs';
 import { knownTextAt } from '../new-plan';
 
 /** The document and the cluster that a button of the report acts on. */
@@ -19,6 +21,8 @@ export interface ActionTarget {
   /** Undefined if the files no longer have the cluster of the button. */
   readonly cluster: Cluster | undefined;
   readonly language: Language;
+  /** The request's own progress token, if it has one, and its cancellation. */
+  readonly request: Omit<ProgressRequest, 'title'>;
 }
 
 export const pageOutdatedText = tr(
@@ -26,6 +30,7 @@ export const pageOutdatedText = tr(
 );
 
 const messages = {
+  cancelled: tr('Cancelled. No file was changed.'),
   created: tr('Created {files}.'),
   changed: tr('Changed {files}.'),
   refused: tr(
@@ -36,12 +41,34 @@ const messages = {
   open: tr('Open'),
 };
 
+/** Runs the slow part of a button on the worker, with a progress that the user can cancel. Returns a message if it has no answer. */
+export function runForButton<W extends JobName>(
+  { session, document, language, request }: ActionTarget,
+  title: Template,
+  job: W,
+  params: JobParamsOf<W>,
+): Promise<{ readonly answer: NonNullable<JobAnswerOf<W>> } | { readonly message: string }> {
+  const format = formatIn(language);
+  return withProgress(session, { ...request, title: format(title) }, async (token) => {
+    // Another purpose keeps the click of a second button from cancelling this one.
+    const answer = await session.jobRunner.run({
+      job,
+      params,
+      document,
+      token,
+      purpose: JSON.stringify(request.params),
+    });
+    if (answer) return { answer };
+    return { message: format(token.isCancellationRequested ? messages.cancelled : pageOutdatedText) };
+  });
+}
+
 /**
  * Returns the response that asks the client to apply these changes. If a changed plan does not exist yet, it is
  * created. The option `done` overrides the success message, and `open` overrides the label of the Open button.
  */
 export function editAnswer(
-  { session, reading, language }: ActionTarget,
+  { session, reading, language }: Pick<ActionTarget, 'session' | 'reading' | 'language'>,
   changes: readonly FileChange[],
   { done, open }: { readonly done?: Template; readonly open?: Template } = {},
 ): ReportActionAnswer {

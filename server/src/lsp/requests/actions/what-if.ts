@@ -1,16 +1,20 @@
-import { type FileChange, render, tr, translate } from '#core/base';
-import { WhatIf } from '#core/commands';
+import { type FileChange, tr, translate } from '#core/base';
 import { workloadKeys } from '#core/generate';
-import type { Cluster } from '#core/input';
-import { isPlanName } from '#core/workspace';
+import { type Cluster, clusterId, standInsOf } from '#core/input';
+import { analyseFile, isPlanName } from '#core/workspace';
 import type { ReportActionAnswer } from '../../../protocol/report-action';
 import type { EditedFile, Rollout, WhatIfAction } from '../../../protocol/what-if';
+import type { Reading } from '../../documents/document';
 import { validateWhatIf } from '../what-if';
 import { keepAction, withoutApplied } from './alternatives';
 import { pageAction } from './keep';
-import { type ActionTarget, editAnswer } from './target';
+import { type ActionTarget, editAnswer, runForButton } from './target';
 
 const messages = {
+  progress: tr('Working out the edits of the proposal'),
+  placeholders: tr(
+    'The new machines have placeholders. Give them their addresses, and plan the change again before you run a command.',
+  ),
   same: tr('The files have these values already.'),
   workload: tr('Only the workload in the plan has changed, so there is nothing to roll out.'),
   plan: tr(
@@ -22,31 +26,35 @@ const messages = {
  * Answers a button that acts on the proposal. For *Apply*, it returns the edit.
  * If the edit changes the topology or the hardware, the answer also has a
  * `rollout` with the old and new file texts. The client uses them to request the deployment steps. Otherwise the answer
- * has a note that nothing needs deploying.
+ * has a note that nothing needs deploying. Returns undefined if the files were edited meanwhile, so that the caller
+ * must ask again.
  */
-export function whatIfAction(
+export async function whatIfAction(
   target: ActionTarget,
   action: WhatIfAction,
-): ReportActionAnswer | Promise<ReportActionAnswer> {
-  const { reading, language } = target;
-  const { analysis } = reading;
+): Promise<ReportActionAnswer | undefined> {
+  const { session, reading, language } = target;
   const validated = validateWhatIf(reading, target.cluster, action.wanted ?? {}, language);
   if ('problem' in validated) return { message: validated.problem };
   const { cluster, wanted } = validated;
   if (action.kind === 'page') return pageAction(target, cluster, wanted);
-  const whatIf = new WhatIf(analysis, cluster, { language, today: analysis.today });
   const made = Array.isArray(action.edits) ? { ...wanted, edits: action.edits.map(String) } : wanted;
-  const changes = whatIf.changes(made);
-  if (!changes.ok) return { message: render(changes.problem, language) };
-  if (changes.result.length === 0) return { message: translate(messages.same, language) };
+  const params = { path: cluster.path, language, cluster: clusterId(cluster), wanted: made };
+  const ran = await runForButton(target, messages.progress, 'proposalChanges', params);
+  if ('message' in ran) return ran;
+  if (session.documents.get(target.document.uri) !== target.document) return undefined;
+  if (!isSameInput(session.documents.read(target.document), reading)) return undefined;
+  if ('problem' in ran.answer) return { message: ran.answer.problem };
+  const { changes, changesHardware } = ran.answer;
+  if (changes.length === 0) return { message: translate(messages.same, language) };
   if (action.kind === 'keep') return keepAction(target, cluster, wanted, action.replaces);
-  if (action.kind === 'steps') return { rollout: editedFilesOf(target, cluster, changes.result) };
-  const answer = editAnswer(target, changes.result);
+  if (action.kind === 'steps') return { rollout: editedFilesOf(target, cluster, changes) };
+  const answer = editAnswer(target, changes);
   if (!('edit' in answer)) return answer;
-  if (whatIf.changesHardware(made) || changes.result.some(({ path }) => !isPlanName(path)))
+  if (changesHardware || changes.some(({ path }) => !isPlanName(path)))
     return withoutApplied(target, cluster, wanted, {
       ...answer,
-      rollout: rolloutOf(target, cluster, changes.result),
+      rollout: rolloutOf(target, cluster, changes),
     });
   const changesOnlyWorkload =
     wanted.remedy === 'objective' ||
@@ -66,10 +74,28 @@ export function rolloutOf(target: ActionTarget, cluster: Cluster, changes: reado
   return editedFilesOf(target, cluster, changes);
 }
 
-function editedFilesOf({ reading }: ActionTarget, cluster: Cluster, changes: readonly FileChange[]): Rollout {
+function isSameInput({ analysis: one }: Reading, { analysis: other }: Reading): boolean {
+  return (
+    one.files.length === other.files.length &&
+    one.files.every(({ parsed }, index) => parsed.text === other.files[index]?.parsed.text)
+  );
+}
+
+function editedFilesOf(
+  { reading, language }: ActionTarget,
+  cluster: Cluster,
+  changes: readonly FileChange[],
+): Rollout {
   const edited = changes.map(({ path, before, after }): EditedFile => {
     const exists = reading.analysis.files.some((file) => file.path === path);
     return { path, before: exists ? before : null, after };
   });
-  return { cluster: cluster.name, edited };
+  const hasPlaceholders = changes.some(({ path, after }) =>
+    analyseFile(path, after).read.clusters.some((one) => standInsOf(one).length > 0),
+  );
+  return {
+    cluster: cluster.name,
+    edited,
+    ...(hasPlaceholders && { warnings: [translate(messages.placeholders, language)] }),
+  };
 }
