@@ -112,10 +112,18 @@ export async function ownMachines(workbench: Workbench, editor: Editor, tally: T
     await workbench.clickUntil(button('Apply'), button('Write the files'));
     const addresses = upTo(await form().locator('input').count()).map((n) => `10.8.9.${n}`);
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await page.evaluate((text) => navigator.clipboard.writeText(text), addresses.join('\n'));
+    // The last machine gets an address of another site, which must be confirmed.
+    const lastLabel = await form().locator('label').last().textContent();
+    addresses.splice(-1, 1, lastLabel?.includes('fra1') ? '10.8.2.99' : '10.8.1.99');
+    const table = ['IP name', ...addresses.map((address, at) => `${address} kv${at}`)].join('\n');
+    await page.evaluate((text) => navigator.clipboard.writeText(text), table);
     await form().locator('input').first().press('Control+V');
+    await form().getByRole('status').waitFor();
     await shoot('racks-addresses');
-    await workbench.clickUntil(button('Write the files'), workbench.tab('Change plan'));
+    await workbench.clickUntil(button('Write the files'), button('These addresses are right'));
+    assert.equal(await form().locator('.doubt').count(), 1);
+    await shoot('racks-doubt');
+    await workbench.clickUntil(button('These addresses are right'), workbench.tab('Change plan'));
     await workbench.save();
     const text = readFileSync(pathOf('racks'), 'utf8');
     assert.doesNotMatch(text + readFileSync(pathOf('racks', '.plan'), 'utf8'), /\.invalid/);

@@ -1,8 +1,13 @@
 /** Runs inside the report's page. It reads the fields of a form of the tab *Design*, and marks the one that is refused. */
 
+import type { EditFormParams, FieldDoubt } from '../../../server/src/protocol/edit-form';
+
 const problemId = 'edit-form-problem';
 
 const fieldsIn = (form: HTMLElement) => [...form.querySelectorAll<HTMLElement>('[data-field]')];
+
+const fieldOf = (form: HTMLElement, id: string | undefined) =>
+  fieldsIn(form).find(({ dataset }) => dataset.field === id);
 
 /** Returns the control that holds a field's value. That is its text field, unless one of its given options is chosen. */
 function controlOf(field: Element | undefined): HTMLInputElement | HTMLSelectElement | undefined {
@@ -29,14 +34,14 @@ export function focusFirstField(form: HTMLElement): void {
 }
 
 export function clearProblem(form: HTMLElement): void {
-  form.querySelector(`#${problemId}`)?.remove();
+  for (const line of form.querySelectorAll(`#${problemId}, .doubt, [role=status]`)) line.remove();
   const control = form.querySelector('[aria-invalid]');
   for (const name of ['aria-invalid', 'aria-describedby']) control?.removeAttribute(name);
 }
 
 /** Shows a problem beside its field, or else at the end of the form. Text between backticks becomes code. */
 export function showProblem(form: HTMLElement, problem: string, fieldId: string | undefined): void {
-  const field = fieldsIn(form).find(({ dataset }) => dataset.field === fieldId);
+  const field = fieldOf(form, fieldId);
   const line = Object.assign(document.createElement('p'), { id: problemId, role: 'alert' });
   for (const [index, textContent] of problem.split('`').entries())
     line.append(
@@ -49,13 +54,31 @@ export function showProblem(form: HTMLElement, problem: string, fieldId: string 
   control?.focus();
 }
 
-/** Fills a field and those after it from a pasted list. A surplus stays in the last field, which then refuses it. */
-export function spreadList(form: HTMLElement, event: ClipboardEvent): void {
-  const words = (event.clipboardData?.getData('text/plain') ?? '').split(/[\s,;，；、]+/).filter(Boolean);
-  const all = [...form.querySelectorAll('input')];
-  const start = event.target instanceof HTMLInputElement ? all.indexOf(event.target) : -1;
-  if (words.length < 2 || start < 0) return;
-  event.preventDefault();
-  for (const input of all.slice(start, start + words.length))
-    input.value = words.splice(0, input === all.at(-1) ? words.length : 1).join(' ');
+/** Shows each doubt below its field, and returns the doubted values. */
+export function showDoubts(form: HTMLElement, doubts: readonly FieldDoubt[]): Record<string, string> {
+  const values = changedValues(form);
+  for (const { field, text } of doubts)
+    fieldOf(form, field)?.append(
+      Object.assign(document.createElement('p'), { className: 'doubt', textContent: text }),
+    );
+  return Object.fromEntries(doubts.map(({ field }) => [field, values[field] ?? '']));
+}
+
+/** Returns the pasted text with its field, unless it is one plain word, which the browser pastes itself. */
+export function pastedList({ clipboardData, target }: ClipboardEvent): EditFormParams['pasted'] {
+  const text = clipboardData?.getData('text/plain') ?? '';
+  const field =
+    target instanceof Element ? target.closest<HTMLElement>('[data-field]')?.dataset.field : undefined;
+  return field !== undefined && /[^\w.:-]|\.\d+-\d/.test(text.trim()) ? { field, text } : undefined;
+}
+
+/** Puts the texts of a pasted list into their fields, and says so below them. */
+export function fillFields(form: HTMLElement, filled: Readonly<Record<string, string>>, note: string): void {
+  for (const [id, text] of Object.entries(filled)) {
+    const control = controlOf(fieldOf(form, id));
+    if (control !== undefined) control.value = text;
+  }
+  form
+    .querySelector('.rows')
+    ?.after(Object.assign(document.createElement('p'), { role: 'status', textContent: note }));
 }

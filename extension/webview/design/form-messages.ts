@@ -24,9 +24,13 @@ export function readEditForm({
   serial,
   params,
 }: Readonly<Record<string, unknown>>): EditFormMessage | undefined {
-  const { cluster, wanted, kind, subject, submit, values } = Object(params);
+  const { cluster, wanted, kind, subject, submit, values, confirmed, pasted } = Object(params);
   return typeof serial === 'number' && [cluster, kind, subject].every((text) => typeof text === 'string')
-    ? { type: 'edit-form', serial, params: { cluster, wanted, kind, subject, submit, values } }
+    ? {
+        type: 'edit-form',
+        serial,
+        params: { cluster, wanted, kind, subject, submit, values, confirmed, pasted },
+      }
     : undefined;
 }
 

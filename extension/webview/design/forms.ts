@@ -6,7 +6,15 @@
 import { on } from '../../../server/src/protocol/page-events';
 import type { WantedValues, WhatIfAction } from '../../../server/src/protocol/what-if';
 import type { ActMessage } from '../acts/message';
-import { changedValues, clearProblem, focusFirstField, showProblem, spreadList } from './form-fields';
+import {
+  changedValues,
+  clearProblem,
+  fillFields,
+  focusFirstField,
+  pastedList,
+  showDoubts,
+  showProblem,
+} from './form-fields';
 import type { EditFormMessage, EditFormUpdate } from './form-messages';
 
 interface ProposalAccess {
@@ -31,6 +39,8 @@ export class EditForms {
   });
   private current: OpenForm | undefined;
   private serial = 0;
+  /** The values that the last answer has doubted. */
+  private doubted: Record<string, string> = {};
 
   constructor(
     private readonly send: (message: EditFormMessage | ActMessage) => void,
@@ -39,7 +49,13 @@ export class EditForms {
     this.element.setAttribute('aria-labelledby', 'edit-form-title');
     on('click', '.edit-form [data-submit]', ({ dataset }) => this.submit(dataset.submit));
     on('click', '.edit-form [data-close]', () => this.close());
-    on('paste', '.edit-form', (form, event) => this.current?.action && spreadList(form, event));
+    on('click', '.edit-form [data-confirm]', () => this.submit(this.firstSubmit(), this.doubted));
+    on('paste', '.edit-form .rows', (_, event) => {
+      const pasted = pastedList(event);
+      if (pasted === undefined) return;
+      event.preventDefault();
+      this.request({ pasted });
+    });
     on('keydown', '.reshape', (_, { key, isComposing }) => key === 'Escape' && !isComposing && this.close());
     on('keydown', '.edit-form :is(input, select)', (_, event) => {
       if (event.key !== 'Enter' || event.isComposing || event.repeat) return;
@@ -58,7 +74,7 @@ export class EditForms {
     const { form: kind = '', subject = '', act } = button.dataset;
     if (act && opener === this.current?.opener && !this.element.inert) {
       // A second click on *Apply* means the same as the form's own button, and must not discard the addresses.
-      this.submit(this.element.querySelector<HTMLElement>('[data-submit]')?.dataset.submit);
+      this.submit(this.firstSubmit());
       return;
     }
     this.current?.opener.removeAttribute('aria-expanded');
@@ -84,6 +100,7 @@ export class EditForms {
     if (current === undefined || serial !== this.serial) return;
     element.ariaBusy = null;
     if ('edits' in answer) {
+      clearProblem(element);
       this.accept(current, answer.edits);
       return;
     }
@@ -96,15 +113,26 @@ export class EditForms {
       focusFirstField(element);
     }
     clearProblem(element);
-    if ('problem' in answer) showProblem(element, answer.problem, answer.field);
+    if ('filled' in answer) fillFields(element, answer.filled, answer.note);
+    if ('problem' in answer) {
+      showProblem(element, answer.problem, answer.field);
+      this.doubted = showDoubts(element, answer.doubts ?? []);
+    }
     element.scrollIntoView({ block: 'nearest' });
   }
 
-  private submit(submit: string | undefined): void {
-    if (this.element.ariaBusy !== 'true') this.request({ submit, values: changedValues(this.element) });
+  private firstSubmit(): string | undefined {
+    return this.element.querySelector<HTMLElement>('[data-submit]')?.dataset.submit;
   }
 
-  private request(answers: Pick<EditFormMessage['params'], 'submit' | 'values'>): void {
+  private submit(submit: string | undefined, confirmed?: Record<string, string>): void {
+    if (this.element.ariaBusy !== 'true')
+      this.request({ submit, values: changedValues(this.element), confirmed });
+  }
+
+  private request(
+    answers: Pick<EditFormMessage['params'], 'submit' | 'values' | 'confirmed' | 'pasted'>,
+  ): void {
     if (this.current === undefined) return;
     const { tab, kind, subject, action } = this.current;
     const wanted = action?.wanted ?? this.proposal.valuesOf(tab);

@@ -36,8 +36,10 @@ export function connectGestures(
     menu.hidePopover();
     opener?.focus();
   });
-  on('keydown', '[data-movable]', (part, { key }) => {
-    if (key === 'Delete') onEdit(part, `remove ${part.dataset.subject}`, false);
+  on('keydown', '[data-movable]', (part, { key, target, repeat }) => {
+    // The delete key of a Mac sends Backspace. A held key must not remove one machine after another.
+    if ((key === 'Delete' || key === 'Backspace') && target === part && !repeat)
+      onEdit(part, `remove ${part.dataset.subject}`, false);
   });
   on('pointerdown', '[data-movable]', (part, event) => {
     // A finger scrolls the page, and moves a machine through its form.

@@ -5,6 +5,7 @@ import { type Language, type Message, render, tr, translate } from '../../base/m
 import { type Result, refused } from '../../base/result';
 import { caveatsOf } from '../../generate/reshape/caveats';
 import { parseEdit } from '../../generate/reshape/cluster-edit';
+import { refusedEdit } from '../../generate/reshape/refused-edit';
 import { editableProposal, withEdit } from '../../generate/reshape/reshape';
 import type { InputFile } from '../../workspace/files';
 import { type OpenedCluster, type Proposal, proposalOf } from '../../workspace/proposal/proposal';
@@ -57,7 +58,7 @@ export function withEdits(
     if (!proposal.ok) break;
     const edit = parseEdit(text);
     proposal = edit.ok ? withEdit(proposal.result, edit.result, language) : edit;
-    if (!proposal.ok) return refused(messages.badEdit, { edit: text, problem: proposal.problem });
+    if (!proposal.ok) return refused(messages.badEdit, refusedEdit(text, proposal.problem));
   }
   return proposal;
 }

@@ -8,6 +8,7 @@ import { type Language, localized, type Message, message, tr, verbatim } from '.
 import { type Result, refused } from '../../base/result';
 import type { Steps } from '../../base/steps';
 import { editTitle, parseEdit } from '../../generate/reshape/cluster-edit';
+import { refusedEdit } from '../../generate/reshape/refused-edit';
 import { editableProposal, withEdit } from '../../generate/reshape/reshape';
 import type { Wanted } from '../../generate/what-if/control-definition';
 import { controlFor } from '../../generate/what-if/control-for';
@@ -108,8 +109,11 @@ export class Proposer {
     for (const [key, text] of edits.entries()) {
       const edit = parseEdit(text);
       const made = edit.ok ? step(text, edited(edit.result)) : edit;
-      const title = edit.ok ? editTitle(edit.result) : message(verbatim('{text}'), { text });
-      parts.push({ key, title, ...(!made.ok && { problem: made.problem }) });
+      const refusal = made.ok ? undefined : refusedEdit(text, made.problem);
+      const shown = refusal?.edit ?? text;
+      const title =
+        edit.ok && shown === text ? editTitle(edit.result) : message(verbatim('{shown}'), { shown });
+      parts.push({ key, title, ...(refusal && { problem: refusal.problem }) });
       yield;
     }
     this.lastSteps = steps;

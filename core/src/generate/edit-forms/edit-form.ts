@@ -4,6 +4,8 @@
  */
 
 import { type Message, message, verbatim } from '../../base/messages/message';
+import type { Result } from '../../base/result';
+import type { Proposal } from '../../workspace/proposal/proposal';
 import { isValidLabelValue, refuseName } from '../plan/zones';
 import type { EditChoice } from '../reshape/choices';
 
@@ -16,6 +18,22 @@ export interface EditForm {
   /** The edits that need no field. */
   readonly choices?: readonly EditChoice[];
   readonly hint?: Message | undefined;
+  /** Spreads a list that is pasted into a field over the fields from there on. Such a form has one field in each row. */
+  readonly spread?: (field: string, text: string) => Result<Filled>;
+  /** Returns what the user must confirm, given the proposal with the typed values. */
+  readonly doubtsOf?: (typed: Typed, after: Proposal) => readonly Doubt[];
+}
+
+export interface Filled {
+  /** The new texts of some fields, by their ids. */
+  readonly filled: Readonly<Record<string, string>>;
+  readonly note: Message;
+}
+
+/** A value that is valid, but probably a mistake. */
+export interface Doubt {
+  readonly field: string;
+  readonly text: Message;
 }
 
 export interface EditField {

@@ -9,6 +9,7 @@ import { usualRoundTripMs } from '../../model/facts/round-trips';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { writtenAt } from '../plan/field';
 import { columnLevelOf, locationOf, machinesOf } from '../reshape/locations';
+import { itemsOf } from '../reshape/operands';
 import { described } from '../reshape/steps';
 import {
   type EditField,
@@ -76,7 +77,6 @@ export function unplacedForm(proposal: Proposal): EditForm | undefined {
   );
   const machines = unplaced.length === cluster.nodes.length ? 'all' : [...new Set(operands)].join();
   const known = [...new Set(cluster.nodes.flatMap((node) => domainOf(node, level) ?? []))];
-  const namesIn = (text: string) => text.split(/[\s,，、]+/).filter(Boolean);
   const field: EditField = {
     id: 'zones',
     label: message(messages.zones),
@@ -84,14 +84,14 @@ export function unplacedForm(proposal: Proposal): EditForm | undefined {
     placeholder: plain('a, b, c'),
     width: 24,
     isRequired: true,
-    problemOf: (text) => namesIn(text).flatMap((name) => nameProblem(name) ?? [])[0],
+    problemOf: (text) => itemsOf(text).flatMap((name) => nameProblem(name) ?? [])[0],
   };
   return {
     title: message(messages.unplaced),
     question: message(messages.where),
     fields: [field],
     submits: setting(({ zones = field.value }) => [
-      { field: field.id, edit: `place ${machines} ${level}=${namesIn(zones).join()}` },
+      { field: field.id, edit: `place ${machines} ${level}=${itemsOf(zones).join()}` },
     ]),
     hint: message(messages.dealt),
   };

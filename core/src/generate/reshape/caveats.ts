@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, tr } from '../../base/messages/message';
+import { strayMachines } from '../../input/cluster/subnets';
 import { describeCluster } from '../../model/description/describe';
 import { domainOf, type Node } from '../../model/description/nodes';
 import { componentNames } from '../../model/sizing/components';
@@ -12,6 +13,8 @@ import { leaderPlacesOf } from './leader-rules';
 import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
 import { described } from './steps';
 
+const strayAddresses = tr('Some new machines have an address from the subnet of another site.');
+
 const messages = {
   // The saved page takes the short form, which has no addresses.
   unplaced: {
@@ -20,12 +23,23 @@ const messages = {
     ),
     short: tr('The place of some machines is unknown, so they stay.'),
   },
+  stray: tr('{address} goes to {stated}, but the stores of its subnet are in {bySubnet}.'),
+  oneStray: {
+    ...tr('{doubt} Check that address before you deploy.'),
+    short: strayAddresses,
+  },
+  strays: {
+    ...tr(
+      '{doubt} These addresses are from another site’s subnet too: {addresses}. Check their order before you deploy.',
+    ),
+    short: strayAddresses,
+  },
   mainCity: tr(
     'No layout of two cities survives the loss of the main city. To accept that, add the edit `{edit}`.',
   ),
   oneZone: tr('All {name} stay in {zone}. The edit `{edit}` puts one into another zone.'),
   pdMajority: tr(
-    'The new zone {zone} has no PD, so the loss of {crowded} still stops the cluster. The edit `{edit}` spreads PD too.',
+    '{zone} has no PD, so the loss of {crowded} still stops the cluster. The edit `{edit}` spreads PD too.',
   ),
 };
 
@@ -37,6 +51,7 @@ export function withCaveat(proposal: Proposal, caveat: Message): Proposal {
 /** Returns the caveats that hold after all edits of a proposal. */
 export function caveatsOf(proposal: Proposal): Message[] {
   return [
+    ...addressesOfOtherSites(proposal),
     ...(proposal.caveats ?? []),
     ...unplacedMachines(proposal),
     ...leftInOneZone(proposal),
@@ -52,14 +67,29 @@ export function settlingEdits(proposal: Proposal): string[] {
   );
 }
 
+/** Returns a sentence for each new machine whose address is from another site's subnet, by that address. */
+export function addressDoubts({ cluster, today }: Proposal): Map<string, Message> {
+  return new Map(
+    strayMachines(cluster, today.cluster).map((one) => [one.address, message(messages.stray, { ...one })]),
+  );
+}
+
+function addressesOfOtherSites(proposal: Proposal): Message[] {
+  const [first, ...others] = addressDoubts(proposal);
+  if (first === undefined) return [];
+  const addresses = abbreviatedList(others.map(([address]) => address));
+  return [message(others.length === 0 ? messages.oneStray : messages.strays, { doubt: first[1], addresses })];
+}
+
 function valuesOn(nodes: readonly Node[], level: string): string[] {
   return [...new Set(nodes.flatMap((node) => domainOf(node, level) ?? []))];
 }
 
-/** Returns the stores that the cluster has today too. */
-function oldStores(proposal: Proposal): Node[] {
-  const ids = new Set(proposal.today.cluster.instances.map(({ id }) => id));
-  return storesOf(described(proposal)).filter(({ id }) => ids.has(id));
+/** Returns the zones of today's stores, by their names today and after the edits. */
+function oldZonesOf(proposal: Proposal, level: string): string[] {
+  const stores = storesOf(describeCluster(proposal.today.cluster, proposal.today.plan));
+  const ids = new Set(stores.map(({ id }) => id));
+  return valuesOn([...stores, ...storesOf(described(proposal)).filter(({ id }) => ids.has(id))], level);
 }
 
 /** Asks for the places of the machines that a layout has counted without knowing where they are. */
@@ -79,7 +109,7 @@ function unplacedMachines(proposal: Proposal): Message[] {
   const peers = asked.filter(({ role }) => role === first.role);
   const isWholeRole = peers.length === todaysNodes.filter(({ role }) => role === first.role).length;
   const named = isWholeRole ? peers : [first];
-  const zones = valuesOn([...storesOf({ nodes: todaysNodes }), ...oldStores(proposal)], level);
+  const zones = oldZonesOf(proposal, level);
   const values = named.map((node, index) => locationOf(node, [level])[level] ?? zones[index % zones.length]);
   const edit = `place ${isWholeRole ? first.role : `machine=${first.machineName}`} ${level}=${values.join(',')}`;
   return [
@@ -112,7 +142,7 @@ function zoneWithoutPd(proposal: Proposal): Message[] {
   const cluster = described(proposal);
   const level = zoneLevelOf(cluster);
   if (level === undefined || cluster.isKubernetes || proposal.siteLevel !== undefined) return [];
-  const [zones, oldZones] = [valuesOn(storesOf(cluster), level), valuesOn(oldStores(proposal), level)];
+  const [zones, oldZones] = [valuesOn(storesOf(cluster), level), oldZonesOf(proposal, level)];
   const members = cluster.nodes.filter(({ role }) => role === 'pd');
   const byZone = groupBy(members, (member) => locationOf(member, [level])[level]);
   const zone = zones.find((name) => !oldZones.includes(name) && !byZone.has(name));

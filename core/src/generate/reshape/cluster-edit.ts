@@ -7,7 +7,15 @@ import { componentNames, scopeName } from '../../model/sizing/components';
 import { layoutNames, namedLayouts } from '../new/named-layouts';
 import { type LayoutEdit, parseLayout } from './layout';
 import { hardwareKeys, hardwareText } from './new-hardware';
-import { countOf, maxMachines } from './operands';
+import {
+  countOf,
+  domainsIn,
+  locationIn,
+  machinesAndPlaces,
+  maxMachines,
+  operandsOf,
+  wordsOf,
+} from './operands';
 import { type PlaceEdit, parsePlace } from './place';
 import { parseRename, type RenameEdit } from './rename';
 import { parseReplace, type ReplaceEdit } from './replace';
@@ -97,10 +105,7 @@ export function parseEdit(text: string): Result<ClusterEdit> {
 }
 
 function parseWords(text: string): Result<ClusterEdit> {
-  const [word = '', ...words] = text
-    .trim()
-    .replace(/\s*=\s*/g, '=')
-    .split(/\s+/);
+  const [word = '', ...words] = wordsOf(text);
   // A number after `remove` is a count, unless it stands alone as the name of a failure domain.
   const isCounted = /^-?\d+(\.\d+)?$/.test(words[0] ?? '') && words.length > 1;
   const verb = word.toLowerCase() === 'remove' && isCounted ? 'remove-count' : word.toLowerCase();
@@ -119,28 +124,40 @@ function parseWords(text: string): Result<ClusterEdit> {
   switch (kind) {
     case 'add':
     case 'remove-count':
-      return parseCounted(kind, words) ?? malformed;
-    case 'remove':
-      return accepted({ kind, domain: words.join(',') });
-    case 'move':
-      return second !== undefined &&
-        (words.length === 2 || words.slice(1).every((pair) => pair.includes('=')))
-        ? accepted({ kind, domain: first, place: words.slice(1).join('/') })
-        : malformed;
+      return parseCounted(kind, operandsOf(words)) ?? malformed;
+    case 'remove': {
+      const domain = domainsIn(words);
+      return domain.ok ? accepted({ kind, domain: domain.result }) : domain;
+    }
+    case 'move': {
+      const operands = machinesAndPlaces(words);
+      if (!operands.ok) return operands;
+      const [domain, place] = [operands.result[0], locationIn(operands.result[1])];
+      return place === undefined ? malformed : accepted({ kind, domain, place });
+    }
     case 'replace':
       return parseReplace(words) ?? malformed;
     case 'tiflash-s3':
       return parseTiflashS3(words) ?? malformed;
     case 'place':
       return parsePlace(words) ?? malformed;
-    case 'leaders':
-      return second === undefined ? accepted({ kind, place: first }) : malformed;
+    case 'leaders': {
+      const place = locationIn(words);
+      return place === undefined ? malformed : accepted({ kind, place });
+    }
     case 'layout':
-      return parseLayout(words) ?? malformed;
+      return parseLayout(operandsOf(words)) ?? malformed;
     case 'rename':
       return parseRename(words) ?? malformed;
-    case 'set':
-      return first.includes('=') ? accepted({ kind, assignment: words.join(' ') }) : malformed;
+    case 'set': {
+      // The value is YAML, whose commas and semicolons stay as they are.
+      const assignment = text
+        .replace(/\s+/g, ' ')
+        .replace(/ ?= ?/g, '=')
+        .trim()
+        .replace(/^\S+ ?/, '');
+      return /^\S*=/.test(assignment) ? accepted({ kind, assignment }) : malformed;
+    }
     default: {
       const count = countOf(first, maxCounts[kind]);
       return second !== undefined ? malformed : count.ok ? accepted({ kind, count: count.result }) : count;
@@ -152,8 +169,9 @@ function parseCounted(
   kind: 'add' | 'remove-count',
   words: readonly string[],
 ): Result<ClusterEdit> | undefined {
-  const [countText = '', role, place, ...rest] = /^[-\d]/.test(words[0] ?? '') ? words : ['1', ...words];
-  if (role === undefined || rest.length > 0) return undefined;
+  const [countText = '', role, ...rest] = /^[-\d]/.test(words[0] ?? '') ? words : ['1', ...words];
+  const place = locationIn(rest);
+  if (role === undefined || (rest.length > 0 && place === undefined)) return undefined;
   const components = Object.keys(componentNames) as Component[];
   const component = components.find((one) => one === role.toLowerCase());
   if (component === undefined) return refused(messages.role, { role, roles: components.join(', ') });

@@ -24,6 +24,7 @@ const messages = {
   noLevels: tr(
     'The stores have no location labels. Say where they are with `place all zone=a,b,c`, or use `layout three-zones`.',
   ),
+  twice: tr('One location has only one {level}, but the edit names two.'),
   noLevel: tr(
     '“{key}” is not a location label of this cluster. Use one of: {levels}. For other labels, such as tiers of disks, compare a second topology.',
   ),
@@ -93,6 +94,7 @@ export function readPlace(cluster: Description, text: string): Result<Location> 
     const level = levelNamed(levels, kind);
     if (level === undefined) return refused(messages.noLevel, { key: kind, levels: levels.join(', ') });
     if (!isValidLabelValue(value)) return refuseName(value);
+    if (level in place) return refused(messages.twice, { level });
     place[level] = value;
   }
   return { ok: true, result: place };

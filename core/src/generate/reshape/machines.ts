@@ -21,6 +21,10 @@ import { changed, described, type Step, unusualStyle } from './steps';
 
 const lastNode = tr('A cluster needs at least one {name}. Add another one first.');
 
+const overlap = tr(
+  '“{one}” and “{other}” have nodes in common. Name only one of them, or join the labels of one location with a slash, as in `zone=z1/rack=r2`.',
+);
+
 /** The refusal of a zone for Pods that are not bound to one. */
 export const podZoneRefusal: Result<never> = refused(
   tr('Kubernetes chooses the zones of these Pods. Leave out the zone.'),
@@ -148,6 +152,28 @@ export function removing(nodes: readonly Node[]): Step {
 export function nodesOfDomain(proposal: Proposal, domain: string): Result<Node[]> {
   const domains = resolveFailure(described(proposal), domain);
   if (!domains.ok) return domains;
-  const ids = new Set(domains.result.flatMap((one) => asLikely(one).nodes.map(({ id }) => id)));
-  return { ok: true, result: described(proposal).nodes.filter(({ id }) => ids.has(id)) };
+  return nodesOfList(
+    proposal,
+    domains.result.map((one) => [one.path, asLikely(one).nodes]),
+  );
+}
+
+/**
+ * Returns the nodes of all items of a list, in the order of the file. Refuses items that overlap, because whoever names a
+ * zone and a rack in it means that rack, and the edit would take the whole zone.
+ */
+export function nodesOfList(
+  proposal: Proposal,
+  items: readonly (readonly [name: string, nodes: readonly Node[]])[],
+): Result<Node[]> {
+  const itemsById = new Map<string, (typeof items)[number]>();
+  for (const item of items) {
+    const [name, nodes] = item;
+    const earlier = nodes.map(({ id }) => itemsById.get(id));
+    const other = earlier.find((one) => one !== undefined);
+    const isRepeated = other?.[1].length === nodes.length && earlier.every((one) => one === other);
+    if (other !== undefined && !isRepeated) return refused(overlap, { one: other[0], other: name });
+    for (const { id } of nodes) itemsById.set(id, item);
+  }
+  return { ok: true, result: described(proposal).nodes.filter(({ id }) => itemsById.has(id)) };
 }

@@ -5,7 +5,7 @@ import { type Result, refused } from '../../base/result';
 import type { Node } from '../../model/description/nodes';
 import { componentNames, componentOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
-import { nodesOfDomain } from './machines';
+import { nodesOfDomain, nodesOfList } from './machines';
 import { described } from './steps';
 
 const messages = {
@@ -17,18 +17,18 @@ const messages = {
 /** Returns the nodes of a failure domain, of a role or of `all`, in the order of the file. Commas join several. */
 export function nodesNamed(proposal: Proposal, machines: string): Result<Node[]> {
   const { nodes } = described(proposal);
-  const named = new Set<Node>();
+  const items: [string, Node[]][] = [];
   for (const part of machines.split(',').filter((one) => one !== '')) {
     const role = part.toLowerCase();
     const ofRole = nodes.filter((node) => ['all', node.role, componentOf(node)].includes(role));
     if (ofRole.length === 0 && Object.hasOwn(componentNames, role)) return refused(messages.noRole, { role });
     const found = ofRole.length > 0 ? ({ ok: true, result: ofRole } as const) : nodesOfDomain(proposal, part);
     if (!found.ok) return part.includes('=') ? found : refused(messages.unknown, { problem: found.problem });
-    for (const node of found.result) named.add(node);
+    items.push([part, found.result]);
   }
-  return named.size === 0
+  return items.every(([, found]) => found.length === 0)
     ? refused(messages.noNodes, { domain: machines })
-    : { ok: true, result: nodes.filter((node) => named.has(node)) };
+    : nodesOfList(proposal, items);
 }
 
 /** Returns the nodes with all others on their machines. */

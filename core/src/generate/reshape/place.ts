@@ -15,6 +15,7 @@ import { abbreviatedList } from '../what-if/nodes';
 import { addingLevel, labelling, withHostLevel } from './levels';
 import { isIn, type Location, locationOf, machinesOf, storesOf } from './locations';
 import { nodesNamed } from './named-machines';
+import { machinesAndPlaces } from './operands';
 import { described, inTurn, withNotes } from './steps';
 
 export interface PlaceEdit {
@@ -40,10 +41,9 @@ const messages = {
 
 /** Reads the words after `place`. Returns undefined if they have another form. */
 export function parsePlace(words: readonly string[]): Result<PlaceEdit> | undefined {
-  const [machines, ...places] = words
-    .join(' ')
-    .replace(/\s*[,，、]\s*/g, ',')
-    .split(' ');
+  const operands = machinesAndPlaces(words);
+  if (!operands.ok) return operands;
+  const [machines, places] = operands.result;
   return machines && places.length > 0 && places.every((pair) => /^[^=]+=./.test(pair))
     ? { ok: true, result: { kind: 'place', machines, places } }
     : undefined;

@@ -30,7 +30,11 @@ export function parseRename([from, to, ...rest]: readonly string[]): Result<Rena
   const prefix = from.slice(0, from.indexOf('=') + 1);
   return {
     ok: true,
-    result: { kind: 'rename', from, to: to.startsWith(prefix) ? to.slice(prefix.length) : to },
+    result: {
+      kind: 'rename',
+      from,
+      to: to.toLowerCase().startsWith(prefix.toLowerCase()) ? to.slice(prefix.length) : to,
+    },
   };
 }
 
@@ -52,14 +56,16 @@ export function rename(proposal: Proposal, edit: RenameEdit): Result<Proposal> {
 function useToRename({ cluster, workspace }: Proposal, { from, to }: RenameEdit): Result<NameUse> {
   const [, key, name = from] = /^([^=]+)=(.*)$/.exec(from) ?? [];
   const names = namesAround(cluster, workspace);
-  const machine = names.find((use) => use.kind === 'host' && use.name === name);
-  if (machine !== undefined && isStandIn(name)) return { ok: true, result: machine };
+  const isNamed = (use: NameUse) => use.name.toLowerCase() === name.toLowerCase();
+  const machine = names.find((use) => use.kind === 'host' && isNamed(use));
+  if (machine !== undefined && isStandIn(machine.name)) return { ok: true, result: machine };
   const values = names.filter(({ kind }) => kind === 'label-value');
   const keyOf = (use: NameUse) => use.of?.toLowerCase() ?? '';
   const level = key && levelNamed([...new Set(values.map(keyOf))], key);
-  const [first, ...others] = values.filter(
-    (use) => use.name === name && (key === undefined || keyOf(use) === level),
-  );
+  const matches = values.filter((use) => isNamed(use) && (key === undefined || keyOf(use) === level));
+  // Case is ignored, as in the other edits, unless it tells two names apart.
+  const exact = matches.filter((use) => use.name === name);
+  const [first, ...others] = exact.length > 0 ? exact : matches;
   if (machine !== undefined && (key === undefined || first === undefined))
     return refused(messages.realMachine, { name });
   if (first === undefined) {

@@ -13,7 +13,7 @@ import { type Location, locationOf, machinesOf, placeLevelsOf, storesOf } from '
 import { adding, removing, type WantedMachine } from './machines';
 import { nodesNamed, withCohosted } from './named-machines';
 import { equipping, hardwareKeys, keepingMeasurements, type NewHardware, readHardware } from './new-hardware';
-import { countOf, maxMachines, pairsOf } from './operands';
+import { countOf, domainsIn, maxMachines, pairsOf, wordsOf } from './operands';
 import { described, inTurn, withNotes } from './steps';
 
 export interface ReplaceEdit extends NewHardware {
@@ -31,9 +31,18 @@ const messages = {
 };
 
 /** Reads the words after `replace`. Returns undefined if they have another form. */
-export function parseReplace([machines = '', ...words]: readonly string[]): Result<ReplaceEdit> | undefined {
-  const pairs = pairsOf(words, ['count', ...hardwareKeys]);
-  if (pairs === undefined || /^(count|cpu|memory|disk)=\d/i.test(machines)) return undefined;
+export function parseReplace(words: readonly string[]): Result<ReplaceEdit> | undefined {
+  // A label may be named `disk` too, but its value is no figure.
+  const text = words.join(' ');
+  const end = text.search(/ (?:count|cpu|memory|disk)=|(?:^|,)(?:count|cpu|memory|disk)=\d|$/i);
+  const named = wordsOf(text.slice(0, end));
+  const pairs = pairsOf(wordsOf(text.slice(end)), ['count', ...hardwareKeys]);
+  // `tikv zone=z1` reads like the TiKV of that zone, so it must not become a list of both.
+  const isOneKind = new Set(named.map((word) => word.includes('='))).size === 1;
+  if (pairs === undefined || !isOneKind) return undefined;
+  const domains = domainsIn(named);
+  if (!domains.ok) return domains;
+  const machines = domains.result;
   const count = pairs.count === undefined ? undefined : countOf(pairs.count, maxMachines);
   if (count?.ok === false) return count;
   const hardware = readHardware(pairs);

@@ -49,6 +49,8 @@ export const alreadyOnS3 = tr(
   'TiFlash is on S3 already. Use `add tiflash-write` or `add tiflash-compute` for more nodes.',
 );
 
+export const tiflashS3Keys = ['bucket', 'endpoint', 'write', 'compute'] as const;
+
 /** The number of Write Nodes, and of Compute Nodes, if the edit names none. */
 export const defaultS3Nodes = 2;
 
@@ -64,7 +66,7 @@ export function endpointProblem(text: string): Message | undefined {
 
 /** Reads the words after `tiflash-s3`. Returns undefined if they have another form. */
 export function parseTiflashS3(words: readonly string[]): Result<TiflashS3Edit> | undefined {
-  const pairs = pairsOf(words, ['bucket', 'endpoint', 'write', 'compute']) ?? {};
+  const pairs = pairsOf(words, tiflashS3Keys) ?? {};
   const { bucket, endpoint } = pairs;
   if (bucket === undefined || endpoint === undefined) return undefined;
   const problem = bucketProblem(bucket) ?? endpointProblem(endpoint);

@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { once, remembered } from '../../base/collections/remembered';
 import { type Cluster, type Instance, isTiKV } from './cluster';
-import { isMachineLevel } from './level-names';
+import { isMachineLevel, isWithinZone } from './level-names';
 import { type InstanceLocation, instanceLocations, labelValue } from './location';
 import { isStandIn } from './stand-ins';
 
@@ -88,6 +88,39 @@ export const locationsBySubnet = remembered((cluster: Cluster): ReadonlyMap<stri
   }
   return guesses;
 });
+
+/** A new machine that the files put into the site `stated`, although the stores of its subnet are in `bySubnet`. */
+export interface StrayMachine {
+  readonly address: string;
+  readonly stated: string;
+  readonly bySubnet: string;
+}
+
+/**
+ * Returns the machines that `today` lacks and whose address is from the subnet of another site. Only today's machines
+ * tell where a subnet is, and racks are not compared, because a subnet usually spans several.
+ */
+export function strayMachines(cluster: Cluster, today: Cluster): StrayMachine[] {
+  const addressOf = ({ host }: Instance) => host?.value ?? '';
+  const oldAddresses = new Set(today.instances.map(addressOf));
+  const isOld = (one: Instance) => oldAddresses.has(addressOf(one));
+  const old = { ...cluster, instances: cluster.instances.filter(isOld) };
+  const storesBySubnet = groupBy(old.instances.filter(isTiKV), subnetOf);
+  const locations = once(() => instanceLocations(cluster));
+  const strays = new Map<string, StrayMachine>();
+  for (const instance of cluster.instances) {
+    const [address, subnet] = [addressOf(instance), subnetOf(instance)];
+    if (subnet === undefined || isOld(instance)) continue;
+    const site = sharedLocation(old, subnet, storesBySubnet.get(subnet) ?? [], (one) => locations().get(one));
+    // The finest level that differs is kept, because users know a site by that name.
+    for (const [level, bySubnet] of site) {
+      const stated = statedValue(instance, locations().get(instance), level);
+      if (stated !== undefined && !isWithinZone(level) && !equalsIgnoringCase(stated, bySubnet))
+        strays.set(address, { address, stated, bySubnet });
+    }
+  }
+  return [...strays.values()];
+}
 
 /** Returns a proposed cluster that keeps what today's stores say about their subnets, although it removes some of them. */
 export function withFormerSubnets(cluster: Cluster, today: Cluster): Cluster {

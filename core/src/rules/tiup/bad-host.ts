@@ -38,4 +38,10 @@ const messages = {
   port: tr('{host} has a port, and TiUP needs only an address. Write the port in its own field.'),
   characters: tr('“{host}” is neither an address nor a name: it has characters that neither may have.'),
   octet: tr('{host} is not an IP address: each of its four numbers is at most 255.'),
+  zero: tr(
+    '{host} has a number with a leading zero, which programs reject or read as octal. Leave out the zero.',
+  ),
+  numbers: tr('{host} is not an IP address, which has four numbers with a dot between each two.'),
+  colon: tr('{host} has a colon, but it is not an IPv6 address.'),
+  dots: tr('{host} is not a host name: a part between its dots is empty.'),
 } as const;

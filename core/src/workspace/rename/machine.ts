@@ -11,7 +11,7 @@ import { isValidNameFor, type NameUse, renameEdit } from '../names';
 
 /** Returns true for a host name or an IP address, without a scheme or a port. */
 export function isAddress(text: string): boolean {
-  return isValidNameFor('host', text) && !/^[-.]/.test(text) && hostProblemOf(text) === undefined;
+  return isValidNameFor('host', text) && !text.startsWith('-') && hostProblemOf(text) === undefined;
 }
 
 /** Returns true if an occurrence is a machine's address, or a label that repeats it. */

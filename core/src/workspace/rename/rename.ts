@@ -12,6 +12,10 @@ import { renameRefusal } from './refusal';
 
 const badName = tr('“{name}” cannot be a name here');
 
+const badAddress = tr(
+  '“{name}” is neither a whole IP address nor a host name. Give one of these, without a port.',
+);
+
 export const takenName = tr('The cluster has “{name}” already. Choose a name that is not in use.');
 
 /** A name that can be renamed. */
@@ -42,7 +46,8 @@ export function renamingOf(use: NameUse, cluster: Cluster, workspace: Workspace)
       .flatMap((other) => (isRenamed(other) ? [] : { ...other, name: other.name.toLowerCase() }))
       .some(isUseOf(newName.toLowerCase()));
   const to = (name: string): Result<FileChange[]> => {
-    if (!(isMachine ? isAddress(name) : isValidNameFor(use.kind, name))) return refused(badName, { name });
+    if (isMachine && !isAddress(name)) return refused(badAddress, { name });
+    if (!isMachine && !isValidNameFor(use.kind, name)) return refused(badName, { name });
     if (isNewMachine && isTaken(name)) return refused(takenName, { name });
     return checkEdits(
       isMachine ? machineEdits(cluster, uses, use.name, name) : uses.flatMap((one) => renameEdit(one, name)),

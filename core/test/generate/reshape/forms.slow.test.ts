@@ -29,6 +29,7 @@ function answer(start: string, form: string, values: Record<string, string> = {}
   const result = toEnd(answeringForm(trial, { edits }, { kind, subject, submit, values }));
   if ('problem' in result) return `${result.field}: ${render(result.problem, 'en')}`;
   if ('edits' in result) return result.edits.filter((edit, index) => edit !== edits[index]).join('; ');
+  assert.ok('form' in result);
   const fields = result.form.fields.map(
     ({ id, value, options }) => `${id}=${value}${options ? `(${options.map((one) => one.value)})` : ''}`,
   );
@@ -85,7 +86,7 @@ describe('the forms of the tab Design', () => {
     ['zones; set objectives.survive=host', 'layout two-cities: set', { far: 'z3' }, 'layout two-cities far=z3'],
     ['cities', 'layout three-zones', {}, 'layout three-zones'],
     ['zones', 'tiflash-s3: set', { bucket: 'lake', endpoint: 'https://s3.example' }, 'tiflash-s3 bucket=lake endpoint=https://s3.example'],
-    ['zones; add 2 tikv', 'addresses: apply', { [second]: '10.0.2.9' }, `rename ${second} 10.0.2.9`],
+    ['zones; add 2 tikv', 'addresses: apply', { [second]: '10.0.9.9' }, `rename ${second} 10.0.9.9`],
   ] as const)
     it(`turn ${form} of ${start} into “${edits}”`, () => assert.equal(answer(start, form, values), edits));
 

@@ -167,8 +167,8 @@ describe('renaming', () => {
     ['rename 10.0.1.1 10.0.1.9', /replace machine=10.0.1.1/],
     ['rename new-tikv-1.invalid 10.0.1.101', /already/],
     ['remove machine=10.0.1.1| rename new-tikv-1.invalid 10.0.1.1', /already/],
-    ['rename new-tikv-1.invalid 10.0.1.9:20160', /cannot be a name/],
-    ['rename new-tikv-1.invalid 10.0.1.999', /cannot be a name/],
+    ['rename new-tikv-1.invalid 10.0.1.9:20160', /neither a whole IP address/],
+    ['rename new-tikv-1.invalid 10.0.1.999', /neither a whole IP address/],
   ] as const)
     it(`refuses ${edit}`, () => {
       const after = tryEdits(today, ['add tikv', ...edit.split('|')]);

@@ -3,6 +3,7 @@
  * - `data-form` is the kind of form that a button opens, and `data-subject` names its part.
  * - `data-field` is the id of a field, and `data-value` its present value. The option `data-new` shows a text field.
  * - `data-submit` is the id of a button that sends the fields.
+ * - `data-confirm` is the button that sends them despite the doubts. It is shown only while a field has one.
  */
 
 import { formatIn, type Language, render, tr } from '#core/base';
@@ -14,6 +15,7 @@ const messages = {
   close: tr('Close'),
   another: tr('a new one'),
   name: tr('Its name'),
+  confirm: tr('These addresses are right'),
 };
 
 export const editFormStyle = `${controlStyle}
@@ -34,6 +36,13 @@ export const editFormStyle = `${controlStyle}
 .edit-form [data-field]:has([data-new]:not(:checked)) > input { display: none; }
 .edit-form [role=alert] { flex-basis: 100%; color: var(--red); font-size: 12.5px; }
 .edit-form [data-field]:has([role=alert]):not([role]) { width: min-content; min-width: min(260px, 100%); }
+.edit-form > .rows { display: grid; grid-template-columns: fit-content(45%) minmax(0, max-content) minmax(0, 1fr); gap: 4px 10px; }
+.edit-form > .rows > div[data-field][data-field], .edit-form .rows label { display: grid; grid-template-columns: subgrid; grid-column: 1 / -1; align-items: center; gap: 2px 10px; width: auto; }
+.edit-form .rows label > span { font-size: inherit; }
+.edit-form .rows p { grid-column: 2 / -1; }
+.edit-form .doubt { font-size: 12.5px; }
+.edit-form .doubt::before { content: '▲ '; color: var(--yellow); }
+.edit-form:not(:has(.doubt)) [data-confirm] { display: none; }
 .edit-form :is(.act, .again) { background: var(--bg); }
 .edit-form small { color: inherit; font-size: 12px; }
 .edit-form [data-close] { position: absolute; top: 5px; right: 6px; width: 24px; height: 24px; font-size: 16px; }
@@ -49,7 +58,7 @@ export function opensForm(kind: EditFormKind, subject = ''): Markup {
 
 /** Returns the contents of the element `.edit-form`. */
 export function drawEditForm(
-  { title, question, fields, submits, choices = [], hint }: EditForm,
+  { title, question, fields, submits, choices = [], hint, spread, doubtsOf }: EditForm,
   language: Language,
 ): Markup {
   const buttons = [
@@ -57,13 +66,15 @@ export function drawEditForm(
       ({ id, label }) =>
         html`<button type="button" class="act" data-submit="${id}">${render(label, language)}</button>`,
     ),
+    doubtsOf &&
+      html`<button type="button" class="again" data-confirm>${formatIn(language)(messages.confirm)}</button>`,
     ...choices.map(
       (one) =>
         html`<button type="button" class="again" data-edit="${one.edit}">${render(one.title, language)}</button>`,
     ),
   ];
   return html`<p id="edit-form-title"><b>${render(title, language)}</b> ${question && render(question, language)}</p>
-<div>${fields.map((field) => drawField(field, language))}</div><div>${buttons}</div>${hint && html`<small>${render(hint, language)}</small>`}
+<div${spread && html` class="rows"`}>${fields.map((field) => drawField(field, language))}</div><div>${buttons}</div>${hint && html`<small>${render(hint, language)}</small>`}
 <button type="button" data-close aria-label="${formatIn(language)(messages.close)}">×</button>`;
 }
 

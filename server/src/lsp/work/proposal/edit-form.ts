@@ -25,5 +25,12 @@ export function* editForm(
   if (trial === undefined) return undefined;
   const answer = yield* answeringForm(trial, wanted, params);
   if ('form' in answer) return { html: drawEditForm(answer.form, language).text };
-  return 'problem' in answer ? { ...answer, problem: render(answer.problem, language) } : answer;
+  if ('filled' in answer) return { ...answer, note: render(answer.note, language) };
+  if ('edits' in answer) return answer;
+  const { problem, doubts, ...rest } = answer;
+  return {
+    ...rest,
+    problem: render(problem, language),
+    ...(doubts && { doubts: doubts.map(({ field, text }) => ({ field, text: render(text, language) })) }),
+  };
 }
