@@ -33,7 +33,7 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     await press('Enter');
     await counts(/9, 3, 310, 3, 3/);
     assert.equal(await report.locator(':focus').getAttribute('aria-label'), 'Add a node in z2');
-    await tab.getByRole('button', { name: /^TiDB 10\.1\.1\./ }).press('Delete');
+    await tab.getByRole('button', { name: /^TiDB 10\.1\.1\./ }).press('Backspace');
     await counts(/9, 3, 310, 2, 3/);
     assert.equal(await tab.locator('.shape :focus').count(), 1, 'the focus stays in the drawing');
     await button('Take back: Add 1 TiKV machine in z2').press('Enter');

@@ -24,7 +24,7 @@ export interface ListedAddress {
 /** Matches the bullet or the number of a line, and the key of a YAML entry. */
 const linePrefix = /^\s*(?:[-*•]\s+|\(?\d{1,3}(?:[.:]\s+|[)）、]\s*))?(?:host:\s+)?/;
 const headingWord =
-  /^(?:ips?|ipv[46]|(?:ip[-_]?)?addr(?:ess(?:es)?)?|host(?:name)?s?|.*(?:地址|主机名?|\p{Script=Han}ip))[:：]?$/iu;
+  /^(?:ips?|ipv[46]|(?:ip[-_]?)?addr(?:ess(?:es)?)?|(?:host|hostname|name|server|machine|node)s?|.*(?:地址|主机名?|节点|机器|\p{Script=Han}ip))[:：]?$/iu;
 
 const looksLikeIp = (word: string) => /^\d+\.+\d+\.|:.*:/.test(word);
 

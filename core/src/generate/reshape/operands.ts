@@ -27,7 +27,9 @@ export function wordsOf(text: string): string[] {
 
 /** Returns the items of a list, which spaces may separate too. */
 export function itemsOf(text: string): string[] {
-  return wordsOf(text).flatMap((word) => word.split(',')).filter(Boolean);
+  return wordsOf(text)
+    .flatMap((word) => word.split(','))
+    .filter(Boolean);
 }
 
 /** Splits words at each comma before a `KEY=`, as in `count=6,disk=3TB`. Other commas belong to a value. */
