@@ -26,6 +26,7 @@ import { palette } from './palette';
 import { planning } from './plan';
 import { purchases } from './purchases';
 import { reshape } from './reshape';
+import { rightFiles } from './right-files';
 import { scenarios } from './scenarios';
 import { tutorial } from './tutorial';
 import { whatIf } from './what-if';
@@ -55,6 +56,7 @@ const walks = {
   importClipboard,
   clusterView,
   firstMinute,
+  rightFiles,
 };
 
 /** The walks of the main jobs, and those of fixed bugs that show only in a real editor. */

@@ -101,6 +101,7 @@ export const jobTexts = {
   remedies: tr('the remedies'),
   designTab: tr('the proposal'),
   savedComparison: tr('the proposal'),
+  proposalChanges: tr('the proposal'),
   editForm: tr('the proposal'),
   editProblems: tr('the proposal'),
   savedReport: tr('the report'),
