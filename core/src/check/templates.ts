@@ -17,6 +17,13 @@ const keyPresenceCodes = new Set([
   'tiup/missing-host',
 ]);
 
+const placeholderCodes = new Set([
+  'tiup/blank-address',
+  'config/placeholder',
+  'tiflash/s3-placeholder',
+  'config/out-of-range',
+]);
+
 /**
  * Returns a predicate that is true if a finding depends on an unfilled value. The caller drops such findings: `{{ user
  * }}` is not an invalid name, and two `{{ host }}` need not be one machine.
@@ -36,10 +43,10 @@ export function dependsOnTemplate(file: AnalysedFile): (finding: Finding) => boo
 
 /**
  * Returns true if a finding is about a placeholder such as `<ip>`, which is not a real address. The exceptions are
- * `tiup/blank-address`, which reports the placeholder itself, and a setting that refuses a wildcard such as `10.0.1.*`.
+ * the rules that report the placeholder itself, and a setting that refuses a wildcard such as `10.0.1.*`.
  */
 function dependsOnPlaceholder({ code, at, message: { args } }: Finding): boolean {
-  if (code === 'tiup/blank-address' || code === 'config/out-of-range') return false;
+  if (placeholderCodes.has(code)) return false;
   if (isAddressPlaceholder(at.block.text.slice(at.from, at.to))) return true;
   return Object.values(args).some(
     (value) => typeof value === 'string' && isAddressPlaceholder(value.replace(/:\d+$/, '')),

@@ -23,6 +23,9 @@ const rows: readonly (readonly [name: string, text: string, told: readonly strin
     `${servers}global:\n  user: "{{ .User }}"\n`,
     ['yaml/template'],
   ],
+  ['a label of Prometheus', `${servers}global:\n  user: __name__\n`, []],
+  ['an instruction to the reader', `${servers}global:\n  user: <your user>\n`, ['config/placeholder']],
+  ['an instruction in place of a number', `${servers}global:\n  ssh_port: <port>\n`, ['config/placeholder']],
   [
     'one word for two machines',
     'tikv_servers:\n  - host: {{ ip }}\n    port: 20160\ntidb_servers:\n  - host: {{ ip }}\n    port: 20160\n',
@@ -108,6 +111,7 @@ const engines: readonly (readonly [name: string, fill: (name: string) => string]
   ['Go', (name) => `{{ .${name} }}`],
   ['Jinja', (name) => `{{ ${name} | default('x') }}`],
   ['ERB', (name) => `<%= ${name} %>`],
+  ['a script', (name) => `__${name.toUpperCase()}__`],
   ['the shell', (name) => `$\{${name}}`],
 ];
 

@@ -22,7 +22,7 @@ import { capacityOf, type ProspectOptions } from './prospects';
 const messages = {
   until: tr('until {when}'),
   stillShort: tr('not enough alone'),
-  noGrowth: tr('without growth'),
+  noGrowth: tr('for today’s data and load'),
 };
 
 export interface RemedyOptions extends ProspectOptions {

@@ -42,7 +42,7 @@ import { asToday, type Proposal } from '../../workspace/proposal/proposal';
 import { effectOf, type RemedyOptions } from './effect';
 
 const messages = {
-  remains: tr('More or larger nodes were not found to end the shortage. This remains: {reason}.'),
+  remains: tr('Regionwise tried more nodes and larger nodes, but this problem remains: {reason}.'),
   missed: tr('The plan’s objective is missed even with the new nodes: {reason}.'),
   timestamps: tr(
     'No purchase ends the shortage, because one PD hands out all timestamps. Split the workload over several clusters.',

@@ -9,7 +9,7 @@ import type { Edit, MapNode } from '../../base/text/tree/node';
 import { asSequence, find, itemsAt } from '../../base/text/tree/walk';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { PodSet } from '../../input/cluster/pod-set';
-import { scheduledZoneCount, unnamedZones } from '../../input/formats/operator/domains';
+import { namedZonesOf, unnamedZones } from '../../input/formats/operator/domains';
 import { isZoneKey, isZoneSpread } from '../../input/formats/operator/scheduling';
 import { instancesOf } from '../../model/sizing/components';
 import { setReplication } from '../../rules/set-replication';
@@ -32,36 +32,45 @@ const messages = {
 export function podZones(proposal: Proposal): Result<Proposal> {
   const { cluster, plan } = proposal;
   const sets = cluster.kubernetes?.podSets ?? [];
-  const isNamed = sets.some(({ scheduling }) => scheduling.zones !== undefined);
-  const count = isNamed ? scheduledZoneCount(cluster) : 0;
-  if (isNamed && count !== unnamedZones.length) return refused(messages.bound, { count });
-  const named = plan?.sites.map(({ zone, region }) => ({ zone, ...(region && { region }) })) ?? [];
-  const examples = unnamedZones
-    .filter((zone) => named.every((site) => site.zone !== zone))
-    .map((zone) => ({ zone }));
-  const sites = [...named, ...examples].slice(0, unnamedZones.length);
-  const needsSites = !isNamed && named.length !== sites.length;
+  const ofStores = namedZonesOf(sets.filter(({ role }) => role === 'tikv'));
+  const bound = ofStores.length > 0 ? ofStores : namedZonesOf(sets);
+  if (bound.length > 0 && bound.length !== unnamedZones.length)
+    return refused(messages.bound, { count: bound.length });
+  const ofPods = cluster.instances
+    .flatMap(({ labels, plannedDomains = [] }) => [...labels, ...plannedDomains])
+    .flatMap(({ key, value }) => (isZoneKey(key) ? value : []));
+  const planned = plan?.sites ?? [];
+  // A Pod that is bound to a zone without Nodes stays Pending, so an example is the last choice.
+  const known = [...new Set([...bound, ...planned.map(({ zone }) => zone), ...ofPods])];
+  const zones = [...new Set([...known, ...unnamedZones])].slice(0, unnamedZones.length);
+  const sites = zones.map((zone) => {
+    const region = planned.find((site) => site.zone === zone)?.region;
+    return { zone, ...(region && { region }) };
+  });
+  const key = sets.find(({ scheduling }) => scheduling.zones?.key)?.scheduling.zones?.key ?? zoneKey;
   const isSpread = ({ scheduling: { spread, zones } }: PodSet) =>
     spread.some(isZoneSpread) || zones?.even === true;
   const unspread = sets.filter((set) => !isSpread(set));
   const isV2 = cluster.kind === 'operator-v2';
+  // A spread constraint names no zones, so the plan has to. A policy of TiDB Operator v2 names them itself.
+  const needsSites =
+    bound.length === 0
+      ? planned.length !== sites.length
+      : planned.length === 0 && sets.some((set) => !set.scheduling.zones && (!isV2 || isSpread(set)));
   // In a TidbCluster, a component's own constraints replace those of the cluster.
   const maps = new Set(
-    unspread.map(({ pods, spec }) => (!isV2 && itemsAt(pods, constraintsKey).length > 0 ? pods : spec)),
+    unspread.map(({ pods, spec }) => (itemsAt(pods, constraintsKey).length > 0 ? pods : spec)),
   );
+  // A group that is confined to some zones is spread over those.
+  const zonesOf = (set: PodSet) => (set.scheduling.zones ? namedZonesOf([set]) : zones);
   const spreading: Step = (one) =>
     changed(one, {
-      edits: [...maps].flatMap((map) =>
-        isV2
-          ? policyEdits(
-              map,
-              sites.map(({ zone }) => zone),
-            )
-          : constraintEdits(map),
-      ),
+      edits: isV2
+        ? unspread.flatMap((set) => policyEdits(set.spec, key, zonesOf(set)))
+        : [...maps].flatMap((map) => constraintEdits(map, key)),
       entries: needsSites ? [{ path: ['sites'], yaml: flowText(sites) }] : [],
       notes: [
-        ...(needsSites && named.length < sites.length ? [message(messages.examples)] : []),
+        ...(known.length < sites.length ? [message(messages.examples)] : []),
         ...(unspread.length > 0 && !plan?.isUndeployed ? [message(messages.stay)] : []),
       ],
     });
@@ -73,31 +82,39 @@ export function podZones(proposal: Proposal): Result<Proposal> {
     ...times(countOf('pd') && defaultCopies - countOf('pd'), 'pd'),
     ...times(countOf('tidb') && 2 - countOf('tidb'), 'tidb'),
   ];
-  return inTurn(spreading, withZoneLevel, settingReplicas(copies), adding(added), withOrderedNodes)(proposal);
+  return inTurn(
+    spreading,
+    withZoneLevel(key),
+    settingReplicas(copies),
+    adding(added),
+    withOrderedNodes,
+  )(proposal);
 }
 
 const constraintsKey = 'topologySpreadConstraints';
 
 /** Returns the edits that spread the Pods of a TidbCluster or of one of its components by zone. */
-function constraintEdits(map: MapNode): readonly Edit[] {
+function constraintEdits(map: MapNode, key: string): readonly Edit[] {
   const list = asSequence(find(map, constraintsKey)?.value);
   return list?.items.length
-    ? insertItem(list, { topologyKey: zoneKey })
-    : setPath(map, [constraintsKey], [{ topologyKey: zoneKey }, { topologyKey: hostKey }]);
+    ? insertItem(list, { topologyKey: key })
+    : setPath(map, [constraintsKey], [{ topologyKey: key }, { topologyKey: hostKey }]);
 }
 
 /** Returns the edits that spread a group of TiDB Operator v2 over the zones. */
-function policyEdits(spec: MapNode, zones: readonly string[]): readonly Edit[] {
-  const topologies = zones.map((zone) => ({ topology: { [zoneKey]: zone } }));
+function policyEdits(spec: MapNode, key: string, zones: readonly string[]): readonly Edit[] {
+  const topologies = zones.map((zone) => ({ topology: { [key]: zone } }));
   return setPath(spec, ['schedulePolicies'], [{ type: 'EvenlySpread', evenlySpread: { topologies } }]);
 }
 
-/** Adds the zone and the Node to PD's location labels, if they lack a zone. */
-const withZoneLevel: Step = (proposal) => {
-  const { cluster } = proposal;
-  const levels = cluster.replication.locationLabels.value;
-  const wanted = [zoneKey, ...levels, ...(levels.some(isMachineLevel) ? [] : [hostKey])];
-  return changed(proposal, {
-    edits: levels.some(isZoneKey) ? [] : setReplication(cluster, 'location-labels', wanted),
-  });
-};
+/** Returns the step that adds the zone and the Node to PD's location labels, if they lack a zone. */
+function withZoneLevel(key: string): Step {
+  return (proposal) => {
+    const { cluster } = proposal;
+    const levels = cluster.replication.locationLabels.value;
+    const wanted = [key, ...levels, ...(levels.some(isMachineLevel) ? [] : [hostKey])];
+    return changed(proposal, {
+      edits: levels.some(isZoneKey) ? [] : setReplication(cluster, 'location-labels', wanted),
+    });
+  };
+}

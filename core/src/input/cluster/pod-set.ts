@@ -45,6 +45,8 @@ export interface Scheduling {
   readonly apart: boolean;
   /** True if a required anti-affinity selects these Pods, so that no two of them share a Node. */
   readonly mustBeApart: boolean;
+  /** The zone's key in a required anti-affinity that selects these Pods, so that no two of them share a zone. */
+  readonly onePerZone?: TopologyKey;
   /** The topology keys of the anti-affinity terms that select these Pods. */
   readonly avoided?: readonly TopologyKey[];
   /** The place of the anti-affinity if it is only preferred. Kubernetes ignores it when Nodes are scarce. */
@@ -67,6 +69,8 @@ export interface Spread extends TopologyKey {
 }
 
 export interface Zones {
+  /** The Node label that has these values. */
+  readonly key?: string;
   readonly at: Place;
   readonly values: readonly Zone[];
   /** True if the Pods are spread over the zones evenly or by weight. Otherwise the scheduler may choose freely. */

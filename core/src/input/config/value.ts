@@ -6,6 +6,7 @@
 import type { ScalarNode } from '../../base/text/tree/node';
 import { type Resolved, resolveScalar } from '../../base/text/tree/scalar';
 import { asScalar } from '../../base/text/tree/walk';
+import { isBlank, isTemplate } from '../../base/text/yaml/templates';
 import { parseReadableSize } from '../../base/units/bytes';
 import { parseGoDuration } from '../../base/units/duration';
 import type { ConfigEntry } from '../formats/keys';
@@ -82,7 +83,7 @@ function faultOfTable(
 
 /** Returns whether a value is a placeholder, such as `<the number of cores>` or `{{ .Capacity }}`. */
 export function isPlaceholder(scalar: ScalarNode): boolean {
-  return scalar.template === true || /^<.*>$|\$\{|\{\{/.test(scalar.text);
+  return scalar.template === true || isTemplate(scalar.text) || isBlank(scalar.text);
 }
 
 /** Reports letters in a numeric setting. TiFlash parses most values from text, so it accepts everything else. */

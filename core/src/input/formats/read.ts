@@ -3,7 +3,8 @@
 import type { Finding } from '../../base/findings/finding';
 import { syntaxFinding } from '../../base/findings/syntax';
 import { isToml } from '../../base/text/toml/toml-file';
-import type { ParsedFile, ScalarNode, YamlNode } from '../../base/text/tree/node';
+import type { ParsedFile } from '../../base/text/tree/node';
+import { scalarsWhere } from '../../base/text/tree/walk';
 import { isSql } from '../../base/text/yaml/directives';
 import { hasTemplateControlFlow, mayHaveTemplate } from '../../base/text/yaml/templates';
 import type { Cluster, DocumentKind, Instance } from '../cluster/cluster';
@@ -177,12 +178,12 @@ function withoutDefinitions(text: string): string {
 }
 
 /**
- * Returns one finding for the first template expression in quotes, such as `"{{ host }}"`. It is valid YAML, but its
- * value is unknown. Returns no finding if the parser has already reported a template.
+ * Returns one finding for the first template expression that is valid YAML, such as `"{{ host }}"` or `__HOST__`.
+ * Its value is unknown. Returns no finding if the parser has already reported a template.
  */
 function checkQuotedTemplates({ documents, problems, text }: ParsedFile): Finding[] {
   if (!mayHaveTemplate(text) || problems.some(({ code }) => code === 'yaml/template')) return [];
-  const templates = documents.flatMap(({ root }) => [...templatesIn(root)]);
+  const templates = documents.flatMap(({ root }) => scalarsWhere(root, ({ template }) => template === true));
   const [first] = templates;
   if (first === undefined) return [];
   const args = {
@@ -191,23 +192,4 @@ function checkQuotedTemplates({ documents, problems, text }: ParsedFile): Findin
   };
   const { block, from, to } = first;
   return [syntaxFinding({ code: 'yaml/template', at: { block, from, to }, args })];
-}
-
-function* templatesIn(node: YamlNode | undefined): Iterable<ScalarNode> {
-  switch (node?.kind) {
-    case 'scalar':
-      if (node.template === true) yield node;
-      return;
-    case 'sequence':
-      for (const item of node.items) yield* templatesIn(item);
-      return;
-    case 'map':
-      for (const { key, value } of node.pairs) {
-        yield* templatesIn(key);
-        yield* templatesIn(value);
-      }
-      return;
-    default:
-      return;
-  }
 }

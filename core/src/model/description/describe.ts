@@ -16,7 +16,11 @@ import { asRunning, dumpedCommandsOf } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import type { RunningRegions } from '../../input/cluster/running';
-import { podsWithAssumedZone, withUnnamedZones } from '../../input/formats/operator/domains';
+import {
+  podsWithAssumedZone,
+  withUnnamedZones,
+  withZonesUnknownToPd,
+} from '../../input/formats/operator/domains';
 import { withMonitorPods } from '../../input/formats/operator/monitors';
 import { unlistedInstance } from '../../input/formats/pd/apply';
 import { memberOf } from '../../input/formats/pd/match';
@@ -161,7 +165,8 @@ export function describeCluster(cluster: Cluster, plan?: Plan): Description {
 function describeAnew(written: Cluster, plan: Plan | undefined): Description {
   const standings = standingsOf(written);
   // Merge the dumps into the cluster, and fill in likely values for what an import did not see.
-  const cluster = withUnnamedZones(likelyCluster(withDumpedMembers(asRunning(written)), standings));
+  const likely = withUnnamedZones(likelyCluster(withDumpedMembers(asRunning(written)), standings));
+  const cluster = standings.locationLabels === 'unknown' ? likely : withZonesUnknownToPd(likely);
   const statedConfig = pdConfigOf(cluster);
   const version = cluster.version.value;
   const schedulers = schedulersOf(cluster);

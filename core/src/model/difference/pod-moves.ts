@@ -128,11 +128,8 @@ function keepsZones(oldSet: PodSet, set: PodSet, zones: readonly string[] | unde
 }
 
 /** Returns by how many Pods two zones may differ, or undefined if nothing spreads the Pods over zones. */
-function zoneSkewOf({
-  scheduling: { spread, zones, mustBeApart, avoided = [] },
-}: PodSet): number | undefined {
-  const isApart = mustBeApart && avoided.some(({ topologyKey }) => isZoneKey(topologyKey));
-  return spread.find(isZoneSpread)?.maxSkew ?? (isApart || zones?.even ? 1 : undefined);
+function zoneSkewOf({ scheduling: { spread, zones, onePerZone } }: PodSet): number | undefined {
+  return spread.find(isZoneSpread)?.maxSkew ?? (onePerZone || zones?.even ? 1 : undefined);
 }
 
 /** Returns true if today's Pods fit into the wanted spread of `count` Pods. */

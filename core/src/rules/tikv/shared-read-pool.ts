@@ -10,7 +10,7 @@ import { related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';
 import { isTiUP, scalarSetting } from '../settings';
 
-const maxThreadsKey = 'readpool.unified.max-thread-count';
+export const maxThreadsKey = 'readpool.unified.max-thread-count';
 /**
  * The default size of TiKV's read pool, as a fraction of the cores. TiDB's documentation advises dividing the same
  * fraction among all stores of a machine.
@@ -60,11 +60,16 @@ function oversubscriptionOf(cluster: Cluster, stores: readonly Instance[]): Viol
   const threads = sum(settings.map((setting) => threadsOf(setting, cores.value)));
   const at = settings.find((setting) => setting !== undefined) ?? stores[0]?.head;
   if (threads <= cores.value || at === undefined) return undefined;
-  const advisedThreads = Math.max(1, Math.floor((cores.value * defaultCoreShare) / stores.length));
   return {
     at,
     template: messages.tooManyThreads,
-    args: { host, count: stores.length, threads, cores: cores.value, each: advisedThreads },
+    args: {
+      host,
+      count: stores.length,
+      threads,
+      cores: cores.value,
+      each: advisedThreads(cores.value / stores.length),
+    },
     related: [
       related(cores.at, tr('The cores.')),
       ...relatedForFirstFew(
@@ -73,6 +78,12 @@ function oversubscriptionOf(cluster: Cluster, stores: readonly Instance[]): Viol
       ),
     ],
   };
+}
+
+/** Returns the advised size of the read pool of a store that has these cores for itself. */
+export function advisedThreads(cores: number): number {
+  // The small addend keeps a floating-point error from costing a whole thread.
+  return Math.max(1, Math.floor(cores * defaultCoreShare + 1e-9));
 }
 
 /** Returns the size of a store's read pool: the configured one, or else the default. */

@@ -151,6 +151,21 @@ describe('the commands for manifests', () => {
   }
 });
 
+describe('a scale-in of two stores', () => {
+  // Sources: pkg/manager/member/tikv_scaler.go of v1.6, and pkg/updater/executor.go of v2.0.1.
+  for (const [name, { base }, edit, groups] of [
+    ['v1 removes one after the other', v1, tc({ tikv: { replicas: 4 } }), [1, 1]],
+    ['v2 removes both at once', v2, { 'TiKVGroup kv': { spec: { replicas: 4 } } }, [2]],
+  ] as const)
+    it(name, () => {
+      const { steps } = runbook(objectsOf(base, []), objectsOf(base, [edit]));
+      assert.deepEqual(
+        steps.flatMap(({ operations = [] }) => operations.map(({ leaves }) => leaves.length)),
+        groups,
+      );
+    });
+});
+
 describe('the summary of a change of manifests', () => {
   for (const [name, expected] of [
     ['version of TiDB', 'changes version of TiDB'],

@@ -5,7 +5,7 @@
  */
 
 import { roleName } from '../../../base/facts/roles';
-import { message, tr } from '../../../base/messages/message';
+import { message, type Template, tr } from '../../../base/messages/message';
 import type { Node } from '../../../model/description/nodes';
 import { withFigures } from '../../../model/description/with-stores';
 import { mergePatch, objectKey } from '../../../model/difference/kubectl-objects';
@@ -24,7 +24,7 @@ import {
 import { abbreviatedList } from '../../conditions/name-lists';
 import { prerequisites } from '../classes/prerequisites';
 import { patchOf } from '../kubectl';
-import { removeStorePodsStep } from '../phases/scale-in';
+import { scaleInOperations, storePodsStepOf } from '../phases/scale-in';
 import { addServersStep } from '../phases/scale-out';
 import { takeWantedCapacities } from '../phases/server-settings';
 import { allHealthy, type Phase, type Runbook, type StepKind } from '../runbook';
@@ -40,7 +40,7 @@ const addInterimStep: StepKind = {
   waitFor: tr('All {count} Pods are ready, and PD lists their stores as Up.'),
 };
 
-const emptyStep: StepKind = { ...removeStorePodsStep, title: tr('Move the data of {role} to {interim}') };
+const emptyTitle = tr('Move the data of {role} to {interim}');
 
 const scheduleStep: StepKind = {
   title: tr('Change {keys} for the new Pods'),
@@ -58,10 +58,7 @@ const refillStep: StepKind = {
   before: [tr('No volume claim of the old Pods is left, and no Pod is Pending or restarting.')],
 };
 
-const returnStep: StepKind = {
-  ...removeStorePodsStep,
-  title: tr('Move the data of {role} from {interim} to the final Pods'),
-};
+const returnTitle = tr('Move the data of {role} from {interim} to the final Pods');
 
 const cleanUpStep: StepKind = {
   ...scheduleStep,
@@ -117,13 +114,12 @@ function nodesWith({ cluster }: Runbook, ids: readonly string[]): Node[] {
   return cluster.nodes.filter(({ id }) => ids.includes(id));
 }
 
-/** Returns the commands and operations that scale a set to 0. TiDB Operator removes one Pod at a time, the last one first. */
-function emptying(runbook: Runbook, pods: PodWorkload, ids: readonly string[]) {
+/** Returns the parts of a step that scales a set to 0. */
+function emptying(runbook: Runbook, title: Template, pods: PodWorkload, ids: readonly string[]) {
   return {
+    kind: { ...storePodsStepOf(runbook.cluster), title },
     commands: [scalePods(pods, 0), waitUntilGone(pods)],
-    operations: nodesWith(runbook, ids)
-      .reverse()
-      .map((node) => runbook.operation('scaleIn', { leaves: [node] })),
+    operations: scaleInOperations(runbook, nodesWith(runbook, ids)),
   };
 }
 
@@ -146,7 +142,7 @@ function addHandOverSteps(runbook: Runbook, interim: Interim): void {
   });
   const present = runbook.presentInstances(difference.after.instances).map(({ id }) => id);
   const leaving = set.instances.filter((id) => present.includes(id));
-  runbook.add({ ...draft, kind: emptyStep, ...emptying(runbook, originalOf(interim), leaving) });
+  runbook.add({ ...draft, ...emptying(runbook, emptyTitle, originalOf(interim), leaving) });
 }
 
 function addScheduleStep(runbook: Runbook, interims: readonly Interim[]): void {
@@ -196,7 +192,7 @@ function addReturnSteps(runbook: Runbook, interim: Interim): void {
       runbook.operation('scaleOut', { joins: nodesWith(runbook, ids), endsAtOnce: true }),
     ],
   });
-  runbook.add({ ...draft, kind: returnStep, ...emptying(runbook, interim, interim.ids) });
+  runbook.add({ ...draft, ...emptying(runbook, returnTitle, interim, interim.ids) });
   runbook.add({ ...draft, kind: cleanUpStep, commands: removalOf(interim) });
 }
 

@@ -163,7 +163,7 @@ function addStage(
   );
 }
 
-/** Returns true if one command can remove these stores. TiDB Operator removes one at a time. */
+/** Returns true if one command of TiUP can remove these stores. */
 function canLeaveAtOnce(runbook: Runbook, leaving: readonly Instance[]): boolean {
   const { cluster, difference } = runbook;
   return (

@@ -7,6 +7,7 @@ import { atLeast } from '../../../base/facts/versions';
 import { message, tr } from '../../../base/messages/message';
 import type { Instance } from '../../../input/cluster/cluster';
 import type { Description } from '../../../model/description/describe';
+import type { Node } from '../../../model/description/nodes';
 import type { Action } from '../../actions/action';
 import { expectStores } from '../../actions/pd-ctl';
 import { transferPdLeader } from '../../actions/pd-settings';
@@ -54,10 +55,17 @@ const removeStoresStep: StepKind = {
   ),
 };
 
-export const removeStorePodsStep: StepKind = {
+const removeStorePodsStep: StepKind = {
   ...removeStoresStep,
   waitFor: tr('The stores are Tombstone and their Pods are gone. The operator removes one at a time.'),
   undo: tr('Wait until the scale-in has ended, then raise replicas again.'),
+};
+
+const removeGroupStoresStep: StepKind = {
+  ...removeStorePodsStep,
+  waitFor: tr(
+    'The stores are Tombstone and their Pods are gone. The operator sets them all Offline at once.',
+  ),
 };
 
 const cleanUpStep: StepKind = {
@@ -115,10 +123,7 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
   for (const [index, wave] of waves.entries()) {
     const isReplaced = isReplacement(runbook, wave) && wave.every((store) => isUp(runbook, store));
     if (isReplaced) addDrainStep(runbook, wave);
-    const nodes = runbook.nodesOf(wave);
     const isDead = wave.every(({ id }) => runbook.state.dead.has(id));
-    // TiDB Operator removes one Pod at a time, the last one first.
-    const leavingInTurn = cluster.isKubernetes ? nodes.reverse().map((node) => [node]) : [nodes];
     // If an earlier step started moving copies and did not wait, the last wave waits for those moves to finish.
     const waitForMoves =
       runbook.hasPendingMoves && index === waves.length - 1 ? [runbook.configureOperation('apply')] : [];
@@ -142,10 +147,7 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
         ...(isReplaced ? [message(newStoresProven)] : []),
         ...(isLastCdc ? [message(changefeedsRemoved)] : []),
       ],
-      operations: [
-        ...leavingInTurn.map((leaves) => runbook.operation('scaleIn', { leaves })),
-        ...waitForMoves,
-      ],
+      operations: [...scaleInOperations(runbook, runbook.nodesOf(wave)), ...waitForMoves],
       at,
     });
   }
@@ -160,10 +162,30 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
   if (commands.length > 0) runbook.add({ kind: cleanUpStep, args: argsOf(instances), commands, before, at });
 }
 
-function kindOf(instance: Instance, { isKubernetes, version }: Description): StepKind {
+/**
+ * Returns true if one scale-in removes its nodes one at a time, as TiDB Operator v1 does. Operator v2 deletes all
+ * surplus instances in one pass (v2.0.1, pkg/updater/executor.go), and TiUP does so too.
+ */
+function leavesInTurn({ isKubernetes, kind }: Description): boolean {
+  return isKubernetes && kind !== 'operator-v2';
+}
+
+/** Returns the operations that simulate one scale-in. If the nodes leave in turn, the last one goes first. */
+export function scaleInOperations(runbook: Runbook, nodes: readonly Node[]) {
+  const groups = leavesInTurn(runbook.cluster) ? nodes.toReversed().map((node) => [node]) : [nodes];
+  return groups.flatMap((leaves) => (leaves.length === 0 ? [] : runbook.operation('scaleIn', { leaves })));
+}
+
+/** Returns the kind of step in which TiDB Operator removes stores. */
+export function storePodsStepOf(cluster: Description): StepKind {
+  return leavesInTurn(cluster) ? removeStorePodsStep : removeGroupStoresStep;
+}
+
+function kindOf(instance: Instance, cluster: Description): StepKind {
+  const { isKubernetes, version } = cluster;
   if (isStore(instance))
     return isKubernetes
-      ? removeStorePodsStep
+      ? storePodsStepOf(cluster)
       : atLeast(version, 'v6.1.0')
         ? removeStoresStep
         : { ...removeStoresStep, undo: undoByHttp };

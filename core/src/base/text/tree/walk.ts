@@ -96,3 +96,22 @@ export function itemsAt(map: MapNode | undefined, key: string): readonly YamlNod
 export function firstToken(node: YamlNode): YamlNode {
   return node.kind === 'map' ? (node.pairs[0]?.key ?? node) : node;
 }
+
+/** Returns the keys and values below a node that pass a test, in the order of the text. Aliases are not followed. */
+export function scalarsWhere(
+  root: YamlNode | undefined,
+  test: (scalar: ScalarNode) => boolean,
+): ScalarNode[] {
+  const found: ScalarNode[] = [];
+  const visit = (node: YamlNode | undefined): void => {
+    if (node?.kind === 'scalar' && test(node)) found.push(node);
+    if (node?.kind === 'sequence') for (const item of node.items) visit(item);
+    if (node?.kind === 'map')
+      for (const { key, value } of node.pairs) {
+        visit(key);
+        visit(value);
+      }
+  };
+  visit(root);
+  return found;
+}

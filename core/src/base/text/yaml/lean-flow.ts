@@ -73,12 +73,22 @@ export function scalarOf(block: Block, from: number, source: string): ScalarNode
   const to = from + source.length;
   const first = source[0];
   if (first !== '"' && first !== "'") {
-    return { kind: 'scalar', block, from, to, style: 'plain', text: source };
+    return markedIfTemplate({ kind: 'scalar', block, from, to, style: 'plain', text: source });
   }
   const text = source.slice(1, -1);
-  const node = { kind: 'scalar', block, from, to, style: first === '"' ? 'double' : 'single', text } as const;
-  // A quoted text may hold a placeholder such as `{{ x }}`. The quick test avoids most calls of `isTemplate`.
-  return /[{<]/.test(text) && isTemplate(text) ? { ...node, template: true } : node;
+  return markedIfTemplate({
+    kind: 'scalar',
+    block,
+    from,
+    to,
+    style: first === '"' ? 'double' : 'single',
+    text,
+  });
+}
+
+/** Marks a scalar that holds a placeholder such as `{{ x }}`. The quick test avoids most calls of `isTemplate`. */
+export function markedIfTemplate(node: ScalarNode): ScalarNode {
+  return /[{<]|__/.test(node.text) && isTemplate(node.text) ? { ...node, template: true } : node;
 }
 
 function skipSpaces(text: string, at: number): number {

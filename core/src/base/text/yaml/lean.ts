@@ -8,7 +8,7 @@
 
 import { limits } from '../tree/limits';
 import type { Block, MapNode, Pair, ScalarNode, SequenceNode, YamlNode } from '../tree/node';
-import { readFlow, scalarOf } from './lean-flow';
+import { markedIfTemplate, readFlow, scalarOf } from './lean-flow';
 import {
   emptyLine,
   lineRest,
@@ -217,7 +217,7 @@ class LeanReader {
     if (pairs === undefined || text.length > maxKeyLength || isRepeated(frame, pairs, text)) return undefined;
     const { block } = this;
     const to = from + text.length;
-    const key: ScalarNode = { kind: 'scalar', block, from, to, style: 'plain', text };
+    const key = markedIfTemplate({ kind: 'scalar', block, from, to, style: 'plain', text });
     const pair: Mutable<Pair> = { block, from, to: to + 1, key, value: undefined };
     pairs.push(pair);
     return pair;

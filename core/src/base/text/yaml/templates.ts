@@ -10,16 +10,24 @@ import type { Repair } from './repair';
 const opener = /\{\{|\{%|\{#|<%|\$\{[A-Za-z_]|%\{~?\s*(?:for|if|else|end)/g;
 
 /** Every template expression starts with one of these strings. */
-const openingDelimiters = ['{{', '{%', '{#', '<%', '${', '%{'];
+const openingDelimiters = ['{{', '{%', '{#', '<%', '${', '%{', '__'];
 
 /** Returns false if a text surely has no template. This is several times as fast as a search with a pattern. */
 export function mayHaveTemplate(text: string): boolean {
   return openingDelimiters.some((sign) => text.includes(sign));
 }
 
-/** Returns whether a value contains a template expression, so that it is unknown until the template is rendered. */
+/**
+ * Returns whether a value contains a template expression, so that it is unknown until the template is rendered. A name
+ * such as `__REPLICAS__`, which a script replaces, is one too. Prometheus has real labels of that form in lower case.
+ */
 export function isTemplate(text: string): boolean {
-  return /\{\{.*?\}\}|\{%.*?%\}|<%.*?%>|\$\{[A-Za-z_]/s.test(text);
+  return /\{\{.*?\}\}|\{%.*?%\}|<%.*?%>|\$\{[A-Za-z_]|__[A-Z][A-Z0-9]*(?:[_-][A-Z0-9]+)*__/s.test(text);
+}
+
+/** Returns whether a value is an instruction in angle brackets, such as `<the number of cores>`, which no program replaces. */
+export function isBlank(text: string): boolean {
+  return /^<.*>$/.test(text) && !isTemplate(text);
 }
 
 /** Returns whether a text has a template's loop or condition, so that it is unknown which lines the rendered file has. */

@@ -10,6 +10,7 @@
  */
 import { sum } from '../../../base/collections/sum';
 import type { Cluster, Instance, Label } from '../../cluster/cluster';
+import { isMachineLevel, isZoneLevel } from '../../cluster/level-names';
 import type { PodSet, Spread, Zone, Zones } from '../../cluster/pod-set';
 import type { PlannedZone } from '../plan/plan';
 import { isZoneKey, isZoneSpread } from './scheduling';
@@ -38,7 +39,7 @@ export function withSites(cluster: Cluster, sites: readonly PlannedZone[]): Clus
   const podSets = kubernetes.podSets.map((set) => {
     const spread = unnamedZoneSpread(set);
     if (spread === undefined || knownZones.length === 0) return set;
-    const zones = { at: spread.at, values: knownZones, even: true };
+    const zones = { key: spread.topologyKey, at: spread.at, values: knownZones, even: true };
     return { ...set, scheduling: { ...set.scheduling, zones } };
   });
   const regionByZone = new Map(
@@ -105,13 +106,17 @@ export function wouldSitesLocateStores(cluster: Cluster): boolean {
 /** The names that stand for the zones of a manifest until the plan's `sites` names them. */
 export const unnamedZones = ['zone-a', 'zone-b', 'zone-c'];
 
+/** Returns the zones that the manifests name for these Pods, each once. */
+export function namedZonesOf(sets: readonly PodSet[]): string[] {
+  return [
+    ...new Set(sets.flatMap(({ scheduling }) => scheduling.zones?.values.map(({ name }) => name) ?? [])),
+  ];
+}
+
 /** Returns the number of zones over which the manifests spread the TiKV Pods, even if PD has no label for them. */
 export function scheduledZoneCount({ kubernetes }: Cluster): number {
   const sets = kubernetes?.podSets.filter(({ role }) => role === 'tikv') ?? [];
-  const named = new Set(
-    sets.flatMap(({ scheduling }) => scheduling.zones?.values.map(({ name }) => name) ?? []),
-  );
-  const count = named.size === 0 && sets.some(unnamedZoneSpread) ? unnamedZones.length : named.size;
+  const count = namedZonesOf(sets).length || (sets.some(unnamedZoneSpread) ? unnamedZones.length : 0);
   return Math.min(count, sum(sets.map(({ instances }) => instances.length)));
 }
 
@@ -138,6 +143,45 @@ export function withUnnamedZones(cluster: Cluster): Cluster {
 }
 
 /**
+ * Locates the Pods in the zones that the manifests name, if PD has no label for a zone. A zone fails whether or not PD
+ * knows of it. So the zone becomes a domain of the Pod, as if the plan stated it, and no label of its store.
+ */
+export function withZonesUnknownToPd(cluster: Cluster): Cluster {
+  const { kubernetes, instances, replication } = cluster;
+  const sets = kubernetes?.podSets.filter((set) => set.instances.length > 0) ?? [];
+  const storeSets = sets.filter(({ role }) => role === 'tikv');
+  const applies =
+    namedZonesOf(storeSets).length > 1 &&
+    storeSets.every(({ scheduling }) => scheduling.zones?.even) &&
+    // Without PD, the files do not show its levels. A level above the machines may stand for the zones.
+    sets.some(({ role }) => role === 'pd') &&
+    replication.locationLabels.value.every(isMachineLevel) &&
+    !instances.some(({ labels }) => labels.some(({ key }) => isZoneLevel(key)));
+  if (!applies) return cluster;
+  const stated = new Map(
+    instances.flatMap(({ id, plannedDomains }) => {
+      const label = plannedDomains?.find(({ key }) => isZoneLevel(key));
+      return label === undefined ? [] : [[id, label] as const];
+    }),
+  );
+  const key = [...stated.values()][0]?.key ?? storeSets[0]?.scheduling.zones?.key ?? 'zone';
+  const assumed = new Map(
+    sets.flatMap((set) => {
+      const { zones } = set.scheduling;
+      const statedZones = set.instances.map((id) => stated.get(id)?.value);
+      return (zones?.even ? assignZonesRoundRobin(statedZones, zones) : []).flatMap((zone, index) =>
+        zone ? [[set.instances[index], assumedLabel(key, zone.name, zone.at, set)] as const] : [],
+      );
+    }),
+  );
+  const located = (pod: Instance): Instance => {
+    const label = assumed.get(pod.id);
+    return label ? { ...pod, plannedDomains: [...(pod.plannedDomains ?? []), label] } : pod;
+  };
+  return assumed.size === 0 ? cluster : { ...cluster, instances: instances.map(located) };
+}
+
+/**
  * Returns the Pods whose zone is only assumed: they may run in several zones, and neither the plan nor a dump says
  * which.
  */
@@ -146,11 +190,11 @@ export function podsWithAssumedZone(cluster: Cluster): Instance[] {
   const multiZoneSets =
     kubernetes?.podSets.filter(({ scheduling }) => (scheduling.zones?.values.length ?? 0) > 1) ?? [];
   const dumpedIds = dumpedPodIds(cluster);
-  const undumpedIds = new Set(
-    multiZoneSets.flatMap((set) => set.instances).filter((id) => !dumpedIds.has(id)),
-  );
+  const ids = new Set(multiZoneSets.flatMap((set) => set.instances));
+  const isAssumed = ({ key, where }: Label) => where === 'scheduling' && isZoneLevel(key);
   return instances.filter(
-    ({ id, labels }) => undumpedIds.has(id) && zoneLabel(labels)?.where === 'scheduling',
+    ({ id, labels, plannedDomains = [] }) =>
+      ids.has(id) && ((!dumpedIds.has(id) && labels.some(isAssumed)) || plannedDomains.some(isAssumed)),
   );
 }
 

@@ -1,4 +1,4 @@
-/** Computes the Kubernetes labels of a TidbCluster's Pods, and matches label selectors against them. */
+/** Computes the Kubernetes labels of TiDB Operator's Pods, and matches label selectors against them. */
 
 import type { MapNode } from '../../../base/text/tree/node';
 import { asScalar, asSequence, entries, find, mapAt, textAt } from '../../../base/text/tree/walk';
@@ -13,8 +13,8 @@ export type PodLabels = ReadonlyMap<string, string>;
 export function podLabels(
   clusterName: string,
   componentName: string,
-  component: MapNode,
-  clusterSpec: MapNode,
+  component: MapNode | undefined,
+  clusterSpec: MapNode | undefined,
 ): PodLabels {
   const manifestLabels = [clusterSpec, component].flatMap((map) => entries(mapAt(map, 'labels')));
   return new Map([
@@ -23,6 +23,24 @@ export function podLabels(
     ['app.kubernetes.io/managed-by', 'tidb-operator'],
     ['app.kubernetes.io/instance', clusterName],
     ['app.kubernetes.io/component', componentName],
+  ]);
+}
+
+/**
+ * Returns the labels of the Pods of a group of TiDB Operator v2, which keeps those of v1 beside its own (v2.0.1,
+ * pkg/controllers/tikv/tasks/pod.go). `podSpec` is the group's `spec.template.spec`.
+ */
+export function groupPodLabels(
+  { cluster, name }: { readonly cluster: string; readonly name: string },
+  component: string,
+  podSpec: MapNode,
+): PodLabels {
+  return new Map([
+    ...podLabels(cluster, component, mapAt(podSpec, 'overlay', 'pod', 'metadata'), undefined),
+    ['pingcap.com/managed-by', 'tidb-operator'],
+    ['pingcap.com/cluster', cluster],
+    ['pingcap.com/component', component],
+    ['pingcap.com/group', name],
   ]);
 }
 

@@ -47,6 +47,7 @@ export function readScheduling(component: MapNode, clusterSpec: MapNode, labels:
     spread,
     apart,
     mustBeApart: selfSelectingTerms.some(({ isRequired }) => isRequired),
+    ...onePerZoneOf(affinity, labels),
     // The topology keys, such as the host name, in which the Pods avoid each other.
     avoided: selfSelectingTerms.flatMap(({ map }) => topologyKeyOf(map) ?? []),
     ...(preferredTerm === undefined
@@ -83,6 +84,18 @@ export function antiAffinityOf(affinity: MapNode | undefined): Pick<Scheduling, 
   return { apart: terms.length > 0, mustBeApart: terms.some(({ isRequired }) => isRequired) };
 }
 
+/** Returns `onePerZone` if a required anti-affinity keeps the Pods with these labels in different zones. */
+export function onePerZoneOf(
+  affinity: MapNode | undefined,
+  labels: PodLabels,
+): Pick<Scheduling, 'onePerZone'> {
+  const onePerZone = antiAffinityTerms(affinity)
+    .filter(({ map, isRequired }) => isRequired && selects(mapAt(map, 'labelSelector'), labels))
+    .map(({ map }) => topologyKeyOf(map))
+    .find((key) => key !== undefined && isZoneKey(key.topologyKey));
+  return onePerZone === undefined ? {} : { onePerZone };
+}
+
 /** Returns the required and the preferred anti-affinity terms. A preferred term is nested one level deeper. */
 function antiAffinityTerms(
   affinity: MapNode | undefined,
@@ -108,15 +121,17 @@ export function isZoneSpread({ topologyKey }: Spread): boolean {
 
 /** Returns the one zone that a `nodeSelector` names. A template expression counts as no zone. */
 export function selectedZone(map: MapNode | undefined): Zones | undefined {
-  const zoneScalar = zoneIn(mapAt(map, 'nodeSelector'));
-  return zoneScalar === undefined || zoneScalar.template
+  const zone = zoneIn(mapAt(map, 'nodeSelector'));
+  return zone === undefined || zone.at.template
     ? undefined
-    : { at: zoneScalar, values: [{ name: zoneScalar.text, at: zoneScalar, weight: 1 }], even: true };
+    : { ...zone, values: [{ name: zone.at.text, at: zone.at, weight: 1 }], even: true };
 }
 
-/** Returns the value of the zone's label among the labels of a Node. */
-export function zoneIn(labels: MapNode | undefined): ScalarNode | undefined {
-  return asScalar(entries(labels).find(({ key }) => isZoneKey(key.text))?.value);
+/** Returns the key and the value of the zone's label among the labels of a Node. */
+export function zoneIn(labels: MapNode | undefined): { key: string; at: ScalarNode } | undefined {
+  const pair = entries(labels).find(({ key }) => isZoneKey(key.text));
+  const at = asScalar(pair?.value);
+  return pair && at && { key: pair.key.text, at };
 }
 
 /**
@@ -138,7 +153,7 @@ export function requiredZones(affinity: MapNode | undefined, isSpread: boolean):
     const distinctZones = zones.filter(
       (zone, index) => zones.findIndex(({ name }) => name === zone.name) === index,
     );
-    return { at: list, values: distinctZones, even: isSpread || distinctZones.length === 1 };
+    return { key, at: list, values: distinctZones, even: isSpread || distinctZones.length === 1 };
   }
   return undefined;
 }

@@ -5,6 +5,7 @@ import { message, tr } from '../../../../base/messages/message';
 import { tomlFaults } from '../../../../base/messages/toml';
 import type { MapNode, YamlNode } from '../../../../base/text/tree/node';
 import { asMap, find, resolve } from '../../../../base/text/tree/walk';
+import { isTemplate } from '../../../../base/text/yaml/templates';
 import { configSyntax } from '../messages';
 import { manifestError, manifestRisk } from '../problem';
 import { tomlOf } from './config';
@@ -27,7 +28,7 @@ export function syntaxErrorsIn(node: YamlNode | undefined, path: string): Findin
   const scalar = resolve(node);
   if (scalar?.kind !== 'scalar' || scalar.text.trim() === '') return [];
   // A text with a template expression is not TOML until it is rendered.
-  if (scalar.template || /\{\{|\{%|\$\{/.test(scalar.text)) return [];
+  if (scalar.template || isTemplate(scalar.text)) return [];
   if (tomlOf(scalar).problems[0]?.fault === 'too-large')
     return [
       manifestRisk(

@@ -13,6 +13,7 @@ import { groupKinds } from '../../../schemas/operator/groups';
 import { readReplication } from '../../replication';
 import { versionIn, versionOf } from '../../version';
 import { configTree } from '../config/config';
+import { groupPodLabels } from '../pod-labels';
 import { groupContainer } from '../resources';
 import type { GroupObject } from './objects';
 import { groupConfigs, readGroupPods, sectionOf } from './pods';
@@ -53,7 +54,7 @@ function readCluster(parsed: ParsedFile, objects: readonly GroupObject[], first:
       ...{
         pods: podSpec,
         spec,
-        scheduling: readGroupScheduling(spec, podSpec),
+        scheduling: readGroupScheduling(spec, podSpec, groupPodLabels(object, role, podSpec)),
         ...groupConfigs(podSpec, role),
       },
     });

@@ -11,11 +11,15 @@ import type { MapNode } from '../../../../base/text/tree/node';
 import { entries, mapAt, textAt } from '../../../../base/text/tree/walk';
 import type { Scheduling, Spread, Zone, Zones } from '../../../cluster/pod-set';
 import { integerAt } from '../decode';
-import { antiAffinityOf, requiredZones, selectedZone, spreadOf, zoneIn } from '../scheduling';
+import type { PodLabels } from '../pod-labels';
+import { antiAffinityOf, onePerZoneOf, requiredZones, selectedZone, spreadOf, zoneIn } from '../scheduling';
 import { itemsOf } from '../validate/component';
 
-/** Returns a group's scheduling constraints. `spec` is the group's spec, and `templateSpec` is its `spec.template.spec`. */
-export function readGroupScheduling(spec: MapNode, templateSpec: MapNode): Scheduling {
+/**
+ * Returns a group's scheduling constraints. `spec` is the group's spec, `templateSpec` is its `spec.template.spec`,
+ * and `labels` are those of its Pods.
+ */
+export function readGroupScheduling(spec: MapNode, templateSpec: MapNode, labels: PodLabels): Scheduling {
   const evenSpreadPolicy = itemsOf(spec, 'schedulePolicies').find(
     ({ map }) => textAt(map, 'type') === 'EvenlySpread',
   );
@@ -28,7 +32,12 @@ export function readGroupScheduling(spec: MapNode, templateSpec: MapNode): Sched
     evenZones(topologies.map(({ map }) => map)) ??
     selectedZone(overlaySpec) ??
     requiredZones(affinity, overlayConstraints.length > 0);
-  return { spread, ...antiAffinityOf(affinity), ...(zones === undefined ? {} : { zones }) };
+  return {
+    spread,
+    ...antiAffinityOf(affinity),
+    ...onePerZoneOf(affinity, labels),
+    ...(zones === undefined ? {} : { zones }),
+  };
 }
 
 /** Returns whether a spread constraint is strict. With `ScheduleAnyway`, it is only a preference. */
@@ -50,17 +59,18 @@ function topologySpread(topologies: readonly MapNode[]): Spread[] {
 /** Returns the zones of the topologies with their total weights, or undefined unless every topology names a zone. */
 function evenZones(topologies: readonly MapNode[]): Zones | undefined {
   const zones = topologies.flatMap((item): Zone[] => {
-    const zoneScalar = zoneIn(mapAt(item, 'topology'));
+    const zoneScalar = zoneIn(mapAt(item, 'topology'))?.at;
     const weight = integerAt(item, 'weight') ?? 0;
     return zoneScalar === undefined
       ? []
       : [{ name: zoneScalar.text, at: zoneScalar, weight: weight > 0 ? weight : 1 }];
   });
   const [first] = zones;
-  if (first === undefined || zones.length < topologies.length) return undefined;
+  const key = zoneIn(mapAt(topologies[0], 'topology'))?.key;
+  if (first === undefined || key === undefined || zones.length < topologies.length) return undefined;
   const distinctZones = [...groupBy(zones, ({ name }) => name).values()].map((sameZone) => ({
     ...sameZone[0],
     weight: sum(sameZone.map(({ weight }) => weight)),
   }));
-  return { at: first.at, values: distinctZones, even: true };
+  return { key, at: first.at, values: distinctZones, even: true };
 }
