@@ -52,6 +52,9 @@ const messages = {
   noVersion: tr(
     '{to} is for {version}, and nothing says which version runs today. Give it with a comment `# regionwise: version=…` in {from}. You can also use --cluster-version.',
   ),
+  sameVersion: tr(
+    '`show-config` prints no version, so {from} is assumed to run {version}, and no upgrade is planned. Give today’s version with --cluster-version.',
+  ),
   unknownVersion: tr(
     'The version {version} is not known, so an upgrade cannot be planned. Regionwise knows releases up to {newest}.',
   ),
@@ -152,12 +155,13 @@ function* planning(
   lineOf = lineFinder(wanted.workspace),
 ): Generator<unknown, Result<ChangeResult>> {
   const { today } = wanted;
+  const { version, path } = today.cluster;
   const sides = sidesOf(wanted);
   if (!sides.ok) return sides;
   const runbook = yield* planningChange(sides.result, {
     ...runbookRequest(wanted, sides.result, language),
     lineOf,
-    risks,
+    risks: version.origin === 'derived' ? [...risks, message(messages.sameVersion, { from: path, version: version.value })] : risks,
   });
   if (!runbook.ok) return runbook;
   // The data that the change moves is that of today's plan, so an unread value there counts too.

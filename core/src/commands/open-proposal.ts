@@ -8,6 +8,7 @@ import { type Result, refused } from '../base/result';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesWithNodesOf } from '../input/cluster/described-in';
 import { tooManyNodes } from '../input/formats/count-limits';
+import { isPrinted } from '../model/difference/tiup-filled';
 import type { InputFile } from '../workspace/files';
 import { type OpenedCluster, type Proposal, proposalBetween } from '../workspace/proposal/proposal';
 import { isSameCluster } from '../workspace/proposal/same-cluster';
@@ -100,9 +101,20 @@ export function proposalFor(
 
 /** Works like `proposalFor`, for a cluster that is known to be a version of today's. */
 export function versionOf(today: OpenedCluster, wanted: OpenedCluster, isFromDumps = false): Proposal {
-  const running = withUnfinishedUpgrade(today.cluster);
+  const running = withVersionOf(withUnfinishedUpgrade(today.cluster), wanted.cluster);
   const cluster = isFromDumps ? withoutDrift(running) : running;
   return proposalBetween({ ...today, cluster }, wanted);
+}
+
+/**
+ * Gives the output of `tiup cluster show-config`, which names no version, that of the wanted files. Its origin is then
+ * `derived`, so that `change` names the assumption.
+ */
+function withVersionOf(today: Cluster, { version }: Cluster): Cluster {
+  const lacksVersion = today.version.origin === 'default' && version.origin !== 'default';
+  return lacksVersion && today.kind === 'tiup' && isPrinted(today)
+    ? { ...today, version: { value: version.value, origin: 'derived' } }
+    : today;
 }
 
 function nameOf({ kubernetes, path, name }: Cluster): string {

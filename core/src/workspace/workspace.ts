@@ -5,6 +5,7 @@ import type { Finding } from '../base/findings/finding';
 import type { Message } from '../base/messages/message';
 import { parseFile } from '../base/text/parse';
 import type { ParsedFile, YamlNode } from '../base/text/tree/node';
+import { withoutOfflineMarks } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import { isWorse, stateOfWord } from '../input/cluster/shown';
 import { withPrometheus } from '../input/formats/operator/monitors';
@@ -244,7 +245,7 @@ function withShownStates(cluster: Cluster, files: readonly InputFile[]): Cluster
   // Keep `unseen` as it is. It lists the settings that are unknown, such as `max-replicas`.
   const { unseen = new Set([]), seenRoles = [] } = cluster.shown ?? {};
   return {
-    ...cluster,
+    ...withoutOfflineMarks(cluster, ({ id }) => seenIds.has(id)),
     shown: { unseen, seenRoles: new Set([...seenRoles, ...fullySeenRoles]), states, pdLeader },
   };
 }

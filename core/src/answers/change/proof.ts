@@ -153,7 +153,9 @@ function topologyLeftovers({ state, difference: { before, after } }: Runbook): s
       ...relabelled,
     ].map(({ id }) => id),
     ...settings.map(({ section, key }) => `${section} > ${key}`),
-    ...fields.map(({ owner, name }) => `${owner} > ${name}`),
+    // No step changes `ssh_type`, and a change that asks for it is refused. The final topology cannot be compared on
+    // it, because its new nodes make it look like a user's file.
+    ...fields.flatMap(({ owner, name }) => (name === 'ssh_type' ? [] : `${owner} > ${name}`)),
   ];
 }
 

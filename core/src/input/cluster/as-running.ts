@@ -34,11 +34,33 @@ export function dumpedCommandsOf({ stores, config, members, regions }: RunningSt
 /**
  * Returns an instance's state, `Up` by default. It can come from PD's dump (`running`) or from pasted output such as
  * `tiup cluster display` (`shown`). If they disagree, the worse state wins.
+ *
+ * TiUP's `offline: true` stays from `scale-in` until `prune`, and for good if the removal is cancelled. So it counts
+ * only for a store that no dump lists. If there is a dump, such a store has left, because `pd-ctl store` hides
+ * Tombstones. Source: pingcap/tiup, pkg/cluster/operation/scale_in.go and destroy.go.
  */
 export function shownStateOf({ running, shown }: Cluster, instance: Instance): RunningStoreState {
-  const dumpedState = running?.storeOf.get(instance)?.state ?? 'Up';
+  const markedState = instance.offlineMark && (running?.absent.has(instance) ? 'Tombstone' : 'Offline');
+  const dumpedState = running?.storeOf.get(instance)?.state ?? markedState ?? 'Up';
   const pastedState = shown?.states.get(instance.id)?.state;
   return pastedState !== undefined && isWorse(pastedState, dumpedState) ? pastedState : dumpedState;
+}
+
+/** Returns whether a store counts as leaving only because of TiUP's `offline: true`. Its true state is unknown. */
+export function isAssumedLeaving(cluster: Cluster, instance: Instance): boolean {
+  return (
+    instance.offlineMark !== undefined &&
+    cluster.running?.storeOf.has(instance) !== true &&
+    shownStateOf(cluster, instance) === 'Offline'
+  );
+}
+
+/** Returns the cluster without TiUP's `offline: true` on the stores for which something else tells the state. */
+export function withoutOfflineMarks(cluster: Cluster, isOutranked: (store: Instance) => boolean): Cluster {
+  const losesMark = (one: Instance) => one.offlineMark !== undefined && isOutranked(one);
+  if (!cluster.instances.some(losesMark)) return cluster;
+  const instances = cluster.instances.map((one) => (losesMark(one) ? { ...one, offlineMark: undefined } : one));
+  return { ...cluster, instances };
 }
 
 /** Returns whether PD has removed a store permanently. The topology may still list the store. */

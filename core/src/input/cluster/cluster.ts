@@ -109,6 +109,8 @@ export interface Instance {
   /** Labels in a section that the component does not read, such as TiFlash's under `config`. They have no effect. */
   readonly misplacedLabels: readonly Label[];
   readonly tiflashMode?: TiFlashMode;
+  /** The place of `offline: true`, which TiUP's `scale-in` writes on a store. `shownStateOf` decides what it means. */
+  readonly offlineMark?: Place | undefined;
   /** The directories of TiFlash's `storage` lists, joined by commas. They replace `data_dir`. */
   readonly storageDirs?: string | undefined;
   /** The directory that TiUP derives from `global.data_dir`, if that is an absolute path. */

@@ -12,7 +12,7 @@ import { profileOf } from '../../engines/placement/profile';
 import { ruleView } from '../../engines/placement/rules/rule-list';
 import type { RuleSet } from '../../engines/placement/rules/rule-set';
 import type { RaftstoreSettings } from '../../engines/raft/tikv/settings';
-import { asRunning, dumpedCommandsOf } from '../../input/cluster/as-running';
+import { asRunning, dumpedCommandsOf, isAssumedLeaving } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import type { RunningRegions } from '../../input/cluster/running';
@@ -140,8 +140,8 @@ export interface Description {
   /** The assumptions about the facts whose standing is `unknown`. */
   readonly unknownFacts: readonly Message[];
   /**
-   * The assumptions that every answer lists: an unknown version, the assumed zones of machines and Pods, and the
-   * labels and sizes of TiFlash replicas.
+   * The assumptions that every answer lists: leaving stores, an unknown version, the assumed zones of machines and
+   * Pods, and the labels and sizes of TiFlash replicas.
    */
   readonly commonAssumptions: readonly Message[];
 }
@@ -252,7 +252,9 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
   const unknownFacts = unknownFactMessages(cluster, standings);
   const minUnlabelledReplicas = unlabelledReplicas(cluster, tables);
   const machinesZonedBySubnet = guessedMachines(nodes).length;
+  const assumedLeaving = cluster.instances.flatMap((one) => (isAssumedLeaving(cluster, one) ? one.id : []));
   const commonAssumptions = [
+    ...(assumedLeaving.length > 0 ? [message(messages.assumedLeaving, { names: assumedLeaving.join(', ') })] : []),
     ...(machinesZonedBySubnet > 0 ? [message(messages.bySubnet, { count: machinesZonedBySubnet })] : []),
     ...versionRangeMessages(version),
     ...(podsWithAssumedZone(cluster).length > 0 ? [message(messages.podsInTurn)] : []),

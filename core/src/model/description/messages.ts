@@ -34,6 +34,9 @@ export const messages = {
   membersAlive: tr('PD members are assumed to be alive: no dump of `pd-ctl health` was given.'),
   membersDead: tr('These PD members are down in the dump, and stay down: {names}.'),
   shownDown: tr('The files show these nodes as down, and they count as down: {names}.'),
+  assumedLeaving: tr(
+    'These stores are assumed to be leaving, because TiUP has marked them `offline: true`: {names}. The mark also stays after a cancelled scale-in. A dump of `pd-ctl store` shows their state.',
+  ),
   rulesDefault: tr(
     'No dump of placement rules was given, so the rule pd/default is taken from the replication settings.',
   ),

@@ -139,7 +139,8 @@ function changesOf(
     // exception.
     const isSkipped =
       newPair === undefined && (isOldFileMeta || (oldPair === undefined && name !== 'data_dir'));
-    if (isSkipped || name === 'config' || name === 'learner_config') return [];
+    // A `managed` flag, such as `offline`, records what TiUP has done. No edit can ask for it.
+    if (isSkipped || field.managed || name === 'config' || name === 'learner_config') return [];
     const [before, after] = [oldState.values[name], newState.values[name]];
     const isScalar = (before ?? after) !== undefined || (oldPair ?? newPair)?.value?.kind === 'scalar';
     const isSame = isScalar

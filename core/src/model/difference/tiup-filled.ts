@@ -39,21 +39,18 @@ export function isFilledByTiup(name: string, old: SectionState, now: SectionStat
     // `Deploy` stores its flag `--ssh`.
     case 'ssh_type':
       return (
-        isPrinted(old.cluster) !== isPrinted(now.cluster) &&
-        textAt((isPrinted(old.cluster) ? now : old).node, name) === undefined
+        (isPrinted(old.cluster) && textAt(now.node, name) === undefined) ||
+        (isPrinted(now.cluster) && textAt(old.node, name) === undefined)
       );
     case 'commit_ts':
       return hasSameCommitTs(old.node, now.node);
-    // `tiup cluster patch` sets this flag.
-    case 'patched':
-      return true;
     default:
       return false;
   }
 }
 
 /** Returns true if TiUP seems to have printed the file, because every instance has its platform. */
-function isPrinted(cluster: Cluster): boolean {
+export function isPrinted(cluster: Cluster): boolean {
   return topologyOf(cluster).instances.every(({ values }) => values.arch && values.os);
 }
 

@@ -1,8 +1,8 @@
-/** Reports each store whose state is not `Up` in a dump, or in other pasted output (`cluster.shown`). */
+/** Reports each store whose state is not `Up` in a dump, in other pasted output (`cluster.shown`), or by TiUP's mark. */
 
 import type { Severity } from '../../base/findings/finding';
 import { type Template, tr } from '../../base/messages/message';
-import { shownStateOf } from '../../input/cluster/as-running';
+import { isAssumedLeaving, shownStateOf } from '../../input/cluster/as-running';
 import { isTiKV } from '../../input/cluster/cluster';
 import type { RunningStoreState } from '../../input/cluster/running';
 import { holdsRegions } from '../../model/description/stores';
@@ -16,6 +16,9 @@ export const storeNotUp: Rule = {
   title: tr('A store that is not up'),
   check: function* (cluster, { plan }) {
     const { instances, running, shown, replication } = cluster;
+    for (const instance of instances)
+      if (instance.offlineMark !== undefined && isAssumedLeaving(cluster, instance))
+        yield { at: instance.offlineMark, severity: 'information', template: markedTemplate, args: { id: instance.id } };
     if (running === undefined && shown === undefined) return;
     const copies = replication.maxReplicas.value;
     // `running.absent` has the stores of the file that PD does not list or has removed.
@@ -26,7 +29,7 @@ export const storeNotUp: Rule = {
     const outageStoreIds = new Set(outageIn(cluster, plan)?.stores.map(({ id }) => id));
     for (const instance of instances) {
       // `state/drift-store-unlisted` reports the stores that the file does not list.
-      if (!holdsRegions(instance) || running?.unlisted.has(instance)) continue;
+      if (!holdsRegions(instance) || running?.unlisted.has(instance) || isAssumedLeaving(cluster, instance)) continue;
       const store = running?.storeOf.get(instance);
       const state = shownStateOf(cluster, instance);
       const storeInDump = store?.state === state ? store : undefined;
@@ -57,6 +60,10 @@ export const storeNotUp: Rule = {
     }
   },
 };
+
+const markedTemplate = tr(
+  '{id} is assumed to be leaving: TiUP writes this mark at a scale-in. If `tiup cluster display` shows Tombstone, prune the store. If it shows Up, give a dump of `pd-ctl store` with --state.',
+);
 
 const dumpedStateTemplate = tr('Store {id}: {state}.');
 

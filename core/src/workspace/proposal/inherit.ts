@@ -1,6 +1,6 @@
 /** Gives a proposed cluster all that it does not state itself: today's rules, policies, version and running state. */
 
-import { asRunning, undeployedStores } from '../../input/cluster/as-running';
+import { asRunning, withoutOfflineMarks, undeployedStores } from '../../input/cluster/as-running';
 import type { Cluster, Role } from '../../input/cluster/cluster';
 import { baseOf } from '../../input/cluster/described-in';
 import type { Placement } from '../../input/cluster/placement';
@@ -54,7 +54,8 @@ function withAddedStores(today: PlannedCluster): Cluster {
 export function asProposed(today: PlannedCluster, stated: PlannedCluster): Cluster {
   const running = todayUnder(today, stated.plan);
   const { version, tenants, tiflashStatements } = running.cluster;
-  const own = withFormerSubnets(stated.cluster, running.cluster);
+  // A file cannot ask for a store's state, so only today's `offline: true` counts.
+  const own = withoutOfflineMarks(withFormerSubnets(stated.cluster, running.cluster), () => true);
   const placement = isCopy(own, today.cluster)
     ? own.placement
     : proposedPlacement(running.cluster.placement, own.placement);

@@ -2,6 +2,7 @@
 
 import type { MapNode } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
+import { isAssumedLeaving } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RunningState } from '../../input/cluster/running';
 import type { Shown, ShownState } from '../../input/cluster/shown';
@@ -87,13 +88,18 @@ export function withTodaysState(written: Cluster, todays: PlannedCluster): Clust
     const resources = keepsSize ? store.resources : { ...store.resources, diskBytes };
     return { ...store, resources, labels: keepsLabels ? old.labels : store.labels };
   };
+  // A store that is only assumed to be leaving keeps its mark, so that the answers name that assumption.
+  const withTodaysMark = (store: Instance): Instance => {
+    const old = stayingById.get(store.id);
+    return old && isAssumedLeaving(subject.cluster, old) ? { ...store, offlineMark: store.head } : store;
+  };
   // If copies move, the dump of the stores is outdated and will be dropped. Its disk sizes and labels are still valid,
   // so save them in the instances.
   const clusterAfter: Cluster = {
     ...wanted,
     ...(!outdated.rules && placement !== undefined && { placement }),
     instances: wanted.instances.map((one) =>
-      holdsRegions(one) && !copiesStayInPlace ? withMeasuredDiskAndLabels(one) : one,
+      withTodaysMark(holdsRegions(one) && !copiesStayInPlace ? withMeasuredDiskAndLabels(one) : one),
     ),
     shown: shownAfter(today, wanted, stayingById),
   };

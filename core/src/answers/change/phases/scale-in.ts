@@ -11,9 +11,10 @@ import type { Node } from '../../../model/description/nodes';
 import type { Action } from '../../actions/action';
 import { expectStores } from '../../actions/pd-ctl';
 import { transferPdLeader } from '../../actions/pd-settings';
-import { drainedRoles, storeNamesIn } from '../../actions/tiup';
+import { drainedRoles, scaleIn, storeNamesIn } from '../../actions/tiup';
 import { countedNodes } from '../difference/phrases';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
+import { awaitStores, begunConditions, isScaledIn } from './begun-scale-in';
 import { addDrainStep, isReplacement } from './drain';
 import { addScaleOutSteps, isStore } from './scale-out';
 import { isUp, wavesOf } from './waves';
@@ -127,22 +128,28 @@ export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]
     // If an earlier step started moving copies and did not wait, the last wave waits for those moves to finish.
     const waitForMoves =
       runbook.hasPendingMoves && index === waves.length - 1 ? [runbook.configureOperation('apply')] : [];
+    const begun = wave.filter((store) => isScaledIn(difference.before, store));
+    const toBegin = wave.filter((store) => !begun.includes(store));
     runbook.add({
       kind: {
         ...kindOf(first, cluster),
         ...(isDead && isStore(first) ? { before: [othersUp] } : {}),
         ...(hasSeveralWaves ? { title: waveTitle } : {}),
+        ...(toBegin.length === 0 ? awaitStores : {}),
       },
       args: { ...argsOf(wave), wave: index + 1, waves: waves.length },
       commands: [
         ...(first.role === 'pd' && index === 0 && !isDead ? movePdLeader(runbook) : []),
-        ...deployer.scaleIn(wave),
+        // The model still needs the effect of the scale-in that has begun, and the rollback can still cancel it.
+        ...(begun.length === 0 ? [] : [{ ...scaleIn(begun), commands: () => [] }]),
+        ...(toBegin.length === 0 ? [] : deployer.scaleIn(toBegin)),
         ...(isReplaced
           ? [expectStores(storeNamesIn(runbook.state, wave), 'state_name', 'Offline|gone')]
           : []),
         deployer.show,
       ],
       before: [
+        ...begunConditions(runbook, begun),
         ...(hasSeveralWaves ? [message(noOtherWave)] : []),
         ...(isReplaced ? [message(newStoresProven)] : []),
         ...(isLastCdc ? [message(changefeedsRemoved)] : []),

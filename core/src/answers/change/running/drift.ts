@@ -4,7 +4,7 @@
  */
 
 import { message, tr } from '../../../base/messages/message';
-import { asRunning, isTombstone, shownStateOf } from '../../../input/cluster/as-running';
+import { asRunning, isAssumedLeaving, isTombstone, shownStateOf } from '../../../input/cluster/as-running';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { hasNode, onlyInDumps } from '../../../workspace/proposal/drifted-nodes';
 import type { Phase, RefusalKind } from '../runbook';
@@ -18,6 +18,9 @@ const risks = {
   ),
   offline: tr(
     'The new file keeps {names}, but PD shows Offline and moves their data away. This plan does not stop that.',
+  ),
+  marked: tr(
+    'The new file keeps {names}, but the old one has `offline: true` there, so they are assumed to be leaving. This plan does not stop that. If their scale-in was cancelled, give a dump of `pd-ctl store` with --state.',
   ),
 };
 
@@ -47,10 +50,12 @@ export const checkDriftedNodes: Phase = (runbook) => {
   const { after, manifests } = runbook.difference;
   const unlisted = onlyInDumps(today);
   const staying = today.instances.filter((instance) => hasNode(after, instance));
+  const offline = staying.filter((instance) => shownStateOf(today, instance) === 'Offline');
   const nodesByRisk = [
     [risks.unlisted, unlisted.filter((instance) => !hasNode(after, instance))],
     [risks.tombstone, staying.filter((instance) => isTombstone(today, instance))],
-    [risks.offline, staying.filter((instance) => shownStateOf(today, instance) === 'Offline')],
+    [risks.offline, offline.filter((instance) => !isAssumedLeaving(today, instance))],
+    [risks.marked, offline.filter((instance) => isAssumedLeaving(today, instance))],
   ] as const;
   for (const [template, nodes] of nodesByRisk)
     if (nodes.length > 0) runbook.risks.push(message(template, { names: runbook.names(nodes) }));

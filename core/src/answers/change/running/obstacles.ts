@@ -3,6 +3,7 @@
 import type { Role } from '../../../base/facts/roles';
 import { type Arguments, type Message, tr, type Wording } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
+import { isAssumedLeaving } from '../../../input/cluster/as-running';
 import type { Node } from '../../../model/description/nodes';
 import { copiesUnder, mainRulesOf } from '../../../model/description/placement/main-rules';
 import { holdsRegions, refusedLabelKeys } from '../../../model/description/stores';
@@ -38,6 +39,12 @@ const refusals = {
       '{subject} is still Offline. Two stores of one Region would leave together, and volumes do not grow meanwhile.',
     ),
     instead: tr('Wait until it is Tombstone, then take new dumps.'),
+  },
+  marked: {
+    reason: tr(
+      '{subject} has `offline: true`, so it is assumed to be leaving. Two stores of one Region would leave together.',
+    ),
+    instead: tr('Give a dump of `pd-ctl store` with --state. If the store is leaving, take it out of the new file.'),
   },
   alreadyMember: {
     reason: tr('{subject} is a PD member already, and only the old file lacks it. A scale-out would fail.'),
@@ -107,6 +114,8 @@ export function obstacleTo(
   const isDoubtful = ({ id }: Node) => deadNodes.doubtful.some((node) => node.id === id);
   const isOffline = ({ id }: Node) =>
     sides.today.description.stores.some(({ node, state }) => node.id === id && state === 'Offline');
+  const isMarked = ({ id }: Node) =>
+    difference.before.instances.some((one) => one.id === id && isAssumedLeaving(difference.before, one));
   const { maxReplicas, strictlyMatchLabel, locationLabels } = cluster.view.config.replication;
   const reducesLiveCopies =
     hasRole('tikv', [...restarts, ...leaves]) ||
@@ -123,6 +132,7 @@ export function obstacleTo(
     [refusals.deadPd, needsHealthyPd, () => stayingNodes('pd', isDead)],
     [refusals.maybeDead, reducesLiveCopies, () => stayingNodes('tikv', isDoubtful), { dump: 'store' }],
     [refusals.maybeDead, needsHealthyPd, () => stayingNodes('pd', isDoubtful), { dump: 'health' }],
+    [refusals.marked, hasRole('tikv', leaves), () => stayingNodes('tikv', isMarked)],
     [refusals.offline, growsVolumes || hasRole('tikv', leaves), () => stayingNodes('tikv', isOffline)],
     [refusals.alreadyMember, hasRole('pd', joins), () => stayingNodes('pd', (node) => joins.includes(node))],
   ];

@@ -6,7 +6,7 @@
 import { present } from '../../../base/collections/present';
 import { remembered, rememberedPair } from '../../../base/collections/remembered';
 import type { Role } from '../../../base/facts/roles';
-import type { MapNode, YamlNode } from '../../../base/text/tree/node';
+import type { MapNode, Place, YamlNode } from '../../../base/text/tree/node';
 import { asScalar, find, firstToken, mapAt, scalarAt } from '../../../base/text/tree/walk';
 import {
   parseCpuQuota,
@@ -20,7 +20,7 @@ import type { ServerSection } from '../../schemas/tiup/field';
 import { findPath } from '../keys';
 import { readThrottles, throttleOf } from '../throttles';
 import { tiflashModeIn } from '../tiflash-mode';
-import { decodeIntLeniently, isNull } from './decode';
+import { decodeBool, decodeIntLeniently, isNull } from './decode';
 import { mergeLabels, readLabels } from './labels';
 import { type InheritedValues, labelPath } from './shared';
 import { tiflashDataDir } from './tiflash-dirs';
@@ -46,6 +46,7 @@ const readOwnValues = rememberedPair((section: ServerSection, item: MapNode) => 
     misplacedLabels: isTiFlash ? configLabels : [],
     config,
     learnerConfig,
+    offlineMark: isTiFlash || section.role === 'tikv' ? offlineMarkOf(item) : undefined,
   };
 });
 
@@ -83,6 +84,7 @@ function makeInstance(inherited: InheritedValues, ownValues: OwnValues): Instanc
         'coupled',
       storageDirs: tiflashDataDir(item).dirs,
     }),
+    ...(ownValues.offlineMark && { offlineMark: ownValues.offlineMark }),
     inheritedDataDir: inherited.dataDir?.startsWith('/')
       ? `${inherited.dataDir}/${section.prefix}-${ownValues.port.value}`
       : undefined,
@@ -111,6 +113,11 @@ function memberName(ownValues: OwnValues, section: ServerSection, host: string):
     value: `${section.memberPrefix ?? section.prefix}-${host}-${ownValues.port.value}`,
     origin: 'derived',
   };
+}
+
+function offlineMarkOf(item: MapNode): Place | undefined {
+  const scalar = scalarAt(item, 'offline');
+  return scalar !== undefined && decodeBool(scalar) === true ? find(item, 'offline')?.key : undefined;
 }
 
 /** Returns a non-empty scalar as text. TiUP accepts any scalar for a string. */

@@ -36,6 +36,8 @@ export function readJson({ lines, lineIndex, command }: PastePosition): OutputBl
     asPasted.isComplete || asPasted.text.search(curlyQuotes) < 0
       ? asPasted
       : takeValue(firstLine, lines, lineIndex, (line) => line.replace(curlyQuotes, '"'));
+  // With `--format json`, TiUP ends by printing its exit code on standard error.
+  if (/^\{\s*"exit_code":\s*0\s*\}$/.test(text)) return { end, content: importedResult() };
   const isDisplay = /^\{\s*"(?:cluster_meta|instances)"/.test(text) && text.includes('"cluster_meta"');
   const isKubectl = !isDisplay && isKubectlList(text);
   const dumpKind = isDisplay || isKubectl ? undefined : dumpKindByContent(text, 0);
