@@ -161,7 +161,10 @@ function* planning(
   const runbook = yield* planningChange(sides.result, {
     ...runbookRequest(wanted, sides.result, language),
     lineOf,
-    risks: version.origin === 'derived' ? [...risks, message(messages.sameVersion, { from: path, version: version.value })] : risks,
+    risks:
+      version.origin === 'derived'
+        ? [...risks, message(messages.sameVersion, { from: path, version: version.value })]
+        : risks,
   });
   if (!runbook.ok) return runbook;
   // The data that the change moves is that of today's plan, so an unread value there counts too.

@@ -53,23 +53,24 @@ export function tiupDeployer(
   };
   // Returns the flags that select the instances to restart. If all remaining instances of a section such as
   // `tikv_servers` restart, and that holds for each section involved, it selects by role (`-R`). Otherwise it lists the
-  // ids.
-  const restartSelection = (instances: readonly Instance[]) => {
+  // ids. With `isExact`, the instances that will leave must not restart either.
+  const restartSelection = (instances: readonly Instance[], isExact: boolean) => {
     const sections = new Set(instances.map(({ section }) => section));
     const components = new Set(instances.map((instance) => deployedAs(after, instance)?.section.component));
-    const coversSections = kept.every(
-      (instance) => !sections.has(instance.section) || instances.includes(instance),
-    );
     const sectionServers = [...state().topology.servers.values()].filter(({ section }) =>
       sections.has(section),
     );
+    const coversSections =
+      kept.every((instance) => !sections.has(instance.section) || instances.includes(instance)) &&
+      !(isExact && sectionServers.length > instances.length);
     const nodes = (coversSections ? sectionServers : instances).map(({ id }) => id);
     return { flags: coversSections ? `-R ${[...components].join(',')}` : nodesFlag(nodes), nodes };
   };
   const edit: Deployer['edit'] = (changes, restarted) => {
     const edits = editsOf(changes);
     const labels = new Map(changes.relabelled?.map((store) => [store.id, storeLabels(store)]));
-    if (restarted.length > 0) return [editTopology(edits, { ...restartSelection(restarted), labels })];
+    if (restarted.length > 0)
+      return [editTopology(edits, { ...restartSelection(restarted, labels.size > 0), labels })];
     return edits.length === 0 ? [] : [editTopology(edits)];
   };
   const versionEdits = () => editsOf({ fields: fields.filter(isVersionPin) });

@@ -25,6 +25,7 @@ const messages = {
   noTidb: tr('a TiDB server stays up, although the files list none'),
   ownNodes: tr('each Pod has a Node of its own'),
   bySubnet: tr('the zones follow the subnets'),
+  leaving: tr('the stores with `offline: true` are leaving'),
   roundRobinZones: tr('the Pods are spread over the zones round-robin'),
   load: tr('the remaining {scopes} can carry the load'),
 };
@@ -41,10 +42,20 @@ const defaultClauses: Partial<Record<Fact, Template>> = {
   storeLabels: tr('no two machines fail together'),
 };
 
-/** Returns an assumption for each fact that is neither measured nor stated. Only an unknown fact gets a clause. */
-export function assumedFacts({ standings }: Description, ...facts: Fact[]): Assumption[] {
+/**
+ * Returns an assumption for each fact that is neither measured nor stated. Only an unknown fact, or a store that is
+ * assumed to be leaving, gets a clause.
+ */
+export function assumedFacts({ standings, assumedLeaving }: Description, ...facts: Fact[]): Assumption[] {
   return facts.flatMap((fact): Assumption[] => {
     const [source, defaultClause] = [factSources[fact], defaultClauses[fact]];
+    if (fact === 'storeStates' && assumedLeaving.length > 0)
+      return [
+        {
+          sources: [source],
+          clause: message(messages.withSource, { clause: message(messages.leaving), source }),
+        },
+      ];
     if (standings[fact] === 'measured' || standings[fact] === 'stated') return [];
     if (standings[fact] === 'assumed' || defaultClause === undefined) return [{ sources: [source] }];
     return [

@@ -59,7 +59,9 @@ export function isAssumedLeaving(cluster: Cluster, instance: Instance): boolean 
 export function withoutOfflineMarks(cluster: Cluster, isOutranked: (store: Instance) => boolean): Cluster {
   const losesMark = (one: Instance) => one.offlineMark !== undefined && isOutranked(one);
   if (!cluster.instances.some(losesMark)) return cluster;
-  const instances = cluster.instances.map((one) => (losesMark(one) ? { ...one, offlineMark: undefined } : one));
+  const instances = cluster.instances.map((one) =>
+    losesMark(one) ? { ...one, offlineMark: undefined } : one,
+  );
   return { ...cluster, instances };
 }
 

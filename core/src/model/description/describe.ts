@@ -95,6 +95,8 @@ export interface Description {
   readonly view: ClusterView;
   /** The stores in file order. */
   readonly stores: readonly DescribedStore[];
+  /** The ids of the stores that count as leaving only because of TiUP's `offline: true`. */
+  readonly assumedLeaving: readonly string[];
   readonly storeById: ReadonlyMap<number, DescribedStore>;
   /** The space that TiDB, PD, TiCDC and monitoring use on the stores' disks, by the store's address. */
   readonly colocated: ReadonlyMap<string, ColocatedBytes>;
@@ -254,7 +256,9 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
   const machinesZonedBySubnet = guessedMachines(nodes).length;
   const assumedLeaving = cluster.instances.flatMap((one) => (isAssumedLeaving(cluster, one) ? one.id : []));
   const commonAssumptions = [
-    ...(assumedLeaving.length > 0 ? [message(messages.assumedLeaving, { names: assumedLeaving.join(', ') })] : []),
+    ...(assumedLeaving.length > 0
+      ? [message(messages.assumedLeaving, { names: assumedLeaving.join(', ') })]
+      : []),
     ...(machinesZonedBySubnet > 0 ? [message(messages.bySubnet, { count: machinesZonedBySubnet })] : []),
     ...versionRangeMessages(version),
     ...(podsWithAssumedZone(cluster).length > 0 ? [message(messages.podsInTurn)] : []),
@@ -283,6 +287,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
     openIsolation,
     view,
     stores,
+    assumedLeaving,
     storeById: new Map(stores.map((described) => [described.store.id, described])),
     colocated,
     schedulers,

@@ -18,7 +18,12 @@ export const storeNotUp: Rule = {
     const { instances, running, shown, replication } = cluster;
     for (const instance of instances)
       if (instance.offlineMark !== undefined && isAssumedLeaving(cluster, instance))
-        yield { at: instance.offlineMark, severity: 'information', template: markedTemplate, args: { id: instance.id } };
+        yield {
+          at: instance.offlineMark,
+          severity: 'information',
+          template: markedTemplate,
+          args: { id: instance.id },
+        };
     if (running === undefined && shown === undefined) return;
     const copies = replication.maxReplicas.value;
     // `running.absent` has the stores of the file that PD does not list or has removed.
@@ -29,7 +34,8 @@ export const storeNotUp: Rule = {
     const outageStoreIds = new Set(outageIn(cluster, plan)?.stores.map(({ id }) => id));
     for (const instance of instances) {
       // `state/drift-store-unlisted` reports the stores that the file does not list.
-      if (!holdsRegions(instance) || running?.unlisted.has(instance) || isAssumedLeaving(cluster, instance)) continue;
+      if (!holdsRegions(instance) || running?.unlisted.has(instance) || isAssumedLeaving(cluster, instance))
+        continue;
       const store = running?.storeOf.get(instance);
       const state = shownStateOf(cluster, instance);
       const storeInDump = store?.state === state ? store : undefined;

@@ -1,6 +1,6 @@
 /** Gives a proposed cluster all that it does not state itself: today's rules, policies, version and running state. */
 
-import { asRunning, withoutOfflineMarks, undeployedStores } from '../../input/cluster/as-running';
+import { asRunning, undeployedStores, withoutOfflineMarks } from '../../input/cluster/as-running';
 import type { Cluster, Role } from '../../input/cluster/cluster';
 import { baseOf } from '../../input/cluster/described-in';
 import type { Placement } from '../../input/cluster/placement';

@@ -2,7 +2,6 @@
 
 import type { MapNode } from '../../base/text/tree/node';
 import { asMap } from '../../base/text/tree/walk';
-import { isAssumedLeaving } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { RunningState } from '../../input/cluster/running';
 import type { Shown, ShownState } from '../../input/cluster/shown';
@@ -89,10 +88,10 @@ export function withTodaysState(written: Cluster, todays: PlannedCluster): Clust
     return { ...store, resources, labels: keepsLabels ? old.labels : store.labels };
   };
   // A store that is only assumed to be leaving keeps its mark, so that the answers name that assumption.
-  const withTodaysMark = (store: Instance): Instance => {
-    const old = stayingById.get(store.id);
-    return old && isAssumedLeaving(subject.cluster, old) ? { ...store, offlineMark: store.head } : store;
-  };
+  const withTodaysMark = (store: Instance): Instance =>
+    stayingById.has(store.id) && today.assumedLeaving.includes(store.id)
+      ? { ...store, offlineMark: store.head }
+      : store;
   // If copies move, the dump of the stores is outdated and will be dropped. Its disk sizes and labels are still valid,
   // so save them in the instances.
   const clusterAfter: Cluster = {

@@ -35,12 +35,12 @@ export function isScaledIn(today: Cluster, store: Instance): boolean {
 }
 
 /** Returns what the user must confirm about these stores, because the files do not show it. */
-export function begunConditions({ difference, names }: Runbook, stores: readonly Instance[]): Message[] {
+export function begunConditions(runbook: Runbook, stores: readonly Instance[]): Message[] {
   const storesByCondition = [
-    [messages.assumed, stores.filter((store) => isAssumedLeaving(difference.before, store))],
+    [messages.assumed, stores.filter((store) => isAssumedLeaving(runbook.difference.before, store))],
     [messages.byTiup, stores.filter(({ offlineMark }) => offlineMark === undefined)],
   ] as const;
   return storesByCondition.flatMap(([template, group]) =>
-    group.length === 0 ? [] : message(template, { names: names(group) }),
+    group.length === 0 ? [] : message(template, { names: runbook.names(group) }),
   );
 }

@@ -3,13 +3,14 @@
  * all stores are relabelled, placement rules must match both the old and the new values.
  */
 
-import { message, tr } from '../../../base/messages/message';
+import { groupBy } from '../../../base/collections/maps';
+import { type Message, message, tr } from '../../../base/messages/message';
 import type { LabelConstraint, Rule } from '../../../engines/placement/model/rule';
 import type { StoreLabel } from '../../../engines/placement/model/store';
 import { engineKey, labelValueIn } from '../../../engines/placement/store/label';
-import { isWithinZone } from '../../../input/cluster/level-names';
-import { domainOf } from '../../../model/description/nodes';
-import { storeLabels } from '../../../model/description/stores';
+import { isMachineLevel, isWithinZone } from '../../../input/cluster/level-names';
+import { domainOf, type Node } from '../../../model/description/nodes';
+import { type DescribedStore, storeLabels } from '../../../model/description/stores';
 import type { Action } from '../../actions/action';
 import { deleteLabel, setLabel } from '../../actions/pd-labels';
 import { storeNameOf } from '../../actions/tiup';
@@ -24,6 +25,10 @@ const namedByPolicy: RefusalKind = {
 
 const labelsReverted = tr(
   'The restart gives {names} the labels of the file again, and PD may then move data. To keep PD’s labels, write them into the new file.',
+);
+
+const assumedLocation = tr(
+  'The location of {names} is {location}, like that of the stores that stay. No file says so: if it is another, correct the commands.',
 );
 
 /** Returns each relabelled store as PD has it, together with its new labels. */
@@ -52,9 +57,65 @@ export function onlyAddsLabels(runbook: Runbook): boolean {
   );
 }
 
+/** Returns the stores that the change removes later, and that still serve. The wanted files have no labels for them. */
+function leavingStores(runbook: Runbook): DescribedStore[] {
+  const ids = new Set(runbook.presentInstances(runbook.difference.removed).map(({ id }) => id));
+  return runbook.cluster.stores.filter(({ node, state }) => ids.has(node.id) && state === 'Up');
+}
+
 /**
- * Returns the actions that give the stores their new labels with pd-ctl. The wanted files have no labels for a leaving
- * store. It gets a new label if all relabelled stores agree on the value, as they do on their city.
+ * Returns a leaving store's labels for the levels that the change introduces. Without them, PD would count the store as
+ * being in the same location as every other. The store takes the value of the relabelled stores in its location, if
+ * they agree. Stores whose location no file gives count as being in one location, as they do for PD today.
+ */
+function newLevelLabels(runbook: Runbook, { node, store }: DescribedStore): StoreLabel[] {
+  const { today, wanted } = runbook.sides;
+  const staying = relabelledStores(runbook);
+  return wanted.description.levels.flatMap((key) => {
+    if (today.description.levels.includes(key) || labelValueIn(store.labels, key) !== '') return [];
+    const locationOf = (one: Node) => (isMachineLevel(key) ? one.machine : domainOf(one, key));
+    const [agreed, other] = new Set(
+      staying.flatMap(({ described, labels }) =>
+        locationOf(described.node) === locationOf(node) ? labelValueIn(labels, key) || [] : [],
+      ),
+    );
+    // PD takes no colon in a label, so an IPv6 address gets hyphens.
+    const machineName = isMachineLevel(key)
+      ? node.machineName.replace(/:+/g, '-').replace(/^-|-$/g, '')
+      : undefined;
+    const value = (other === undefined ? agreed : undefined) ?? domainOf(node, key) ?? machineName;
+    return value === undefined ? [] : { key, value };
+  });
+}
+
+function setLabels(runbook: Runbook, described: DescribedStore, labels: readonly StoreLabel[]): Action[] {
+  return labels
+    .filter(({ key, value }) => labelValueIn(described.store.labels, key) !== value)
+    .map((label) => setLabel(storeNameOf(described, runbook.state.topology), label));
+}
+
+/** Returns the actions that give the leaving stores their labels for new levels with pd-ctl, which needs no restart. */
+export function labelLeavingStores(runbook: Runbook): Action[] {
+  return leavingStores(runbook).flatMap((store) => setLabels(runbook, store, newLevelLabels(runbook, store)));
+}
+
+/** Returns the preconditions of `labelLeavingStores`: the locations that no file gives. */
+export function assumedLocations(runbook: Runbook): Message[] {
+  const guesses = leavingStores(runbook).flatMap((store) => {
+    const labels = newLevelLabels(runbook, store).filter(
+      ({ key }) => !isMachineLevel(key) && domainOf(store.node, key) === undefined,
+    );
+    const location = labels.map(({ key, value }) => `${key}=${value}`).join(',');
+    return location === '' ? [] : { id: store.node.id, location };
+  });
+  return [...groupBy(guesses, ({ location }) => location)].map(([location, stores]) =>
+    message(assumedLocation, { names: runbook.names(stores), location }),
+  );
+}
+
+/**
+ * Returns the actions that give the stores their new labels with pd-ctl. A leaving store also gets a new label if all
+ * relabelled stores agree on the value, as they do on their city.
  */
 export function setLabelsInPd(runbook: Runbook): Action[] {
   const staying = relabelledStores(runbook);
@@ -66,18 +127,14 @@ export function setLabelsInPd(runbook: Runbook): Action[] {
           labelValueIn(labels, key) === value && labelValueIn(described.store.labels, key) === '',
       ),
   );
-  const leavingIds = new Set(runbook.presentInstances(runbook.difference.removed).map(({ id }) => id));
-  const leaving = runbook.cluster.stores
-    .filter(({ node, state }) => leavingIds.has(node.id) && state === 'Up')
-    .map((described) => ({
-      described,
-      labels: common.map(({ key, value }) => ({ key, value: domainOf(described.node, key) ?? value })),
-    }));
-  return [...staying, ...leaving].flatMap(({ described, labels }) =>
-    labels
-      .filter(({ key, value }) => labelValueIn(described.store.labels, key) !== value)
-      .map((label) => setLabel(storeNameOf(described, runbook.state.topology), label)),
-  );
+  const leaving = leavingStores(runbook).map((described) => {
+    const ofLevels = newLevelLabels(runbook, described);
+    const others = common
+      .filter(({ key }) => labelValueIn(ofLevels, key) === '')
+      .map(({ key, value }) => ({ key, value: domainOf(described.node, key) ?? value }));
+    return { described, labels: [...ofLevels, ...others] };
+  });
+  return [...staying, ...leaving].flatMap(({ described, labels }) => setLabels(runbook, described, labels));
 }
 
 /** Returns the actions that delete old labels from PD. Removing a label from the file does not remove it from PD. */

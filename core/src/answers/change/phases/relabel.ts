@@ -7,7 +7,14 @@ import { countedNodes } from '../difference/phrases';
 import { sparesOne } from '../judge/restarts';
 import type { Draft, Runbook, StepKind } from '../runbook';
 import { followsRules } from '../state';
-import { deleteStaleLabels, onlyAddsLabels, setLabelsInPd, widenedRules } from './labels';
+import {
+  assumedLocations,
+  deleteStaleLabels,
+  labelLeavingStores,
+  onlyAddsLabels,
+  setLabelsInPd,
+  widenedRules,
+} from './labels';
 import { addConfiguringStep, rulesStep } from './placement-steps';
 import { restartStep } from './server-settings';
 
@@ -60,7 +67,12 @@ function restartDraft(runbook: Runbook): Draft {
   return {
     kind: relabelStep,
     args: { nodes: isMixed ? 'TiKV, TiFlash' : countedNodes(runbook.difference, relabelled) },
-    commands: [...runbook.deployer.edit({ relabelled }, relabelled), pdCommand('store')],
+    before: assumedLocations(runbook),
+    commands: [
+      ...labelLeavingStores(runbook),
+      ...runbook.deployer.edit({ relabelled }, relabelled),
+      pdCommand('store'),
+    ],
     operations: runbook.restart(relabelled),
     at: relabelled.map(({ head }) => head),
   };
@@ -81,7 +93,11 @@ export function relabel(runbook: Runbook, waits: boolean): void {
     const edits = isPostponed ? [] : runbook.deployer.edit({ relabelled }, []);
     const commands = [...setLabelsInPd(runbook), ...edits, pdCommand('store')];
     const at = relabelled.map(({ head }) => head);
-    addConfiguringStep(runbook, { kind: labelOnlineStep, args: {}, commands, at }, waits);
+    addConfiguringStep(
+      runbook,
+      { kind: labelOnlineStep, args: {}, before: assumedLocations(runbook), commands, at },
+      waits,
+    );
   } else addConfiguringStep(runbook, restartDraft(runbook), waits);
 }
 

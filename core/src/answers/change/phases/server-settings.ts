@@ -24,6 +24,7 @@ import { expiredMetrics } from '../classes/retention';
 import type { Edits } from '../deployer';
 import { apiConditions, apiUndo } from '../procedures/api-version';
 import { encryptionConditions, encryptionUndo } from '../procedures/encryption';
+import { withChangefeedsPaused } from '../procedures/ticdc-architecture';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
 
 export const restartStep: StepKind = {
@@ -125,12 +126,14 @@ export function addServerSettingsStep(runbook: Runbook, role: Role, difference =
     affected.some(deployer.restartsOnEdit);
   // A restart does not set a system variable, so those statements are needed in any case.
   if (needsRestart)
-    addEditStep(
-      runbook,
-      restartStep,
-      affected,
-      { settings, fields, manifests },
-      settings.flatMap((change) => variableStatements(runbook, change) ?? []),
+    withChangefeedsPaused(runbook, settings, () =>
+      addEditStep(
+        runbook,
+        restartStep,
+        affected,
+        { settings, fields, manifests },
+        settings.flatMap((change) => variableStatements(runbook, change) ?? []),
+      ),
     );
   else
     addOnline(

@@ -3,7 +3,6 @@
 import type { Role } from '../../../base/facts/roles';
 import { type Arguments, type Message, tr, type Wording } from '../../../base/messages/message';
 import type { Place } from '../../../base/text/tree/node';
-import { isAssumedLeaving } from '../../../input/cluster/as-running';
 import type { Node } from '../../../model/description/nodes';
 import { copiesUnder, mainRulesOf } from '../../../model/description/placement/main-rules';
 import { holdsRegions, refusedLabelKeys } from '../../../model/description/stores';
@@ -44,7 +43,9 @@ const refusals = {
     reason: tr(
       '{subject} has `offline: true`, so it is assumed to be leaving. Two stores of one Region would leave together.',
     ),
-    instead: tr('Give a dump of `pd-ctl store` with --state. If the store is leaving, take it out of the new file.'),
+    instead: tr(
+      'Give a dump of `pd-ctl store` with --state. If the store is leaving, take it out of the new file.',
+    ),
   },
   alreadyMember: {
     reason: tr('{subject} is a PD member already, and only the old file lacks it. A scale-out would fail.'),
@@ -114,8 +115,7 @@ export function obstacleTo(
   const isDoubtful = ({ id }: Node) => deadNodes.doubtful.some((node) => node.id === id);
   const isOffline = ({ id }: Node) =>
     sides.today.description.stores.some(({ node, state }) => node.id === id && state === 'Offline');
-  const isMarked = ({ id }: Node) =>
-    difference.before.instances.some((one) => one.id === id && isAssumedLeaving(difference.before, one));
+  const isMarked = ({ id }: Node) => sides.today.description.assumedLeaving.includes(id);
   const { maxReplicas, strictlyMatchLabel, locationLabels } = cluster.view.config.replication;
   const reducesLiveCopies =
     hasRole('tikv', [...restarts, ...leaves]) ||

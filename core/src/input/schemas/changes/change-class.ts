@@ -7,7 +7,7 @@
 import { cached } from '../../../base/collections/maps';
 
 /** Changes that take several steps in a fixed order. */
-export type Procedure = 'api-version' | 'encryption' | 'tls' | 'tiflash-bucket';
+export type Procedure = 'api-version' | 'encryption' | 'tls' | 'tiflash-bucket' | 'ticdc-architecture';
 
 /** The reason why a value can never change. */
 export type ImmutabilityReason =

@@ -88,9 +88,9 @@ export const tiproxyRows = (): ChangeRows => [
 const ticdcManual = 'docs: ticdc-server-config';
 
 export const ticdcRows = (): ChangeRows => [
-  // The changefeeds are stored under `cluster-id`. TiCDC's old and new architectures (`newarch`) cannot share them.
+  // The changefeeds are stored under `cluster-id`.
   ['cluster-id', neverChanges('peers', ticdcManual)],
-  ['newarch', neverChanges('peers', 'docs: ticdc-architecture')],
+  ['newarch', procedure('ticdc-architecture', 'docs: ticdc-architecture')],
   ['addr advertise-addr', passedAsFlag('identity')],
   ['security.ca-path security.cert-path security.key-path', clusterTls()],
   ['security.cert-allowed-cn', restart(clusterTlsManual, 'common-names')],

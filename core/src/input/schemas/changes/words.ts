@@ -33,6 +33,9 @@ export const procedureExplanations: Readonly<Record<Procedure, Template>> = {
   'tiflash-bucket': tr(
     'A restart alone cannot change {subject}: TiFlash’s data stays at the old place in S3.',
   ),
+  'ticdc-architecture': tr(
+    'A restart alone cannot change {subject}: all TiCDC nodes must switch together, while the changefeeds are paused.',
+  ),
 };
 
 /** The explanation of each exception, in which a restart is enough after all. */
