@@ -7,7 +7,7 @@ import { groupBy } from '../../base/collections/maps';
 import { copyInFlow, copyLines, type Replace } from '../../base/text/edit/copy-yaml';
 import { appendYaml, setPath } from '../../base/text/edit/edit';
 import { flowText, stringText } from '../../base/text/edit/render';
-import type { Edit, MapNode } from '../../base/text/tree/node';
+import type { Edit, MapNode, YamlNode } from '../../base/text/tree/node';
 import { asMap, entries, find } from '../../base/text/tree/walk';
 import { undeployedStores } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
@@ -74,7 +74,7 @@ function addServers({ root, scaleOutRoot }: Cluster, machines: readonly NewMachi
     const copies = (isFlow: boolean) =>
       sectionMachines.flatMap((machine) =>
         machine.processes.map((server) => {
-          const yamlNode = server.like?.node;
+          const yamlNode = withoutOfflineMark(server.like?.node);
           if (yamlNode === undefined)
             return isFlow
               ? [flowText(firstServer(machine))]
@@ -93,6 +93,14 @@ function addServers({ root, scaleOutRoot }: Cluster, machines: readonly NewMachi
     if (entry !== undefined) return [{ at: entry, newText: inFlow }];
     return appendYaml(top, [top.flow ? [inFlow] : [`${section}:`, ...items.map((item) => `  - ${item}`)]]);
   });
+}
+
+/** Returns an entry without TiUP's `offline`, so that the copy of a leaving store does not count as leaving. */
+function withoutOfflineMark(node: YamlNode | undefined): YamlNode | undefined {
+  const map = asMap(node);
+  return map === undefined || find(map, 'offline') === undefined
+    ? node
+    : { ...map, pairs: entries(map).filter(({ key }) => key.text !== 'offline') };
 }
 
 /** Returns the topology entry of a machine that has no template to copy. */

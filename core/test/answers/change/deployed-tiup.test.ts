@@ -58,7 +58,7 @@ table('TiCDC’s new architecture', [
     cdc('v8.5.4', ', config: { newarch: true }'),
     ['refused', 'together'],
   ],
-  ['is not switched off', switched(), cdc(), ['refused', 'together']],
+  ['is not switched off', switched(), cdc(), ['refused', 'back to the old one']],
   ['needs its program', cdc('v8.5.1'), switched(cdc('v8.5.1')), ['refused', 'change the program']],
   [
     'needs no pause for the first TiCDC',
@@ -86,9 +86,9 @@ table('a move from one zone to three', [
     threeZones,
     [
       'before: The location of 10.0.1.12:20160 and 10.0.1.13:20160 is zone=z1',
-      '10.0.1.12:20160) zone z1',
-      '10.0.1.12:20160) host 10.0.1.12',
-      '10.0.1.13:20160) zone z1',
+      '10.0.1.12:20160)" zone z1',
+      '10.0.1.12:20160)" host 10.0.1.12',
+      '10.0.1.13:20160)" zone z1',
       'tiup reload -N 10.0.1.11:20160',
       'location-labels',
     ],
@@ -97,6 +97,6 @@ table('a move from one zone to three', [
     'takes a location from the plan file',
     beside({ 'topology.plan.yaml': plan }, oneZone),
     threeZones,
-    ['The location of 10.0.1.13:20160 is', '10.0.1.12:20160) zone west'],
+    ['The location of 10.0.1.13:20160 is', '10.0.1.12:20160)" zone west'],
   ],
 ]);

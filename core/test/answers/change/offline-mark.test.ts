@@ -1,5 +1,8 @@
 import { strict as assert } from 'node:assert';
+import { size } from '#core/commands/size';
 import { absentNodes } from '#core/model/description/absent-nodes';
+import { describeCluster } from '#core/model/description/describe';
+import { openWorkspace } from '#core/workspace/workspace';
 import { adding, base, beside, table } from './table';
 import { inputFiles, opened, storeDump } from './written';
 
@@ -79,13 +82,6 @@ table('a store that the new file lacks', [
 ]);
 
 describe('the leaving stores before and after a change', () => {
-  const display = (status: string) =>
-    [
-      'ID  Role  Host  Ports  OS/Arch  Status  Data Dir  Deploy Dir',
-      '--  ----  ----  -----  -------  ------  --------  ----------',
-      `${host}:20160  tikv  ${host}  20160/20180  linux/x86_64  ${status}  /data  /deploy`,
-      'Total nodes: 1',
-    ].join('\n');
   for (const [name, today, wanted, leaving, assumed] of [
     ['a mark', marked, base, 1, 1],
     ['a mark in meta.yaml', meta(marked), base, 1, 1],
@@ -99,7 +95,6 @@ describe('the leaving stores before and after a change', () => {
       0,
     ],
     ['Offline in a dump', dumped(marked, 'Offline'), base, 1, 0],
-    ['Up in the output of display', beside({ 'state/display.txt': display('Up') }, marked), marked, 0, 0],
   ] as const)
     it(`${name}: ${leaving}, of which ${assumed} are assumed`, () => {
       const { sides } = opened({ today: inputFiles(today), wanted: inputFiles(wanted) });
@@ -109,4 +104,20 @@ describe('the leaving stores before and after a change', () => {
           [leaving, assumed],
         );
     });
+});
+
+it('takes the state in the output of display over the mark', () => {
+  const nodes = [{ component: 'tikv', address: `${host}:20160`, state: 'Up' }] as const;
+  const [cluster] = openWorkspace([...inputFiles(marked), { path: 'display.txt', text: '', nodes }]).clusters;
+  assert.ok(cluster);
+  assert.equal(absentNodes(describeCluster(cluster)).leaving.size, 0);
+});
+
+describe('the answers on a marked store without a workload', () => {
+  it('`size` finds no shortage, and names the assumption', () => {
+    const sized = size(inputFiles(marked), { language: 'en' });
+    assert.ok(sized.ok);
+    assert.notEqual(sized.result.outcome.status, 'failed');
+    assert.match(JSON.stringify(sized.result.assumptions), /assumed to be leaving/);
+  });
 });

@@ -70,6 +70,9 @@ describe('pasted output with a fault', () => {
   for (const [name, text, pattern] of warnings)
     it(`warns of ${name}`, () => assert.match(warningsOf(text).join(), pattern));
 
+  it('takes the exit code that TiUP prints after its JSON as a part of the output', () =>
+    assert.deepEqual(readPasted(`${shownJson}\n{"exit_code":0}\n`), readPasted(shownJson)));
+
   const others = {
     nothing: '',
     'a topology': 'global:\n  user: tidb\ntikv_servers:\n  - host: a\n',

@@ -10,7 +10,7 @@ import { immutabilityExplanations, procedureExplanations } from '../../../input/
 import type { Difference } from '../../../model/difference/difference';
 import { isPersistedByPd, type SettingChange } from '../../../model/difference/settings';
 import { isPartOfApiSwitch } from '../procedures/api-version';
-import { isPlannedSwitch, manualSwitch, switchesArchitecture } from '../procedures/ticdc-architecture';
+import { switchRefusal } from '../procedures/ticdc-architecture';
 import type { Phase, RefusalKind } from '../runbook';
 import { keysByHazard } from './hazards';
 
@@ -70,8 +70,8 @@ export const refuseByClass: Phase = (runbook) => {
     const { changeClass, key, at } = setting;
     if (isPartOfApiSwitch(setting, runbook.difference)) continue;
     if (changeClass?.how === 'never') runbook.refuse(refusalFor(changeClass.because), key, {}, at);
-    if (switchesArchitecture(setting) && !isPlannedSwitch(setting, runbook.difference))
-      runbook.refuse(manualSwitch, key, {}, at);
+    const ticdcRefusal = switchRefusal(setting, runbook.difference);
+    if (ticdcRefusal !== undefined) runbook.refuse(ticdcRefusal, key, {}, at);
     if (changeClass?.how === 'procedure' && changeClass.procedure === 'api-version')
       runbook.refuse(
         { reason: procedureExplanations[changeClass.procedure], instead: newCluster },

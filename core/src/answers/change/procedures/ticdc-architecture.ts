@@ -35,15 +35,20 @@ const largeTransactions = tr(
   'TiCDC’s new architecture may run out of memory on very large transactions, and needs other settings for splitting tables. Read “TiCDC New Architecture” in TiDB’s documentation first.',
 );
 
-export const manualSwitch: RefusalKind = {
+const noWayBack: RefusalKind = {
+  reason: tr('TiDB’s documentation gives no steps from TiCDC’s new architecture back to the old one.'),
+  instead: tr('Keep it as it is, or change it by hand in a maintenance window, while the changefeeds are paused.'),
+};
+
+const manualSwitch: RefusalKind = {
   reason: procedureExplanations['ticdc-architecture'],
   instead: tr(
-    'Regionwise plans only switching it on, for all TiCDC nodes, with TiUP and v8.5.4 or later. Otherwise do it by hand: pause the changefeeds, change the program and the setting, and resume.',
+    'Regionwise plans it only for all TiCDC nodes, with TiUP and v8.5.4 or later. Otherwise do it by hand: pause the changefeeds, change the program and the setting, and resume.',
   ),
 };
 
 /** Returns true if the setting changes TiCDC's architecture. A missing value counts as false. */
-export function switchesArchitecture({ changeClass, before, after }: SettingChange): boolean {
+function switchesArchitecture({ changeClass, before, after }: SettingChange): boolean {
   return (
     changeClass?.how === 'procedure' &&
     changeClass.procedure === 'ticdc-architecture' &&
@@ -52,22 +57,24 @@ export function switchesArchitecture({ changeClass, before, after }: SettingChan
 }
 
 /**
- * Returns true if the steps cover this switch. The manual gives none for the way back, and an older release needs a
- * patched program. A node that leaves would keep the old architecture beside the new one.
+ * Returns the refusal for a switch that the steps do not cover. An older release needs a patched program, and a node
+ * that leaves would keep the old architecture beside the new one.
  */
-export function isPlannedSwitch(
+export function switchRefusal(
   setting: SettingChange,
   { before, after, kept, settings }: Difference,
-): boolean {
+): RefusalKind | undefined {
+  if (!switchesArchitecture(setting)) return undefined;
+  if (setting.after !== 'true') return noWayBack;
   const switched = new Set(settings.filter(switchesArchitecture).flatMap(({ instances }) => instances));
   const staying = kept.filter(({ role }) => role === 'ticdc');
-  return (
+  const isPlanned = (
     after.kubernetes === undefined &&
-    setting.after === 'true' &&
     setting.catalogueEntry?.presence(after.version.value) === 'present' &&
     staying.length === before.instances.filter(({ role }) => role === 'ticdc').length &&
     staying.every((node) => switched.has(node))
   );
+  return isPlanned ? undefined : manualSwitch;
 }
 
 /** Calls `addRestart`. If the settings switch the architecture, the changefeeds are paused around that step. */

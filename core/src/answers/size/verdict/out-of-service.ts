@@ -50,6 +50,10 @@ export function withOutOfService<Order extends CountedOrder>(
     absent.filter((node) => absentNodes(cluster).silent.has(node)).length,
   ];
   if (count === 0) return order;
+  // Without a load, the needed count is just today's. Stores that are being removed fall short of it on purpose.
+  const minCount = component === 'tikv' ? cluster.view.config.replication.maxReplicas : 1;
+  if (order.because === null && down === 0 && present - count >= minCount)
+    return { ...order, outOfService: { count, down, month: null } };
   // `lacksNodes` does not cover PD, which is sized by its quorum, so PD's count is compared directly.
   const lacksNodesIn = (month: number) =>
     component === 'pd'
