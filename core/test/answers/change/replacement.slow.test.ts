@@ -95,7 +95,7 @@ table('the steps that replace stores', [
         `remove a store that is ${state} first, without a weight`,
         dumped(state),
         cluster({ net: 2 }),
-        ['scale-in -N 10.0.1.3:20160', 'until_drained 1 2'],
+        ['10.0.1.3:20160 is Tombstone', 'until_drained 1 2'],
         ['store weight 3'],
       ] as const,
   ),

@@ -37,7 +37,9 @@ const largeTransactions = tr(
 
 const noWayBack: RefusalKind = {
   reason: tr('TiDB’s documentation gives no steps from TiCDC’s new architecture back to the old one.'),
-  instead: tr('Keep it as it is, or change it by hand in a maintenance window, while the changefeeds are paused.'),
+  instead: tr(
+    'Keep it as it is, or change it by hand in a maintenance window, while the changefeeds are paused.',
+  ),
 };
 
 const manualSwitch: RefusalKind = {
@@ -68,12 +70,11 @@ export function switchRefusal(
   if (setting.after !== 'true') return noWayBack;
   const switched = new Set(settings.filter(switchesArchitecture).flatMap(({ instances }) => instances));
   const staying = kept.filter(({ role }) => role === 'ticdc');
-  const isPlanned = (
+  const isPlanned =
     after.kubernetes === undefined &&
     setting.catalogueEntry?.presence(after.version.value) === 'present' &&
     staying.length === before.instances.filter(({ role }) => role === 'ticdc').length &&
-    staying.every((node) => switched.has(node))
-  );
+    staying.every((node) => switched.has(node));
   return isPlanned ? undefined : manualSwitch;
 }
 

@@ -40,9 +40,9 @@ describe('a state between two sound ends is a risk', () => {
       'survive host',
     ],
     [
-      'a leaving store lacks a new level',
+      'a leaving store lacks a new level, on which the others differ',
       adding('tikv_servers', '{ host: 10.0.1.9, config: { server.labels: { zone: z1, host: h9 } } }'),
-      base.replaceAll(', host: z', ', machine: z').replace('[zone, host]', '[zone, machine]'),
+      base.replace(/host: (z\dh\d)/g, 'rack: $1, $&').replace('[zone, host]', '[zone, rack, host]'),
       'labels/missing-level',
     ],
   ];
