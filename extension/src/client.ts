@@ -221,7 +221,9 @@ export class Session implements Disposable {
       documentSelector,
       initializationOptions,
       outputChannel: this.output,
-      markdown: { isTrusted: { enabledCommands: [commands.showReport, commands.explainRule] } },
+      markdown: {
+        isTrusted: { enabledCommands: [commands.showReport, commands.explainRule, commands.measureSample] },
+      },
       middleware: {
         ...synchronization,
         provideCompletionItem: async (document, position, context, token, next) =>

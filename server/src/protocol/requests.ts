@@ -357,6 +357,8 @@ export const commands = {
   playScenario: 'regionwise.playScenario',
   /** Takes `[uri, key, cluster, 'alone']`, and asks only for `key`. Without `alone`, VS Code shows it in the whole form. */
   sizeCluster: 'regionwise.sizeCluster',
+  /** Takes `[uri: string, cluster?: string]`. The user chooses a schema and a sample of rows, which update the plan. */
+  measureSample: 'regionwise.measureSample',
   /** Takes `[uri: string]`. The default is the active document. */
   createPlan: 'regionwise.createPlan',
   /** Takes `[uri: string]` of an empty document to fill. Without `uri`, new files are created. */

@@ -4,6 +4,7 @@ import { commands } from '../../protocol/requests';
 import { compareDeployed } from '../commands/compare-deployed';
 import { createPlan } from '../commands/create-plan';
 import { explainRule } from '../commands/explain-rule';
+import { measureSample } from '../commands/measure-sample';
 import { newScenario } from '../commands/new-scenario';
 import { design, newTopology } from '../commands/new-topology';
 import { runScenario } from '../commands/run-scenario';
@@ -23,6 +24,7 @@ const commandHandlers: Readonly<Record<(typeof commands)[keyof typeof commands],
   [commands.playScenario]: runScenario,
   [commands.explainRule]: explainRule,
   [commands.sizeCluster]: sizeCluster,
+  [commands.measureSample]: measureSample,
   [commands.createPlan]: createPlan,
   [commands.newTopology]: newTopology,
   [commands.design]: design,
