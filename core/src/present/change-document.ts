@@ -8,7 +8,7 @@ import { printDuration } from '../base/units/print';
 import type { Interval } from '../base/units/quantity';
 import type { ChangedLine, ChangeResult, ChangeStep } from '../model/results/proposal/change-result';
 import type { Summary } from './summary';
-import { codeBlock, summaryMarkdown } from './summary-markdown';
+import { codeBlock, commandsMarkdown, summaryMarkdown } from './summary-markdown';
 
 /** The headings of the checklist. The output in the terminal uses them too. */
 export const changeHeadings = {
@@ -76,7 +76,7 @@ export function changeDocument(
     const checklistLines = [
       ...step.before.map((text) => `- [ ] ${labelled(heading('before'), text)}`),
       `- [ ] **${heading('run')}**`,
-      ...codeBlock(step.commands)
+      ...commandsMarkdown(step.commands, language)
         .split('\n')
         .map((line) => `  ${line}`),
       `- [ ] ${labelled(heading('waitFor'), step.waitFor)}`,
@@ -89,9 +89,13 @@ export function changeDocument(
       ...result.rollback
         .filter(({ n }) => n === step.n)
         .map(({ commands }) =>
-          [`<details><summary>${heading('undo')}</summary>`, '', codeBlock(commands), '', '</details>'].join(
-            '\n',
-          ),
+          [
+            `<details><summary>${heading('undo')}</summary>`,
+            '',
+            commandsMarkdown(commands, language),
+            '',
+            '</details>',
+          ].join('\n'),
         ),
       stepFacts(step, language)
         .map(([label, text]) => `> ${labelled(label, text)}`)

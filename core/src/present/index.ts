@@ -1,5 +1,6 @@
 /** Exports the renderers of results for people and tools: summaries, Markdown, SARIF and baselines. */
 
+export { nextBlock, pasteBlocks } from '../answers/actions/questions';
 export {
   type Baseline,
   baselineOf,

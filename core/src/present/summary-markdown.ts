@@ -1,5 +1,6 @@
 /** Renders the summary of any answer as Markdown, for hovers, runbooks and pull requests. */
 
+import { nextBlock, pasteBlocks } from '../answers/actions/questions';
 import { type Language, type Template, tr, translate } from '../base/messages/message';
 import { punctuation } from '../base/messages/punctuation';
 import { sanitize, sanitizeLine } from '../base/messages/sanitize';
@@ -59,6 +60,13 @@ export function codeBlock(lines: readonly string[], syntax = 'sh'): string {
   return lines.length === 0 ? '' : `${fence}${syntax}\n${text}\n${fence}`;
 }
 
+/** Returns commands as code blocks that can each be pasted at once. */
+export function commandsMarkdown(commands: readonly string[], language: Language): string {
+  return pasteBlocks(commands)
+    .map((block) => codeBlock(block))
+    .join(`\n\n${translate(nextBlock, language)}\n\n`);
+}
+
 function joinParagraphs(texts: readonly string[]): string {
   return texts.filter((text) => text !== '').join('\n\n');
 }
@@ -103,7 +111,7 @@ function stepMarkdown(
   const text = unless === undefined ? title : title + sentenceSeparator + unless;
   return joinParagraphs([
     `**${translate(label, language)}**${colon}${inlineMarkdown(text)}`,
-    codeBlock([...setup, ...commands]),
+    commandsMarkdown([...setup, ...commands], language),
   ]);
 }
 

@@ -6,7 +6,7 @@
 import { type Language, punctuation, type Template, tr, translate } from '#core/base';
 import type { ChangedLine, ChangeResult, ChangeStep } from '#core/model';
 import { changeHeadings, changeSummary, maxLinksPerStep, stepFacts } from '#core/present';
-import { commandBlock, setupBlock } from './command';
+import { commandBlocks, setupBlock } from './command';
 import { placeLink } from './links';
 import { html, type Markup, prose } from './markup';
 import { wholePage } from './page';
@@ -31,7 +31,7 @@ ul { padding-left: 20px; list-style: disc; }
 ul.diff { margin: 12px 0; padding: 0; list-style: none; font: 13px/1.6 var(--mono); white-space: pre-wrap; }
 label { display: flex; gap: 8px; align-items: baseline; margin: 6px 0; cursor: pointer; }
 :checked + span { color: var(--faint); text-decoration: line-through; }
-.command { margin-left: 28px; }
+.command, .then { margin-left: 28px; }
 dl { display: grid; grid-template-columns: auto 1fr; gap: 2px 14px; margin: 6px 0; font-size: 13px; }
 dt { color: var(--faint); }
 dd { margin: 0; }
@@ -73,9 +73,9 @@ function stepSection(step: ChangeStep, rollback: readonly string[] | undefined, 
     html`<label><input type="checkbox"><span><b>${translate(label, language)}</b>${text && punctuation(language).colon + text}</span></label>`;
   return html`<section><h2>${step.n}. ${step.title}</h2>${changedLineLinks(step.lines)}
 ${step.before.map((text) => checkbox(messages.before, text))}
-${checkbox(messages.run)}${commandList(step.commands, language)}
+${checkbox(messages.run)}${commandBlocks(step.commands, language)}
 ${checkbox(messages.waitFor, step.waitFor)}
-<details><summary>${translate(messages.facts, language)}</summary><dl>${stepFacts(step, language).map(([label, text]) => html`<dt>${label}</dt><dd>${text}</dd>`)}</dl>${commandList(rollback ?? [], language)}</details></section>`;
+<details><summary>${translate(messages.facts, language)}</summary><dl>${stepFacts(step, language).map(([label, text]) => html`<dt>${label}</dt><dd>${text}</dd>`)}</dl>${commandBlocks(rollback ?? [], language)}</details></section>`;
 }
 
 /** Returns links to the first few changed lines of the files. */
@@ -88,8 +88,4 @@ function changedLineLinks(lines: readonly ChangedLine[]): Markup {
 
 function bulletList(items: readonly string[]): Markup {
   return html`<ul>${items.map((item) => html`<li>${prose(item)}</li>`)}</ul>`;
-}
-
-function commandList(commands: readonly string[], language: Language): Markup[] {
-  return commands.map((command) => commandBlock(command, language));
 }

@@ -1,6 +1,7 @@
 /** This module draws shell commands in a page, with their copy buttons and the fields for their variables. */
 
 import { type Language, type Template, tr, translate } from '#core/base';
+import { nextBlock, pasteBlocks } from '#core/present';
 import { tabLink, type View } from './links';
 import { html, type Markup } from './markup';
 
@@ -51,6 +52,14 @@ export function commandButton(command: string, view: View): Markup {
     return html`<button type="button" class="act" data-simulate="${failedDomain}"${cluster && html` data-cluster="${cluster}"`} hidden>${translate(messages.simulate, language)}</button>`;
   const tab = command.startsWith('regionwise size') ? 'capacity' : 'findings';
   return tabLink(tab, `${translate(messages[tab], language)} ›`, view);
+}
+
+/** Returns the commands in the blocks that can each be pasted at once. */
+export function commandBlocks(commands: readonly string[], language: Language): Markup[] {
+  return pasteBlocks(commands).map(
+    (block, index) =>
+      html`${index === 0 ? undefined : html`<p class="note then">${translate(nextBlock, language)}</p>`}${commandBlock(block.join('\n'), language)}`,
+  );
 }
 
 /** Returns a shell command with a copy button. The button needs the page's script. */

@@ -4,6 +4,7 @@
  */
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
+import type { SshLogin } from '../../input/cluster/cluster';
 import type { Description } from '../../model/description/describe';
 import type { KubernetesObjects } from '../../model/difference/kubectl-objects';
 import type { MasterKey } from './encryption/master-key';
@@ -25,6 +26,7 @@ export interface ClusterAccess {
   readonly tidbAddress?: string;
   /** True if the components accept only TLS with a client certificate. */
   readonly hasTls?: boolean;
+  readonly sshLogin?: SshLogin | undefined;
 }
 
 /** The model of everything that commands can change in a cluster. */
@@ -84,8 +86,8 @@ export interface Action {
 /** Describes what an action destroys and no command can restore. */
 export interface Loss {
   readonly destroys: Message;
-  /** True if files on a disk are destroyed. */
-  readonly isData?: true;
+  /** Set if files on a disk are destroyed. It names their owner, such as `Grafana`. */
+  readonly dataOf?: string;
   /** True if the user can note the old value before the step and set it again by hand. */
   readonly isNoted?: true;
 }

@@ -265,7 +265,10 @@ export function deleteStatefulSet(pods: PodWorkload, podsAre: 'gone' | 'kept'): 
 export function deleteClaims(pods: PodWorkload): Action {
   return {
     ...workloadAction(pods, (access) => kubectl(access, 'delete', `pvc -l ${selector(pods)}`)),
-    undo: () => ({ destroys: message(messages.claims, { name: statefulSetName(pods) }), isData: true }),
+    undo: () => ({
+      destroys: message(messages.claims, { name: statefulSetName(pods) }),
+      dataOf: statefulSetName(pods),
+    }),
   };
 }
 

@@ -12,11 +12,11 @@ import { shellWord, wordOrVariable } from './shell';
 
 const dataDeleted = tr('The nodes’ data is deleted.');
 
-function replacing(ids: readonly string[], commands: Action['commands']): Action {
+function replacing(ids: readonly string[], commands: Action['commands'], dataOf = ids[0] ?? 'PD'): Action {
   return {
     commands,
     apply: (state) => ({ state: withRevived(state, ids) }),
-    undo: () => ({ destroys: message(dataDeleted), isData: true }),
+    undo: () => ({ destroys: message(dataDeleted), dataOf }),
   };
 }
 
@@ -52,7 +52,7 @@ export function replaceLostStore(id: string): Action {
 /** Returns an action that deletes an instance of TiDB Operator v2. Its name is generated, so the user supplies it. */
 export function replaceLostInstance(role: string): Action {
   const name = wordOrVariable(`${role.toUpperCase()}_INSTANCE`, '');
-  return replacing([], (access) => [kubectl(access, 'delete', `${role} ${name} --wait=false`)]);
+  return replacing([], (access) => [kubectl(access, 'delete', `${role} ${name} --wait=false`)], role);
 }
 
 /** Deletes a lost Node, whose name the user supplies. Kubernetes then gives up its Pods. */

@@ -115,9 +115,12 @@ const maxListedNodes = 12;
  */
 export function bringBack(ids: readonly string[], forgotten: readonly string[] = []): Action {
   const idsKnownToTiup = ids.filter((id) => !forgotten.includes(id));
-  const systemdStartCommand = (id: string) => {
+  const systemdStartCommand = (id: string, { sshLogin: { user, identityFile } = {} }: ClusterAccess) => {
     const { host, port } = splitHostPort(id);
-    return `ssh -n ${shellWord(host)} sudo systemctl start tikv-${shellWord(port)}`;
+    const login =
+      (identityFile === undefined ? '' : `-i ${identityFile} `) +
+      shellWord(user === undefined ? host : `${user}@${host}`);
+    return `ssh -n ${login} sudo systemctl start tikv-${shellWord(port)}`;
   };
   return {
     commands: (access) => {
@@ -133,7 +136,7 @@ export function bringBack(ids: readonly string[], forgotten: readonly string[] =
       );
       return [
         ...(idsKnownToTiup.length === 0 ? [] : [start]),
-        ...ids.filter((id) => !idsKnownToTiup.includes(id)).map(systemdStartCommand),
+        ...ids.filter((id) => !idsKnownToTiup.includes(id)).map((id) => systemdStartCommand(id, access)),
       ];
     },
     apply: (state) => ({ state: withRevived(state, ids) }),

@@ -9,7 +9,7 @@ import { kubectl } from './kubectl';
 import { tlsFlags } from './pd-ctl';
 import { irreversible } from './processes';
 import { wordOrVariable } from './shell';
-import { tiupCommand } from './tiup';
+import { loginFlags, tiupCommand } from './tiup';
 
 const laterWritesLost = tr('Writes after the backup are lost.');
 
@@ -19,7 +19,7 @@ function tiupRestoreCommands(oldAccess: ClusterAccess): string[] {
   // An empty name prints as `${CLUSTER}`, which is replaced below.
   const access = { ...oldAccess, cluster: '' };
   return [
-    tiupCommand(access, 'deploy', `${version} new-cluster.yaml`),
+    tiupCommand(access, 'deploy', `${version} new-cluster.yaml${loginFlags(access)}`),
     tiupCommand(access, 'start', '--init'),
     `tiup br:${version} restore full --pd "\${NEW_PD:?}" --storage "\${BACKUP:?}"${tlsFlags(access).replace('--cacert', '--ca')}`,
   ].map((command) => command.replaceAll(`\${CLUSTER}`, `\${NEW_CLUSTER:?}`));

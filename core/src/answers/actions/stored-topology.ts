@@ -3,8 +3,8 @@
 import { groupBy } from '../../base/collections/maps';
 import { copyInFlowQuoted } from '../../base/text/edit/copy-yaml';
 import { stringText } from '../../base/text/edit/render';
-import type { Pair, YamlNode } from '../../base/text/tree/node';
-import { asMap, entries, find } from '../../base/text/tree/walk';
+import type { MapNode, Pair, YamlNode } from '../../base/text/tree/node';
+import { asMap, entries, find, mapAt } from '../../base/text/tree/walk';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { configEntries } from '../../input/formats/keys';
 import { decodeUntyped } from '../../input/formats/tiup/decode';
@@ -19,6 +19,8 @@ export interface StoredTopology {
    * `server_configs > tikv`, an instance's id, or `ID > config`. Nested settings are flattened to dotted keys.
    */
   readonly maps: ReadonlyMap<string, YamlValues>;
+  /** The maps of settings by their owner, as they were deployed. TiUP keeps their nesting. */
+  readonly written: ReadonlyMap<string, MapNode | undefined>;
   /** The ids of the stores that were scaled in. TiUP lists these stores until they are pruned. */
   readonly leaving: ReadonlySet<string>;
 }
@@ -28,26 +30,44 @@ const topLevelSections = ['global', 'monitored', 'component_versions', 'componen
 const configMaps = ['config', 'learner_config'];
 export const labelsKey = 'server.labels';
 
-const noTopology: StoredTopology = { servers: new Map(), maps: new Map(), leaving: new Set() };
+const noTopology: StoredTopology = {
+  servers: new Map(),
+  maps: new Map(),
+  written: new Map(),
+  leaving: new Set(),
+};
 
 export function storedTopologyOf({ root, instances, kubernetes }: Cluster): StoredTopology {
   if (kubernetes !== undefined) return noTopology;
   const top = asMap(root);
   const maps = new Map(topLevelSections.map((name) => [name, fieldsOf(find(top, name)?.value)]));
-  for (const { key, value } of pairsIn(find(top, 'server_configs')?.value))
-    maps.set(`server_configs > ${key.text}`, settingsOf(value));
-  return withServers({ ...noTopology, maps }, instances);
+  const written = new Map(
+    pairsIn(find(top, 'server_configs')?.value).map(({ key, value }) => [
+      `server_configs > ${key.text}`,
+      asMap(value),
+    ]),
+  );
+  for (const [owner, settings] of written) maps.set(owner, settingsOf(settings));
+  return withServers({ ...noTopology, maps, written }, instances);
 }
 
 export function withServers(topology: StoredTopology, instances: readonly Instance[]): StoredTopology {
-  const [servers, maps] = [new Map(topology.servers), new Map(topology.maps)];
+  const [servers, maps, written] = [
+    new Map(topology.servers),
+    new Map(topology.maps),
+    new Map(topology.written),
+  ];
   for (const instance of instances) {
     const { id, node } = instance;
     servers.set(id, instance);
     maps.set(id, fieldsOf(node));
-    for (const name of configMaps) maps.set(`${id} > ${name}`, settingsOf(find(asMap(node), name)?.value));
+    for (const name of configMaps) {
+      const settings = mapAt(asMap(node), name);
+      maps.set(`${id} > ${name}`, settingsOf(settings));
+      written.set(`${id} > ${name}`, settings);
+    }
   }
-  return { ...topology, servers, maps };
+  return { ...topology, servers, maps, written };
 }
 
 export function withoutServers(topology: StoredTopology, ids: readonly string[]): StoredTopology {
@@ -75,8 +95,7 @@ function fieldsOf(node: YamlNode | undefined): YamlValues {
 }
 
 /** Returns the settings by dotted key. The labels are joined into one value under `server.labels`. */
-function settingsOf(node: YamlNode | undefined): YamlValues {
-  const map = asMap(node);
+function settingsOf(map: MapNode | undefined): YamlValues {
   const settings = new Map<string, string>();
   const labels = new Map<string, string>();
   for (const { key, value } of map === undefined ? [] : configEntries(map)) {

@@ -1,13 +1,10 @@
 /** Provides the actions of `tiup cluster`. Source: pingcap/tiup, `components/cluster/command` and `pkg/cluster/manager`. */
 
 import { groupBy } from '../../base/collections/maps';
+import { once } from '../../base/collections/remembered';
 import type { Role } from '../../base/facts/roles';
 import { message, type Template, tr } from '../../base/messages/message';
 import { sanitizeLine } from '../../base/messages/sanitize';
-import { hiddenValuesIn } from '../../base/secrets/in-commands';
-import { spansAsWritten } from '../../base/secrets/in-tree';
-import { replaceSpans } from '../../base/secrets/patterns/span';
-import { parseFile } from '../../base/text/parse';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { labelValue } from '../../engines/placement/store/label';
 import type { Instance } from '../../input/cluster/cluster';
@@ -23,6 +20,7 @@ import {
   withEntry,
   withRevived,
 } from './action';
+import { editedLines } from './edited-lines';
 import { checkEncryptedStart, noWayBack, rollbackStateWithKeys } from './encryption/starts';
 import { cancelRemoval, expectStores } from './pd-ctl';
 import { deleteLabel, type NodeStore, withReportedLabels } from './pd-labels';
@@ -43,12 +41,15 @@ const messages = {
 };
 
 /** What a scale-in destroys for good, by role. No other node has this data. */
-const dataLossByRole: Partial<Record<Role, Template>> = {
-  monitoring: tr('Prometheus’s history is deleted. Copy its data directory first.'),
-  grafana: tr('Grafana’s own dashboards and users are deleted. Export them first.'),
-  alertmanager: tr('Alertmanager’s silences on this node are deleted.'),
-  pump: tr('The binlogs on this Pump are lost. Let Drainer read them first.'),
-  drainer: tr('This Drainer’s replication ends. Note its checkpoint first.'),
+const dataLossByRole: Partial<Record<Role, { readonly of: string; readonly text: Template }>> = {
+  monitoring: {
+    of: 'Prometheus',
+    text: tr('Prometheus’s history is deleted. Copy its data directory first.'),
+  },
+  grafana: { of: 'Grafana', text: tr('Grafana’s own dashboards and users are deleted. Export them first.') },
+  alertmanager: { of: 'Alertmanager', text: tr('Alertmanager’s silences on this node are deleted.') },
+  pump: { of: 'Pump', text: tr('The binlogs on this Pump are lost. Let Drainer read them first.') },
+  drainer: { of: 'Drainer', text: tr('This Drainer’s replication ends. Note its checkpoint first.') },
 };
 
 /**
@@ -104,22 +105,17 @@ export interface Reload {
   readonly labels: ReadonlyMap<string, readonly StoreLabel[]>;
 }
 
-/** Returns the YAML text with a placeholder instead of each secret. */
-function withSecretsHidden(key: string, yaml: string): string {
-  const secrets = hiddenValuesIn(parseFile('', yaml).documents[0]?.root, key);
-  return replaceSpans(
-    yaml,
-    secrets.flatMap((secret) => spansAsWritten(secret)),
-    () => '<from your file>',
-  );
-}
-
-/** Returns an action that runs `edit-config`, with the lines to change as comments, and then the optional `reload`. */
-export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): Action {
-  const lines = edits.map(({ owner, key, value }) =>
-    value === undefined ? `- ${owner} > ${key}` : `+ ${owner} > ${key}: ${withSecretsHidden(key, value)}`,
-  );
-  const comments = lines.map((line) => `#   ${sanitizeLine(line)}`);
+/**
+ * Returns an action that runs `edit-config` on the topology of `start`, and then the optional `reload`. The lines to
+ * change are comments above the command, because the editor would take any line that is pasted after it.
+ */
+export function editTopology(start: ClusterState, edits: readonly TopologyEdit[], reload?: Reload): Action {
+  const comments = once(() => {
+    const edited = withTopologyEdits(start, edits).topology;
+    return [...new Set(edits.map(({ owner }) => owner))]
+      .flatMap((owner) => editedLines(owner, start.topology, edited))
+      .map((line) => `#   ${sanitizeLine(line)}`);
+  });
   // `checkEncryptedStart` refuses an edit after which a node could not start on its encrypted data. Its last argument
   // says which nodes restart.
   const apply: Action['apply'] = (state) =>
@@ -131,7 +127,7 @@ export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): A
         ));
   return {
     commands: (access) => [
-      ...(lines.length === 0 ? [] : [[tiupCommand(access, 'edit-config'), ...comments].join('\n')]),
+      ...(comments().length === 0 ? [] : [[...comments(), tiupCommand(access, 'edit-config')].join('\n')]),
       ...(reload === undefined ? [] : [tiupCommand(access, 'reload', reload.flags)]),
     ],
     apply,
@@ -155,7 +151,7 @@ export function editTopology(edits: readonly TopologyEdit[], reload?: Reload): A
           .filter(({ key }) => labelValue(described.store, key) === '')
           .map(({ key }) => deleteLabel(storeNameOf(described, topology), key, described.store.labels)),
       );
-      return [editTopology(rollbackEdits, reload && { ...reload, labels }), ...labelDeletions];
+      return [editTopology(after, rollbackEdits, reload && { ...reload, labels }), ...labelDeletions];
     },
   };
 }
@@ -182,8 +178,20 @@ export function storeNamesIn(
   return cluster.stores.filter(({ node }) => ids.has(node.id)).map((store) => storeNameOf(store, topology));
 }
 
+/** Returns the flags with which TiUP logs in to new machines. Without them it logs in as the current user. */
+export function loginFlags({ sshLogin: { user, identityFile, hasPassword } = {} }: ClusterAccess): string {
+  return [
+    user === undefined ? '' : ` --user ${shellWord(user)}`,
+    identityFile === undefined ? '' : ` -i ${identityFile}`,
+    hasPassword ? ' --password' : '',
+  ].join('');
+}
+
 export function scaleOutCommands(access: ClusterAccess, file: string): string[] {
-  return [tiupCommand(access, 'check', `${file} --cluster`), tiupCommand(access, 'scale-out', file)];
+  return [
+    tiupCommand(access, 'check', `${file} --cluster${loginFlags(access)}`),
+    tiupCommand(access, 'scale-out', file + loginFlags(access)),
+  ];
 }
 
 /**
@@ -273,7 +281,7 @@ export function scaleIn(instances: readonly Instance[], isForced = false): Actio
     ...removeNodes(instances, isForced),
     undo: (before) => {
       const [loss] = instances.flatMap(({ role }) => dataLossByRole[role] ?? []);
-      if (loss !== undefined) return { destroys: message(loss), isData: true };
+      if (loss !== undefined) return { destroys: message(loss.text), dataOf: loss.of };
       if (isForced) return { destroys: message(messages.unreachable, { node: instances[0]?.id ?? '' }) };
       return [
         needsDraining
@@ -312,7 +320,7 @@ export function prune(isForced = false): Action {
     apply: (state) => ({
       state: { ...state, topology: withoutServers(state.topology, [...state.topology.leaving]) },
     }),
-    // This is not marked as a loss of data (`isData`), because PD has already moved all copies off these nodes.
+    // This is not marked as a loss of data (`dataOf`), because PD has already moved all copies off these nodes.
     undo: () => ({ destroys: message(messages.pruned) }),
   };
 }

@@ -19,7 +19,8 @@ const messages = {
   nothing: tr('Nothing to do'),
   online: tr('{verdict}, no downtime'),
   downtime: tr('{verdict}, with downtime in step {n}'),
-  deletes: tr('{verdict}; step {n} deletes data'),
+  deletes: tr('{verdict}; step {n} deletes data of {owners}'),
+  severalDelete: tr('{verdict}; step {n} and later ones delete data of {owners}'),
   final: tr('{verdict}; step {n} has no rollback'),
   noted: tr('{verdict}; note the old values before step {n}'),
   risks: tr('{verdict}; read the risks first'),
@@ -61,11 +62,17 @@ export function changeOutcome(
     steps.find(({ isFinal }, index) => isFinal && !drafts[index]?.kind.isCleanUp);
   // The first step whose rollback needs old values that the user must write down beforehand.
   const notedStepIndex = drafts.findIndex((draft) => draft.noted.length > 0);
+  const owners = [...new Set(drafts.flatMap(({ deletesDataOf }) => deletesDataOf))];
+  const deletes =
+    drafts.filter(({ deletesDataOf }) => deletesDataOf.length > 0).length > 1
+      ? messages.severalDelete
+      : messages.deletes;
   const fullHeadline =
     irreversibleStep !== undefined
-      ? message(irreversibleStep.deletesData ? messages.deletes : messages.final, {
+      ? message(irreversibleStep.deletesData ? deletes : messages.final, {
           verdict: serviceHeadline,
           n: irreversibleStep.n,
+          owners: abbreviatedList(owners),
         })
       : notedStepIndex >= 0
         ? message(messages.noted, { verdict: serviceHeadline, n: notedStepIndex + 1 })

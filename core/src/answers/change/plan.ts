@@ -10,6 +10,7 @@ import { differenceOf } from '../../model/difference/difference';
 import type { ChangedLine, ChangeResult } from '../../model/results/proposal/change-result';
 import { timeAssumedBy } from '../../model/results/proposal/change-result';
 import { sumIntervals } from '../../model/sizing/intervals';
+import { withAnswers } from '../actions/questions';
 import { sharedSetup } from '../actions/setup';
 import { withOutageFirst } from '../judge/outage-first';
 import { simulationAssumptionsOf } from '../simulate/assumptions';
@@ -155,8 +156,11 @@ function resultOf(
     diff: differenceLines(runbook.difference),
     minutes: ok ? minutes : null,
     setup,
-    steps: steps.map((step, index) => ({ ...step, commands: commands[index] ?? [] })),
-    rollback: rollback.map(({ n }, index) => ({ n, commands: commands[steps.length + index] ?? [] })),
+    steps: steps.map((step, index) => ({ ...step, commands: withAnswers(commands[index] ?? []) })),
+    rollback: rollback.map(({ n }, index) => ({
+      n,
+      commands: withAnswers(commands[steps.length + index] ?? []),
+    })),
     noRollback,
     refused: runbook.refusals.map(({ subject, reason, instead, at: place }) => ({
       reason,

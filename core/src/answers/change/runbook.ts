@@ -90,7 +90,8 @@ export interface WrittenStep extends Draft {
   readonly lost: readonly Message[];
   /** The other entries of `destroys`: values that the user writes down before the step and restores by hand. */
   readonly noted: readonly Message[];
-  readonly deletesData: boolean;
+  /** The owners of the data that the step deletes from a disk, such as `Grafana`. */
+  readonly deletesDataOf: readonly string[];
 }
 
 /** The rollback of one step. */
@@ -192,7 +193,7 @@ export class Runbook {
     const servers = [...this.presentNodes].filter(
       ({ id, role }) => (role === 'pd' || role === 'tidb') && !this.state.dead.has(id),
     );
-    return commandTargetOf(
+    const target = commandTargetOf(
       {
         ...this.cluster,
         deployedAs: this.sides.today.description.deployedAs || this.sides.wanted.description.deployedAs,
@@ -200,6 +201,8 @@ export class Runbook {
       },
       [],
     );
+    // TiUP's own copy of the topology has no comments, so the login is often only in the wanted file.
+    return { ...target, sshLogin: this.difference.after.sshLogin ?? this.difference.before.sshLogin };
   }
 
   get script(): Script {
@@ -263,7 +266,7 @@ export class Runbook {
       destroys: losses.map(({ destroys }) => destroys),
       lost: losses.flatMap(({ destroys, isNoted }) => (isNoted ? [] : destroys)),
       noted: losses.flatMap(({ destroys, isNoted }) => (isNoted ? destroys : [])),
-      deletesData: losses.some(({ isData }) => isData),
+      deletesDataOf: losses.flatMap(({ dataOf }) => dataOf ?? []),
     });
     this.states.push(this.state);
     for (const { joins, leaves } of draft.operations ?? []) {

@@ -46,7 +46,8 @@ export function stepResult(
   step: WrittenStep,
   ending: Ending | undefined,
 ): Omit<Unrendered<ChangeStep>, 'n' | 'lines'> {
-  const { kind, args, commands, access, destroys, deletesData, before = [] } = step;
+  const { kind, args, commands, access, destroys, before = [] } = step;
+  const deletesData = step.deletesDataOf.length > 0;
   const format = (template: Template) => message(template, args);
   const simulated = ending?.operations.filter(({ operation }) => step.operations?.includes(operation)) ?? [];
   const [longest] = simulated.toSorted((a, b) => durationMs(b) - durationMs(a));

@@ -70,8 +70,8 @@ export function tiupDeployer(
     const edits = editsOf(changes);
     const labels = new Map(changes.relabelled?.map((store) => [store.id, storeLabels(store)]));
     if (restarted.length > 0)
-      return [editTopology(edits, { ...restartSelection(restarted, labels.size > 0), labels })];
-    return edits.length === 0 ? [] : [editTopology(edits)];
+      return [editTopology(state(), edits, { ...restartSelection(restarted, labels.size > 0), labels })];
+    return edits.length === 0 ? [] : [editTopology(state(), edits)];
   };
   const versionEdits = () => editsOf({ fields: fields.filter(isVersionPin) });
   const isDead = ({ id }: Instance) => state().dead.has(id);

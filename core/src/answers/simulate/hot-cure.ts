@@ -9,6 +9,7 @@ import type { NextStep } from '../../model/results/next-step';
 import { isClustered } from '../../model/sizing/tables/bytes';
 import type { Operation, Script } from '../../simulator/simulation/script/script';
 import { mysqlCommand } from '../actions/mysql';
+import { withAnswers } from '../actions/questions';
 import type { Ending } from './ending';
 
 const messages = {
@@ -163,5 +164,7 @@ export function cureStep(cure: HotTableCure, before: Ending, after: Ending): Unr
         after: printShare(recordAfter.meanBusiestShare),
       });
   const tidb = cluster.nodes.find(({ role }) => role === 'tidb')?.id;
-  return [{ title, commands: [mysqlCommand(tidb, cure.statement)], unless: message(cure.caveat) }];
+  return [
+    { title, commands: withAnswers([mysqlCommand(tidb, cure.statement)]), unless: message(cure.caveat) },
+  ];
 }

@@ -15,7 +15,7 @@ const commentTexts = {
   exampleAddresses: tr(
     'The addresses are examples. Rename Symbol (F2) on one changes it here and in the plan.',
   ),
-  deploy: tr('To deploy it:'),
+  deploy: tr('To deploy it, run these commands and answer y:'),
   oneCopy: tr('One copy of the data: there is no other machine for a second.'),
   copies: tr('The copies of all data. A majority of them must survive a failure.'),
   zoneLevels: tr('PD puts the copies in different zones, and within a zone on different machines.'),

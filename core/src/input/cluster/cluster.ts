@@ -187,6 +187,14 @@ export interface ClusterPart {
   readonly path: string;
 }
 
+/** How TiUP logs in to a machine that is not yet part of the cluster. */
+export interface SshLogin {
+  readonly user?: string;
+  /** The path of the private key, as a shell word. */
+  readonly identityFile?: string;
+  readonly hasPassword?: true;
+}
+
 /** A cluster as its files describe it. */
 export interface Cluster {
   readonly kind: DocumentKind;
@@ -194,6 +202,8 @@ export interface Cluster {
   readonly name: string;
   /** The cluster's name in TiUP, if a comment or a flag gives it. A topology has no key for the name. */
   readonly tiupName?: string | undefined;
+  /** Undefined if the file does not tell it. */
+  readonly sshLogin?: SshLogin | undefined;
   /** The ids of nodes that the cluster once had, from the comment `# regionwise: formerly=…`. */
   readonly formerNodes?: readonly string[];
   readonly version: Sourced<string>;

@@ -6,8 +6,8 @@ import type { Words } from '../../base/messages/rendered';
  */
 export interface NextStep {
   readonly title: Words;
-  /** Shell commands. `${NAME}` is a placeholder for a value that no file gives. */
-  readonly commands: readonly string[];
+  /** Shell commands. `${NAME}` is a placeholder for a value that no file gives. A comment precedes a command that asks. */
+  readonly commands: readonly Words[];
   /** Lines to run before the commands. They define the variables and shell functions that no earlier step has defined. */
   readonly setup?: readonly Words[];
   /** A caution: when not to take the step, or what to avoid while it runs. */

@@ -1,6 +1,6 @@
 import { punctuation, sanitizeLine, translate } from '#core/base';
 import type { ChangeResult, ChangeStep } from '#core/model';
-import { changeHeadings, changeSummary, stepFacts } from '#core/present';
+import { changeHeadings, changeSummary, nextBlock, pasteBlocks, stepFacts } from '#core/present';
 import type { PrintOptions } from './check-text';
 import { summaryText } from './summary-text';
 
@@ -15,13 +15,19 @@ export function changeText(result: ChangeResult, { style, language }: PrintOptio
     `   ${style.faint(label + colon)}${sanitizeLine(text)}`;
   const titledList = (title: string, items: readonly string[]) =>
     items.length === 0 ? [] : ['', style.strong(title), ...items.map((item) => `  - ${sanitizeLine(item)}`)];
+  const commandLines = (commands: readonly string[]) =>
+    pasteBlocks(commands).flatMap((block, index) => [
+      ...(index === 0 ? [] : ['', `   ${style.faint(translate(nextBlock, language))}`]),
+      '',
+      ...block,
+    ]);
   // Returns the commands that undo a step, or the reason why it cannot be undone.
   const rollbackLines = ({ n: stepNumber, title }: ChangeStep) => {
     const parts = [
       ...result.noRollback
         .filter((one) => one.n === stepNumber)
         .map(({ reason }) => [`   ${sanitizeLine(reason)}`]),
-      ...result.rollback.filter((one) => one.n === stepNumber).map(({ commands }) => ['', ...commands]),
+      ...result.rollback.filter((one) => one.n === stepNumber).map(({ commands }) => commandLines(commands)),
     ];
     return parts.length === 0
       ? []
@@ -41,7 +47,8 @@ export function changeText(result: ChangeResult, { style, language }: PrintOptio
       '',
       style.strong(`${step.n}. ${step.title}`),
       ...step.before.map((text) => labelledLine(labelOf('before'), text)),
-      ...['', ...step.commands, ''],
+      ...commandLines(step.commands),
+      '',
       labelledLine(labelOf('waitFor'), step.waitFor),
       ...stepFacts(step, language).map(([label, text]) => labelledLine(label, text)),
     ]),

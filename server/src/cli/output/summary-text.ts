@@ -5,7 +5,7 @@
 
 import { formatIn, joinList, punctuation, sanitizeLine, tr, translate } from '#core/base';
 import { type NextStep, padEnd, width } from '#core/model';
-import { type ListItem, type Section, type Summary, toValue } from '#core/present';
+import { type ListItem, nextBlock, pasteBlocks, type Section, type Summary, toValue } from '#core/present';
 import { outcomeLine } from '../text/outcome';
 import { screen, wrapParagraph } from '../text/screen';
 import { fittedTable, fullTable } from '../text/summary-table';
@@ -177,12 +177,15 @@ function stepLines(
   return [
     style.strong(label) + first.slice(label.length),
     ...rest,
-    // Indent the commands, except those with a here-document, whose closing `EOF` must start its line.
-    ...[...setup, ...commands]
-      .flatMap((command) =>
-        command.split('\n').map((line) => (command.endsWith('\nEOF') ? line : `  ${line}`)),
-      )
-      .map(sanitizeLine),
+    ...pasteBlocks([...setup, ...commands]).flatMap((block, blockIndex) => [
+      ...(blockIndex === 0 ? [] : [style.faint(translate(nextBlock, language))]),
+      // Indent the commands, except those with a here-document, whose closing `EOF` must start its line.
+      ...block
+        .flatMap((command) =>
+          command.split('\n').map((line) => (command.endsWith('\nEOF') ? line : `  ${line}`)),
+        )
+        .map(sanitizeLine),
+    ]),
   ];
 }
 

@@ -22,7 +22,7 @@ const metricsLost = tr('Prometheus deletes the metrics beyond the new retention 
 const metricsExpiry: Action = {
   commands: () => [],
   apply: (state) => ({ state }),
-  undo: () => ({ destroys: message(metricsLost), isData: true }),
+  undo: () => ({ destroys: message(metricsLost), dataOf: 'Prometheus' }),
 };
 
 /** The retention limits of Prometheus. A limit that is not set is infinite. */

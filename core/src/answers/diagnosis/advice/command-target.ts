@@ -18,6 +18,7 @@ export type CommandTarget = Pick<
   | 'podNamespaces'
   | 'version'
   | 'hasTls'
+  | 'sshLogin'
   | 'pdAddress'
   | 'tidbAddress'
   | 'pdFailed'
@@ -48,6 +49,7 @@ export function commandTargetOf(cluster: Description, domains: readonly FailedDo
     ...(namespace === undefined ? {} : { namespace }),
     ...(podNamespaces.size === 0 ? {} : { podNamespaces }),
     hasTls: cluster.hasTls,
+    sshLogin: cluster.demand.subject.cluster.sshLogin,
     version: cluster.isVersionAssumed ? '' : cluster.version,
     // TiDB Operator v2 generates a suffix for each Pod's name, so PD's address cannot be derived from the files.
     ...(livePd === undefined || isOperatorV2 ? {} : { pdAddress: livePd.id }),

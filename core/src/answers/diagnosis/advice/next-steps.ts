@@ -4,6 +4,7 @@ import { message, render, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { NextStep } from '../../../model/results/next-step';
 import { type ClusterAccess, type Command, commandLines } from '../../actions/action';
+import { withAnswers } from '../../actions/questions';
 import { setupLines } from '../../actions/setup';
 import { abbreviatedList } from '../../conditions/name-lists';
 import type { Advice, AdviceContext, Adviser } from './advice';
@@ -113,7 +114,7 @@ export function commandsWithSetup(
   access: ClusterAccess,
 ): Pick<Unrendered<NextStep>, 'commands' | 'setup'> {
   const commands = commandLines(actions, access);
-  return { commands, setup: setupLines({ commands, access }) };
+  return { commands: withAnswers(commands), setup: setupLines({ commands, access }) };
 }
 
 /**

@@ -3,7 +3,7 @@
 import { message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { isMachineLevel } from '../../../input/cluster/level-names';
-import type { FailedDomain } from '../../../model/description/failures/failed-domain';
+import { asLikely, type FailedDomain } from '../../../model/description/failures/failed-domain';
 import { builtInDomainKinds } from '../../../model/description/failures/failure-domain';
 import { partName } from '../../../model/results/names';
 import { bringBack, idsOf } from '../../actions/processes';
@@ -40,7 +40,7 @@ function enclosingDomains({ wideDomains: failedDomains = [] }: ClusterTrouble, i
   const containedIds = new Set(idsOf(nodes));
   if (containingDomains.length === 0 || !ids.every((id) => containedIds.has(id))) return undefined;
   const names = containingDomains.map(({ path }) => partName(path, { withLevel: true }));
-  return { nodes, domains: listOf(names) };
+  return { nodes, failed: containingDomains, domains: listOf(names) };
 }
 
 /**
@@ -55,6 +55,22 @@ export function namedByDomain(trouble: ClusterTrouble, ids: readonly string[]) {
   return isAllStores
     ? message(messages.stores, { count: ids.length, domains: enclosing.domains })
     : undefined;
+}
+
+/**
+ * Returns the servers without a known location that TiUP starts with these domains: those that the subnets put there,
+ * and each PD that may be there while its majority is in doubt. No store starts without PD, and TiUP's `start` leaves a
+ * running server alone.
+ */
+function unplacedServers(domains: readonly FailedDomain[], { platform, pd }: ClusterTrouble): string[] {
+  if (platform !== 'tiup') return [];
+  return domains.flatMap((domain) => {
+    const { nodes, possibleNodes } = asLikely(domain);
+    return idsOf([
+      ...nodes.filter((node) => !isStore(node) && !domain.nodes.includes(node)),
+      ...possibleNodes.filter(({ role }) => role === 'pd' && pd !== 'quorum'),
+    ]);
+  });
 }
 
 /**
@@ -84,7 +100,12 @@ export function withDomainRestartsMerged(
   const mergedStep: Advice = {
     title: message(title, { domains: enclosing.domains }),
     // The forgotten stores are those that TiUP has removed by force and that PD still lists.
-    commands: [bringBack([...new Set([...idsToStart, ...servers])], forgottenStores(trouble))],
+    commands: [
+      bringBack(
+        [...new Set([...idsToStart, ...servers, ...unplacedServers(enclosing.failed, trouble)])],
+        forgottenStores(trouble),
+      ),
+    ],
     // The warning that is shown with the step.
     unless: message(title === messages.start ? messages.others : messages.changeNoNode),
   };

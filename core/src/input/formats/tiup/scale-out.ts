@@ -20,6 +20,7 @@ export function joinScaleOut(scaleOut: Cluster, base: Cluster): Cluster {
     base: base.path,
     name: base.name,
     tiupName: scaleOut.tiupName ?? base.tiupName,
+    sshLogin: scaleOut.sshLogin ?? base.sshLogin,
     version: scaleOut.version.origin === 'default' ? base.version : scaleOut.version,
     instances: [...base.instances, ...addedInstances],
     replication: base.replication,

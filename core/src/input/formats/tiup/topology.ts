@@ -12,6 +12,7 @@ import type { DetectedTopology } from './detect';
 import { readInstance } from './instance';
 import { type SectionItems, serverItems } from './items';
 import { type InheritedValues, readInheritedValues } from './shared';
+import { readSshLogin } from './ssh-login';
 
 /** Reads a detected topology. Unreadable parts are skipped, and the rest is kept. */
 export function readTopology(parsed: ParsedFile, detected: DetectedTopology, place: Place): Cluster {
@@ -30,6 +31,7 @@ export function readTopology(parsed: ParsedFile, detected: DetectedTopology, pla
     name: nameOf(parsed.path, kind),
     // The name in TiUP's commands, from the comment `# regionwise: name=…`.
     tiupName: parsed.directives.find(({ name }) => name === 'name')?.value,
+    sshLogin: readSshLogin(parsed.text, topology),
     formerNodes: parsed.directives.flatMap(({ name, value }) => (name === 'formerly' ? value : [])),
     version: versionOf(parsed, versionIn([meta], 'tidb_version')),
     instances,

@@ -115,7 +115,7 @@ describe('a new retention', () => {
   const deletes = (today: string, wanted: string) => {
     const { steps } = runbookOf(today, wanted);
     assert.equal(steps.length, 1);
-    return steps[0]?.deletesData;
+    return steps[0]?.deletesDataOf.includes('Prometheus');
   };
   for (const [file, from, to, expected] of rows)
     it(`“${from}” to “${to}” deletes ${expected ? 'metrics' : 'nothing'}`, () =>
