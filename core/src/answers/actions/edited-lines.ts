@@ -39,7 +39,9 @@ export function editedLines(owner: string, from: StoredTopology, to: StoredTopol
     const isUnedited = spellings.at(-1)?.value === oldValue;
     const oldLines = oldValue === undefined ? [] : isUnedited ? spellings : [{ path, value: oldValue }];
     return [
-      ...oldLines.map((old) => line('-', old.path, withSecretsHidden(key, old.value, '<old value>'))),
+      ...oldLines.map((old) =>
+        line('-', old.path, unquoted(withSecretsHidden(key, old.value, '<old value>'))),
+      ),
       ...(newValue === undefined
         ? []
         : [line('+', path, withSecretsHidden(key, newValue, '<from your file>'))]),
@@ -84,6 +86,11 @@ function pathOf(key: string, written: readonly WrittenKey[]): readonly string[] 
     .filter((one) => one.value?.kind === 'map' && key.startsWith(`${one.key}.`))
     .sort((a, b) => b.key.length - a.key.length);
   return section === undefined ? [key] : [...section.path, key.slice(section.key.length + 1)];
+}
+
+/** Removes the quotes of a single word, which TiUP does not keep. */
+function unquoted(yaml: string): string {
+  return yaml.replace(/^"([\w./+-]+)"$/, '$1');
 }
 
 function rootOf(yaml: string): YamlNode | undefined {

@@ -23,6 +23,7 @@ const answers = {
   pruned: tr('TiUP lists the nodes that it will wipe. If they are the right ones, answer y.'),
   confirmed: tr('TiUP asks for confirmation. Answer y to each question.'),
   ssh: tr('TiUP asks for the SSH password. Type it.'),
+  login: tr('ssh may ask whether to trust the machine, and for a password.'),
   sql: tr('mysql asks for the password of TiDB’s root. Type it.'),
 };
 
@@ -37,6 +38,7 @@ const questions: readonly (readonly [command: RegExp, ...answers: Template[]])[]
   [/^tiup cluster scale-in (?!.* --force\b)/, answers.confirmed],
   [/^tiup cluster prune /, answers.pruned],
   [/^tiup cluster (?:deploy|scale-out|reload|restart|stop|upgrade|tls) /, answers.confirmed],
+  [/^ssh /, answers.login],
   [/^mysql .* -u root -p(?:\s|$)/, answers.sql],
 ];
 

@@ -13,14 +13,15 @@ import { unclassifiedKeys } from './classes/refusals';
 import { unknownVolumes } from './moving-pods/risks';
 import { apiAssumptions } from './procedures/api-version';
 import { getsSmallerDisks } from './replacement/room';
-import type { Runbook } from './runbook';
+import type { Runbook, WrittenStep } from './runbook';
+import { untimedStepCount } from './step-count';
 
 const messages = {
   nothing: tr('Nothing to do'),
   online: tr('{verdict}, no downtime'),
   downtime: tr('{verdict}, with downtime in step {n}'),
   deletes: tr('{verdict}; step {n} deletes data of {owners}'),
-  severalDelete: tr('{verdict}; step {n} and later ones delete data of {owners}'),
+  severalDelete: tr('{verdict}; steps {n} delete data of {owners}'),
   final: tr('{verdict}; step {n} has no rollback'),
   noted: tr('{verdict}; note the old values before step {n}'),
   risks: tr('{verdict}; read the risks first'),
@@ -62,26 +63,22 @@ export function changeOutcome(
     steps.find(({ isFinal }, index) => isFinal && !drafts[index]?.kind.isCleanUp);
   // The first step whose rollback needs old values that the user must write down beforehand.
   const notedStepIndex = drafts.findIndex((draft) => draft.noted.length > 0);
-  const owners = [...new Set(drafts.flatMap(({ deletesDataOf }) => deletesDataOf))];
-  const deletes =
-    drafts.filter(({ deletesDataOf }) => deletesDataOf.length > 0).length > 1
-      ? messages.severalDelete
-      : messages.deletes;
-  const fullHeadline =
-    irreversibleStep !== undefined
-      ? message(irreversibleStep.deletesData ? deletes : messages.final, {
-          verdict: serviceHeadline,
-          n: irreversibleStep.n,
-          owners: abbreviatedList(owners),
-        })
+  // If the owners of the deleted data do not fit into the headline, the duration gives way.
+  const count = untimedStepCount(steps.length);
+  const shortVerdict =
+    outageStep === undefined ? count : message(messages.downtime, { verdict: count, n: outageStep.n });
+  const fullHeadlines = irreversibleStep?.deletesData
+    ? deletionHeadlines(drafts, [serviceHeadline, shortVerdict])
+    : irreversibleStep !== undefined
+      ? [message(messages.final, { verdict: serviceHeadline, n: irreversibleStep.n })]
       : notedStepIndex >= 0
-        ? message(messages.noted, { verdict: serviceHeadline, n: notedStepIndex + 1 })
-        : serviceHeadline;
+        ? [message(messages.noted, { verdict: serviceHeadline, n: notedStepIndex + 1 })]
+        : [serviceHeadline];
   // The headlines are alternatives, longest first.
   const headlines =
     risks.length === 0
-      ? [fullHeadline]
-      : [fullHeadline, serviceHeadline].map((headline) => message(messages.risks, { verdict: headline }));
+      ? fullHeadlines
+      : [...fullHeadlines, serviceHeadline].map((headline) => message(messages.risks, { verdict: headline }));
   const warningIf = (isTrue: boolean) =>
     isTrue ? trouble('warning', ...headlines, serviceHeadline) : undefined;
   const isRoomUnknown = removesTikv && !knowsFill({ cluster: today });
@@ -114,4 +111,20 @@ export function changeOutcome(
     { what: 'risks', trouble: warningIf(risks.length > 0) },
   ];
   return verdictOf(conditions, [serviceHeadline]);
+}
+
+/** Returns the headlines that say whose data is deleted: in all steps that delete some, or else in the first of them. */
+function deletionHeadlines(steps: readonly WrittenStep[], verdicts: readonly Message[]): Message[] {
+  const deleting = steps.flatMap(({ deletesDataOf: owners }, index) =>
+    owners.length === 0 ? [] : { n: `${index + 1}`, owners },
+  );
+  return [deleting, deleting.slice(0, 1)].flatMap((named) =>
+    verdicts.map((verdict) =>
+      message(named.length === 1 ? messages.deletes : messages.severalDelete, {
+        verdict,
+        n: abbreviatedList(named.map(({ n }) => n)),
+        owners: abbreviatedList([...new Set(named.flatMap(({ owners }) => owners))]),
+      }),
+    ),
+  );
 }

@@ -8,6 +8,11 @@ const untimed = { one: tr('1 step'), several: tr('{count} steps') };
 
 /** Returns words such as `3 steps, about 97 min`. A time that rests on an assumed amount of data is left out. */
 export function stepCount(count: number, minutes: number, timeAssumes: Wording | undefined): Message {
-  const { one, several } = timeAssumes === undefined ? timed : untimed;
-  return message(count === 1 ? one : several, { count, time: printDuration(minutes * 60_000) });
+  if (timeAssumes !== undefined) return untimedStepCount(count);
+  return message(count === 1 ? timed.one : timed.several, { count, time: printDuration(minutes * 60_000) });
+}
+
+/** Returns words such as `3 steps`. */
+export function untimedStepCount(count: number): Message {
+  return message(count === 1 ? untimed.one : untimed.several, { count });
 }

@@ -70,7 +70,7 @@ export function linesOf(book: Runbook): string[] {
 function shortened(command: string): string {
   return command
     .replace(/^pd /, 'pd-ctl ')
-    .replace(/^tiup cluster (\S+) \S+/, 'tiup $1')
+    .replace(/^tiup cluster (\S+) \S+/m, 'tiup $1')
     .replace(/^mysql .*? (?:-e|<<'EOF')\s/, 'sql ')
     .replace(/\s+/g, ' ');
 }

@@ -75,7 +75,11 @@ table('the rollback of an online setting', [
     'restarts for a default that depends on the machine',
     base,
     configured('tikv: { storage.block-cache.capacity: 8GB }'),
-    ['SET CONFIG', 'rollback: tiup edit-config', 'rollback: tiup reload -R tikv'],
+    [
+      'SET CONFIG',
+      'rollback: # - server_configs > tikv > storage.block-cache.capacity: 8GB tiup edit-config',
+      'rollback: tiup reload -R tikv',
+    ],
     ['destroys'],
   ],
 ]);

@@ -54,6 +54,7 @@ function tiupFilesOf(state: ClusterState): Texts {
   const text = topologyText({
     servers: new Map(sorted(servers)),
     maps: new Map(sorted(held).map(([owner, values]) => [owner, new Map(sorted(values))])),
+    written: new Map(),
     leaving,
   });
   const hostsOf = (role: string) =>
