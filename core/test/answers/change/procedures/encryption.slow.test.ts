@@ -27,7 +27,7 @@ table('encryption at rest on TiUP', [
     base,
     tikv(aes, file('a')),
     ['can read the new master key', 'has a backup', 'reload -R tikv', 'rollback: ', 'method: plaintext'],
-    ['- server_configs'],
+    ['- server_configs > tikv > security.encryption.master-key'],
   ],
   ['a new key alone', tikv(aes, file('a')), tikv(aes, file('b')), needsPrevious],
   ['a wrong previous key', tikv(aes, file('a')), tikv(aes, file('b'), previous('c')), needsPrevious],
@@ -53,7 +53,12 @@ table('encryption at rest on TiUP', [
     'a rotation, and the rollback swaps the keys',
     tikv(aes, file('a')),
     tikv(aes, file('b'), previous('a')),
-    ['old master key stays', 'rollback: ', '.master-key.path: /keys/a', 'previous-master-key.path: /keys/b'],
+    [
+      'old master key stays',
+      'rollback: ',
+      '+ server_configs > tikv > security.encryption.master-key > path: /keys/a',
+      '+ server_configs > tikv > security.encryption.previous-master-key.path: /keys/b',
+    ],
   ],
   [
     'the previous key goes',
