@@ -76,16 +76,14 @@ export function changeDocument(
     const checklistLines = [
       ...step.before.map((text) => `- [ ] ${labelled(heading('before'), text)}`),
       `- [ ] **${heading('run')}**`,
-      ...commandsMarkdown(step.commands, language)
-        .split('\n')
-        .map((line) => `  ${line}`),
-      `- [ ] ${labelled(heading('waitFor'), step.waitFor)}`,
     ];
     return [
       `## ${step.n}. ${escapeMarkdown(step.title)}`,
       links(step.lines),
-      // In Markdown, two spaces before a line break keep the break.
-      checklistLines.join('  \n'),
+      checklistLines.join('\n'),
+      // The blocks stand outside the list, because an indented `EOF` would not end a here-document.
+      commandsMarkdown(step.commands, language),
+      `- [ ] ${labelled(heading('waitFor'), step.waitFor)}`,
       ...result.rollback
         .filter(({ n }) => n === step.n)
         .map(({ commands }) =>

@@ -35,6 +35,7 @@ function answerTo(line: string): RegExp | undefined {
 /** Checks the blocks, and returns the commands that ask. */
 function askingIn(blocks: readonly string[]): string[] {
   return blocks.flatMap((block) => {
+    assert.doesNotMatch(block, /^(?: +EOF *|EOF +)$/m, 'The here-document would not end.');
     const lines = block
       .trim()
       .replace(/<<'EOF'.*?\nEOF/gs, '')
