@@ -29,6 +29,7 @@ export { purchaseNotes, serviceCosts } from './summaries/design/bill';
 export { designComparisonFigures, designNames, designTitle } from './summaries/design-comparison';
 export { repairCell, repairNote, serviceCell } from './summaries/failure-cells';
 export { importSummary } from './summaries/import';
+export { hasEstimatedReads, hitRateKey, memorySizesSections } from './summaries/memory-sizes';
 export {
   commandForSameCluster,
   leftColumn,

@@ -22,7 +22,7 @@ const messages = {
   now: tr('{name} needs {use} of its {resource}'),
   later: tr('{name} is limited by {resource} from month {month}'),
   small: {
-    ...tr('{name} has less than the {cores} cores and {memory} that even a test needs'),
+    ...tr('{name} has less than the {cores} cores and {memory} recommended even for tests'),
     short: tr('The machines of {name} are too small'),
   },
 };
@@ -50,7 +50,7 @@ export function limitChecks(cluster: Description, months: number, speedMonths = 
   const checkOf = (what: keyof typeof limits) => modelledLimitCheck(cluster, what, limits[what], months);
   return [
     hotRegionCheck(cluster, months),
-    worseOf(checkOf('disk-speed'), unknownSpeedCheck(cluster, speedMonths)),
+    diskSpeedCheck(cluster, months, speedMonths),
     checkOf('tidb-cpu'),
     checkOf('network'),
     checkOf('pd-load'),
@@ -58,8 +58,13 @@ export function limitChecks(cluster: Description, months: number, speedMonths = 
   ].filter((check) => check !== undefined);
 }
 
-/** Merges the conditions for known and unknown disk speeds. Both exist if a plan gives only IOPS or only bandwidth. */
-function worseOf(known: Check | undefined, unknown: Check | undefined): Check | undefined {
+/**
+ * Returns the condition `disk-speed`, with the months of `limitChecks`. It merges the known and the unknown speeds,
+ * because a plan may give only IOPS or only bandwidth.
+ */
+export function diskSpeedCheck(cluster: Description, months: number, speedMonths: number): Check | undefined {
+  const known = modelledLimitCheck(cluster, 'disk-speed', limits['disk-speed'], months);
+  const unknown = unknownSpeedCheck(cluster, speedMonths);
   if (known === undefined || unknown === undefined) return known ?? unknown;
   return {
     ...unknown,

@@ -101,7 +101,7 @@ const measurables: readonly Measurable[] = [
     advice: tr('Measure the bytes that one returns.'),
   },
   {
-    key: 'formulas.cold_share',
+    key: 'observed.cacheHitRate',
     formula: 'cold_share',
     estimated: tr('The reads from disk are estimated'),
     advice: tr('Measure the hit rate of the block cache.'),

@@ -46,7 +46,17 @@ export function recordMeasuredOn({ demand }: Description, changing: readonly Cha
     ...byRole('nodes', (role) => (measuresRole(plan, role) ? measuredOn[role].count : undefined)),
     ...byRole('cores', (role) => (needsCores(role) ? measuredOn[role].cores : undefined)),
     ...(needsReplicas ? setPath(observed, ['replicas'], Number(measuredOn.copies.toPrecision(6))) : []),
+    ...recordMeasuredCaches({ demand }),
   ];
+}
+
+/** Returns the edit that records with which block caches the hit rate was measured, unless the plan has that. */
+export function recordMeasuredCaches({ demand }: Pick<Description, 'demand'>): readonly Edit[] {
+  const { plan, measuredOn } = demand.subject;
+  const observed = mapAt(plan?.root, 'observed');
+  return observed && measuredOn.cacheBytes && plan?.observed.blockCaches === undefined
+    ? setPath(observed, ['blockCaches'], `${Number((measuredOn.cacheBytes / 2 ** 30).toPrecision(6))} GiB`)
+    : [];
 }
 
 /**

@@ -54,6 +54,8 @@ import { lastingShareOf, safeCountsOf } from './lasting';
 import { limitCurve } from './limit-curve';
 import { measureNext } from './measure-next';
 import { measuredNodesNotes } from './measured-notes';
+import { littleMemoryNotes } from './memory/little-memory';
+import { memoryBasisOf, memorySizesOf } from './memory/sizes';
 import { needOf, proposedOrdersOf } from './needs';
 import type { Order } from './order';
 import { isEnough, orderSentence } from './order';
@@ -158,10 +160,12 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   const notes = [
     ...(question ? [question.note] : []),
     ...smallFirstDiskNotes(cluster),
+    ...littleMemoryNotes(cluster),
     ...unknownDiskNotes(described, horizon),
     ...speedNotes(described, diskSpeedMonths(needs, horizon)),
   ];
   const measuredNotes = [...throttleNotes(described), ...measuredNodesNotes(described, needs)];
+  const memoryBasis = memoryBasisOf(described, orders);
   const manyRegions = manyRegionsOf(cluster, () => described);
   const lostQuorum = lostQuorumOf(described, horizon);
   const bill = billOf(described, horizon);
@@ -200,6 +204,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     budgets: mergedBudgets(budgetsOf(described, horizon)),
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
     memoryUse: memoryUseOf(described),
+    ...(memoryBasis && { memoryBasis }),
     dataUnit: dataUnitOf(subject),
     workload: workloadText(subject),
     ...(ifFaster && { ifFaster }),
@@ -240,6 +245,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
         : rendered<SizeResult['measureNext']>(measureNext(described, needs, horizon), language),
     headroom: () => ({ ...headroomOf(described) }),
     holds: () => holdsOf(described),
+    memorySizes: () => memorySizesOf(described, orders, horizon),
     figures,
   });
   const whole = withFields({ ...eager, needs: needsWithSafeCounts }, lazy);
@@ -248,7 +254,10 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   });
 }
 
-type LazyFields = Pick<SizeResult, 'lasts' | 'measureNext' | 'headroom' | 'holds' | 'figures'>;
+type LazyFields = Pick<
+  SizeResult,
+  'lasts' | 'measureNext' | 'headroom' | 'holds' | 'memorySizes' | 'figures'
+>;
 
 type EagerFields = Omit<SizeResult, keyof LazyFields | 'needs'> & {
   readonly needs: readonly Omit<Need, 'safeCount'>[];

@@ -13,6 +13,7 @@ const words = {
   disk: tr('larger disks'),
   cpu: tr('more cores'),
   memory: tr('more memory'),
+  speed: tr('faster disks'),
   machines: tr('larger machines'),
   setting: tr('change a setting'),
 };
@@ -70,8 +71,12 @@ export function withFirstRemedyInHeadline(result: SizeResult, language: Language
 
 function wordsFor({ kind, changes }: Remedy): Template {
   if (kind === 'setting') return words.setting;
-  const [resource, other] = (['disk', 'cpu', 'memory'] as const).filter((name) =>
-    changes.some(({ key }) => key.startsWith('hardware.') && key.endsWith(`.${name}`)),
+  const [resource, other] = (['disk', 'cpu', 'memory', 'speed'] as const).filter((name) =>
+    changes.some(
+      ({ key }) =>
+        key.startsWith('hardware.') &&
+        (name === 'speed' ? key.includes('.disks.') : key.endsWith(`.${name}`)),
+    ),
   );
   return resource === undefined || other !== undefined ? words.machines : words[resource];
 }

@@ -17,6 +17,7 @@ import { listOf, paragraph } from '../../base/messages/punctuation';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Steps } from '../../base/steps';
 import { clusterErrors } from '../../check/analyse';
+import { fasterDisksStep } from '../../generate/what-if/faster-disks';
 import { newError } from '../../generate/what-if/read-back';
 import {
   cacheStep,
@@ -50,6 +51,9 @@ const messages = {
   hotRegion: tr(
     'No purchase ends the shortage, because one Region takes all inserts of a table. Change the table’s key.',
   ),
+  instead: tr('{drawback} Instead, you could {other}.'),
+  noMemory: tr('{drawback} More memory was not found to help.'),
+  noDisks: tr('{drawback} Faster disks were not found to help.'),
   untried: tr(
     'The order could not be tried on these files. `regionwise design --from` plans a larger cluster.',
   ),
@@ -73,6 +77,7 @@ interface Attempt {
 
 const described = ({ cluster, plan }: Proposal) => describeCluster(cluster, plan);
 const holdsData = (component: Component) => component === 'tikv' || roleOf(component) === 'tiflash';
+const priceOf = ({ costPerMonth, costOnce }: Remedy) => costOnce ?? costPerMonth ?? Number.MAX_VALUE;
 const addedNodes = (orders: readonly Order[]) => sum(orders.map(({ count, present }) => count.mid - present));
 
 /**
@@ -103,7 +108,6 @@ export function* remediesOf(proposal: Proposal, options: RemedyOptions): Steps<R
   );
   const beyondPurchase = whyNoPurchaseHelps(before, search.obstacle);
   if (found.length === 0) return none(beyondPurchase ?? search.obstacle.why);
-  const priceOf = ({ costPerMonth, costOnce }: Remedy) => costOnce ?? costPerMonth ?? Number.MAX_VALUE;
   found.sort(
     ({ remedy: a }, { remedy: b }) =>
       Number(a.kind === 'objective') - Number(b.kind === 'objective') ||
@@ -155,6 +159,42 @@ class RemedySearch {
   tried(kind: RemedyKind): TriedRemedy | undefined {
     if (kind === 'nodes') return this.judged(kind, this.unchanged);
     const attempt = this[kind]();
+    return kind === 'machines' && this.lacksDiskSpeed()
+      ? this.forDiskSpeed(attempt)
+      : this.completed(kind, attempt);
+  }
+
+  /**
+   * Returns the attempt with faster disks or with more memory. The one that leaves less undone wins, then the cheaper,
+   * then the one that adds fewer nodes. On a tie the disks win, because the effect of memory is only estimated.
+   */
+  private forDiskSpeed(start: Attempt): TriedRemedy | undefined {
+    const ways = [
+      this.best(start, [() => fasterDisksStep(start.proposal, this.horizon)]),
+      this.best(start, upgradeSteps(start.proposal, 'tikv', 'memory')),
+    ];
+    const [disks, memory] = ways.map((way) => {
+      const tried = way === start ? undefined : this.completed('machines', way);
+      return tried && { ...tried, added: addedNodes(this.shortOrders(way.proposal)) };
+    });
+    const [chosen, other] = [disks ?? [], memory ?? []]
+      .flat()
+      .sort(
+        (a, b) =>
+          a.remedy.remains.length - b.remedy.remains.length ||
+          priceOf(a.remedy) - priceOf(b.remedy) ||
+          a.added - b.added,
+      );
+    if (chosen === undefined) return this.completed('machines', start);
+    const { remedy, proposal } = chosen;
+    const drawback = message(other ? messages.instead : disks ? messages.noMemory : messages.noDisks, {
+      drawback: remedy.drawback,
+      other: other?.remedy.title.replace(/^[A-Z]/, (first) => first.toLowerCase()) ?? '',
+    });
+    return { proposal, remedy: { ...remedy, drawback: render(drawback, this.options.language) } };
+  }
+
+  private completed(kind: RemedyKind, attempt: Attempt): TriedRemedy | undefined {
     if (attempt.steps.length === 0) return undefined;
     const first = this.judged(kind, attempt);
     const isComplete = first?.remedy.remains.length === 0;
@@ -326,6 +366,16 @@ class RemedySearch {
 
   private shortOrders(proposal: Proposal): Order[] {
     return ordersOf(described(proposal), this.horizon).filter(({ short }) => short !== null);
+  }
+
+  private lacksDiskSpeed(): boolean {
+    return (
+      isShortage(markOf(this.before, 'disk-speed') ?? 'ok') ||
+      this.before.needs.some(
+        ({ component, short, because }) =>
+          component === 'tikv' && short && (because === 'iops' || because === 'disk-bandwidth'),
+      )
+    );
   }
 
   private lacksDisks(): boolean {

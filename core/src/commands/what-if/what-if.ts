@@ -121,6 +121,8 @@ export class WhatIf {
     const resized = setsHardware(wanted) ? yield* this.comparing(wanted) : undefined;
     if (!resized?.ok || resized.result.inPlace === undefined) return undefined;
     const remedy = yield* this.chosenRemedy(wanted);
+    // The edit `replace` takes no speed of a disk.
+    if (remedy?.remedy.changes.some(({ key }) => key.includes('.disks.'))) return undefined;
     const replacement = asReplacement(wanted, remedy?.remedy, this.proposer.withoutDumps().cluster);
     const listed = yield* this.listing(replacement);
     const made = listed.ok ? withAllParts(listed.result) : listed;

@@ -21,11 +21,18 @@ import type { HoverContext } from './context';
 /** Matches the memory limits of systemd and Kubernetes. The components' own settings are in `sizedSettings`. */
 const memoryLimitPattern = /(?:resource_control\.memory_limit|(?:limits|requests|resources)\.memory)$/;
 
+/** Returns the target of a link that asks the user for a key of the plan. Only some editors can follow one. */
+export type AskLink = (key: string) => string;
+
 /**
  * Returns a Markdown paragraph for each lens that has an explanation. A lens without an explanation adds its title to
  * the preceding paragraph.
  */
-export function figureParagraphs(figures: readonly LensFigure[], language: Language): string[] {
+export function figureParagraphs(
+  figures: readonly LensFigure[],
+  language: Language,
+  askLink?: AskLink,
+): string[] {
   const { sentence: sentenceSeparator } = punctuation(language);
   const paragraphs: { titles: string[]; text: string }[] = [];
   for (const { titles, explain } of figures) {
@@ -41,9 +48,10 @@ export function figureParagraphs(figures: readonly LensFigure[], language: Langu
         ' — ',
       ),
     ),
-    ...figures
-      .flatMap(({ reasons }) => reasons?.() ?? [])
-      .map((one) => reasonMarkdown(one, language, '&emsp;')),
+    ...figures.flatMap(({ reasons, measure }) => [
+      ...(reasons?.() ?? []).map((one) => reasonMarkdown(one, language, '&emsp;')),
+      ...(measure && askLink ? [`[${inlineMarkdown(measure.title)}](${askLink(measure.key)})`] : []),
+    ]),
   ];
 }
 
@@ -52,6 +60,7 @@ export function memoryHover(
   { parsed, cluster, plan, language }: HoverContext,
   path: string,
   offset: number,
+  askLink?: AskLink,
 ): string[] {
   const { path: keys = [], pair } = pathAt(parsed, offset) ?? {};
   if (cluster === undefined || cluster.fragment || pair === undefined) return [];
@@ -74,7 +83,7 @@ export function memoryHover(
       titles: titles.map((title) => `${statusMarks[status ?? 'unknown']} ${title}`),
     }),
   );
-  return figureParagraphs(figures, language);
+  return figureParagraphs(figures, language, askLink);
 }
 
 /**

@@ -28,12 +28,13 @@ import type { SingleBudget } from '../../model/sizing/own-budget';
 import {
   fullestBudget,
   namedParts,
-  requestedUseText,
   tidbMemoryText,
+  unknownMemoryText,
   usedBytesOf,
 } from '../../present/summaries/size-budgets';
 import { cacheComparison, storageComparison } from '../../present/summaries/size-lines';
 import type { LensContext, LensFigure } from './figure';
+import { withMemoryAdvice } from './memory-advice';
 
 const titles = {
   disk: tr('Disk {share}'),
@@ -42,6 +43,7 @@ const titles = {
   limits: tr('Memory limits {share}'),
   memoryNeeded: tr('Needs {bytes} of memory'),
   memoryNeededShort: tr('Memory ≥ {bytes}'),
+  unknownMemory: tr('Memory: {bytes}'),
 };
 
 const notes = {
@@ -130,6 +132,10 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
  * allow.
  */
 export function memoryFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
+  return memoryUseFigures(context, nodes).map((figure) => withMemoryAdvice(figure, context, nodes));
+}
+
+function memoryUseFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
   const { described, format, language } = context;
   const today = worstBudget(described, 'memory', nodes);
   const atHorizon = worstBudget(described, 'memory', nodes, defaultHorizon);
@@ -172,21 +178,7 @@ export function memoryFigures(context: LensContext, nodes: readonly Instance[]):
       { status: mark, titles: [format(titles.memory, { share: ofTidb }), ...(isRisk ? [] : [''])], explain },
     ];
   }
-  if (totalBytes === null && atHorizon.requestedBytes !== undefined) {
-    const share = requestedUseText(today, atHorizon.requestedBytes, language);
-    const [, ...shorter] = shareTitles(context, titles.memory, takenBytes, atHorizon.requestedBytes);
-    return [{ titles: [format(titles.memory, { share }), ...shorter], explain }];
-  }
-  // The available memory is unknown, so show the size to buy.
-  if (totalBytes === null) {
-    const advised = { bytes: printHardwareBytes(atHorizon.advisedBytes ?? 0) };
-    return [
-      {
-        titles: [titles.memoryNeeded, titles.memoryNeededShort].map((title) => format(title, advised)),
-        explain,
-      },
-    ];
-  }
+  if (totalBytes === null) return [{ titles: unknownMemoryTitles(context, today, atHorizon), explain }];
   const areLimitsTooHigh = today.status === 'warning';
   const note =
     status === today.status
@@ -199,6 +191,21 @@ export function memoryFigures(context: LensContext, nodes: readonly Instance[]):
     totalBytes,
   );
   return [{ status, titles: lensTitles, note, explain }];
+}
+
+/** Returns the titles for memory whose size no file gives: what the Pod requests, and the size to buy. */
+function unknownMemoryTitles(context: LensContext, today: MemoryBudget, atHorizon: MemoryBudget): string[] {
+  const { format, language } = context;
+  const { advisedBytes, isAdvisedByNeed, requestedBytes } = atHorizon;
+  const text = unknownMemoryText(today, atHorizon, language);
+  if (text === undefined) return [''];
+  if (advisedBytes === undefined) {
+    const [, ...shorter] = shareTitles(context, titles.memory, today.neededBytes.mid, requestedBytes ?? 1);
+    return [format(titles.memory, { share: text }), ...shorter];
+  }
+  if (!isAdvisedByNeed || requestedBytes) return [format(titles.unknownMemory, { bytes: text }), ''];
+  const bytes = printHardwareBytes(advisedBytes);
+  return [titles.memoryNeeded, titles.memoryNeededShort].map((title) => format(title, { bytes }));
 }
 
 /**

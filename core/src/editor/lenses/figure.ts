@@ -39,8 +39,10 @@ export interface LensFigure {
   readonly note?: string | undefined;
   /** Returns the sentences for the hover. They are computed on demand because they can be slow. */
   readonly explain?: () => string[];
-  /** Returns the arithmetic of a count, for the hover. */
+  /** Returns the arithmetic of a count, or another table, for the hover. */
   readonly reasons?: () => Section[];
+  /** The question whose answer replaces an estimate in the hover, and the text of the link that asks it. */
+  readonly measure?: { readonly key: string; readonly title: string };
 }
 
 /** Returns true if a figure has the status `failed` or `warning`. An unknown status does not count. */

@@ -1,5 +1,6 @@
-/** Builds the memory lens of nodes whose load is unknown: the size that is stated or recommended, and its largest use. */
+/** Builds the memory lens of nodes whose load is unknown: the size that is stated, requested or recommended. */
 
+import { littleMemoryOf } from '../../answers/size/memory/little-memory';
 import { tr } from '../../base/messages/message';
 import { naturalByteFamily, printBytes, printHardwareBytes, printShare } from '../../base/units/print';
 import { hardwareKeyOf } from '../../generate/plan/hardware';
@@ -9,15 +10,16 @@ import { givenValue } from '../../model/sizing/given';
 import { withoutUnitOf } from '../../present/summaries/size-budgets';
 import { worstBudget } from './budgets';
 import type { LensContext, LensFigure } from './figure';
+import { withMemoryAdvice } from './memory-advice';
 
 const titles = {
   stated: tr('Memory: {bytes}'),
   shared: tr('Memory: {bytes} shared'),
   requested: tr('Memory: {bytes} requested'),
   advised: tr('Memory: {bytes} recommended'),
+  needed: tr('Needs {bytes} of memory'),
   advisedShared: tr('Memory: {bytes} recommended for the machine'),
   unknown: tr('Memory: how much is there?'),
-  cache: tr('{memory}, {bytes} for the cache'),
   limit: tr('{memory}, limit {bytes}'),
 };
 
@@ -32,10 +34,8 @@ const sentences = {
 };
 
 /** Returns the lens of the tightest machine or Pod among these nodes, or none if their role has no memory budget. */
-export function idleMemoryFigures(
-  { described, format }: LensContext,
-  nodes: readonly Instance[],
-): LensFigure[] {
+export function idleMemoryFigures(context: LensContext, nodes: readonly Instance[]): LensFigure[] {
+  const { described, format } = context;
   const budget = worstBudget(described, 'memory', nodes);
   const own = budget?.processes.find(({ instance }) => nodes.some(({ id }) => id === instance.id));
   if (budget === undefined || own === undefined) return [];
@@ -59,17 +59,11 @@ export function idleMemoryFigures(
   const limitBytes = needs.limitFormula === undefined ? undefined : sheet.value(needs.limitFormula)?.mid;
   const [total, family] = [printHardwareBytes(totalBytes), naturalByteFamily(totalBytes)];
   const sharedTitle = source === 'stated' ? titles.shared : titles.advisedShared;
-  const memory = format(isShared ? sharedTitle : titles[source], { bytes: total });
-  // A stated cache keeps its own unit.
-  const printPart = (bytes: number) =>
-    withoutUnitOf(
-      total,
-      printBytes(bytes, bytes === needs.cacheBytes && source !== 'stated' ? 'binary' : family, 'rough'),
-    );
-  const title = cacheBytes
-    ? format(titles.cache, { memory, bytes: printPart(cacheBytes) })
-    : limitBytes && source === 'stated'
-      ? format(titles.limit, { memory, bytes: printPart(limitBytes) })
+  const isNeeded = source === 'advised' && budget.isAdvisedByNeed;
+  const memory = format(isNeeded ? titles.needed : isShared ? sharedTitle : titles[source], { bytes: total });
+  const title =
+    limitBytes && source === 'stated' && instance.role !== 'tikv' && !littleMemoryOf(nodes)
+      ? format(titles.limit, { memory, bytes: withoutUnitOf(total, printBytes(limitBytes, family, 'rough')) })
       : memory;
   const productOf = (bytes: number) => ({
     total,
@@ -85,5 +79,5 @@ export function idleMemoryFigures(
     ...(cacheBytes ? [format(sentences.cache, productOf(cacheBytes))] : []),
     ...(limitBytes ? [format(sentences.limit, productOf(limitBytes))] : []),
   ];
-  return [{ about: 'memory', titles: [title], asks, explain }];
+  return [withMemoryAdvice({ about: 'memory', titles: [title], asks, explain }, context, nodes)];
 }

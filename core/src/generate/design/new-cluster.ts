@@ -86,6 +86,7 @@ const measuredKeys = [
   'storeUsed',
   'tidbCpu',
   'tikvCpu',
+  'cacheHitRate',
   'tiflashCpu',
   'tiflashDiskBandwidth',
   'tiflashNetwork',

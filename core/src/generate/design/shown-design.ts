@@ -1,5 +1,6 @@
 /** Computes what the result says about a design that the search has found: its figures, its verdict and its notes. */
 
+import { moreMemoryAdvice } from './more-memory';
 import { speedNotes } from '../../answers/conditions/disk-speed';
 import { firstShortageOf, futureCount, holdingShareOf, shortagesOf } from '../../answers/size/futures';
 import { sizeAssumptions } from '../../answers/size/size';
@@ -44,7 +45,7 @@ export function* judgementOf(
   const { design, cluster, findings } = found;
   // This finding reports a key of the plan that has no effect.
   const isUnusedKey = ({ code }: (typeof findings)[number]) => code === 'plan/idle-key';
-  const doubts = [...(onlyCheapest ? [] : risksOf(wish, found)), ...doubtsOf(found)];
+  const doubts = [...(onlyCheapest ? [] : risksOf(wish, found)), ...doubtsOf(found), ...moreMemoryAdvice(found, wish.options.horizon)];
   return {
     outcome: designOutcome(wish, found, (yield* simulatingWorst(cluster, wish)).problem),
     doubts: [...new Set(doubts.map(renderText))],

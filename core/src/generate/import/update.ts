@@ -35,6 +35,7 @@ const cpuKeys = ['observed.qps', 'observed.tidbCpu', 'observed.tikvCpu'];
  */
 const tiedKeys: Readonly<Record<string, readonly string[]>> = {
   'workload.data': ['workload.innodbSize', 'workload.exportSize', 'workload.sizeOnDisk'],
+  'observed.cacheHitRate': ['observed.blockCaches'],
   'workload.reads': ['workload.statements'],
   'hardware.tikv.disk': ['hardware.tikv.disks'],
   ...Object.fromEntries(cpuKeys.map((key) => [key, cpuKeys])),

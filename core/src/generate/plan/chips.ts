@@ -41,6 +41,7 @@ const messages = {
   noWrites: tr('no writes'),
   cdc: tr('no load on TiCDC'),
   hot: tr('hot data not checked'),
+  hits: tr('{share} cache hits'),
   used: tr('{size} used on each TiKV'),
   ingest: tr('writes of {rate}'),
   inserts: tr('{share} inserts'),
@@ -131,6 +132,11 @@ function rowsOf(cluster: Description): ChipRow[] {
     ...hardwareRows(cluster),
     ['objectives.headroom', message(messages.headroom, shareArgs('headroom')), ['capacity']],
     ['workload.hotData', message(messages.hot), ['capacity']],
+    [
+      'observed.cacheHitRate',
+      message(messages.hits, { share: printShare(1 - middleValue('miss_share'), 'rough') }),
+      ['capacity'],
+    ],
     [
       'observed.storeUsed',
       message(messages.used, { size: printBytes(middleValue('storage_per_store')) }),

@@ -34,6 +34,7 @@ const messages = {
   noRatio: tr('Type a share above 0 and up to 100 %, such as 45 %.'),
   headroom: tr('How much of each disk must stay free?'),
   hot: tr('How much of the data is read often?'),
+  hits: tr('Which share of the data blocks does TiKV find in its block cache at the peak?'),
   used: tr('How much disk space does a TiKV store use on average?'),
   measuredNodes: tr('On how many {name} nodes did you measure?'),
   ingest: tr('How much does the application write, before compression?'),
@@ -213,6 +214,12 @@ function queryQuestions({ demand: { subject, sheet }, nodes }: Description): Est
       title: messages.autocommit,
       example: '30 %',
       isOpen: knowsQueries && hasWrites && autocommit === undefined && !(tidbCpu && tikvCpu),
+    },
+    {
+      id: 'observed.cacheHitRate',
+      title: messages.hits,
+      example: '97 %',
+      isOpen: knowsQueries && subject.workload.knowsData && plan?.observed.cacheHitRate === undefined,
     },
     {
       id: 'workload.cdc',

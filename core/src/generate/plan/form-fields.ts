@@ -30,6 +30,7 @@ const grafana = (panel: string) => filled(messages.panel, { panel });
 const whereToFind: Readonly<Record<string, Template>> = {
   'workload.reads': grafana('TiDB › Query Summary › QPS'),
   'observed.storeUsed': grafana('TiKV-Details › Cluster › Store size'),
+  'observed.cacheHitRate': grafana('TiKV-Details › RocksDB - kv › Block cache hit › data'),
   'observed.tidbCpu': grafana('Overview › System Info › CPU Usage'),
   'observed.tikvCpu': grafana('Overview › System Info › CPU Usage'),
   'observed.tiflashCpu': grafana('Overview › System Info › CPU Usage'),

@@ -1,6 +1,6 @@
 /** Gives new machines their hardware in the plan, and scales the settings that their processes have copied. */
 
-import { recordMeasuredOn, scaleObserved } from '../../answers/size/observed';
+import { recordMeasuredCaches, recordMeasuredOn, scaleObserved } from '../../answers/size/observed';
 import { followsHardware } from '../../answers/size/prices/bill';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -83,7 +83,7 @@ export function keepingMeasurements(changes: Partial<Record<Resource, unknown>>)
     const isShareOfDisk = proposal.plan?.observed.storeUsed?.value.dimension === 'share';
     return changed(proposal, {
       edits: [
-        ...(changes.cpu ? recordMeasuredOn(cluster, measuredRoles) : []),
+        ...(changes.cpu ? recordMeasuredOn(cluster, measuredRoles) : recordMeasuredCaches(cluster)),
         ...(changes.disk && isShareOfDisk ? scaleObserved(cluster, 'storeUsed', 1) : []),
       ],
     });

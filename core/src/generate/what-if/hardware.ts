@@ -4,7 +4,7 @@
  * scaled in proportion.
  */
 
-import { scaleObserved } from '../../answers/size/observed';
+import { recordMeasuredCaches, scaleObserved } from '../../answers/size/observed';
 import { followsHardware } from '../../answers/size/prices/bill';
 import { type Message, message, type Template, tr, verbatim } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
@@ -113,8 +113,9 @@ function sizeControl(
       // A measured share of today's disks becomes bytes, so that larger disks do not seem to hold more data.
       const isUseRelative = resource === 'disk' && plan?.observed.storeUsed?.value.dimension === 'share';
       const useEdits = isUseRelative ? scaleObserved(describeCluster(cluster, plan), 'storeUsed', 1) : [];
+      const cacheEdits = resource === 'memory' ? recordMeasuredCaches(describeCluster(cluster, plan)) : [];
       return acceptedEdits({
-        edits: [...useEdits, ...limitChanges.edits, ...planChanges.edits],
+        edits: [...useEdits, ...cacheEdits, ...limitChanges.edits, ...planChanges.edits],
         entries: planChanges.entries,
         notes: notes.filter((note) => note !== false),
         hasOldPrice,

@@ -44,6 +44,8 @@ export interface Resources {
   readonly throttles?: Throttles;
   readonly cpuCores?: Sourced<number>;
   readonly memoryBytes?: Sourced<number>;
+  /** Set only while another size of memory is tried: the factor for the cache and the limit that TiKV's settings state. */
+  readonly memoryFactor?: number;
   /** The cores and the memory that a Pod requests. Its Kubernetes Node has at least this much, and the Pod may use more. */
   readonly requestedCores?: Sourced<number>;
   readonly requestedMemoryBytes?: Sourced<number>;

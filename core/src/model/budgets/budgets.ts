@@ -35,7 +35,7 @@ export function mergedBudgets(budgets: readonly SingleBudget[]): Budget[] {
   return equalBudgets(budgets).map((group) => {
     const [{ resource, scope, components, totalBytes, limitBytes, neededBytes, leastBytes, status, parts }] =
       group;
-    const [{ advisedBytes, requestedBytes }] = group;
+    const [{ advisedBytes, isAdvisedByNeed, requestedBytes }] = group;
     // `of` is the id of the instance that a part belongs to. `end` is the low, middle or high estimate.
     const roundedParts = parts.map(({ name, of, bytes }) => ({
       name,
@@ -53,6 +53,7 @@ export function mergedBudgets(budgets: readonly SingleBudget[]): Budget[] {
       neededBytes: lazyInterval((end) => (end === 'mid' ? midTotalBytes : Math.round(neededBytes[end]))),
       ...(resource === 'disk' && { leastBytes: leastBytes ?? 0 }),
       ...(advisedBytes && { advisedBytes }),
+      ...(isAdvisedByNeed && { isAdvisedByNeed }),
       ...(requestedBytes && { requestedBytes }),
       status,
       parts: roundedParts,

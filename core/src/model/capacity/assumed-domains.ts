@@ -30,39 +30,42 @@ export interface PlacedFleet extends Fleet {
  * Returns the fleet for the capacity judge. Machines without a known domain are spread evenly over the stores' domains,
  * or over the placeholder domains if none is known.
  */
-export const placedFleetOf = remembered((cluster: Description): PlacedFleet => {
-  const fleet = fleetWithOtherBytes(cluster);
-  // The label keys of the domains whose loss the cluster must survive.
-  const { keys } = fleet.tolerance;
-  if (keys.length === 0 || keys.some(isMachineLevel)) return { ...fleet, nodesWithAssumedDomain: [] };
-  const hasKnownDomain = ({ location }: Group) => domainPath(location, keys) !== undefined;
-  const groups = fleet.groups.filter(hasKnownDomain);
-  const storeGroupsByDomain = groupBy(
-    groups.filter((group) => processesOf(group, 'tikv').length > 0),
-    ({ location }) => domainPath(location, keys),
-  );
-  const locations: Labels[] =
-    storeGroupsByDomain.size > 0
-      ? [...storeGroupsByDomain.values()].map(
-          ([{ location }]) => new Map([...location].filter(([key]) => keys.includes(key))),
-        )
-      : placeholderDomains.map((value) => new Map(keys.map((key) => [key, value])));
-  const nodesWithAssumedDomain: Node[] = [];
-  for (const group of fleet.groups.filter((candidate) => !hasKnownDomain(candidate))) {
-    // Keep the locations that agree with the labels that the group does have. If exactly one is left, the group's
-    // domain follows from its labels and is not an assumption.
-    const matchingLocations = locations.filter((location) =>
-      keys.every((key) => (group.location.get(key) ?? location.get(key)) === location.get(key)),
+export const placedFleetOf: (cluster: Description) => PlacedFleet = remembered(
+  (cluster: Description): PlacedFleet => {
+    if (cluster.placedLike) return placedFleetOf(cluster.placedLike);
+    const fleet = fleetWithOtherBytes(cluster);
+    // The label keys of the domains whose loss the cluster must survive.
+    const { keys } = fleet.tolerance;
+    if (keys.length === 0 || keys.some(isMachineLevel)) return { ...fleet, nodesWithAssumedDomain: [] };
+    const hasKnownDomain = ({ location }: Group) => domainPath(location, keys) !== undefined;
+    const groups = fleet.groups.filter(hasKnownDomain);
+    const storeGroupsByDomain = groupBy(
+      groups.filter((group) => processesOf(group, 'tikv').length > 0),
+      ({ location }) => domainPath(location, keys),
     );
-    if (matchingLocations.length !== 1) nodesWithAssumedDomain.push(...group.machines.flat());
-    groups.push(
-      ...(matchingLocations.length === 0
-        ? [group]
-        : spreadOver(group, matchingLocations, groups, cluster.isKubernetes)),
-    );
-  }
-  return { ...fleet, groups, nodesWithAssumedDomain };
-});
+    const locations: Labels[] =
+      storeGroupsByDomain.size > 0
+        ? [...storeGroupsByDomain.values()].map(
+            ([{ location }]) => new Map([...location].filter(([key]) => keys.includes(key))),
+          )
+        : placeholderDomains.map((value) => new Map(keys.map((key) => [key, value])));
+    const nodesWithAssumedDomain: Node[] = [];
+    for (const group of fleet.groups.filter((candidate) => !hasKnownDomain(candidate))) {
+      // Keep the locations that agree with the labels that the group does have. If exactly one is left, the group's
+      // domain follows from its labels and is not an assumption.
+      const matchingLocations = locations.filter((location) =>
+        keys.every((key) => (group.location.get(key) ?? location.get(key)) === location.get(key)),
+      );
+      if (matchingLocations.length !== 1) nodesWithAssumedDomain.push(...group.machines.flat());
+      groups.push(
+        ...(matchingLocations.length === 0
+          ? [group]
+          : spreadOver(group, matchingLocations, groups, cluster.isKubernetes)),
+      );
+    }
+    return { ...fleet, groups, nodesWithAssumedDomain };
+  },
+);
 
 /**
  * Spreads the machines of a group over `locations`. Each machine goes to the location that has the fewest nodes of

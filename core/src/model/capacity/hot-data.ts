@@ -4,7 +4,7 @@
  */
 
 import { sum } from '../../base/collections/sum';
-import { exactly, type Interval } from '../../base/units/quantity';
+import { exactly, type Interval, type Quantity } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
 import type { Description } from '../description/describe';
 import { sources } from '../sizing/assumptions';
@@ -17,15 +17,15 @@ import { processesOf } from './fleet';
 import { spreadCopies, spreadLeaders } from './spread';
 
 /**
- * Returns the inputs, or none without `workload.hotData`. An unknown input is omitted, so the formulas that need it
+ * Returns the inputs, or none if the plan has no `workload.hotData` and there is no `fallback` for it. An unknown input is omitted, so the formulas that need it
  * have no value.
  */
-export function hotDataInputs(cluster: Description): [string, GivenValue][] {
+export function hotDataInputs(cluster: Description, fallback?: Quantity<'share'>): [string, GivenValue][] {
   const { subject, sheet } = cluster.demand;
   const { hotData, replicaRead } = subject.plan?.workload ?? {};
-  if (hotData === undefined) return [];
+  const hot = hotData?.value ?? fallback;
+  if (hot === undefined) return [];
   const dataBytes = subject.workload.knowsData ? sheet.value('data') : undefined;
-  const hot = hotData.value;
   // The plan gives the hot data either as a share of all data or in bytes. The formulas need both.
   const isShare = hot.dimension === 'share';
   const hotBytes = isShare ? dataBytes && times(dataBytes, hot) : atMost(hot, dataBytes?.mid);

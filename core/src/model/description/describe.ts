@@ -130,6 +130,8 @@ export interface Description {
   readonly snapshotBytesPerSecond: number;
   /** `tidb_gc_life_time`, if a scenario has set it. */
   readonly gcLifeMs?: number;
+  /** Set if this is a copy of that description with other memory, so that the two have the same places and disks. */
+  readonly placedLike?: Description;
   /** The dumps that were given, named by their pd-ctl commands. */
   readonly dumps: readonly string[];
   /** An isolation level that PD refuses because it is not one of the location labels. */

@@ -57,6 +57,8 @@ export interface Budget {
   readonly leastBytes?: number;
   /** For memory of unknown size: the size to buy. It is what TiDB documents for the processes, or more if they need more. */
   readonly advisedBytes?: number;
+  /** True if `advisedBytes` is calculated from what the processes need, and not quoted from TiDB's documentation. */
+  readonly isAdvisedByNeed?: true;
   /** For a Pod without a memory limit: the memory that it requests, and can count on. */
   readonly requestedBytes?: number;
   readonly status: OutcomeStatus;

@@ -11,6 +11,7 @@ import type { Derivation } from '../../engines/formula/derivation';
 import type { SizeKind } from '../../input/formats/plan/other-sizes';
 import type { UnreadValue } from '../../input/formats/plan/plan';
 import type { Budget, MemoryUse } from './budget';
+import type { MemoryBasis, MemorySize } from './memory-sizes';
 import type { Addition, Need } from './need';
 import type { Saving } from './proposal/saving';
 import type { Remedy } from './remedy';
@@ -86,6 +87,10 @@ export interface SizeResult extends Warned {
   readonly unread?: UnreadValue;
   /** One entry for each role whose measured memory use is in the plan. */
   readonly memoryUse: readonly MemoryUse[];
+  /** What half, once, twice and four times TiKV's memory buy. Empty if the amount of data is unknown. */
+  readonly memorySizes: readonly MemorySize[];
+  /** Absent if `memorySizes` is empty. */
+  readonly memoryBasis?: MemoryBasis;
   /** The durations of backup, restore and import on the present nodes. Empty if the amount of data is unknown. */
   readonly durations: readonly Duration[];
   /** The computed values, each with its derivation. */

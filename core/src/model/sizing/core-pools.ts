@@ -52,17 +52,24 @@ const pinningOf = remembered((node: YamlNode) =>
 );
 
 /** Returns the cores to which TiUP pins a process, or undefined if it is not pinned or its machine's cores are unknown. */
-function pinnedCores({
-  node: yamlNode,
-  resources: { machineCores, numaNodes },
-}: Instance): CorePool | undefined {
+function pinnedCores(instance: Instance): CorePool | undefined {
+  const {
+    node: yamlNode,
+    resources: { machineCores },
+  } = instance;
   if (machineCores === undefined || yamlNode === undefined) return undefined;
   const [numaNodeList = '', coreList = ''] = pinningOf(yamlNode);
   if (numaNodeList === '') return undefined;
 
   if (coreList !== '') return { key: `cores ${coreList}`, cores: listLength(coreList) };
-  const share = Math.min(1, listLength(numaNodeList) / (numaNodes?.value ?? defaultNumaNodes));
-  return { key: `numa ${numaNodeList}`, cores: machineCores.value * share };
+  return { key: `numa ${numaNodeList}`, cores: machineCores.value * numaPartOf(instance).share };
+}
+
+/** Returns the value of a process's `numa_node`, and the share of its machine's cores that those NUMA nodes have. */
+export function numaPartOf({ node, resources }: Instance): { nodes: string; share: number } {
+  const [nodes = ''] = node === undefined ? [] : pinningOf(node);
+  const share = nodes === '' ? 1 : listLength(nodes) / (resources.numaNodes?.value ?? defaultNumaNodes);
+  return { nodes, share: Math.min(1, share) };
 }
 
 /**

@@ -30,6 +30,7 @@ export function withData({ subject, sheet }: Pick<Demand, 'subject' | 'sheet'>, 
   });
   const scaled: Measured = {
     ...measured,
+    dataFactor: (measured.dataFactor ?? 1) * factor,
     ...(dataBytes !== undefined && { dataBytes: dataBytes * factor }),
     ...(peers !== undefined && { peers: peers * regionFactor }),
     ...(regions && { regions: scale(regions, regionFactor) }),

@@ -113,7 +113,7 @@ export function subjectOf(
     measured,
     measuredOn,
     regionBytes,
-    blockCacheBytes: sum([...idleNeeds(cluster, plan).values()].map(({ cacheBytes }) => cacheBytes ?? 0)),
+    blockCacheBytes: blockCachesOf(cluster, plan),
     statesRegionSize: statedSplitBytes(cluster) !== undefined,
     workload: workloadInputs(plan, measured, regionSizes(cluster, regionBytes, heldCopies)),
   };
@@ -131,6 +131,21 @@ export function withWorkload(subject: Subject, plan: Plan | undefined, measured:
     measured,
     workload: workloadInputs(plan, measured, regionSizes(cluster, regionBytes, copies)),
   };
+}
+
+/**
+ * Returns the subject of a cluster that differs only in memory. If the caches of the measurements were unknown, those
+ * of this cluster take their place.
+ */
+export function withCaches(subject: Subject, cluster: Cluster): Subject {
+  const { plan, measuredOn } = subject;
+  const blockCacheBytes = blockCachesOf(cluster, plan);
+  const cacheBytes = measuredOn.cacheBytes ?? blockCacheBytes;
+  return { ...subject, cluster, blockCacheBytes, measuredOn: { ...measuredOn, cacheBytes } };
+}
+
+function blockCachesOf(cluster: Cluster, plan: Plan | undefined): number {
+  return sum([...idleNeeds(cluster, plan).values()].map(({ cacheBytes }) => cacheBytes ?? 0));
 }
 
 function regionSizes(cluster: Cluster, regionBytes: number, copies: number): RegionSizes {

@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
+import { advisedPdBytes } from '../../base/facts/hardware';
 import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
 import {
   naturalByteFamily,
@@ -33,7 +34,9 @@ type PartName = BudgetPart['name'];
 const messages = {
   of: tr('{used} of {total}'),
   needs: tr('needs ≥ {bytes}'),
-  advised: tr('needs {bytes}'),
+  needsMemory: tr('needs {bytes}'),
+  recommended: tr('{bytes} recommended'),
+  alsoAdvised: tr('{bytes} requested, {advice}'),
   requested: tr('{use} requested'),
   limitOf: tr('limit {bytes} of {total}'),
   measured: tr('{use}, measured'),
@@ -161,12 +164,33 @@ export function budgetUseCell(result: QuickSizeResult, budget: Budget, language:
     tidbMemoryText(budget, result.memoryUse, language) ??
     (totalBytes && isMainPartKnown(budget)
       ? render(printUse(usedBytesOf(budget), totalBytes), language)
-      : later.requestedBytes !== undefined
-        ? requestedUseText(budget, later.requestedBytes, language)
-        : later.advisedBytes === undefined
-          ? printUsedOfTotal(budget, later.neededBytes.mid, language)
-          : formatIn(language)(messages.advised, { bytes: printHardwareBytes(later.advisedBytes) }));
+      : (unknownMemoryText(budget, later, language) ??
+        printUsedOfTotal(budget, later.neededBytes.mid, language)));
   return status === 'ok' || status === 'unknown' ? text : { text: `${statusMarks[status]} ${text}`, status };
+}
+
+/**
+ * Returns what a Pod requests and what to buy, for memory whose size no file gives. Only a calculated size is called a
+ * need. `later` is the same budget at the horizon.
+ */
+export function unknownMemoryText(
+  today: Pick<Budget, 'parts'>,
+  { advisedBytes, isAdvisedByNeed, requestedBytes }: Omit<Budget, 'count'>,
+  language: Language,
+): string | undefined {
+  const format = formatIn(language);
+  if (advisedBytes === undefined)
+    return requestedBytes
+      ? format(messages.requested, { use: printUse(usedBytesOf(today), requestedBytes) })
+      : undefined;
+  const advice = format(isAdvisedByNeed ? messages.needsMemory : messages.recommended, {
+    bytes: printHardwareBytes(advisedBytes),
+  });
+  if (requestedBytes === undefined) return advice;
+  const bytes = printHardwareBytes(requestedBytes);
+  return requestedBytes < advisedBytes
+    ? format(messages.alsoAdvised, { bytes, advice })
+    : format(messages.requested, { use: bytes });
 }
 
 /**
@@ -174,7 +198,15 @@ export function budgetUseCell(result: QuickSizeResult, budget: Budget, language:
  * would invite buying too little. Undefined for other budgets, for an unknown size, and if even the estimate is too much.
  */
 export function tidbMemoryText(
-  { resource, components, status, totalBytes, limitBytes, requestedBytes }: Omit<Budget, 'count'>,
+  {
+    resource,
+    components,
+    status,
+    totalBytes,
+    limitBytes,
+    requestedBytes,
+    advisedBytes,
+  }: Omit<Budget, 'count'>,
   measurements: readonly Pick<MemoryUse, 'role' | 'observedBytes'>[],
   language: Language,
 ): string | undefined {
@@ -183,7 +215,7 @@ export function tidbMemoryText(
   if (components.some((component) => storeComponents.includes(component))) return undefined;
   const format = formatIn(language);
   const measuredBytes = measurements.find(({ role }) => role === 'tidb')?.observedBytes;
-  const sizeBytes = totalBytes ?? requestedBytes;
+  const sizeBytes = totalBytes ?? (advisedBytes === undefined ? requestedBytes : undefined);
   if (measuredBytes !== undefined) {
     const use = sizeBytes ? printUse(measuredBytes, sizeBytes) : printHardwareBytes(measuredBytes);
     return format(messages.measured, { use });
@@ -201,15 +233,6 @@ export function withoutUnitOf(total: string, size: string): string {
   return total.endsWith(` ${unit}`) ? number : size;
 }
 
-/** Returns the use of a Pod that has no limit, such as `4 % of 28 GiB requested`. */
-export function requestedUseText(
-  budget: Pick<Budget, 'parts'>,
-  requestedBytes: number,
-  language: Language,
-): string {
-  return formatIn(language)(messages.requested, { use: printUse(usedBytesOf(budget), requestedBytes) });
-}
-
 /** Formats bytes as "used of total", or as the disk to buy if the total is unknown. */
 function printUsedOfTotal(budget: Budget, bytes: number, language: Language): string {
   const format = formatIn(language);
@@ -219,8 +242,13 @@ function printUsedOfTotal(budget: Budget, bytes: number, language: Language): st
     (budget.totalBytes === null && (used === '?' || budget.resource === 'memory'))
   )
     return used;
-  if (budget.totalBytes === null)
-    return format(messages.needs, { bytes: printBytes(roundUpToPrintedBytes(bytes)) });
+  if (budget.totalBytes === null) {
+    // PD's reserve fills its disk up to the size that the documentation advises.
+    const isQuoted = budget.components.join() === 'pd' && Math.round(bytes) === advisedPdBytes;
+    return format(isQuoted ? messages.recommended : messages.needs, {
+      bytes: printBytes(roundUpToPrintedBytes(bytes)),
+    });
+  }
   const total = printBudgetBytes(budget, budget.totalBytes);
   return format(messages.of, { used: withoutUnitOf(total, used), total });
 }

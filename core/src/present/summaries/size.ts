@@ -33,6 +33,7 @@ import { mainFiguresOf } from '../../model/results/size-result';
 import { countedName } from '../../model/sizing/components';
 import type { Section, Summary, Table, Value } from '../summary';
 import { durationRemark } from './durations';
+import { memorySizesParts } from './memory-sizes';
 import {
   commandForSameCluster,
   detailSection,
@@ -110,6 +111,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   // The next step is to add nodes, or else to measure. So only an order needs a note on what is estimated.
   const estimates = result.additions.length > 0 ? doubtsOf(result).slice(0, 1) : [];
   const reasons = shortageSections(result.needs, language);
+  const memory = memorySizesParts(result, language);
   // The arithmetic of an order already shows a limit that is passed today.
   const limits = limitsOf(result).flatMap(({ component, resource, month, sentence }) =>
     month === 0 &&
@@ -146,6 +148,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     choices: remedyChoices(result, language),
     table: needsTable(result, language),
     figures: Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
+    ...(memory.comparison && { comparison: memory.comparison }),
     reasons,
     notes,
     next: [
@@ -165,6 +168,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
       ),
       holdingSection(result, language),
       nodeSection(result.needs, language),
+      ...memory.sections,
       budgetSection(result, months, language),
       comparisonSection(result, language),
       sentenceSection('growth', messages.growth, result.growth),

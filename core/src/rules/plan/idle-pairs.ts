@@ -76,6 +76,8 @@ function missingKeyRows(cluster: Cluster, plan: Plan, unpricedRole: string | und
       ['workload.reads', 'workload.statements', 'workload.costPerQuery', 'workload.autocommit'],
       'workload.qps',
     ],
+    [!hasQueries, ['observed.cacheHitRate'], 'workload.qps'],
+    [observed.cacheHitRate === undefined, ['observed.blockCaches'], 'observed.cacheHitRate'],
     [!hasQueries && observed.ingest === undefined, ['prices.traffic', 'backups.log'], 'workload.qps'],
     [!hasData, ['workload.growth', 'backups.snapshots', 'backups.log'], 'workload.data'],
     [!hasData && workload.hotData?.value.dimension === 'share', ['workload.hotData'], 'workload.data'],

@@ -10,7 +10,7 @@ import {
   storeRestrictions,
   topologyHover,
 } from '#core/editor';
-import { type Cluster, type Instance, isIn, type Section } from '#core/input';
+import { type Cluster, clusterId, type Instance, isIn, type Section } from '#core/input';
 import { unanswerable } from '#core/workspace';
 import type { ClustersParams, SimulatedDown } from '../../protocol/clusters';
 import { commands } from '../../protocol/requests';
@@ -166,9 +166,11 @@ function sectionParagraphs(session: Session, document: OpenDocument, { line }: P
     sections.some(({ key }) => isOnCursorLine(key));
   return clustersWithSectionsIn(analysis, document.path)
     .filter(hasSectionOnLine)
-    .flatMap((cluster) => sectionFigures(analysis, cluster, document, language))
-    .filter(({ section }) => isOnCursorLine(section.key))
-    .flatMap(({ figures }) => figureParagraphs(figures, language));
+    .flatMap((cluster) =>
+      sectionFigures(analysis, cluster, document, language)
+        .filter(({ section }) => isOnCursorLine(section.key))
+        .flatMap(({ figures }) => figureParagraphs(figures, language, askLink(session, document, cluster))),
+    );
 }
 
 /** Shows the memory budget if the cursor is on a memory setting of a cluster that can be modelled. */
@@ -177,16 +179,25 @@ function settingParagraphs(session: Session, document: OpenDocument, position: P
   const offset = document.offsetAt(position);
   const context = hoverContextAt(analysis, document.path, offset, languageOf(session, document.uri));
   if (context?.cluster === undefined || unanswerable(context.cluster, analysis) !== undefined) return [];
-  return memoryHover(context, document.path, offset);
+  return memoryHover(context, document.path, offset, askLink(session, document, context.cluster));
 }
 
 /** Returns a link to a tab of the report, or an empty list if the client does not run commands. */
 function reportLink(session: Session, { uri }: OpenDocument, tab: 'capacity' | 'failures'): string[] {
   if (!session.client.runsCommands) return [];
   const title = tab === 'capacity' ? messages.openCapacity : messages.openFailures;
+  return [`[${translate(title, languageOf(session, uri))}](${commandUri(commands.showReport, uri, tab)})`];
+}
+
+/** Returns the links that ask for a key of the cluster's plan, or undefined if the client does not run commands. */
+function askLink(session: Session, { uri }: OpenDocument, cluster: Cluster) {
+  return session.client.runsCommands
+    ? (key: string) => commandUri(commands.sizeCluster, uri, key, clusterId(cluster), 'alone')
+    : undefined;
+}
+
+function commandUri(command: string, ...args: string[]): string {
   // Escape parentheses, because a parenthesis in the file's name would end the Markdown link.
-  const args = encodeURIComponent(JSON.stringify([uri, tab]))
-    .replaceAll('(', '%28')
-    .replaceAll(')', '%29');
-  return [`[${translate(title, languageOf(session, uri))}](command:${commands.showReport}?${args})`];
+  const query = encodeURIComponent(JSON.stringify(args)).replaceAll('(', '%28').replaceAll(')', '%29');
+  return `command:${command}?${query}`;
 }

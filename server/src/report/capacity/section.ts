@@ -32,7 +32,10 @@ export function capacitySection(
   const steps = html`${nextSteps(next, view)}${button && html`<p class="acts">${button}</p>`}`;
   const chips = chipRows(view).shown;
   const noteItems = notes.map((note) => html`<li>${valueMarkup(note, view)}</li>`);
-  const caveats = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p><ul class="items">${noteItems}</ul>${status === 'unknown' ? undefined : chips}${status === 'ok' ? steps : undefined}${table && tableBlock(table, view)}${collapsedSections(sections, view)}`;
+  const caveats = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p><ul class="items">${noteItems}</ul>${status === 'unknown' ? undefined : chips}${status === 'ok' ? steps : undefined}${table && tableBlock(table, view)}${collapsedSections(
+    sections.filter(({ id }) => id !== 'memory-sizes'),
+    view,
+  )}`;
   return html`<div class="capacity">${capacityFrame(filesHeadline({ size, noSpare: noSpareStoreWarning }, language), size, view)}
 ${status === 'unknown' ? chips : undefined}${status === 'ok' ? undefined : html`<div class="files-steps">${steps}</div>`}${collapsedSection(`${view.id}-caveats`, translate(messages.caveats, language), undefined, caveats)}</div>`;
 }

@@ -16,6 +16,7 @@ import { statusSign, verdictHeading } from '../summary';
 import { calculationSection, mainBars } from './budgets';
 import { controlButtons, controlPanel } from './controls';
 import { limitChartBlock } from './curve';
+import { memorySizesBlock } from './memory-sizes';
 import { remediesPart } from './remedies';
 import { rolesTable } from './roles';
 
@@ -44,7 +45,10 @@ type Results = Partial<Record<(typeof resultNames)[number], Markup | undefined>>
  */
 export function capacityFrame(verdict: CapacityHeadline, size: SizeResult, view: View): Markup {
   const whatIfView = { ...view, id: `${view.id}-what-if` };
-  const results = resultParts(sizingResults(size, null, [], whatIfView), whatIfView);
+  const parts = resultParts(sizingResults(size, null, [], whatIfView), whatIfView);
+  // The sizes of memory come first if they explain the limit, and otherwise before the collapsed calculation.
+  const at = size.memoryBasis?.readsSetLimit ? 0 : resultNames.indexOf('folds');
+  const results = html`${parts.slice(0, at)}${memorySizesBlock(size, view)}${parts.slice(at)}`;
   const status = statusPart(verdict, whatIfView);
   const isSavedPage = view.hrefOf !== undefined;
   if (isSavedPage) return html`${status}${remediesPart(size, whatIfView)}${results}`;

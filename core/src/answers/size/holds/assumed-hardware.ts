@@ -14,7 +14,7 @@ import { readPlan } from '../../../input/formats/plan/read';
 import { isOnOneMachine } from '../../../input/formats/plan/trial-cluster';
 import { type Description, describeCluster } from '../../../model/description/describe';
 import { instancesOf, machineOf } from '../../../model/sizing/components';
-import { assumedCores, corePools } from '../../../model/sizing/core-pools';
+import { assumedCores, corePools, numaPartOf } from '../../../model/sizing/core-pools';
 import { diskBytesReader } from '../../../model/sizing/disk-parts';
 import type { Subject } from '../../../model/sizing/subject';
 import { withPlanApplied } from '../../../workspace/plans';
@@ -47,10 +47,13 @@ export function assumedCpu(subject: Subject): AssumedValue[] {
     // The plan may state the machine's cores for only one of its roles.
     const stated = processes.find(({ resources }) => resources.machineCores)?.resources.machineCores;
     const servers = processes.filter(({ role }) => role === 'tikv' || role === 'tidb');
-    return (
-      stated?.value ??
-      sum(servers.map(({ resources }) => Math.max(assumedCores, resources.cpuCores?.value ?? 0)))
+    const coresFor = (some: readonly Instance[]) =>
+      sum(some.map(({ resources }) => Math.max(assumedCores, resources.cpuCores?.value ?? 0)));
+    // Processes with a `numa_node` run on a part of the machine, so that part must have their cores.
+    const forPinned = [...groupBy(servers, (one) => numaPartOf(one).nodes).values()].map(
+      (pinned) => coresFor(pinned) / (numaPartOf(pinned[0]).share || 1),
     );
+    return stated?.value ?? Math.max(coresFor(servers), ...forPinned);
   });
 }
 

@@ -31,7 +31,7 @@ const advisedSpeeds: Readonly<Record<string, typeof tiflashSpeed>> = {
 const baselineSpeed = { iops: gp3.freeIops, mibps: gp3.freeMibps };
 
 /** A faster disk, such as a local NVMe, is priced as a volume of this speed. */
-const highestPricedSpeed = { iops: 16_000, mibps: 1000 };
+export const highestPricedSpeed = { iops: 16_000, mibps: 1000 };
 
 /** Returns the cost of a volume in USD a month. AWS sells whole GiB. */
 export function volumeCost({ gigabytes, iops, mibps }: Volume): number {

@@ -46,6 +46,19 @@ const needs = {
   hasCores: tr('each {name} has {cores} cores'),
 };
 
+/** The same for a size of memory that is quoted from TiDB's documentation. */
+const recommends = {
+  both: { ...tr('Each TiKV needs {disk} of disk; {memory} of memory is recommended'), short: diskShort },
+  // The sum of what is recommended for machines of their own is the same for any workload, so it is left out.
+  shared: needs.disk,
+  memory: {
+    ...tr('{memory} of memory is recommended for each machine of TiKV'),
+    short: tr('Memory: {memory} recommended'),
+  },
+  besideHeld: tr('{held}; {memory} of memory recommended'),
+  hugeBoth: needs.huge,
+};
+
 /** Says what the nodes hold and serve, and on which assumption. */
 export function holdsHeadlines(cluster: Description): Message[] {
   const { data, qps, assumed } = assumedHeadroomOf(cluster);
@@ -94,16 +107,17 @@ export function needsHeadlines(
     memory: printHardwareBytes(machine?.advisedBytes ?? 0),
   };
   if (machine !== undefined) {
+    const words = machine.isAdvisedByNeed ? needs : recommends;
     if (diskBytes === 0) {
       // The amount of data is unknown, so the disks get what they hold.
       const figures = assumedHeadroomOf(cluster).data ? holdsHeadlines(cluster).slice(-1) : [];
       return [
-        ...figures.map((held) => message(needs.besideHeld, { ...args, held })),
-        message(needs.memory, args),
+        ...figures.map((held) => message(words.besideHeld, { ...args, held })),
+        message(words.memory, args),
       ];
     }
-    if (isHuge) return [message(needs.hugeBoth, args)];
-    return [message(machine.instances.length > 1 ? needs.shared : needs.both, args)];
+    if (isHuge) return [message(words.hugeBoth, args)];
+    return [message(machine.instances.length > 1 ? words.shared : words.both, args)];
   }
   if (diskBytes > 0 && budgets.some(({ resource, totalBytes }) => resource === 'disk' && totalBytes === null))
     return [message(isHuge ? needs.huge : needs.disk, args)];

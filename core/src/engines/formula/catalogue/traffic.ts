@@ -244,10 +244,33 @@ export const trafficFormulas: readonly Formula[] = [
     source: assumedSource,
   },
   {
+    name: 'modelled_miss_share',
+    unit: 'share',
+    expression: 'cold_share * max(1 - block_caches / data, 0) + (1 - cold_share) * hot_miss_share',
+    title: tr('Estimated share of the reads that miss the block caches'),
+    explanation: tr('Hot data counts in whole blocks of 32 KiB, so scattered hot rows make all data hot.'),
+    source: derivedSource,
+  },
+  {
+    name: 'earlier_miss_share',
+    unit: 'share',
+    expression: 'modelled_miss_share',
+    title: tr('The same estimate for the time when the hit rate was measured'),
+    explanation: tr('Other caches and other amounts of data follow the model from that point.'),
+    source: derivedSource,
+  },
+  {
+    name: 'miss_share',
+    unit: 'share',
+    expression: 'modelled_miss_share',
+    title: tr('Share of the reads that miss the block caches'),
+    explanation: tr('If the plan has observed.cacheHitRate, that is used instead of the estimate.'),
+    source: derivedSource,
+  },
+  {
     name: 'disk_reads',
     unit: '/s',
-    expression:
-      'qps * (point_share + range_share + read_share) * (cold_share * max(1 - block_caches / data, 0) + (1 - cold_share) * hot_miss_share)',
+    expression: 'qps * (point_share + range_share + read_share) * miss_share',
     title: tr('Reads that miss the block caches'),
     explanation: tr(
       'The block caches hold a part of the data. Reading any other data fetches a block from disk.',

@@ -179,6 +179,10 @@ export interface Observed extends ObservedMemory {
   /** The CPU use as a share of all cores of the component. */
   readonly tidbCpu?: Planned<'share'>;
   readonly tikvCpu?: Planned<'share'>;
+  /** The share of the data blocks that TiKV finds in its block cache. */
+  readonly cacheHitRate?: Planned<'share'>;
+  /** The block caches of all TiKV together while the hit rate was measured. */
+  readonly blockCaches?: Planned<'bytes'>;
   /** The CPU use of the busiest node, divided by the mean use. */
   readonly cpuSkew?: Partial<Record<MeasuredRole, Planned<'count'>>>;
   /** The utilisation of the TiFlash nodes that run queries, as a share of their capacity. */

@@ -208,6 +208,8 @@ function readObserved(reader: TypedMapReader): Plan['observed'] {
     qps: reader.quantity('qps', 'rate'),
     tidbCpu: reader.quantity('tidbCpu', 'share'),
     tikvCpu: reader.quantity('tikvCpu', 'share'),
+    cacheHitRate: reader.quantity('cacheHitRate', 'share'),
+    blockCaches: reader.quantity('blockCaches', 'bytes'),
     cpuSkew: byRole('cpuSkew', (map, role) => (role === 'tiflash' ? undefined : map.quantity(role, 'count'))),
     tiflashCpu: reader.quantity('tiflashCpu', 'share'),
     tiflashDiskBandwidth: reader.quantity('tiflashDiskBandwidth', 'share'),

@@ -20,7 +20,7 @@ const step = 300;
  */
 const partSeconds = 3 * daySeconds;
 
-/** Measures `qps`, `reads` and `connections` of the workload, and the CPU use at the peak. */
+/** Measures `qps`, `reads` and `connections` of the workload, and the CPU use and the cache hits at the peak. */
 export function* measureLoad(survey: Survey, { cores, coresByInstance, counts }: Machines): QuerySteps<void> {
   const ratesOf = (metric: string) => survey.deduplicated(`rate(${survey.select(metric)}[${step}s])`);
   const rates = ratesOf(statementsMetric);
@@ -59,6 +59,7 @@ export function* measureLoad(survey: Survey, { cores, coresByInstance, counts }:
   const connections = Math.round(lastValue(connectionSeries) ?? 0);
   if (connections > 0) survey.add('workload.connections', String(connections), messages.atPeak, peakTimeArgs);
   survey.add('observed.qps', String(Math.round(qps)), messages.atPeak, peakTimeArgs);
+  yield* measureHitRate(survey, time);
   for (const [role, totalCores] of cores) {
     const [key, metric] = [`observed.${role}Cpu`, 'process_cpu_seconds_total'];
     const query = `sum by (instance) (${ratesOf(metric)} and on (instance) ${survey.select(coresMetric[role])})`;
@@ -90,6 +91,18 @@ export function* measureLoad(survey: Survey, { cores, coresByInstance, counts }:
         use: printShare(busiest.use),
       });
   }
+}
+
+/** Measures `observed.cacheHitRate` at `time`. Source: the series `data` of the panel Block cache hit in TiKV-Details. */
+function* measureHitRate(survey: Survey, time: number): QuerySteps<void> {
+  const blocks = survey.select('tikv_engine_cache_efficiency', { db: 'kv' });
+  const query = `sum by (type) (${survey.deduplicated(`rate(${blocks}[${step}s])`)})`;
+  const rates = valuesBy('type', yield { query, time });
+  const [hits, misses] = [rates.get('block_cache_data_hit'), rates.get('block_cache_data_miss')];
+  if (hits === undefined || misses === undefined || hits + misses < 1) return;
+  // The disks serve the misses, so rounding must not lose any of them.
+  const percent = Math.floor((10_000 * hits) / (hits + misses)) / 100;
+  survey.add('observed.cacheHitRate', `${percent} %`, messages.atPeak, { time: timeOf(time) });
 }
 
 /**

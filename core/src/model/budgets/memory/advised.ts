@@ -11,7 +11,7 @@ import { lacksDataAndQueries } from '../../sizing/subject';
 /**
  * Adds `advisedBytes` to the budgets of unknown size. It is the sum of the sizes that sizing assumes for the processes.
  * If they need more, it is the next power of two, because memory is sold in such sizes. A Pod whose need is known
- * is counted with its request instead, if that covers the need.
+ * gets no advice if its request covers the need.
  */
 export function withAdvisedMemory(
   budgets: readonly MemoryBudget[],
@@ -28,7 +28,9 @@ export function withAdvisedMemory(
     const requestedBytes = instances[0]?.resources.requestedMemoryBytes?.value ?? 0;
     if (budget.isComplete && neededBytes.mid <= requestedBytes) return { requestedBytes, ...budget };
     const assumed = sum(instances.map((one) => (componentOf(one) ? bytesOf(one.role) : 0)));
-    const advisedBytes = neededBytes.mid <= assumed ? assumed : 2 ** Math.ceil(Math.log2(neededBytes.mid));
-    return { advisedBytes, ...budget };
+    const requested = requestedBytes > 0 && { requestedBytes };
+    if (neededBytes.mid <= assumed) return { advisedBytes: assumed, ...requested, ...budget };
+    const advisedBytes = 2 ** Math.ceil(Math.log2(neededBytes.mid));
+    return { advisedBytes, isAdvisedByNeed: true, ...requested, ...budget };
   });
 }

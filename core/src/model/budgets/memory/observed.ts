@@ -41,7 +41,7 @@ const messages = {
   limit: tr('To lower it, reduce its limit, `{setting}`.'),
   restore: tr('A point-in-time restore can add {bytes} (`import.memory-use-ratio`).'),
   sink: tr('A changefeed that lags can add {bytes} (`cdc.sink-memory-quota`).'),
-  import: tr('An import or a new index with global sort needs a server with at least 32 GiB.'),
+  import: tr('For an import or a new index with global sort, TiDB recommends a server with at least 32 GiB.'),
   catchUp: tr('Changefeeds that catch up take far more: four of them took 29 GiB (pingcap/ticdc#1404).'),
 };
 

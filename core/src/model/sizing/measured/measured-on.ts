@@ -13,6 +13,7 @@ import { instancesOf } from '../components';
 import { coresOf } from '../core-pools';
 import { diskBytesReader } from '../disk-parts';
 import { median } from '../hardware';
+import { idleNeeds } from '../memory/process-needs';
 
 export interface MeasuredNodes {
   readonly count: number;
@@ -24,6 +25,8 @@ export interface MeasuredNodes {
 export interface MeasuredOn extends Readonly<Record<MeasuredRole, MeasuredNodes>> {
   /** The bytes of all disks of the measured TiKV. Undefined if one of them is unknown. */
   readonly diskBytes: number | undefined;
+  /** The bytes of all block caches of the measured TiKV. Undefined if they are unknown, or no hit rate was measured. */
+  readonly cacheBytes: number | undefined;
   /** The mean number of copies that a Region had on TiKV. */
   readonly copies: number;
 }
@@ -35,8 +38,8 @@ export function measurableNodes(cluster: Cluster, role: MeasuredRole): readonly 
 }
 
 /**
- * Returns the cluster at the time of the measurements. The plan's `observed.nodes`, `cores` and `replicas` decide first.
- * The rest comes from today's cluster if `cluster` is a proposal, and otherwise from `cluster` itself. If the files have
+ * Returns the cluster at the time of the measurements. The plan's `observed.nodes`, `cores`, `blockCaches` and
+ * `replicas` decide first. The rest comes from today's cluster if `cluster` is a proposal, and otherwise from `cluster` itself. If the files have
  * more nodes than were measured, the first ones count as measured. `copiesOn` gives the copies that a number of the
  * cluster's stores can hold.
  */
@@ -46,7 +49,7 @@ export function measuredOnOf(
   copiesOn: (stores: number) => number,
 ): MeasuredOn {
   const { proposed } = cluster;
-  const { nodes, cores, replicas } = plan?.observed ?? {};
+  const { nodes, cores, replicas, cacheHitRate, blockCaches } = plan?.observed ?? {};
   const source = proposed?.today ?? cluster;
   const listed = (role: MeasuredRole) => measurableNodes(source, role).slice(0, nodes?.[role]?.value);
   const ofRole = (role: MeasuredRole): MeasuredNodes => {
@@ -56,11 +59,13 @@ export function measuredOnOf(
   const tikv = ofRole('tikv');
   const disks = listed('tikv').map(diskBytesReader(source));
   const isOfToday = proposed !== undefined && tikv.count === measurableNodes(source, 'tikv').length;
+  const caches = () => listed('tikv').map((store) => idleNeeds(source, plan).get(store)?.cacheBytes);
   return {
     tikv,
     tidb: ofRole('tidb'),
     tiflash: ofRole('tiflash'),
     diskBytes: disks.includes(undefined) ? undefined : totalOver(tikv.count, disks),
+    cacheBytes: cacheHitRate && (blockCaches?.value.mid ?? totalOver(tikv.count, caches())),
     copies:
       replicas?.value.mid ??
       (isOfToday ? proposed.copies : Math.min(proposed?.copies ?? Infinity, copiesOn(tikv.count))),

@@ -28,6 +28,8 @@ export interface Measured {
   readonly dataBytes?: number;
   /** The total bytes on the disks of all TiFlash stores, as reported to PD. */
   readonly tiflashBytes?: number;
+  /** The factor by which the data was scaled after the hit rate had been measured. */
+  readonly dataFactor?: number;
 }
 
 const mib = 1024 ** 2;

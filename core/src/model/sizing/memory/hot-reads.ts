@@ -1,5 +1,6 @@
-/** Decides which copies serve reads, and how many reads of the hot data go to the disks. */
+/** Decides which copies serve reads, and how many reads go to the disks. */
 
+import { constantExpression } from '../../../engines/formula/formula';
 import type { Override } from '../../../engines/formula/sheet';
 import { sources } from '../assumptions';
 import type { Subject } from '../subject';
@@ -10,13 +11,49 @@ export function copiesServingReads(replicaRead: string | undefined, copies: numb
   return replicaRead === 'leader-and-follower' || replicaRead?.startsWith('closest') ? copies : 1;
 }
 
-/** Returns the override for the hot data that the block caches cannot hold. Empty without `workload.hotData`. */
-export function hotReadOverrides({ plan, copies }: Subject): Override[] {
+/** Returns the overrides that follow from `workload.hotData` and `observed.cacheHitRate`. */
+export function hotReadOverrides(subject: Subject): Override[] {
+  const expression = hotMissExpression(subject, 'block_caches', 'data');
+  return [
+    ...(expression === undefined ? [] : [{ name: 'hot_miss_share', expression, source: sources.plan }]),
+    ...measuredMisses(subject),
+  ];
+}
+
+/** Returns the share of the hot data that these caches cannot hold. Undefined without `workload.hotData`. */
+function hotMissExpression({ plan, copies }: Subject, caches: string, data: string): string | undefined {
   const { hotData, replicaRead } = plan?.workload ?? {};
-  if (!hotData?.value.mid) return [];
+  if (!hotData?.value.mid) return undefined;
   const { dimension, mid } = hotData.value;
-  const hotBytes = dimension === 'share' ? `data * ${mid}` : `min(data, ${mid} B)`;
+  const hotBytes = dimension === 'share' ? `${data} * ${mid}` : `min(${data}, ${mid} B)`;
   const cachedBytes = `${hotBytes} * ${copiesServingReads(replicaRead?.value, copies)}`;
-  const expression = `max(1 - block_caches * data_block_share / (${cachedBytes}), 0)`;
-  return [{ name: 'hot_miss_share', expression, source: sources.plan }];
+  return `max(1 - ${caches} * data_block_share / (${cachedBytes}), 0)`;
+}
+
+/**
+ * Returns the override for a measured hit rate. Other caches or data follow the model from the measured point. If the
+ * model expects fewer misses there, the measured ones fall in proportion. If it expects more, its increase is added,
+ * because a proportion of almost no misses would hide that the hot data stops fitting.
+ */
+function measuredMisses(subject: Subject): Override[] {
+  const { plan, measured, measuredOn, workload } = subject;
+  const hits = plan?.observed.cacheHitRate?.value;
+  if (hits === undefined) return [];
+  const override = { name: 'miss_share', source: sources.measured };
+  const missed = (share: number) => Number((1 - share).toFixed(6));
+  const misses = { low: missed(hits.high), mid: missed(hits.mid), high: missed(hits.low) };
+  if (!workload.knowsData) return [{ ...override, expression: constantExpression(misses) }];
+  // If the caches were unknown at the time, they are taken to have had the size that they have now.
+  const caches = measuredOn.cacheBytes === undefined ? 'block_caches' : `${measuredOn.cacheBytes} B`;
+  const data = measured.dataFactor === undefined ? 'data' : `(data / ${measured.dataFactor})`;
+  const hotMisses = hotMissExpression(subject, caches, data) ?? 'hot_miss_share';
+  const then = `cold_share * max(1 - ${caches} / ${data}, 0) + (1 - cold_share) * ${hotMisses}`;
+  const [now, before] = ['modelled_miss_share', 'earlier_miss_share'];
+  const at = (share: number) =>
+    `${now} < ${before} ? ${share} * ${now} / ${before} : min(${share} + ${now} - ${before}, 1)`;
+  const { low, mid, high } = misses;
+  return [
+    { name: before, expression: then, source: sources.measured },
+    { ...override, expression: low === high ? at(mid) : { low: at(low), mid: at(mid), high: at(high) } },
+  ];
 }

@@ -31,8 +31,19 @@ export const memorySettings = remembered((cluster: Cluster) => {
       hasOwnSettings(instance) ? overridesByRole[role](settingsOf(instance)) : sharedOverrides,
     );
   }
-  return (instance: Instance) => byRole.get(instance.role)?.(instance) ?? [];
+  return (instance: Instance) => {
+    const overrides = byRole.get(instance.role)?.(instance) ?? [];
+    const { memoryFactor } = instance.resources;
+    return memoryFactor === undefined ? overrides : overrides.map((one) => scaledSize(one, memoryFactor));
+  };
 });
+
+/** Scales a stated size of TiKV's block cache or memory limit, so that it keeps its share of the memory. */
+function scaledSize(override: Override, factor: number): Override {
+  const { name, expression } = override;
+  const isStated = (name === 'block_cache' || name === 'tikv_memory_limit') && `${expression}`.endsWith(' B');
+  return isStated ? { ...override, expression: `${expression} * ${factor}` } : override;
+}
 
 function bySetting(name: string, expression: string, key: string): Override {
   return { name, expression, source: tr('topology: {key}', { key }) };

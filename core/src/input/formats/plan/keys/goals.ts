@@ -109,6 +109,14 @@ const measuredOnKeys: readonly KeySpec[] = [
     example: '96',
   })),
   {
+    path: 'observed.blockCaches',
+    type: { ...bytesUpTo('10 PB'), context: 'memory', interval: false },
+    description: tr(
+      'All block caches together when `cacheHitRate` was measured, if they have changed since.',
+    ),
+    example: '130 GiB',
+  },
+  {
     path: 'observed.replicas',
     type: { ...countUpTo('100'), min: '1', interval: false },
     description: tr('Copies of a Region during the measurements, if that number has changed since.'),
@@ -140,6 +148,12 @@ export const observedKeySpecs: readonly KeySpec[] = [
     type: byteRateType,
     description: tr('Bytes written by the application: one copy, before compression.'),
     example: '40 GB/day',
+  },
+  {
+    path: 'observed.cacheHitRate',
+    type: shareType,
+    description: tr('Share of the data blocks that TiKV finds in its block cache, at the peak.'),
+    example: '97 %',
   },
   ...utilizationKeys,
   ...measuredOnKeys,

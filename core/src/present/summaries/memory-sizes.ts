@@ -1,0 +1,105 @@
+/** Builds the table of what TiKV's memory buys, for the `size` command, the memory hover and the tab *Capacity*. */
+
+import type { Interval } from '../../base/units/quantity';
+import { lazyFields, withFields } from '../../base/collections/lazy-fields';
+import { formatIn, type Language, render, tr } from '../../base/messages/message';
+import {
+  naturalByteFamily,
+  printBytes,
+  printHardwareBytes,
+  printNumber,
+  printShare,
+} from '../../base/units/print';
+import type { MemoryBasis, MemorySize } from '../../model/results/memory-sizes';
+import { statusMarks } from '../../model/results/outcome';
+import type { SizeResult } from '../../model/results/size-result';
+import type { Cell, Section, Summary, Table } from '../summary';
+import { leftColumn, rightColumn } from './parts';
+
+const messages = {
+  title: tr('What memory buys'),
+  text: tr('The figures are for today’s stores, with all nodes up.'),
+  memory: tr('Memory of a TiKV'),
+  cache: tr('Block cache'),
+  hot: tr('Hot data cached'),
+  all: tr('Data cached'),
+  reads: tr('Disk reads a second, all up'),
+  stated: tr('{bytes}, today'),
+  requested: tr('{bytes} requested'),
+  recommended: tr('{bytes} recommended'),
+  range: tr('{mid} ({low} to {high})'),
+  estimated: tr(
+    'The reads of the busiest store are estimated. `observed.cacheHitRate` replaces the estimate.',
+  ),
+  measured: tr('The reads of the busiest store follow from the measured hit rate of {share}.'),
+  fits: tr('The hot data is assumed to fit. `workload.hotData` gives its size.'),
+  blocks: tr('Hot data counts in whole blocks of 32 KiB, so scattered hot rows make all data hot.'),
+};
+
+/** The key of the plan that replaces the estimate of the disk reads. */
+export const hitRateKey = 'observed.cacheHitRate';
+
+type Sizes = Pick<SizeResult, 'memorySizes' | 'memoryBasis'>;
+
+/** Returns the section, or none if there are no sizes. They are computed only if its table or its items are read. */
+export function memorySizesSections(result: Sizes, language: Language): Section[] {
+  const basis = result.memoryBasis;
+  if (basis === undefined) return [];
+  const format = formatIn(language);
+  const items = () => {
+    const { hitRate, hasHotData } = basis;
+    if (!result.memorySizes[0]?.diskReads) return [format(messages.blocks)];
+    if (hitRate !== null)
+      return [format(messages.measured, { share: printShare(hitRate, 'exact') }), format(messages.blocks)];
+    return [messages.estimated, ...(hasHotData ? [] : [messages.fits]), messages.blocks].map((one) =>
+      format(one),
+    );
+  };
+  const table = () => sizesTable(result.memorySizes, basis, language);
+  const heading = { id: 'memory-sizes', title: format(messages.title), text: format(messages.text) };
+  return [withFields(heading, lazyFields({ table, items }))];
+}
+
+/** Returns the parts of the summary of `size`. If reads set the limit, the table is on the first screen. */
+export function memorySizesParts(result: Sizes, language: Language): Pick<Summary, 'comparison' | 'sections'> {
+  const sections = memorySizesSections(result, language);
+  const [section] = sections;
+  if (!section || !result.memoryBasis?.readsSetLimit) return { sections };
+  const { table, ...remarks } = section;
+  return { ...(table && { comparison: table }), sections: [remarks] };
+}
+
+/** Returns true if the table has disk reads that a measured hit rate would replace. */
+export function hasEstimatedReads({ memoryBasis, memorySizes }: Sizes): boolean {
+  return memoryBasis?.hitRate === null && Boolean(memorySizes[0]?.diskReads);
+}
+
+function sizesTable(sizes: readonly MemorySize[], basis: MemoryBasis, language: Language): Table {
+  const format = formatIn(language);
+  const family = naturalByteFamily(sizes[1]?.memoryBytes ?? 0);
+  const rough = (count: number) => printNumber(Number(count.toPrecision(2)));
+  const printReads = (reads: Interval) => {
+    const [low, mid, high] = [rough(reads.low), rough(reads.mid), rough(reads.high)];
+    return low === high ? mid : format(messages.range, { low, mid, high });
+  };
+  const rows = sizes.map(({ memoryBytes, cacheBytes, cachedShare, diskReads, status }, index): Cell[] => {
+    const bytes = printHardwareBytes(memoryBytes);
+    return [
+      index === 1 ? format(messages[basis.memory], { bytes }) : bytes,
+      printBytes(cacheBytes, family, 'rough'),
+      render(printShare(cachedShare, 'rough'), language),
+      ...(diskReads ? [printReads(diskReads)] : []),
+      { text: statusMarks[status], status },
+    ];
+  });
+  return {
+    columns: [
+      leftColumn(format(messages.memory)),
+      rightColumn(format(messages.cache)),
+      rightColumn(format(basis.hasHotData ? messages.hot : messages.all)),
+      ...(sizes[0]?.diskReads ? [leftColumn(format(messages.reads))] : []),
+      leftColumn(''),
+    ],
+    rows,
+  };
+}
