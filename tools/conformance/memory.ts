@@ -23,7 +23,7 @@ const sections = {
 
 type Role = keyof typeof sections;
 
-interface Point {
+export interface Point {
   readonly id: string;
   readonly resource: 'memory' | 'disk';
   readonly component: Role;
@@ -89,7 +89,7 @@ function lineOf({ id, state, bytes, atLeast }: Point, { low, mid, high }: Interv
 }
 
 /** Returns the parts of today's budget that the point has measured. */
-function predicted(point: Point): Interval {
+export function predicted(point: Point): Interval {
   const answer = size(filesOf(point), { language: 'en', horizon: 0 });
   if (!answer.ok) throw new Error(`${point.id}: ${render(answer.problem, 'en')}`);
   const isMeant = ({ resource, components }: Budget) =>
@@ -105,7 +105,7 @@ function predicted(point: Point): Interval {
   return { low: end('low'), mid: end('mid'), high: end('high') };
 }
 
-function filesOf({ component, version, memory, nodes, together, settings, instance, plan }: Point) {
+export function filesOf({ component, version, memory, nodes, together, settings, instance, plan }: Point) {
   const counts: Partial<Record<Role, number>> = { pd: 3, tidb: 2, tikv: 3, ...nodes };
   const servers = Object.entries(sections).flatMap(([role, section], subnet) => {
     const own = Array.from({ length: counts[role as Role] ?? 0 }, (_, at) => ({

@@ -1,3 +1,4 @@
+import { cache } from './cache';
 import { cluster } from './cluster';
 import { corpus } from './corpus';
 import { lsm } from './lsm';
@@ -40,6 +41,7 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['published', published],
   ['lsm', lsm],
   ['memory', memory],
+  ['cache', cache],
   ['rows', rows],
   ['tiflash', tiflash],
 ]);

@@ -99,7 +99,7 @@ function budgetTrouble(
   const print = (bytes: number) => printBytes(bytes, familiesOf(subject.cluster, subject.plan).memory);
   // `capped` is the process that exceeds its own limit, if any.
   const scope = worst.capped?.instance.id ?? worst.budget.scope;
-  const amount = worst.bytes / worst.availableBytes;
+  const amount = comparableBytes(worst) / worst.availableBytes;
   if (worst.status === 'warning') {
     const args = { scope, total: print(worst.availableBytes), limit: print(worst.bytes) };
     return {
@@ -110,6 +110,15 @@ function budgetTrouble(
   return month === 0
     ? { ...trouble('failed', ...failedHeadlines(worst, scope, print)), amount }
     : trouble('warning', message(messages.later, { scope, month }));
+}
+
+/**
+ * Returns the bytes by which two excesses are compared. A process that exceeds its cap is judged with the page cache if
+ * it is alone on its machine, and otherwise without. That must not make the same settings look worse on a new machine.
+ */
+function comparableBytes({ status, bytes, budget }: BudgetExcess): number {
+  const [first, second] = budget.processes;
+  return status === 'failed' && !second && first?.capBytes === budget.totalBytes ? first.needs.bytes : bytes;
 }
 
 /** Returns the headlines for a lack of memory. A part is named as the cause if it takes more than half of what is needed. */

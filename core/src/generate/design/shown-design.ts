@@ -1,6 +1,5 @@
 /** Computes what the result says about a design that the search has found: its figures, its verdict and its notes. */
 
-import { moreMemoryAdvice } from './more-memory';
 import { speedNotes } from '../../answers/conditions/disk-speed';
 import { firstShortageOf, futureCount, holdingShareOf, shortagesOf } from '../../answers/size/futures';
 import { sizeAssumptions } from '../../answers/size/size';
@@ -22,6 +21,7 @@ import { closeReadsNotes } from './bill/close-reads';
 import { purchasesOf } from './bill/purchases';
 import { costPoints, relativeCostsNote } from './catalogue';
 import { leaderNotes } from './leaders';
+import { moreMemoryAdvice } from './more-memory';
 import { designOutcome, doubtsOf, isAboutRegionLimit, risksOf } from './outcome';
 import { catalogueNotes } from './price-notes';
 import { gradeProblemsOf } from './recommend/grades';
@@ -45,7 +45,7 @@ export function* judgementOf(
   const { design, cluster, findings } = found;
   // This finding reports a key of the plan that has no effect.
   const isUnusedKey = ({ code }: (typeof findings)[number]) => code === 'plan/idle-key';
-  const doubts = [...(onlyCheapest ? [] : risksOf(wish, found)), ...doubtsOf(found), ...moreMemoryAdvice(found, wish.options.horizon)];
+  const doubts = [...(onlyCheapest ? [] : risksOf(wish, found)), ...doubtsOf(found)];
   return {
     outcome: designOutcome(wish, found, (yield* simulatingWorst(cluster, wish)).problem),
     doubts: [...new Set(doubts.map(renderText))],
@@ -53,6 +53,7 @@ export function* judgementOf(
       ...new Set(
         [
           ...doubts,
+          ...moreMemoryAdvice(found, horizon),
           ...(design.costUnit === 'relative' ? [message(relativeCostsNote)] : []),
           ...trafficNotes(wish, found, horizon),
           ...speedNotes(cluster, horizon),

@@ -4,7 +4,6 @@
  */
 
 import { groupBy } from '../../base/collections/maps';
-import { once } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Interval } from '../../base/units/quantity';
 import type { Instance } from '../../input/cluster/cluster';
@@ -33,16 +32,22 @@ function budgetComponentOf(instance: Instance): Component | undefined {
   return role === 'grafana' || role === 'alertmanager' ? 'monitoring' : componentOf(instance);
 }
 
+/** The parts of memory that are all small together on a store at rest. Source: `tools/conformance/measurements/cache`. */
+const emptyAtRest: readonly BudgetPart['name'][] = ['memtables', 'raft', 'caches'];
+
 /**
  * Returns the bytes that the parts need together. Parts with the same name err in the same direction, so their errors
  * are summed. Errors of differently named parts are independent, and combine as the root of their summed squares.
  */
 export function neededOf(parts: readonly Pick<BudgetPart, 'name' | 'bytes'>[]): Interval {
   const mid = sum(parts.map(({ bytes }) => bytes.mid));
-  const byName = once(() => [...groupBy(parts, ({ name }) => name).values()]);
   const error = (end: 'low' | 'high') =>
     Math.hypot(
-      ...byName().map((sameNameParts) => sum(sameNameParts.map(({ bytes }) => bytes[end] - bytes.mid))),
+      ...[
+        ...groupBy(parts, ({ name }) =>
+          end === 'low' && emptyAtRest.includes(name) ? 'at rest' : name,
+        ).values(),
+      ].map((together) => sum(together.map(({ bytes }) => bytes[end] - bytes.mid))),
     );
   return lazyInterval((end) => (end === 'mid' ? mid : end === 'low' ? mid - error(end) : mid + error(end)));
 }

@@ -1,6 +1,5 @@
 /** Builds the table of what TiKV's memory buys, for the `size` command, the memory hover and the tab *Capacity*. */
 
-import type { Interval } from '../../base/units/quantity';
 import { lazyFields, withFields } from '../../base/collections/lazy-fields';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import {
@@ -10,6 +9,7 @@ import {
   printNumber,
   printShare,
 } from '../../base/units/print';
+import type { Interval } from '../../base/units/quantity';
 import type { MemoryBasis, MemorySize } from '../../model/results/memory-sizes';
 import { statusMarks } from '../../model/results/outcome';
 import type { SizeResult } from '../../model/results/size-result';
@@ -61,7 +61,10 @@ export function memorySizesSections(result: Sizes, language: Language): Section[
 }
 
 /** Returns the parts of the summary of `size`. If reads set the limit, the table is on the first screen. */
-export function memorySizesParts(result: Sizes, language: Language): Pick<Summary, 'comparison' | 'sections'> {
+export function memorySizesParts(
+  result: Sizes,
+  language: Language,
+): Pick<Summary, 'comparison' | 'sections'> {
   const sections = memorySizesSections(result, language);
   const [section] = sections;
   if (!section || !result.memoryBasis?.readsSetLimit) return { sections };

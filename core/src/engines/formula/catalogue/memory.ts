@@ -92,7 +92,7 @@ export const tikvMemoryFormulas: readonly Formula[] = [
   {
     name: 'filled_memtables',
     unit: 'factor',
-    expression: { low: '1.5', mid: '2.5', high: '4.5' },
+    expression: { low: '0.5', mid: '2.5', high: '4.5' },
     title: tr('Memtables of a column family in use'),
     explanation: tr('One takes writes while others wait for their flush. Flow control stops writes at five.'),
     source: 'TiKV: storage.flow-control.memtables-threshold; the size is an estimate of Regionwise',
