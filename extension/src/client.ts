@@ -222,7 +222,14 @@ export class Session implements Disposable {
       initializationOptions,
       outputChannel: this.output,
       markdown: {
-        isTrusted: { enabledCommands: [commands.showReport, commands.explainRule, commands.measureSample, commands.sizeCluster] },
+        isTrusted: {
+          enabledCommands: [
+            commands.showReport,
+            commands.explainRule,
+            commands.measureSample,
+            commands.sizeCluster,
+          ],
+        },
       },
       middleware: {
         ...synchronization,

@@ -93,6 +93,7 @@ describe('import --prometheus', () => {
       'observed.nodes.tidb': '2',
       'observed.nodes.tikv': '3',
       'observed.qps': '12000',
+      'observed.cacheHitRate': '97 %',
       'observed.tidbCpu': '50 %',
       'observed.tikvCpu': '25 %',
       'observed.cpuSkew.tidb': '1.00',

@@ -9,9 +9,11 @@ import { type MeasuredRole, measuredRoles, measuresRole, type Observed } from '.
 import type { Description } from '../../model/description/describe';
 import { coresOf } from '../../model/sizing/core-pools';
 import { measurableNodes } from '../../model/sizing/measured/measured-on';
+import { withData } from '../../model/sizing/scaled';
+import { fillSheet } from '../../model/sizing/sheet';
 
 /** The measurements that follow the amount of data or the QPS. */
-export type ScaledKey = keyof Pick<Observed, 'storeUsed' | 'regions' | 'ingest'>;
+export type ScaledKey = keyof Pick<Observed, 'storeUsed' | 'regions' | 'ingest' | 'cacheHitRate'>;
 
 /** What is about to change, apart from the numbers of nodes: the cores of a role, or the copies of a Region. */
 type Changing = MeasuredRole | 'replicas';
@@ -59,6 +61,15 @@ export function recordMeasuredCaches({ demand }: Pick<Description, 'demand'>): r
     : [];
 }
 
+/** Returns the factor by which the measured hit rate changes if the same caches serve `factor` times the data. */
+export function hitRateFactor({ demand: { subject, sheet } }: Description, factor: number): number {
+  const measured = { ...subject, blockCacheBytes: subject.measuredOn.cacheBytes ?? subject.blockCacheBytes };
+  const scaled = withData({ subject: measured, sheet }, factor * (sheet.value('data')?.mid ?? 0));
+  const hits = subject.plan?.observed.cacheHitRate?.value;
+  const misses = fillSheet(scaled, subject.profile).sheet.value('miss_share')?.mid;
+  return hits?.mid && misses !== undefined ? Math.min((1 - misses) / hits.mid, 1 / hits.high) : 1;
+}
+
 /**
  * Returns edits that multiply a measurement and both ends of its range. Empty if the plan lacks the measurement. A used
  * share of the disks is rewritten in bytes, because it would mean another amount on other disks.
@@ -67,7 +78,7 @@ export function scaleObserved({ demand }: Description, key: ScaledKey, factor: n
   const { plan, measuredOn } = demand.subject;
   const stated = plan?.observed[key]?.value;
   if (stated === undefined) return [];
-  const diskBytes = stated.dimension === 'share' && measuredOn.diskBytes;
+  const diskBytes = key === 'storeUsed' && stated.dimension === 'share' && measuredOn.diskBytes;
   const spell = (text: string) => {
     const figure = parseQuantity(text, stated.dimension);
     if (!figure.ok) return text;

@@ -3,7 +3,7 @@
  * example, twice the data doubles `observed.storeUsed`.
  */
 
-import { type ScaledKey, scaleObserved } from '../../answers/size/observed';
+import { hitRateFactor, type ScaledKey, scaleObserved } from '../../answers/size/observed';
 import { type Message, message, tr, trAs, verbatim } from '../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { type Interval, isExact } from '../../base/units/quantity';
@@ -81,7 +81,7 @@ export function dataControl(proposal: Proposal): ControlDefinition {
     write: (bytes) => {
       const scaledMeasurements = scaleMeasurements(
         proposal,
-        ['storeUsed', 'regions'],
+        ['storeUsed', 'regions', 'cacheHitRate'],
         present ? bytes / present : 1,
       );
       const entry = plan?.workload.dataFrom
@@ -186,7 +186,9 @@ function scaleMeasurements(
   const factorOf = (key: ScaledKey) =>
     key === 'ingest'
       ? factor
-      : partlyScaled(described.demand.sheet, key === 'regions' ? key : 'stored', factor);
+      : key === 'cacheHitRate'
+        ? hitRateFactor(described, factor)
+        : partlyScaled(described.demand.sheet, key === 'regions' ? key : 'stored', factor);
   return {
     edits: statedKeys.flatMap((key) => scaleObserved(described, key, factorOf(key))),
     notes: statedKeys.length === 0 ? [] : [message(messages.scaled, { keys: names })],

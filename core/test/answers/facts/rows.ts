@@ -113,6 +113,9 @@ const observed: Rows = {
   storeUsed: { to: '1.9 TB', up: ['size.nodes:tikv', ...overload] },
   ingest: { to: '500 MB/s', up: ['size.figure:tikv.diskTraffic', 'simulate.written'] },
   qps: { to: 1000, beside: { 'observed.tikvCpu': '20 %' }, up: ['size.nodes:tikv', ...overload] },
+  cacheHitRate: { from: '99 %', to: '1 %', up: ['size.figure:tikv.diskTraffic'] },
+  // The same hit rate on larger caches means more misses on today's.
+  blockCaches: { from: '100 GiB', to: '10 TiB', beside: { 'observed.cacheHitRate': '99 %' }, up: ['size.figure:tikv.diskTraffic'] },
   tidbCpu: { to: '100 %', up: ['size.nodes:tidb', ...overload] },
   tikvCpu: { to: '100 %', up: ['size.nodes:tikv', ...overload] },
   tiflashCpu: { to: '100 %', beside: inTiflash, up: ['size.nodes:tiflash', ...overload] },

@@ -67,6 +67,12 @@ export function historyOf({
     const bytes = (age: number) => 2e12 - (1e10 * age) / day;
     add('process_cpu_seconds_total', { instance }, (age) => queries(age) / 3000, day);
     add('process_resident_memory_bytes', { instance }, () => (35 + zone) * gib, day);
+    for (const [type, blocks] of Object.entries({
+      block_cache_data_hit: 97,
+      block_cache_data_miss: 3,
+      block_cache_index_hit: 50,
+    }))
+      add('tikv_engine_cache_efficiency', { instance, db: 'kv', type }, (age) => blocks * queries(age), day);
     add('tikv_server_cpu_cores_quota', { instance }, () => 16, day);
     add('tikv_store_size_bytes', { instance, type: 'used' }, (age) => bytes(age) / 4);
     current('tikv_store_size_bytes', { instance, type: 'capacity' }, 2048 * gib);

@@ -101,7 +101,7 @@ function* measureHitRate(survey: Survey, time: number): QuerySteps<void> {
   const [hits, misses] = [rates.get('block_cache_data_hit'), rates.get('block_cache_data_miss')];
   if (hits === undefined || misses === undefined || hits + misses < 1) return;
   // The disks serve the misses, so rounding must not lose any of them.
-  const percent = Math.floor((10_000 * hits) / (hits + misses)) / 100;
+  const percent = Math.floor((10_000 * hits) / (hits + misses) + 1e-6) / 100;
   survey.add('observed.cacheHitRate', `${percent} %`, messages.atPeak, { time: timeOf(time) });
 }
 

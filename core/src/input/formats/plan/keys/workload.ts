@@ -46,7 +46,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
     // `or` names a second accepted dimension.
     type: { ...shareType, or: 'bytes' },
     description: tr(
-      'The data that is read often: a share of all data, or bytes of one copy before compression. The sizing says how much of it the caches hold.',
+      'The data that is read often: a share of all data, or bytes of one copy before compression. It counts in whole blocks, so scattered hot rows make all data hot.',
     ),
     example: '10 %',
   },
