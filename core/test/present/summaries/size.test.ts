@@ -28,7 +28,7 @@ describe('the first screen of size', () => {
   for (const [what, plan, more, cells] of [
     ['all is known', `workload: { data: 2 TB }\n${hardware}`, '', /^5\d % of 64 GiB, 3\d % of 2 TB$/],
     ['the data is unknown', `workload: { qps: 1000 }\n${hardware}`, '', /of 64 GiB, 2 TB$/],
-    ['the hardware is unknown', 'workload: { data: 2 TB }', '', /^needs 64 GB, needs ≥ 1\.\d+ TB$/],
+    ['the hardware is unknown', 'workload: { data: 2 TB }', '', /^64 GB recommended, needs ≥ 1\.\d+ TB$/],
     [
       'both are too small',
       `workload: { data: 5 TB }\n${hardware}`,
@@ -51,9 +51,9 @@ describe('the first screen of size', () => {
 
   // TiDB documents 64, 48 and 16 GB for TiKV, TiDB and PD, which are 128 GB together.
   for (const [what, more, nodes, cells] of [
-    ['machines of their own', '', topology, 'needs 64 GB, needs 48 GB, needs 16 GB'],
-    ['a cache of 60 GiB', cache, topology, 'needs 128 GiB, needs 48 GB, needs 16 GB'],
-    ['shared machines', '', shared, 'needs 128 GB, shared with TiKV, shared with TiKV'],
+    ['machines of their own', '', topology, '64 GB recommended, 48 GB recommended, 16 GB recommended'],
+    ['a cache of 60 GiB', cache, topology, 'needs 128 GiB, 48 GB recommended, 16 GB recommended'],
+    ['shared machines', '', shared, '128 GB recommended, shared with TiKV, shared with TiKV'],
   ] as const)
     it(`names the memory to buy, and the assumed cores, for ${what}`, () => {
       const summary = summaryOf(load, more, nodes);

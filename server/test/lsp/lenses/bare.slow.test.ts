@@ -36,7 +36,7 @@ describe('language server: the lenses of a cluster without a plan', () => {
   for (const [changes, title, answer, effect] of [
     [{}, /each disk has 1.5 TB/, '3T', /^Holds about 5.3 TB$/],
     [{}, /each has 16 cores/, '32', /^Serves .*, if each TiKV has 16 cores$/],
-    [{}, /64 GB recommended/, '128G', /^Memory: 128 GiB, 58 for the cache$/],
+    [{}, /64 GB recommended/, '128G', /^Memory: 128 GiB$/],
     [{ counts }, /each disk has 2 TB/, '1 TB', /^Holds about 1.8 TB of tables$/],
     [{ machines: 'shared' }, /^Serves .*, if /, '64', /^Serves .* QPS$/],
     [{ platform: 'kubernetes' }, /48 GB recommended/, '32 GiB', /^Memory: 32 GiB, limit 26$/],

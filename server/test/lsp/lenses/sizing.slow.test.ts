@@ -120,7 +120,7 @@ describe('language server: sizing', () => {
       'tidb_servers: Serves 8.3k to 35k QPS, if each has 16 cores',
       'tidb_servers: Memory: 48 GB recommended',
       'tikv_servers: Holds about 2.6 TB, if each disk has 1.5 TB',
-      'tikv_servers: Memory: 64 GB recommended, 29 for the cache',
+      'tikv_servers: Memory: 64 GB recommended',
     ]);
   });
 
