@@ -116,8 +116,8 @@ export function design(
     'design',
     [files],
     options,
-    ({ data, growth, qps, survive, catalogue, environment, from, onStep, ...validOptions }) => {
-      const flags = { data, growth, qps, survive, catalogue, environment };
+    ({ data, dataKind, growth, qps, survive, catalogue, environment, from, onStep, ...validOptions }) => {
+      const flags = { data, 'data-kind': dataKind, growth, qps, survive, catalogue, environment };
       const answer = toEnd(
         designing(files[0], { ...validOptions, flags, from: from && linkFiles(from) }),
         onStep,

@@ -21,6 +21,7 @@ import {
 } from './commands/error-messages';
 import { explainRule, registerRulePages } from './commands/explain-rule';
 import { importClipboard } from './commands/import-clipboard';
+import { measureSample } from './commands/measure-sample';
 import { newScenario } from './commands/new-scenario';
 import { design, newTopology } from './commands/new-topology';
 import { openSample } from './commands/open-sample';
@@ -133,6 +134,9 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
       manner === 'alone'
         ? askValue(editorHost(session, changes), uri, String(keys), String(cluster))
         : form.open(uri, keys, cluster),
+    ),
+    registerForCluster(commands.measureSample, (uri, cluster) =>
+      measureSample(editorHost(session, changes), uri, cluster),
     ),
     registerForCluster(whatIfCommand, (uri) => reports.open(uri, { tab: 'capacity' })),
     registerForCluster('regionwise.openDesign', (uri) => reports.open(uri, { tab: 'design' })),

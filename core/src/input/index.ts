@@ -15,6 +15,7 @@ export { withUnnamedZones } from './formats/operator/domains';
 export { type DumpKind, dumpKindByContent, jsonStart } from './formats/pd/kind';
 export { isBrokenPlan, withPlanKey } from './formats/plan/edit';
 export { builtInCatalogues, environments } from './formats/plan/keys/catalogue';
+export { dataKindNames, dataMeasures, sizeKinds } from './formats/plan/other-sizes';
 export type { Plan } from './formats/plan/plan';
 export { currencyOf, type JudgedObjective, judgedObjectives } from './formats/plan/plan';
 export { scenarioTopologyCodes } from './formats/scenario/codes';

@@ -43,6 +43,8 @@ export interface ActionHost {
   request(params: ReportActionParams): Promise<ReportActionAnswer>;
   /** Opens the form that asks for the values of the plan, with the focus on the fields for the plan's `keys`. */
   openForm(uri: string, cluster: string | undefined, keys: readonly string[] | undefined): void;
+  /** Asks for a sample of rows and measures it. Absent if the host has no file dialog. */
+  measureSample?(uri: string, cluster: string | undefined): void;
   /**
    * Applies all changes as one undoable step, or none of them. Returns `outdated` if a text has changed meanwhile.
    * `words` has the texts for notifying the user. A host that knows why it must refuse returns a `message`. With
@@ -76,6 +78,10 @@ export class Actions {
   async run(uri: string, { action, cluster }: ActMessage): Promise<boolean> {
     if (action.kind === 'ask') {
       this.host.openForm(uri, cluster, action.keys);
+      return false;
+    }
+    if (action.kind === 'sample' && this.host.measureSample) {
+      this.host.measureSample(uri, cluster);
       return false;
     }
     const params = { uri, action, ...(cluster !== undefined && { cluster }) };

@@ -44,6 +44,7 @@ export function editorHost(session: Session, changePanels: ChangePanels): Action
     },
     openForm: (uri, cluster, keys) =>
       void editorCommands.executeCommand(commands.sizeCluster, uri, keys, cluster),
+    measureSample: (uri, cluster) => void editorCommands.executeCommand(commands.measureSample, uri, cluster),
     apply: async (files, words, savesAll) => {
       const [taken] = await existingNewFiles(files);
       if (taken !== undefined) {

@@ -28,6 +28,8 @@ export interface FormEditor {
   /** Saves the plan if it exists, and returns whether that worked. */
   save(planUri: string): Promise<boolean>;
   close(): void;
+  /** Asks for a sample of rows and measures it. Absent if the host has no file dialog. */
+  measureSample?(): void;
 }
 
 /** The debounce delay between typing and editing the plan. */
@@ -67,6 +69,8 @@ export class FormHost {
 
   handleMessage(message: PageMessage): void {
     if (message.type === 'save') void this.save();
+    // The sample is fitted to the size in the plan, so the typed inputs are written first.
+    if (message.type === 'act') void this.flush().then(() => this.editor.measureSample?.());
     if (message.type !== 'inputs') return;
     this.serial = message.serial;
     this.inputs = { ...this.inputs, ...message.inputs };

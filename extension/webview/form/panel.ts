@@ -1,5 +1,6 @@
 import {
   type Disposable,
+  commands as editorCommands,
   l10n,
   type Memento,
   Uri,
@@ -10,6 +11,7 @@ import {
   workspace,
 } from 'vscode';
 import { type PlanFormAnswer, planFormRequest } from '../../../server/src/protocol/plan-form';
+import { commands } from '../../../server/src/protocol/requests';
 import type { Session } from '../../src/client';
 import { isSupportedDocument, reopen } from '../../src/documents';
 import { applyChanges } from '../acts/editor-host';
@@ -109,6 +111,7 @@ export class FormPanel implements WebviewPanelSerializer {
           const document = await workspace.openTextDocument(Uri.parse(plan));
           return !document.isDirty || document.save();
         },
+        measureSample: () => void editorCommands.executeCommand(commands.measureSample, uri, cluster),
         close: () => {
           // The report opens first, so that it takes over the form's column.
           this.showOverview(topology, form.panel?.viewColumn);

@@ -52,6 +52,9 @@ export class LiveInputs {
       if (!isField(target)) return;
       const isUnchecked = target instanceof HTMLInputElement && target.type === 'checkbox' && !target.checked;
       this.typed[target.name] = isUnchecked ? '' : target.value;
+      // An amount without its measure would count as one before compression, so the preselected measure is sent too.
+      const measure = form.querySelector<HTMLSelectElement>('select[name=dataKind]');
+      if (measure && target.name === 'workload.data') this.typed.dataKind = measure.value;
       this.request(form, target.type === 'text' && form.dataset.inputs !== '' ? debounceMs : 0);
     });
     on('keydown', '[data-inputs]', (form, { key, isComposing, target }) => {

@@ -2,33 +2,38 @@
 
 import { type Message, message, tr } from '#core/base';
 import type { PlanFlags } from '#core/generate';
+import { dataKindNames, dataMeasures, sizeKinds } from '#core/input';
 import type { Flag, FlagValues } from './command';
+
+export const dataKindFlag: Flag = {
+  name: 'data-kind',
+  type: 'text',
+  values: dataKindNames,
+  placeholder: 'KIND',
+  about: tr(
+    'what --data measures: disk (used by all TiKV, with 3 replicas), mysql, export, or raw (one replica before compression; the default)',
+  ),
+};
 
 export const workloadFlags: readonly Flag[] = [
   {
     name: 'data',
     type: 'text',
     placeholder: 'SIZE',
-    about: tr('how much data it will hold, one copy with indexes (workload.data)'),
+    about: tr('how much data it will hold, with indexes (workload.data)'),
   },
-  {
-    name: 'innodb-size',
-    type: 'text',
-    placeholder: 'SIZE',
-    about: tr('in place of --data: data and indexes in MySQL (workload.innodbSize)'),
-  },
-  {
-    name: 'export-size',
-    type: 'text',
-    placeholder: 'SIZE',
-    about: tr('in place of --data: an uncompressed export (workload.exportSize)'),
-  },
-  {
-    name: 'size-on-disk',
-    type: 'text',
-    placeholder: 'SIZE',
-    about: tr('in place of --data: TiKV’s total, with 3 replicas (workload.sizeOnDisk)'),
-  },
+  dataKindFlag,
+  ...sizeKinds.slice(1).map(
+    (kind): Flag => ({
+      name: dataMeasures[kind].flag,
+      type: 'text',
+      placeholder: 'SIZE',
+      about: tr('the same as --data SIZE --data-kind {name} (workload.{kind})', {
+        name: dataMeasures[kind].name,
+        kind,
+      }),
+    }),
+  ),
   {
     name: 'qps',
     type: 'text',
@@ -39,7 +44,7 @@ export const workloadFlags: readonly Flag[] = [
     name: 'growth',
     type: 'text',
     placeholder: 'RATE',
-    about: tr('of the data: 30% a year, 3%/month, or 5GB/day of one raw copy (workload.growth)'),
+    about: tr('of the data: 30% a year, 3%/month, or 5GB/day before compression (workload.growth)'),
   },
   {
     name: 'qps-growth',

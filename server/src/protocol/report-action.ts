@@ -25,6 +25,7 @@ export type ReportAction =
   | OrderAction
   | ZonesAction
   | AskAction
+  | SampleAction
   | WhatIfAction
   | AlternativeAction
   | SaveReportAction;
@@ -64,6 +65,15 @@ export interface AskAction {
   readonly kind: 'ask';
   /** The keys to ask for. The default is all keys that sizing lacks. */
   readonly keys?: readonly string[];
+}
+
+/**
+ * The action that measures the compression from a sample of rows, and writes it into the plan. A button has no `files`:
+ * the client asks for them, and adds them. They are what `regionwise import` reads: a schema, rows, and perhaps sizes.
+ */
+export interface SampleAction {
+  readonly kind: 'sample';
+  readonly files?: readonly { readonly path: string; readonly text: string }[];
 }
 
 /** The client's command that asks for the values of an edit of the cluster. It takes `[question: EditQuestion]`. */

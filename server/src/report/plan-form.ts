@@ -15,8 +15,9 @@ const messages = {
   about: tr('The lenses follow each answer. Leave out what you do not know.'),
   sample: tr('Measure from sample rows…'),
   sampleSteps: tr(
-    'Run these commands. Then replace innodbSize in this plan with data and formulas from sampled/topology.plan.yaml.',
+    'Run these commands, or take any dump with the schema and some thousand rows. Then choose the files.',
   ),
+  chooseFiles: tr('Choose the files…'),
   copyCommands: tr('Copy commands'),
   more: tr('More: other machines, zones, kinds of queries, measured CPU and memory'),
   copy: tr('Copy the SQL'),
@@ -138,6 +139,6 @@ function rowOf(row: Row, isHighlighted: boolean, language: Language): Markup {
   const commands = row.find((field) => field.commands)?.commands?.join('\n');
   const sampling =
     commands &&
-    html`<details id="sample-rows"><summary>${format(messages.sample)}</summary><small>${format(messages.sampleSteps)}</small><div><code>${commands}</code><button type="button" class="link" data-copied="${format(messages.copied)}">${format(messages.copyCommands)}</button></div></details>`;
+    html`<details id="sample-rows"><summary>${format(messages.sample)}</summary><small>${format(messages.sampleSteps)}</small><div><code>${commands}</code><button type="button" class="link" data-copied="${format(messages.copied)}">${format(messages.copyCommands)}</button></div><button type="button" class="link" data-act="${JSON.stringify({ kind: 'sample' })}">${format(messages.chooseFiles)}</button></details>`;
   return html`<div class="field${isHighlighted ? ' asked' : ''}" id="${id}-row"><label${first.kind === 'text' ? html` for="${id}"` : undefined}>${first.title}</label><div><div class="entry">${controls}</div><div><span id="${noteId}">${fieldNotes(row)}</span>${copySqlButton}</div>${sampling}</div></div>`;
 }

@@ -6,11 +6,11 @@ import { printBytes } from '../../base/units/print';
 import type { Description } from '../../model/description/describe';
 
 const messages = {
-  clause: tr('assuming {bytes} on TiKV'),
-  note: tr('The time to move data is an estimate, {assuming}. Set workload.data in the plan.'),
+  clause: tr('assuming {bytes} on disk'),
+  note: tr('The time to move data is an estimate, {assuming}. Set workload.sizeOnDisk in the plan.'),
 };
 
-/** Returns a clause such as `assuming 5.4 TB on TiKV`, or undefined if the amount of data is known. */
+/** Returns a clause such as `assuming 5.4 TB on disk`, or undefined if the amount of data is known. */
 export function assumedData({ data, demand }: Description): Message | undefined {
   if (!data.isAssumed) return undefined;
   const bytes = data.regions * data.copyBytes * Math.max(1, demand.subject.copies);

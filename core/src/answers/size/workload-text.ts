@@ -11,7 +11,7 @@ import { exceedsAnyLimit, needsNodes } from '../../model/capacity/judge';
 import { withoutGuessedDisks } from '../../model/capacity/stated-disks';
 import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
-import { dataAmount, dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
+import { dataUnitOf, printInDataUnit, statedAmount } from '../../model/sizing/data-unit';
 import { demandOf } from '../../model/sizing/demand';
 import type { Growth } from '../../model/sizing/growing';
 import type { Subject } from '../../model/sizing/subject';
@@ -45,7 +45,7 @@ export function workloadText(subject: Subject): Message {
   const sentences = [
     data &&
       message(dataRate > 0 ? growing : messages.data, {
-        data: dataAmount(data, unit),
+        data: statedAmount(subject),
         share: printShare(dataRate),
         bytes: printInDataUnit(dataRate * 86_400, unit),
       }),

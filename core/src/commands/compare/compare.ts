@@ -9,9 +9,11 @@ import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
 import type { PlanFlags } from '../../generate/plan/flags';
 import { withFlags } from '../../generate/what-if/flags';
+import { describeCluster } from '../../model/description/describe';
 import type { Headline } from '../../model/results/outcome';
 import { timeAssumedBy } from '../../model/results/proposal/change-result';
 import type { ComparedOption, CompareResult } from '../../model/results/proposal/compare-result';
+import { statedAmount } from '../../model/sizing/data-unit';
 import type { InputFile } from '../../workspace/files';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
 import { proposalOf } from '../../workspace/proposal/proposal';
@@ -141,7 +143,11 @@ export function* comparingVersions(
       );
   }
   const outcome = rendered<Headline>(compareHeadline(first, compared.at(-1) ?? first), language);
-  return { result: { schema: 'regionwise/compare/1', outcome, options: compared }, today, versions };
+  const subject = today.ok
+    ? describeCluster(today.result.cluster, today.result.plan).demand.subject
+    : undefined;
+  const data = subject?.workload.knowsData ? { data: render(statedAmount(subject), language) } : {};
+  return { result: { schema: 'regionwise/compare/1', outcome, ...data, options: compared }, today, versions };
 }
 
 /** The change plans that have been made, by their proposal and language. An editor shows them again with each edit. */

@@ -2,6 +2,7 @@
 
 import type { Language } from '../../base/messages/message';
 import type { PlanFlags } from '../../generate/plan/flags';
+import type { dataMeasures, SizeKind } from '../../input/formats/plan/other-sizes';
 import type { DesignResult } from '../../model/results/design-result';
 import type { CompareResult } from '../../model/results/proposal/compare-result';
 import type { SimulateResult } from '../../model/results/results';
@@ -124,6 +125,8 @@ export interface WhyOptions extends ClusterOptions {
 export interface DesignOptions extends Pick<CommonOptions, 'language'>, ProgressOptions<DesignResult> {
   /** The amount of data, such as `8 TB`. It overrides the plan's `workload.data`. */
   readonly data?: string | undefined;
+  /** What `data` measures: the used space of all TiKV, the size in MySQL, an export, or keys and values. Default: `raw`. */
+  readonly dataKind?: (typeof dataMeasures)[SizeKind]['name'] | undefined;
   /** The growth of the data, such as `30 %/year`. It overrides `workload.growth`. */
   readonly growth?: string | undefined;
   /** The queries per second, such as `40k`. It overrides `workload.qps`. */

@@ -9,6 +9,7 @@ import { type Message, message, type Template, tr } from '../../base/messages/me
 import { commaList } from '../../base/messages/punctuation';
 import { platforms } from '../../generate/new/wishes';
 import { sizeFlags } from '../../generate/plan/flags';
+import { dataKindNames } from '../../input/formats/plan/other-sizes';
 import { failureWords } from '../../simulator/simulation/script/failure';
 
 const messages = {
@@ -63,7 +64,7 @@ const clusterVersion = optionType(
   (value) => isText(value) && (value === 'nightly' || parseVersion(value) !== undefined),
 );
 
-const workloadFlagNames = [...sizeFlags, 'growth', 'qps', 'qps-growth', 'survive'];
+const workloadFlagNames = [...sizeFlags, 'data-kind', 'growth', 'qps', 'qps-growth', 'survive'];
 const workloadFlags = optionType(
   tr('an object with strings for some of {words}', { words: commaList(workloadFlagNames) }),
   (value) =>
@@ -111,6 +112,7 @@ const optionsByCall = {
     language: commonOptions.language,
     onStep: callback,
     data: text,
+    dataKind: oneOf(dataKindNames),
     growth: text,
     qps: text,
     survive: text,

@@ -4,6 +4,7 @@ import type { SizeFigures } from '../../answers/size/size';
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import type { Cluster } from '../../input/cluster/cluster';
+import { sizeKeys } from '../../input/formats/plan/other-sizes';
 
 /** The name of a figure in the result of the `size` command, and the phrase that presents the figure's value. */
 type FigurePhrase = readonly [figure: string, phrase: Template];
@@ -12,7 +13,7 @@ const copies: FigurePhrase = ['storage.replicated', tr('{text} in all copies')];
 const onDisk: FigurePhrase = ['storage.provisioned', tr('{text} on the disks')];
 const eachStore: FigurePhrase = ['storage.perStore', tr('{text} on each TiKV')];
 const regions: FigurePhrase = ['regions.count', tr('{text} Regions')];
-const usableSpace: FigurePhrase = ['storage.usable', tr('{text} of data fit on the disks')];
+const usableSpace: FigurePhrase = ['storage.usable', tr('{text} before compression fit on the disks')];
 const diskUse: FigurePhrase = ['tikv.diskUse', tr('{text} of TiKV’s disks used, headroom counted')];
 const tidbCount: FigurePhrase = ['tidb.count', tr('needs {text} TiDB')];
 const tidbUse: FigurePhrase = ['tidb.use', tr('{text} of what the TiDB servers carry')];
@@ -21,10 +22,7 @@ const timestamps: FigurePhrase = ['pd.timestamps', tr('{text} timestamps from PD
 
 /** The figures for each key of the plan's schema. A key without an entry uses the entry of its nearest parent key. */
 const phrasesByKey: Readonly<Record<string, readonly FigurePhrase[]>> = {
-  'workload.data': [copies, onDisk, eachStore, regions],
-  'workload.innodbSize': [copies, onDisk, eachStore, regions],
-  'workload.exportSize': [copies, onDisk, eachStore, regions],
-  'workload.sizeOnDisk': [copies, onDisk, eachStore, regions],
+  ...Object.fromEntries(sizeKeys.map((key) => [key, [copies, onDisk, eachStore, regions]])),
   'workload.qps': [tidbCount, tidbUse, tikvUse, timestamps],
   'workload.reads': [tidbUse, tikvUse],
   'workload.statements': [tidbUse, tikvUse],

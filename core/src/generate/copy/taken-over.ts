@@ -3,12 +3,12 @@
 import { copyInFlow } from '../../base/text/edit/copy-yaml';
 import { entries, find, mapAt } from '../../base/text/tree/walk';
 import type { PlanEntry } from '../../input/formats/plan/entries';
+import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import { measuredRoles, measuresRole, type Plan } from '../../input/formats/plan/plan';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { storeDisks } from '../../model/description/store-disks';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
-import { sizeKeys } from '../plan/flags';
 import type { ControlEdits } from '../what-if/control-definition';
 import { isCloseTo } from '../what-if/read-back';
 import { withControlEdits } from '../what-if/rewrite';

@@ -62,13 +62,16 @@ const messages = {
  */
 export function answerPlan(
   file: InputFile,
-  answers: Readonly<Record<string, string>>,
+  given: Readonly<Record<string, string>>,
   { language, platform = 'tiup' }: { readonly language: Language; readonly platform?: Platform | undefined },
 ): AnsweredPlan | undefined {
   const parsed = parseFile(file.path, file.text);
   const { plan, findings } = readPlan(parsed);
   if ([...syntaxFindings(parsed, false), ...findings].some(({ severity }) => severity === 'error'))
     return undefined;
+  // As with `--data`, an amount without any measure is one before compression.
+  const isRaw = given[dataQuestion.id] !== undefined && plan.workload.data === undefined;
+  const answers: typeof given = isRaw ? { dataKind: 'data', ...given } : given;
   const rows = rowsOf(plan, platform, answers);
   let changes: PlanChanges = {};
   const fields = rows.map((row): AnswerField => {
@@ -104,7 +107,7 @@ function rowsOf(
   platform: Platform,
   answers: Readonly<Record<string, string>>,
 ): FieldDefinition[] {
-  const workloadRows = workloadFields(plan, answers, sizeKinds);
+  const workloadRows = workloadFields(plan, answers);
   const answerTo = (id: string) => answers[id] ?? workloadRows.find((row) => row.id === id)?.suggested ?? '';
   const total = parseQuantity(answerTo(dataQuestion.id), 'bytes');
   const kind = sizeKinds.find((one) => one === answerTo('dataKind')) ?? 'data';

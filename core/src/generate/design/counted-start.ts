@@ -84,7 +84,12 @@ export function startFromDesign(
       platform: platform.result,
       name: name ?? defaultTopologyNames[platform.result],
       // A design is spread over zones only if it must survive the loss of a zone.
-      flags: { data: data.result, qps, survive: hasEnoughZones ? 'zone' : 'host' },
+      flags: {
+        data: data.result,
+        'data-kind': answers['data-kind'],
+        qps,
+        survive: hasEnoughZones ? 'zone' : 'host',
+      },
     },
   );
   if (!wish.ok) return { problem: wish.problem };

@@ -12,6 +12,7 @@ import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
 import type { DesignResult, ObjectiveCost } from '../../model/results/design-result';
 import { trouble, verdictOf } from '../../model/results/verdict';
+import { statedAmount } from '../../model/sizing/data-unit';
 import { tableBytes } from '../../model/sizing/tables/bytes';
 import type { InputFile } from '../../workspace/files';
 import { alternativesOf } from './alternatives';
@@ -34,7 +35,7 @@ import { type DesignOptions, readWish, survivedLevelOf, type Wish, withPlanChang
 
 const messages = {
   noData: tr(
-    'The amount of data is unknown. Give it with --data 500GB, or as workload.data in a plan. For a size in MySQL, use --innodb-size.',
+    'The amount of data is unknown. Give it with --data 500GB, or as workload.data in a plan. For a size in MySQL, add --data-kind mysql.',
   ),
   nothing: tr('No design meets the plan'),
   because: tr('No design meets the plan. {what}: {reason}.'),
@@ -278,6 +279,7 @@ function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign):
     ...(yield* judgementOf(wish, recommended)),
     ok: true,
     summary: render(sentenceOf(wish, recommended), language),
+    data: render(statedAmount(recommended.cluster.demand.subject), language),
     workload: render(workloadText(recommended.cluster.demand.subject), language),
     horizon,
     designs: [

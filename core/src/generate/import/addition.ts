@@ -15,6 +15,7 @@ import { textAt } from '../../base/text/tree/walk';
 import { isDownState, stateOfWord } from '../../input/cluster/shown';
 import { findPath } from '../../input/formats/keys';
 import { instanceFinder } from '../../input/formats/pd/match';
+import { sizeKinds } from '../../input/formats/plan/other-sizes';
 import type { Inventory } from '../../input/import/inventory';
 import { readPasted } from '../../input/import/read';
 import { splitRows } from '../../input/import/rows/excerpts';
@@ -249,8 +250,6 @@ function factsStillValid(
   ];
 }
 
-const sizeKeys = ['data', 'innodbSize', 'exportSize', 'sizeOnDisk'];
-
 /** How the merge matches two texts: `namesOf` returns the identities of a list item, and `pairOf` finds a key in a map. */
 const mergeRules: MergeRules = {
   namesOf: (item, path) => {
@@ -265,7 +264,7 @@ const mergeRules: MergeRules = {
   },
   pairOf: (map, key, path) => {
     // A plan gives the size of the data in only one key, so all size keys count as the same key.
-    const keys = path === 'workload' && sizeKeys.includes(key) ? sizeKeys : [key];
+    const keys = path === 'workload' && sizeKinds.some((kind) => kind === key) ? sizeKinds : [key];
     return keys.flatMap((one) => findPath(map, one)?.pair ?? [])[0];
   },
 };

@@ -11,7 +11,7 @@ import type { Result } from '../../base/result';
 import { holdsClusters } from '../../input/cluster/described-in';
 import { isDownState, stateOfWord } from '../../input/cluster/shown';
 import { adviceForUnreadableFile } from '../../input/import/instead';
-import type { ImportedDump, Inventory } from '../../input/import/inventory';
+import type { ImportedDump, ImportedTable, Inventory } from '../../input/import/inventory';
 import { readOtherSql, readPasted } from '../../input/import/read';
 import { type SplitFile, splitRows } from '../../input/import/rows/excerpts';
 import { withSamples } from '../../input/import/rows/samples';
@@ -76,6 +76,8 @@ export interface ImportOptions {
 
 export interface Imported {
   readonly result: ImportResult;
+  /** The tables of `result`, with all that is known of them. */
+  readonly tables?: readonly ImportedTable[];
   /** The written files, with paths relative to one folder. */
   readonly files: readonly { readonly path: string; readonly text: ImportedDump['text'] }[];
 }
@@ -172,7 +174,11 @@ export function importFiles(
   const result = resultOf(merged, [...pods.warnings, ...warningsOf(parts, merged)], language);
   return {
     ok: true,
-    result: { result: { ...result, files: written.map(({ path }) => path) }, files: written },
+    result: {
+      result: { ...result, files: written.map(({ path }) => path) },
+      files: written,
+      tables: merged.tables,
+    },
   };
 }
 

@@ -5,7 +5,7 @@ import { compressedShare } from '../../base/facts/compression';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
-import { otherSizes, regionBytesPerInnodbByte } from '../../input/formats/plan/other-sizes';
+import { dataMeasures } from '../../input/formats/plan/other-sizes';
 import type { ImportedTable } from '../../input/import/inventory';
 import { abbreviatedList } from '../../input/import/schema/schema';
 import { scaled, sumIntervals, times } from '../../model/sizing/intervals';
@@ -49,7 +49,7 @@ function sizesOf(
   const { rows, sample, typicalRow } = table;
   const reported = fromStatistics(
     table,
-    sample ? regionBytesPerInnodbByte : otherSizes.innodbSize.factor,
+    dataMeasures.innodbSize[sample ? 'regionBytesPerByte' : 'dataPerByte'],
     indexEntryBytes,
   );
   const sampled =
@@ -111,10 +111,41 @@ export function compressionOf(tables: readonly ImportedTable[]): Interval {
           scaled(frame.diskBytes, (weight * frameShare) / frame.bytes),
         ]);
       }
-      const payload = fromStatistics(table, otherSizes.innodbSize.factor, exactly(indexPayloadBytes))?.mid;
+      const payload = fromStatistics(
+        table,
+        dataMeasures.innodbSize.dataPerByte,
+        exactly(indexPayloadBytes),
+      )?.mid;
       return scaled(compressedShare, weight * (payload ? payload / bytes : 1));
     }),
   );
+}
+
+/**
+ * The bytes of each measure for a byte of a row's entries without their frames: the medians of 16 measured tables. An
+ * export has no indexes.
+ */
+const bytesPerPayloadByte = { data: 1.18, innodbSize: 0.99, exportSize: 0.81 } as const;
+
+/** Returns the size of the sampled tables in a measure, as a fraction of `logicalBytes`. Without sizes, all weigh the same. */
+export function measuredBytesPerByte(
+  tables: readonly ImportedTable[],
+  kind: keyof typeof bytesPerPayloadByte,
+): number {
+  const parts = tables.flatMap((table) => {
+    const { sample, indexes = 0 } = table;
+    if (sample === undefined) return [];
+    const bytes = sample.rowBytes + sample.indexBytes;
+    const payload =
+      kind === 'exportSize' ? sample.rowBytes - frame.bytes : bytes - (1 + indexes) * frame.bytes;
+    // Even the narrowest measured rows have an eighth of their bytes outside the frames.
+    const share = Math.min(
+      bytesPerPayloadByte[kind] * Math.max(payload / bytes, 1 / 8),
+      kind === 'data' ? 1 : 2,
+    );
+    return { share, weight: logicalBytes(table)?.mid || 1 };
+  });
+  return sum(parts.map(({ share, weight }) => share * weight)) / sum(parts.map(({ weight }) => weight));
 }
 
 /** Returns the size that follows from information_schema.TABLES. */

@@ -8,6 +8,7 @@ import { parseFile } from '../../base/text/parse';
 import type { Edit, Pair, ParsedFile, YamlNode } from '../../base/text/tree/node';
 import { absolute } from '../../base/text/tree/place';
 import { asMap } from '../../base/text/tree/walk';
+import { sizeKeys } from '../../input/formats/plan/other-sizes';
 
 export interface PlanUpdate {
   readonly text: string;
@@ -34,7 +35,7 @@ const cpuKeys = ['observed.qps', 'observed.tidbCpu', 'observed.tikvCpu'];
  * together. The update skips a key if the user has set one of its tied keys.
  */
 const tiedKeys: Readonly<Record<string, readonly string[]>> = {
-  'workload.data': ['workload.innodbSize', 'workload.exportSize', 'workload.sizeOnDisk'],
+  'workload.data': sizeKeys,
   'observed.cacheHitRate': ['observed.blockCaches'],
   'workload.reads': ['workload.statements'],
   'hardware.tikv.disk': ['hardware.tikv.disks'],

@@ -14,7 +14,8 @@ import {
 } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { printBytes } from '../../base/units/print';
-import { otherSizes } from '../../input/formats/plan/other-sizes';
+import type { Interval } from '../../base/units/quantity';
+import { dataPerByteOf } from '../../input/formats/plan/other-sizes';
 import type { ImportedTable } from '../../input/import/inventory';
 import { sumIntervals } from '../../model/sizing/intervals';
 import { isClustered, type TableKey } from '../../model/sizing/tables/bytes';
@@ -73,7 +74,7 @@ export function workloadLines(tables: readonly ImportedTable[], language: Langua
     lines.push(
       isInnodb
         ? `innodbSize: ${printBytes(sum(sizedTables.map(({ dataBytes = 0 }) => dataBytes)))}`
-        : `data: { low: ${printBytes(totalBytes.low)}, mid: ${printBytes(totalBytes.mid)}, high: ${printBytes(totalBytes.high)} }`,
+        : `data: ${rangeYaml(totalBytes, printBytes)}`,
     );
   }
   if (tables.length > maxListedTables) {
@@ -89,17 +90,20 @@ export function workloadLines(tables: readonly ImportedTable[], language: Langua
 
 /** Returns the plan's `formulas`, unless the tables compress as sizing assumes anyway. */
 function compressionLines(tables: readonly ImportedTable[], language: Language): string[] {
-  const shares = compressionOf(tables);
-  const ends = (['low', 'mid', 'high'] as const).map(
-    (end) => [end, Number(shares[end].toPrecision(3))] as const,
-  );
-  if (ends.every(([end, share]) => share === compressedShare[end])) return [];
-  const range = ends.map(([end, share]) => `${end}: ${compressionExpression(share)}`).join(', ');
-  return [
-    'formulas:',
-    `  # ${formatIn(language)(messages.compression)}`,
-    `  compression_ratio: { ${range} }`,
-  ];
+  const yaml = compressionYaml(compressionOf(tables));
+  return yaml === compressionYaml(compressedShare)
+    ? []
+    : ['formulas:', `  # ${formatIn(language)(messages.compression)}`, `  compression_ratio: ${yaml}`];
+}
+
+/** Returns a range as a plan writes it. */
+export function rangeYaml({ low, mid, high }: Interval, print: (value: number) => string): string {
+  return `{ low: ${print(low)}, mid: ${print(mid)}, high: ${print(high)} }`;
+}
+
+/** Returns the value of `formulas.compression_ratio` for the shares that Zstandard leaves. */
+export function compressionYaml(shares: Interval): string {
+  return rangeYaml(shares, (share) => compressionExpression(Number(share.toPrecision(3))));
 }
 
 const largestFirst = remembered((tables: readonly ImportedTable[]): readonly ImportedTable[] =>
@@ -114,7 +118,7 @@ function tableLine(table: ImportedTable): string {
     table;
   const row =
     typicalSampleOf(table)?.rowBytes ??
-    Math.round((rowBytes ?? 0) * (countedBy === 'innodb' ? otherSizes.innodbSize.factor.mid : 1));
+    Math.round((rowBytes ?? 0) * (countedBy === 'innodb' ? dataPerByteOf('innodbSize') : 1));
   // The caps are the largest values that a plan accepts. Defaults are left out.
   const values = {
     name: stringText(name),

@@ -16,7 +16,9 @@ import {
 } from './wishes';
 
 /** The typed or chosen answers, by the name of the question. A missing answer has yet to be asked for. */
-export type Answers = Readonly<Partial<Record<keyof StarterRequirements, string>>>;
+export type Answers = Readonly<
+  Partial<Record<Exclude<keyof StarterRequirements, 'dataKind'> | 'data-kind', string>>
+>;
 
 /** The most machines that `new` lays out. Larger clusters are not designed by hand. */
 export const maxStarterMachines = 300;

@@ -2,6 +2,7 @@
 
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
+import { dataMeasures, readDataKind } from '../../input/formats/plan/other-sizes';
 import { planPath } from '../../workspace/plans';
 import {
   type Answers,
@@ -45,7 +46,7 @@ const messages = {
 export function beginCluster(answers: Answers, options: StarterOptions): Beginning {
   const { language } = options;
   const ask = (
-    id: keyof StarterRequirements,
+    id: keyof typeof questions,
     { problem }: UnreadAnswer,
     earlierAnswers: Partial<StarterRequirements> = {},
   ) => ({
@@ -64,6 +65,8 @@ export function beginCluster(answers: Answers, options: StarterOptions): Beginni
   if (!survive.ok) return ask('survive', survive, machinesAndZones);
   const data = readAnswer(answers.data, readData);
   if (!data.ok) return ask('data', data);
+  const dataKind = readDataKind(answers['data-kind']);
+  if (!dataKind.ok) return ask('data', dataKind);
 
   const name = options.name ?? freeName(defaultTopologyNames[platform.result], options.taken ?? []);
   const wishes = {
@@ -71,6 +74,7 @@ export function beginCluster(answers: Answers, options: StarterOptions): Beginni
     ...machinesAndZones,
     survive: survive.result,
     data: data.result,
+    dataKind: dataKind.result,
   };
   // If the data does not fit, `generated.machines` is the number of machines that would be enough. It is undefined if
   // even `maxStarterMachines` are too few.
@@ -80,7 +84,7 @@ export function beginCluster(answers: Answers, options: StarterOptions): Beginni
     problem: message(
       generated.machines === undefined ? messages.exceedsMaxMachines : messages.needsMoreMachines,
       {
-        data: data.result,
+        data: message(dataMeasures[dataKind.result].amount, { bytes: data.result }),
         machines: generated.machines ?? maxStarterMachines,
       },
     ),

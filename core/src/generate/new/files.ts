@@ -73,7 +73,7 @@ function filesFor(
 
 function planLinesOf(
   { isShared }: Layout,
-  { platform, survive, data }: StarterRequirements,
+  { platform, survive, data, dataKind = 'data' }: StarterRequirements,
   diskBytes: number | undefined,
   language: Language,
 ): string[] {
@@ -86,8 +86,8 @@ function planLinesOf(
   const disk = diskBytes === undefined ? '' : `, disk: ${printBytes(diskBytes)}`;
   return [
     'workload:',
-    ...explanationLines('data', language, 2),
-    `  data: ${data}`,
+    ...(dataKind === 'data' ? explanationLines('data', language, 2) : []),
+    `  ${dataKind}: ${data}`,
     'objectives:',
     ...explanationLines('objective', language, 2),
     `  survive: ${levels[survive]}`,

@@ -72,6 +72,6 @@ export const questions: Readonly<Record<keyof StarterRequirements, QuestionBuild
     title: tr('How much data will it hold?'),
     choices: ['100 GB', '500 GB', '2 TB', '10 TB'].map((amount) => choice(amount)),
     suggested: '500 GB',
-    hint: tr('One copy with indexes. Choose, or type another amount: 750 GB'),
+    hint: tr('One replica with indexes, before compression. Choose, or type another amount: 750 GB'),
   }),
 };

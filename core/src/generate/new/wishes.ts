@@ -1,5 +1,7 @@
 /** Defines the user's requirements for a new cluster, as far as they affect its files. */
 
+import type { SizeKind } from '../../input/formats/plan/other-sizes';
+
 export const platforms = ['tiup', 'kubernetes'] as const;
 export type Platform = (typeof platforms)[number];
 
@@ -13,8 +15,10 @@ export interface StarterRequirements {
   readonly machines: CountOrNames;
   readonly zones: CountOrNames;
   readonly survive: Survival;
-  /** The size of one copy with its indexes, in a plan's notation, such as `500 GB`. */
+  /** The amount of data in a plan's notation, such as `500 GB`. */
   readonly data: string;
+  /** What `data` measures. The default is keys and values before compression. */
+  readonly dataKind?: SizeKind;
 }
 
 /**

@@ -30,7 +30,7 @@ const messages = {
   autocommit: tr('Which share of the writes are a transaction of their own (autocommit)?'),
   cpu: tr('How much of its CPU does {name} use at the peak?'),
   cpuAt: tr('How much of its CPU does {name} use at {qps} QPS?'),
-  compression: tr('How large is the data after compression, as a share of its size before?'),
+  compression: tr('How large are the keys and values after compression, as a share of their size before?'),
   noRatio: tr('Type a share above 0 and up to 100 %, such as 45 %.'),
   headroom: tr('How much of each disk must stay free?'),
   hot: tr('How much of the data is read often?'),

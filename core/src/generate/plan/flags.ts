@@ -5,16 +5,20 @@ import { type Result, refused } from '../../base/result';
 import { parseFile } from '../../base/text/parse';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
 import { planTree } from '../../input/formats/plan/keys';
+import {
+  dataMeasures,
+  readDataKind,
+  type SizeKind,
+  sizeKeys,
+  sizeKinds,
+} from '../../input/formats/plan/other-sizes';
 import { type PlanFile, readPlan } from '../../input/formats/plan/read';
 import { typedEntry } from '../../input/formats/plan/typed';
 import { childOf } from '../../input/formats/schema/key-spec';
 import { removals } from './field';
 
 const keyByFlag = {
-  data: 'workload.data',
-  'innodb-size': 'workload.innodbSize',
-  'export-size': 'workload.exportSize',
-  'size-on-disk': 'workload.sizeOnDisk',
+  ...Object.fromEntries(sizeKinds.map((kind) => [dataMeasures[kind].flag, `workload.${kind}`])),
   growth: 'workload.growth',
   qps: 'workload.qps',
   'qps-growth': 'workload.qpsGrowth',
@@ -23,16 +27,15 @@ const keyByFlag = {
   environment: 'environment',
 } as const;
 
+type FlagName = keyof typeof keyByFlag | (typeof dataMeasures)[SizeKind]['flag'] | 'data-kind';
+
 /** The typed text of each flag. `set` has a text `KEY=VALUE` for any key of the plan. */
-export type PlanFlags = Readonly<Partial<Record<keyof typeof keyByFlag, string | undefined>>> & {
+export type PlanFlags = Readonly<Partial<Record<FlagName, string | undefined>>> & {
   readonly set?: readonly string[] | undefined;
 };
 
 /** The flags that give the amount of data. */
-export const sizeFlags = ['data', 'innodb-size', 'export-size', 'size-on-disk'] as const;
-
-/** The keys of the plan that give the amount of data. */
-export const sizeKeys: readonly string[] = sizeFlags.map((flag) => keyByFlag[flag]);
+export const sizeFlags = sizeKinds.map((kind) => dataMeasures[kind].flag);
 
 const planName = 'topology.plan.yaml';
 
@@ -40,6 +43,7 @@ const messages = {
   located: tr('{where}: {problem}'),
   noValue: tr('Write KEY=VALUE with a key of the plan, such as hardware.tikv.disk=4TB.'),
   twoSizes: tr('--{size} and --{second} both give the amount of data. Leave out one of them.'),
+  noAmount: tr('It says what --data measures. Add --data, or leave it out.'),
 };
 
 /**
@@ -75,11 +79,14 @@ export function flagEntries({ set = [], ...named }: PlanFlags, namesFlag = true)
   }
   const [size, second] = sizeFlags.filter((flag) => flags[flag] !== undefined);
   if (size !== undefined && second !== undefined) return refused(messages.twoSizes, { size, second });
+  const kind = readDataKind(named['data-kind']);
+  if (!kind.ok) return refusal('--data-kind', kind.problem);
+  if (named['data-kind'] !== undefined && named.data === undefined)
+    return refusal('--data-kind', message(messages.noAmount));
+  const keys: Readonly<Record<string, string>> = { ...keyByFlag, data: `workload.${kind.result}` };
   // A size flag replaces the plan's amount of data, so the other keys for that amount are removed.
-  const entries: PlanEntry[] = removals(
-    ...sizeFlags.flatMap((flag) => (size && flag !== size ? keyByFlag[flag] : [])),
-  );
-  for (const [flag, key] of Object.entries(keyByFlag)) {
+  const entries: PlanEntry[] = removals(...sizeKeys.filter((key) => size && key !== keys[size]));
+  for (const [flag, key] of Object.entries(keys)) {
     const text = flags[flag];
     if (text === undefined) continue;
     // Accept `nothing`, which is the word that the `new` command uses for `none`.

@@ -9,6 +9,7 @@ import { roleName } from '../../base/facts/roles';
 import { filled, message, type Template, tr } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { typedEntry } from '../../input/formats/plan/typed';
+import { describeCluster } from '../../model/description/describe';
 import { allQuestions } from './ask';
 import { type FieldDefinition, removals, textField, writtenAt } from './field';
 import { hardwareFields } from './hardware';
@@ -46,15 +47,10 @@ function hintFor(key: string): { hint?: Template } {
 /** Returns the fields for the workload, the failure to survive and the machines. */
 export function mainFields(planned: PlannedCluster, answers: Answers): FieldDefinition[] {
   const { plan, cluster } = planned;
-  const { maxReplicas, locationLabels } = cluster.replication;
+  const { locationLabels } = cluster.replication;
   const labels = locationLabels.value.filter((label) => !isMachineLevel(label));
   return [
-    // A plan's `sizeOnDisk` is taken to cover three replicas, so it is the default only for a cluster with three.
-    ...workloadFields(
-      plan,
-      answers,
-      maxReplicas.value === 3 ? ['sizeOnDisk', 'innodbSize', 'data'] : ['data', 'innodbSize'],
-    ),
+    ...workloadFields(plan, answers, describeCluster(cluster, plan).demand.subject.replicas),
     surviveField(plan, ['host', 'zone', ...labels.map((label) => label.replace(/.*\//, ''))]),
     ...hardwareFields(planned),
   ];

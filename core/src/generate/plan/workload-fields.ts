@@ -7,7 +7,15 @@ import { sampleCommands } from '../../answers/actions/sample-commands';
 import { filled, message, tr } from '../../base/messages/message';
 import { numberPattern } from '../../base/units/exact';
 import { parseQuantity } from '../../base/units/parse-quantity';
-import { dataPerByteOf, type SizeKind, sizeKinds } from '../../input/formats/plan/other-sizes';
+import {
+  type DataMeasure,
+  dataMeasures,
+  dataPerByteOf,
+  offeredKinds,
+  type SizeKind,
+  shownPerStatedByte,
+  sizeKinds,
+} from '../../input/formats/plan/other-sizes';
 import type { Plan } from '../../input/formats/plan/plan';
 import { choice } from '../new/question';
 import { type FieldDefinition, removals, textField, writtenAt } from './field';
@@ -17,10 +25,6 @@ import { dataQuestion, qpsQuestion } from './workload';
 const messages = {
   data: tr('Data'),
   kind: tr('Kind of size'),
-  sizeOnDisk: tr('used on TiKV'),
-  innodbSize: tr('in MySQL'),
-  raw: tr('raw, one copy'),
-  exportSize: tr('as an export'),
   qps: tr('Peak QPS'),
   growth: tr('Data growth'),
   qpsGrowth: tr('QPS growth'),
@@ -34,45 +38,32 @@ const messages = {
 
 /** What each figure is, and where to find it. The panel names are from TiDB's `grafana-*-dashboard` pages. */
 const hints = {
-  sizeOnDisk: tr('Grafana: TiKV-Details › Cluster › Store size, the sum of all stores.'),
-  innodbSize: tr('Data and indexes of all tables in MySQL.'),
-  data: tr('Keys and values of rows and indexes before compression, as PD counts the size of Regions.'),
-  exportSize: tr('The size of an export as uncompressed SQL or CSV.'),
   qps: tr('Grafana: TiDB › Query Summary › QPS, at the busiest hour.'),
   growth: tr('Such as 30 % a year, 3 %/month, or 5 GB/day ({kind}).'),
   qpsGrowth: tr('If this is empty, only the data grows.'),
 };
 
-const sizeSql: Readonly<Record<string, string>> = {
-  // An old TiKV does not report `used`. Before v5.4.1, TiDB Dashboard reads the size of the engines instead.
-  sizeOnDisk:
-    "SELECT CONCAT(CEIL(COALESCE(SUM(value), (SELECT SUM(value) FROM metrics_schema.tikv_engine_size WHERE time = NOW())) / 1e9), ' GB') FROM metrics_schema.tikv_store_size WHERE type = 'used' AND time = NOW();",
-  innodbSize:
-    "SELECT CONCAT(CEIL(SUM(data_length + index_length) / 1e9), ' GB') FROM information_schema.tables WHERE table_type = 'BASE TABLE';",
-  // Each Region has one leader, and PD counts in MiB. TiDB's statistics would lack the keys.
-  data: "SELECT CONCAT(CEIL(SUM(leader_size) / 1024), ' GiB') FROM information_schema.tikv_store_status;",
-};
-
-const kindName = (kind: SizeKind) => messages[kind === 'data' ? 'raw' : kind];
-
 /** The kind of size that the plan states or the form starts with, and the kind that the user has chosen. */
 interface Kinds {
   readonly initial: SizeKind;
   readonly chosen: SizeKind;
+  /** Returns the factor from a size in the plan to the figure in the form. */
+  readonly shown: (kind: SizeKind) => number;
 }
 
-/** Returns the fields for the data, the QPS and their growth. The first of `offeredKinds` is the default. */
-export function workloadFields(
-  plan: Plan | undefined,
-  answers: Answers,
-  offeredKinds: readonly [SizeKind, ...SizeKind[]],
-): FieldDefinition[] {
-  const statedKind = sizeKinds.find((kind) => writtenAt(plan, `workload.${kind}`) !== '');
-  const initial = statedKind ?? offeredKinds[0];
-  const choices = [...new Set([...offeredKinds, initial])];
-  const kinds = { initial, chosen: choices.find((kind) => kind === answers.dataKind) ?? initial };
+/**
+ * Returns the fields for the data, the QPS and their growth. A size on disk is the space that `replicas` take, as in
+ * the lenses. Without a cluster, it is that of three.
+ */
+export function workloadFields(plan: Plan | undefined, answers: Answers, replicas = 3): FieldDefinition[] {
+  const initial = sizeKinds.find((kind) => writtenAt(plan, `workload.${kind}`) !== '') ?? offeredKinds[0];
+  const kinds: Kinds = {
+    initial,
+    chosen: sizeKinds.find((kind) => kind === answers.dataKind) ?? initial,
+    shown: (kind) => shownPerStatedByte(kind, replicas),
+  };
   return [
-    ...dataFields(plan, answers, kinds, choices),
+    ...dataFields(plan, answers, kinds),
     textField(qpsQuestion, {
       title: messages.qps,
       suggested: writtenAt(plan, qpsQuestion.id),
@@ -95,10 +86,11 @@ export function workloadFields(
 function dataFields(
   plan: Plan | undefined,
   answers: Answers,
-  { initial, chosen }: Kinds,
-  choices: readonly SizeKind[],
+  { initial, chosen, shown }: Kinds,
 ): FieldDefinition[] {
-  const statedSize = writtenAt(plan, `workload.${initial}`);
+  const written = writtenAt(plan, `workload.${initial}`);
+  const statedSize = scaledAmount(written, 'bytes', shown(initial), 4) ?? written;
+  const { sql, hint }: DataMeasure = dataMeasures[chosen];
   const entries = () => {
     const typed = (answers[dataQuestion.id] ?? statedSize).trim();
     const otherKindRemovals = removals(
@@ -110,7 +102,11 @@ function dataFields(
     const sizeEntries = isStatedRange ? acceptWithKey(dataQuestion.id, typed) : dataQuestion.entries(typed);
     if (!sizeEntries.ok) return sizeEntries;
     return acceptWithEntries(
-      ...sizeEntries.result.map(({ yaml }) => ({ path: ['workload', chosen], yaml, insteadOf: initial })),
+      ...sizeEntries.result.map(({ yaml }) => ({
+        path: ['workload', chosen],
+        yaml: scaledAmount(yaml, 'bytes', 1 / shown(chosen), 5) ?? yaml,
+        insteadOf: initial,
+      })),
       ...otherKindRemovals,
     );
   };
@@ -127,12 +123,12 @@ function dataFields(
       id: 'dataKind',
       title: messages.kind,
       kind: 'buttons',
-      choices: choices.map((kind) => choice(kind, kindName(kind))),
+      choices: offeredKinds.map((kind) => choice(kind, dataMeasures[kind].words)),
       suggested: initial,
       isJoined: true,
-      sql: sizeSql[chosen],
-      commands: chosen === 'innodbSize' ? sampleCommands(plan) : undefined,
-      hint: hints[chosen],
+      sql,
+      commands: chosen === 'sizeOnDisk' ? undefined : sampleCommands(plan),
+      hint,
       entries,
     },
   ];
@@ -159,24 +155,30 @@ function growthField(key: 'growth' | 'qpsGrowth', stated: string, answers: Answe
 function dataGrowthField(
   plan: Plan | undefined,
   answers: Answers,
-  { initial, chosen }: Kinds,
+  { initial, chosen, shown }: Kinds,
 ): FieldDefinition {
   const stated = writtenAt(plan, 'workload.growth');
   // The plan gets more digits than the field shows, so that a typed amount comes back as it was typed.
-  const shownAmount = scaledAmount(stated, 1 / dataPerByteOf(initial), 4);
+  const shownAmount = scaledAmount(stated, 'byteRate', shown(initial) / dataPerByteOf(initial), 4);
   const field = growthField('growth', shownAmount ?? stated, answers);
   return {
     ...field,
     example: '30 %',
-    hint: filled(hints.growth, { kind: message(kindName(chosen)) }),
+    hint: filled(hints.growth, { kind: message(dataMeasures[chosen].words) }),
     isDerived: shownAmount !== undefined && chosen !== initial,
-    entries: (answer) => field.entries(scaledAmount(answer, dataPerByteOf(chosen), 5) ?? answer),
+    entries: (answer) =>
+      field.entries(scaledAmount(answer, 'byteRate', dataPerByteOf(chosen) / shown(chosen), 5) ?? answer),
   };
 }
 
 /** Multiplies an amount such as `20 GB/day`, and keeps its unit. Returns undefined for a share or any other text. */
-function scaledAmount(text: string, factor: number, digits: number): string | undefined {
-  const figure = parseQuantity(text, 'byteRate', 'calendar');
+export function scaledAmount(
+  text: string,
+  dimension: 'bytes' | 'byteRate',
+  factor: number,
+  digits: number,
+): string | undefined {
+  const figure = parseQuantity(text, dimension, 'calendar');
   if (!figure.ok) return undefined;
   const scale = (number: string) =>
     `${Number((Number(number.replaceAll('_', '')) * factor).toPrecision(digits))}`;

@@ -4,9 +4,10 @@
  */
 
 import { hitRateFactor, type ScaledKey, scaleObserved } from '../../answers/size/observed';
-import { type Message, message, tr, trAs, verbatim } from '../../base/messages/message';
+import { filled, type Message, message, tr, trAs, verbatim } from '../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { type Interval, isExact } from '../../base/units/quantity';
+import { dataMeasures, dataPerByteOf } from '../../input/formats/plan/other-sizes';
 import { describeCluster } from '../../model/description/describe';
 import { sources } from '../../model/sizing/assumptions';
 import { dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
@@ -18,10 +19,7 @@ import { overriddenByDump, placeInStoresDump } from './refusals';
 import { gigabytes, roundNumbers, sizeYaml } from './sizes';
 
 const labels = {
-  data: tr('Data'),
-  sizeOnDisk: tr('On TiKV'),
-  innodbSize: tr('In MySQL'),
-  exportSize: tr('As an export'),
+  data: tr('Data {measure}'),
   qps: trAs('peak', 'QPS'),
   growth: tr('Growth'),
 };
@@ -64,7 +62,7 @@ export function dataControl(proposal: Proposal): ControlDefinition {
   const isOnlyMeasured = kind !== 'data' && !plan?.workload.data && plan?.workload.tables.length === 0;
   return {
     key: 'data',
-    label: labels[kind],
+    label: filled(labels.data, { measure: message(dataMeasures[kind].words) }),
     present,
     presentText: isEstimate
       ? message(messages.about, { value: print(data.value.mid) })
@@ -85,7 +83,7 @@ export function dataControl(proposal: Proposal): ControlDefinition {
         present ? bytes / present : 1,
       );
       const entry = plan?.workload.dataFrom
-        ? { path: ['workload', kind], yaml: sizeYaml(bytes * factor, family) }
+        ? { path: ['workload', kind], yaml: sizeYaml(bytes / dataPerByteOf(kind), family) }
         : { path: ['workload', 'data'], yaml: sizeYaml(bytes) };
       return acceptedEdits({
         entries: isOnlyMeasured ? [] : [entry],

@@ -19,7 +19,6 @@ export const assumptionTexts = {
     'The data is estimated from the measured use of the stores, with the modelled compression.',
   ),
   measuredUse: tr('Space on disk follows observed.storeUsed, not the modelled compression.'),
-  indexesIncluded: tr('workload.data counts the indexes too: one copy, before compression.'),
   readShare: tr('The share of reads is not given: 80 % is assumed, between 50 % and 95 %.'),
   hotRegion: tr(
     'All inserts into {table} go to its last Region, because its keys increase. More stores do not help, but AUTO_RANDOM spreads them.',

@@ -1,20 +1,13 @@
 /** Prints amounts of data as the user stated them: in the same kind of size, and in the same units. */
 
-import { type Message, message, type Template, tr } from '../../base/messages/message';
+import { type Message, message } from '../../base/messages/message';
 import { byteUnitOf, printBytes } from '../../base/units/print';
-import { dataPerByteOf, type SizeKind } from '../../input/formats/plan/other-sizes';
+import { dataMeasures, dataPerByteOf, shownPerStatedByte } from '../../input/formats/plan/other-sizes';
 import type { DataUnit } from '../results/size-result';
 import { sources } from './assumptions';
 import { familiesOf } from './families';
 import { copiesInStoredSize } from './measured/formulas';
 import type { Subject } from './subject';
-
-const amounts: Readonly<Record<SizeKind, Template>> = {
-  data: tr('{bytes} of data'),
-  sizeOnDisk: tr('{bytes} on TiKV'),
-  innodbSize: tr('{bytes} in MySQL'),
-  exportSize: tr('{bytes} as an export'),
-};
 
 /** Returns the kind and the units of the size that the plan states. Data that PD has counted is logical. */
 export function dataUnitOf(subject: Subject): DataUnit {
@@ -26,7 +19,8 @@ export function dataUnitOf(subject: Subject): DataUnit {
   };
   const data = workload.given.get('data');
   const kind = measured.dataBytes === undefined ? plan?.workload.dataFrom : undefined;
-  if (kind !== undefined) return { kind, factor: 1 / dataPerByteOf(kind), ...common };
+  if (kind !== undefined)
+    return { kind, factor: shownPerStatedByte(kind, replicas) / dataPerByteOf(kind), ...common };
   // The plan gives only `observed.storeUsed`, and the data is estimated from the measurements.
   if (data?.source === sources.measured && data.value.mid > 0 && measured.usedBytes !== undefined)
     return { kind: 'sizeOnDisk', factor: measured.usedBytes.value.mid / data.value.mid, ...common };
@@ -40,7 +34,12 @@ export function printInDataUnit(dataBytes: number, { factor, family }: DataUnit,
   return printBytes(size * Number((bytes / size).toPrecision(digits ?? 12)), family);
 }
 
-/** Prints logical bytes in the user's unit, and names the kind of size: `130 TB on TiKV`. */
+/** Prints logical bytes in the user's unit, and names the kind of size: `130 TB on disk`. */
 export function dataAmount(dataBytes: number, unit: DataUnit, digits?: number): Message {
-  return message(amounts[unit.kind], { bytes: printInDataUnit(dataBytes, unit, digits) });
+  return message(dataMeasures[unit.kind].amount, { bytes: printInDataUnit(dataBytes, unit, digits) });
+}
+
+/** Prints today's data in the user's unit, and names the kind of size. */
+export function statedAmount(subject: Subject): Message {
+  return dataAmount(subject.workload.given.get('data')?.value.mid ?? 0, dataUnitOf(subject));
 }

@@ -4,12 +4,7 @@ import { sum } from '../../base/collections/sum';
 import { type Message, message, type Template } from '../../base/messages/message';
 import { exactly, type Interval } from '../../base/units/quantity';
 import type { GivenValue } from '../../engines/formula/sheet';
-import {
-  dataPerByteOf,
-  dataPerDiskByte,
-  otherSizes,
-  regionBytesPerInnodbByte,
-} from '../../input/formats/plan/other-sizes';
+import { dataMeasures, dataPerDiskByte, type SizeKind } from '../../input/formats/plan/other-sizes';
 import type { Plan, Planned } from '../../input/formats/plan/plan';
 import { assumptionTexts, sources } from './assumptions';
 import { growthRate } from './growing';
@@ -104,7 +99,7 @@ interface DataEstimate {
   readonly template: Template;
   readonly payloadShare?: number;
   /** The bytes that Regions count beyond `value`. */
-  readonly keyBytes?: number;
+  readonly keyBytes?: Interval;
 }
 
 /** Growth is a factor of today's data. So an empty database counts as this many bytes, about as TiDB's own tables. */
@@ -141,14 +136,13 @@ function statedData(
     return { value: exactly(dataBytes), source: sources.counted, template: assumptionTexts.dataCounted };
   }
   if (plan?.workload.data !== undefined) {
-    const { data, dataFrom } = plan.workload;
-    const keyBytes =
-      dataFrom === 'innodbSize'
-        ? data.value.mid * (regionBytesPerInnodbByte.mid / dataPerByteOf(dataFrom) - 1)
-        : 0;
-    return dataFrom === undefined
-      ? { value: data.value, source: sources.plan, template: assumptionTexts.indexesIncluded }
-      : { value: data.value, source: sources.converted, template: otherSizes[dataFrom].assumption, keyBytes };
+    const { data, dataFrom: kind = 'data' } = plan.workload;
+    return {
+      value: data.value,
+      source: kind === 'data' ? sources.plan : sources.converted,
+      template: dataMeasures[kind].assumption,
+      keyBytes: keyBytesOf(data.value, kind),
+    };
   }
   const sizes = plan?.workload.tables.map(tableBytes) ?? [];
   const tablesBytes =
@@ -171,7 +165,14 @@ function statedData(
   }
   if (usedBytes === undefined) return undefined;
   const value = times(times(usedBytes.value, exactly(1 / copies)), dataPerDiskByte);
-  return { value, source: sourceOf(usedBytes), template: assumptionTexts.dataFromUse };
+  const keyBytes = keyBytesOf(value, 'sizeOnDisk');
+  return { value, source: sourceOf(usedBytes), template: assumptionTexts.dataFromUse, keyBytes };
+}
+
+/** Returns what Regions count beyond the `data` that was estimated from a measure. */
+function keyBytesOf(data: Interval, kind: SizeKind): Interval {
+  const { dataPerByte, regionBytesPerByte } = dataMeasures[kind];
+  return atEachEnd((end) => data[end] * (regionBytesPerByte[end] / dataPerByte[end] - 1));
 }
 
 export function sourceOf({ isCounted }: Measurement): Template {

@@ -204,7 +204,10 @@ export function compareSummary(
   return {
     outcome,
     explanation: compareCaveats(result, language),
-    subject: options.flatMap(({ name, edits }) => edits ?? name),
+    subject: [
+      ...options.flatMap(({ name, edits }) => edits ?? name),
+      ...(result.data === undefined ? [] : [result.data]),
+    ],
     figures: [],
     ...(rows.length > 0 && { table: { ...table, rows } }),
     notes: [

@@ -111,6 +111,7 @@ export function designSummary(answer: DesignResult, options: DesignSummaryOption
             output === undefined
               ? (options.from ?? format(messages.recommended))
               : format(messages.written, { name: designTitle(leading, result, format), folder: output }),
+            ...(result.data === undefined ? [] : [result.data]),
             format(messages.replicas, { replicas: leading.replicas }),
           ],
           table: tableOf(leading, format),

@@ -124,5 +124,13 @@ export function sampleSteps(
   [largest]: readonly { readonly commands?: readonly string[] }[],
   language: Language,
 ) {
-  return largest?.commands ? [{ title: formatIn(language)(sampleAdvice), commands: largest.commands }] : [];
+  return largest?.commands
+    ? [
+        {
+          title: formatIn(language)(sampleAdvice),
+          commands: largest.commands,
+          keys: ['formulas.compression_ratio'],
+        },
+      ]
+    : [];
 }

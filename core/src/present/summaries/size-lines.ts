@@ -24,8 +24,8 @@ import {
 
 const messages = {
   storage: tr('Storage'),
-  stored: tr('{stored} in {replicas} copies today'),
-  converted: tr('{data} take {stored} in {replicas} copies today'),
+  stored: tr('{stored} on disk in {replicas} replicas today'),
+  converted: tr('{data} take {stored} on disk in {replicas} replicas'),
   inYear: tr('{today}, {stored} in a year'),
   inMonths: tr('{today}, {stored} in {months} months'),
   memory: tr('TiKV memory'),

@@ -2,7 +2,7 @@
 
 import { databaseRoles, isCompanion, sizedRoles } from '../../base/facts/hardware';
 import type { Cluster } from '../../input/cluster/cluster';
-import { otherSizeKeys } from '../../input/formats/plan/other-sizes';
+import { sizeKinds } from '../../input/formats/plan/other-sizes';
 import type { Plan, Table } from '../../input/formats/plan/plan';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { totalDiskBytes } from '../../model/sizing/measured/measured';
@@ -33,7 +33,7 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
     ],
     [
       workload.data !== undefined,
-      otherSizeKeys.filter((key) => key !== dataKey).map((key) => `workload.${key}`),
+      sizeKinds.filter((key) => key !== dataKey).map((key) => `workload.${key}`),
       `workload.${dataKey}`,
     ],
     [workload.statements !== undefined, ['workload.reads'], 'workload.statements'],

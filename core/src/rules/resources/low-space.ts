@@ -1,7 +1,7 @@
 import { usableBytes } from '../../answers/size/usable';
 import { tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import { dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
+import { dataAmount, dataUnitOf, printInDataUnit } from '../../model/sizing/data-unit';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
 import { clusterSizingOf, dataFitsToday, relatedPlannedData } from './sized';
@@ -27,13 +27,13 @@ export const lowSpace: Rule = {
       template:
         unit.kind === 'sizeOnDisk'
           ? tr(
-              'The {data} on TiKV do not fit: these stores hold {fits} before PD counts them as {share} full and places nothing more. Add stores or disks.',
+              'The {data} do not fit: these stores hold {fits} before PD counts them as {share} full and places nothing more. Add stores or disks.',
             )
           : tr(
-              'The planned {data} do not fit: these stores hold {fits} of data ({low}–{high} by how well they compress) before PD counts them as {share} full and places nothing more. Add stores or disks.',
+              'The planned {data} do not fit: these stores hold {fits} ({low}–{high} by how well they compress) before PD counts them as {share} full and places nothing more. Add stores or disks.',
             ),
       args: {
-        data: print(data.mid),
+        data: dataAmount(data.mid, unit),
         fits: print(maxData.mid),
         low: print(maxData.low),
         high: print(maxData.high),

@@ -24,6 +24,7 @@ import { writeNewFiles } from '../files/write-new';
 import { formatFlag } from '../flags';
 import { cliMessages } from '../messages';
 import { wrapParagraph } from '../text/screen';
+import { dataKindFlag } from '../workload-flags';
 
 /**
  * The `new` command builds its files from the answers to a few questions. Each flag gives one answer, and is named
@@ -62,8 +63,9 @@ const answerFlags: readonly Flag[] = [
     name: 'data',
     type: 'text',
     placeholder: 'SIZE',
-    about: tr('how much data it will hold, one copy with indexes (default: 500 GB)'),
+    about: tr('how much data it will hold, with indexes (default: 500 GB)'),
   },
+  dataKindFlag,
   {
     name: 'qps',
     type: 'text',
@@ -150,7 +152,8 @@ function filesFrom(
     );
   }
   // `beginCluster` returns the next open question, or the files once all questions are answered.
-  const answers: Record<string, string> = {};
+  const dataKind = flags.text('data-kind');
+  const answers: Record<string, string> = dataKind === undefined ? {} : { 'data-kind': dataKind };
   for (;;) {
     const step = beginCluster(answers, options);
     if ('files' in step) return { files: step.files };

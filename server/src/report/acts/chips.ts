@@ -12,6 +12,7 @@ import { html, type Markup } from '../markup';
 const messages = {
   assumed: tr('Assumed:'),
   confirmZones: tr('Confirm the zones by subnet'),
+  sample: tr('Measure from sample rows…'),
   addToPlan: tr('Add to the plan…'),
 };
 
@@ -46,10 +47,17 @@ function chipRow(chips: readonly Chip[], view: View): Markup | undefined {
         'assumed',
       ) ?? [],
   );
+  const sample = chips.some(({ key }) => key === compressionKey) ? sampleButton(view) : undefined;
   const title = translate(messages.assumed, view.language);
   return buttons.length === 0
     ? undefined
-    : html`<p class="acts assumptions" role="group" aria-label="${title}"><small>${title}</small>${buttons}</p>`;
+    : html`<p class="acts assumptions" role="group" aria-label="${title}"><small>${title}</small>${buttons}${sample}</p>`;
+}
+
+const compressionKey = 'formulas.compression_ratio';
+
+function sampleButton(view: View): Markup | undefined {
+  return actionButton({ kind: 'sample' }, translate(messages.sample, view.language), view);
 }
 
 /**
@@ -57,6 +65,7 @@ function chipRow(chips: readonly Chip[], view: View): Markup | undefined {
  * no chip asks for any of the keys.
  */
 export function askStepButton(keys: readonly string[], view: View): Markup | undefined {
+  if (keys.includes(compressionKey)) return sampleButton(view);
   const chips = Object.values<readonly Chip[]>({ ...view.chips }).flat();
   // `settles` lists the plan keys that are known once the user answers the chip.
   const matchingChips = chips.filter(({ settles }) => settles.some((key) => keys.includes(key)));

@@ -22,6 +22,7 @@ const commands = [
   'regionwise.design',
   'regionwise.newScenario',
   'regionwise.compareDeployed',
+  'regionwise.measureSample',
 ];
 
 describe('language server: its commands', () => {

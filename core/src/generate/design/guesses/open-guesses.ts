@@ -41,7 +41,7 @@ const uncertainInputs: readonly UncertainInput[] = [
     key: 'workload.data',
     names: ['data'],
     print: printSize,
-    template: tr('The data is {mid} ({key}). With {high}, {effect}.'),
+    template: tr('The data is {mid} before compression ({key}). With {high}, {effect}.'),
   },
   {
     key: 'workload.qps',

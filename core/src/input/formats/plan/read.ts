@@ -31,7 +31,7 @@ import { validate } from '../schema/validate';
 import { checkAnalytics, checkContradictions, checkStatements } from './contradictions';
 import { checkFormulas, readFormulas } from './formulas';
 import { planTree } from './keys';
-import { otherSizeKeys, otherSizes } from './other-sizes';
+import { dataMeasures, sizeKinds } from './other-sizes';
 import type {
   CatalogueMachine,
   Disk,
@@ -137,13 +137,12 @@ function readWorkload(reader: TypedMapReader): Workload {
 
 /** Reads the logical data size from `data`, or else estimates it from the first alternative key, such as `innodbSize`. */
 function readData(reader: TypedMapReader): Pick<Workload, 'data' | 'dataFrom'> {
-  const data = reader.quantity('data', 'bytes');
-  if (data !== undefined) return { data };
-  for (const key of otherSizeKeys) {
+  for (const key of sizeKinds) {
     const size = reader.quantity(key, 'bytes');
     if (size === undefined) continue;
+    if (key === 'data') return { data: size };
     const { low, mid, high } = size.value;
-    const { factor } = otherSizes[key];
+    const factor = dataMeasures[key].dataPerByte;
     const logicalSize = {
       ...size.value,
       low: low * factor.low,

@@ -11,6 +11,8 @@ export interface CompareResult {
    * has no safe way, or survives less than today.
    */
   readonly outcome: Headline;
+  /** Today's amount of data with its measure, such as `6 TB in MySQL`. Absent if it is unknown. */
+  readonly data?: string;
   /** Today's cluster, and then the other options in the order in which they were given. */
   readonly options: readonly ComparedOption[];
 }

@@ -7,7 +7,7 @@ import type { GivenValue } from '../../../engines/formula/sheet';
 import type { Table } from '../../../input/formats/plan/plan';
 import { assumptionTexts, sources } from '../assumptions';
 import { givenValue, type Inputs } from '../given';
-import { sumIntervals, times } from '../intervals';
+import { atEachEnd, sumIntervals, times } from '../intervals';
 import { indexedRowBytes, isClustered, tableBytes, typicalRowBytes } from './bytes';
 import { hotTables } from './hot-table';
 import type { RegionLimits, SizedTable } from './regions';
@@ -27,7 +27,7 @@ export function tableInputs(
   tables: readonly SizedTable[],
   { regionBytes, mergeBytes }: RegionLimits,
   tableCount = 0,
-  keyBytes = 0,
+  keyBytes = exactly(0),
 ): Inputs {
   // TiDB gives each table a Region, which it keeps unless PD merges Regions across tables.
   const unlistedRegions = mergeBytes ? 0 : Math.max(0, tableCount - tables.length);
@@ -38,7 +38,13 @@ export function tableInputs(
   const unsized = tables.find(({ table, rows }) => rows.bytes > 0 && tableBytes(table) === undefined);
   return {
     given: [
-      ['extra_regions', givenValue(Math.max(extraRegions, Math.floor(keyBytes / regionBytes)), sources.plan)],
+      [
+        'extra_regions',
+        givenValue(
+          atEachEnd((end) => Math.max(extraRegions, Math.floor(keyBytes[end] / regionBytes))),
+          sources.plan,
+        ),
+      ],
       ['table_regions', givenValue(Math.round(sum(tables.map(minRegions)) + unlistedRegions), sources.plan)],
       ['row_bytes', meanOverRows(tables, ({ row }) => row?.value)],
       ['indexed_row_bytes', meanOverRows(tables, indexedRowBytes)],

@@ -19,6 +19,7 @@ import { planFileOf } from '../new-plan';
 import { nextPlanStep, writablePlan } from '../plan-questions';
 import { alternativeAction } from './alternatives';
 import { saveReportAction } from './keep';
+import { sampleAction } from './sample';
 import { type ActionTarget, editAnswer, pageOutdatedText } from './target';
 import { rolloutOf, whatIfAction } from './what-if';
 
@@ -51,6 +52,8 @@ export function reportAction(
       return zonesAction(target);
     case 'ask':
       return askAction(target, action, answers);
+    case 'sample':
+      return sampleAction(target, action);
     case 'what-if':
     case 'keep':
     case 'page':

@@ -14,7 +14,9 @@ const dataAndQueryKeys: readonly KeySpec[] = [
   {
     path: 'workload.data',
     type: bytesUpTo(),
-    description: tr('Keys and values of rows and indexes, as PD counts them: one copy, before compression.'),
+    description: tr(
+      'Keys and values of rows and indexes: one replica, before compression. For a running cluster, give `sizeOnDisk` instead.',
+    ),
     example: '500 GB',
   },
   {
