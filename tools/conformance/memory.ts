@@ -65,7 +65,7 @@ export const memory: Suite = {
       const count = `${own.filter(({ isInRange }) => isInRange).length} of ${own.length} in range`;
       const width = `median width ${quantile(widths, 0.5).toFixed(1)} (high ÷ low)`;
       return {
-        note: `${resource}: ${count}, ${width}, median error ${Math.round(100 * quantile(errors, 0.5))} %`,
+        note: `${resource}: ${count}, ${width}, median error ${Math.round(100 * quantile(errors, 0.5))} % of ${errors.length}`,
       };
     });
     const inRange = healthy.filter(({ isInRange }) => isInRange).length;

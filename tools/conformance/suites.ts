@@ -1,6 +1,7 @@
 import { cache } from './cache';
 import { cluster } from './cluster';
 import { corpus } from './corpus';
+import { disks } from './disks';
 import { lsm } from './lsm';
 import { memory } from './memory';
 import { operator } from './operator';
@@ -42,6 +43,7 @@ export const suites: ReadonlyMap<string, Suite> = new Map([
   ['lsm', lsm],
   ['memory', memory],
   ['cache', cache],
+  ['disks', disks],
   ['rows', rows],
   ['tiflash', tiflash],
 ]);

@@ -27,6 +27,7 @@ import { planning } from './plan';
 import { purchases } from './purchases';
 import { reshape } from './reshape';
 import { rightFiles } from './right-files';
+import { sampleRows } from './sample-rows';
 import { scenarios } from './scenarios';
 import { tutorial } from './tutorial';
 import { whatIf } from './what-if';
@@ -57,6 +58,7 @@ const walks = {
   clusterView,
   firstMinute,
   rightFiles,
+  sampleRows,
 };
 
 /** The walks of the main jobs, and those of fixed bugs that show only in a real editor. */

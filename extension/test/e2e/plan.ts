@@ -23,7 +23,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.openFile(topology);
     await workbench.clickUntil(lens, field('Data'));
     await field('Data').fill('90T');
-    await workbench.webview().getByRole('radio', { name: 'raw, one copy' }).check();
+    await workbench.webview().getByRole('radio', { name: 'before compression' }).check();
     await field('TiKV').fill('16c 64G');
     await field('TiKV: with a disk of').fill('2T');
     await workbench.webview().getByRole('radio', { name: 'AWS list' }).check();

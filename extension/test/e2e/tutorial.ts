@@ -76,7 +76,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
 
   await tally.step('the tutorial’s workload needs 12 TiKV', async () => {
     await workbench.runCommand('Regionwise: Size This Cluster…');
-    await radio('raw, one copy').check();
+    await radio('before compression').check();
     for (const [name, value] of Object.entries(answers))
       await workbench.webview().getByRole('textbox', { name, exact: true }).fill(value);
     for (const name of ['a zone', 'AWS list']) await radio(name).check();

@@ -28,8 +28,8 @@ export interface FormEditor {
   /** Saves the plan if it exists, and returns whether that worked. */
   save(planUri: string): Promise<boolean>;
   close(): void;
-  /** Asks for a sample of rows and measures it. Absent if the host has no file dialog. */
-  measureSample?(): void;
+  /** Asks for a sample of rows and measures it. A host without a file dialog returns a message for the form. */
+  measureSample(): Promise<string | undefined>;
 }
 
 /** The debounce delay between typing and editing the plan. */
@@ -69,8 +69,7 @@ export class FormHost {
 
   handleMessage(message: PageMessage): void {
     if (message.type === 'save') void this.save();
-    // The sample is fitted to the size in the plan, so the typed inputs are written first.
-    if (message.type === 'act') void this.flush().then(() => this.editor.measureSample?.());
+    if (message.type === 'act') void this.measureSample();
     if (message.type !== 'inputs') return;
     this.serial = message.serial;
     this.inputs = { ...this.inputs, ...message.inputs };
@@ -101,6 +100,13 @@ export class FormHost {
     if ('message' in form || form.refused.length > 0) return;
     const formWithVerdict = await this.editor.request({ inputs, base: this.planTexts?.base });
     if (serial === this.serial && inputs === this.inputs) this.post(serial, formWithVerdict);
+  }
+
+  /** The sample is fitted to the size in the plan, so the typed inputs are written first. */
+  private async measureSample(): Promise<void> {
+    await this.flush();
+    const message = await this.editor.measureSample();
+    if (message !== undefined) this.post(this.serial, { message });
   }
 
   private async save(): Promise<void> {

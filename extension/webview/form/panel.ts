@@ -111,7 +111,7 @@ export class FormPanel implements WebviewPanelSerializer {
           const document = await workspace.openTextDocument(Uri.parse(plan));
           return !document.isDirty || document.save();
         },
-        measureSample: () => void editorCommands.executeCommand(commands.measureSample, uri, cluster),
+        measureSample: async () => void editorCommands.executeCommand(commands.measureSample, uri, cluster),
         close: () => {
           // The report opens first, so that it takes over the form's column.
           this.showOverview(topology, form.panel?.viewColumn);

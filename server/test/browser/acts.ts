@@ -44,7 +44,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
       await report().locator('.panel.open .capacity').waitFor();
       await button('disks 60 % full').press('Enter');
       await field('Data').and(form.locator(':focus')).fill('2 TX');
-      await form.getByRole('radio', { name: 'raw, one copy' }).check();
+      await form.getByRole('radio', { name: 'before compression' }).check();
       await form.locator('.field', { hasText: '“2 TX” is not an amount' }).waitFor();
       await page.locator('#form-close').click();
       await button('disks 60 % full').press('Enter');

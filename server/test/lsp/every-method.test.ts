@@ -348,6 +348,7 @@ const commandTests: Record<keyof typeof commands, [args: () => unknown[], expect
   simulateFailure: [() => [uri, 'zone=z3'], /Failure of z3/],
   playScenario: [() => [client.openAt(scenario, files.get(scenario) ?? '')], /Scenario outage/],
   sizeCluster: [() => [client.open(healthy)], /topology\.plan\.yaml.*data: 500 GB/],
+  measureSample: [() => [uri], /regionwise import/],
   createPlan: [() => [client.open(healthy)], /topology\.plan\.yaml.*workload:/],
   newTopology: [() => [client.open('')], /tikv_servers:/],
   design: [() => [client.open('workload: { data: 10 GB }\n', 'shop.plan.yaml')], /tikv_servers:/],

@@ -5,6 +5,11 @@ import {
   type PlanFormParams,
   planFormRequest,
 } from '../../../server/src/protocol/plan-form';
+import {
+  type ReportActionAnswer,
+  type ReportActionParams,
+  reportActionRequest,
+} from '../../../server/src/protocol/report-action';
 import { areCurrent, showNotice } from './action-host';
 import { byId } from './document';
 import type { Editors } from './editors';
@@ -57,6 +62,14 @@ export class FormDialog {
         },
         post: (update) => frame.post(update),
         storeUnwritten: (inputs) => this.unwritten.set(uri, inputs),
+        measureSample: async () => {
+          const asked = { uri, action: { kind: 'sample' } } as const;
+          const answer = await client.request<ReportActionParams, ReportActionAnswer | null>(
+            reportActionRequest,
+            asked,
+          );
+          return answer && 'message' in answer ? answer.message : this.failed();
+        },
         save: async () => true,
         close: () => dialog.close(),
       },

@@ -13,7 +13,10 @@ const copies: FigurePhrase = ['storage.replicated', tr('{text} in all copies')];
 const onDisk: FigurePhrase = ['storage.provisioned', tr('{text} on the disks')];
 const eachStore: FigurePhrase = ['storage.perStore', tr('{text} on each TiKV')];
 const regions: FigurePhrase = ['regions.count', tr('{text} Regions')];
-const usableSpace: FigurePhrase = ['storage.usable', tr('{text} before compression fit on the disks')];
+const usableSpace: FigurePhrase = [
+  'storage.usable',
+  tr('{text} of data before compression fit on the disks'),
+];
 const diskUse: FigurePhrase = ['tikv.diskUse', tr('{text} of TiKV’s disks used, headroom counted')];
 const tidbCount: FigurePhrase = ['tidb.count', tr('needs {text} TiDB')];
 const tidbUse: FigurePhrase = ['tidb.use', tr('{text} of what the TiDB servers carry')];

@@ -9,7 +9,7 @@ type QuestionBuilder = (earlierAnswers: Partial<StarterRequirements>) => Omit<Qu
 const choiceWithDetail = (value: string, detail: Template) => choice(value, undefined, detail);
 
 /** The questions, in the order in which they are asked. */
-export const questions: Readonly<Record<keyof StarterRequirements, QuestionBuilder>> = {
+export const questions: Readonly<Record<Exclude<keyof StarterRequirements, 'dataKind'>, QuestionBuilder>> = {
   platform: () => ({
     title: tr('Where will TiDB run?'),
     choices: [

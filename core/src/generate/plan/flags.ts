@@ -43,7 +43,7 @@ const messages = {
   located: tr('{where}: {problem}'),
   noValue: tr('Write KEY=VALUE with a key of the plan, such as hardware.tikv.disk=4TB.'),
   twoSizes: tr('--{size} and --{second} both give the amount of data. Leave out one of them.'),
-  noAmount: tr('It says what --data measures. Add --data, or leave it out.'),
+  noAmount: tr('--data-kind says what --data measures, so it needs --data.'),
 };
 
 /**
@@ -81,8 +81,7 @@ export function flagEntries({ set = [], ...named }: PlanFlags, namesFlag = true)
   if (size !== undefined && second !== undefined) return refused(messages.twoSizes, { size, second });
   const kind = readDataKind(named['data-kind']);
   if (!kind.ok) return refusal('--data-kind', kind.problem);
-  if (named['data-kind'] !== undefined && named.data === undefined)
-    return refusal('--data-kind', message(messages.noAmount));
+  if (named['data-kind'] !== undefined && named.data === undefined) return refused(messages.noAmount, {});
   const keys: Readonly<Record<string, string>> = { ...keyByFlag, data: `workload.${kind.result}` };
   // A size flag replaces the plan's amount of data, so the other keys for that amount are removed.
   const entries: PlanEntry[] = removals(...sizeKeys.filter((key) => size && key !== keys[size]));

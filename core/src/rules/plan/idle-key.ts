@@ -60,7 +60,8 @@ export const idleKey: Rule = {
       if (isUnknownSurvivalLevel && near !== undefined) continue;
       yield {
         at: isUnknownSurvivalLevel ? (asScalar(pair.value) ?? pair.key) : pair.key,
-        severity: isUnknownSurvivalLevel ? 'warning' : 'information',
+        // The same holds for a second size, which the user may take for the one that counts.
+        severity: isUnknownSurvivalLevel || reason === reasons.secondSize ? 'warning' : 'information',
         template: reason,
         args: {
           key: path.join('.'),

@@ -2,7 +2,7 @@
 
 import { databaseRoles, isCompanion, sizedRoles } from '../../base/facts/hardware';
 import type { Cluster } from '../../input/cluster/cluster';
-import { sizeKinds } from '../../input/formats/plan/other-sizes';
+import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan, Table } from '../../input/formats/plan/plan';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { totalDiskBytes } from '../../model/sizing/measured/measured';
@@ -22,7 +22,7 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
   );
   const unpricedRole = prices.list ? undefined : roles.find((role) => !prices.nodes.has(role));
   // The plan can give the size of the data with several keys. `dataFrom` names the key that is used.
-  const dataKey = workload.dataFrom ?? 'data';
+  const dataKey = `workload.${workload.dataFrom ?? 'data'}`;
   const usesS3 = keepsBackups(plan) || cluster.instances.some(({ tiflashMode }) => tiflashMode === 'write');
   const servicePrices = [prices.traffic, ...(usesS3 ? [prices.s3] : [])];
   const overriddenRows: readonly Row[] = [
@@ -30,11 +30,6 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
       prices.nodes.has('node') && servicePrices.every((price) => price?.at !== prices.list?.at),
       ['prices.list'],
       'prices.node',
-    ],
-    [
-      workload.data !== undefined,
-      sizeKinds.filter((key) => key !== dataKey).map((key) => `workload.${key}`),
-      `workload.${dataKey}`,
     ],
     [workload.statements !== undefined, ['workload.reads'], 'workload.statements'],
     [
@@ -45,12 +40,14 @@ export function idlePairs(cluster: Cluster, plan: Plan): IdleKey[] {
       databaseRoles.map((role) => `prices.${role}`).join(', '),
     ],
   ];
+  const otherSizes = sizeKeys.filter((key) => key !== dataKey);
   const keysOf = (rows: readonly Row[], reason: IdleKey['reason']) =>
     rows.flatMap(([isIdle, keys, other]) =>
       isIdle ? keys.map((key) => ({ path: key.split('.'), reason, other })) : [],
     );
   return [
     ...keysOf(missingKeyRows(cluster, plan, unpricedRole), reasons.without),
+    ...keysOf([[workload.data !== undefined, otherSizes, dataKey]], reasons.secondSize),
     ...keysOf(overriddenRows, reasons.outranked),
     ...workload.tables.flatMap(overriddenTableKeys),
     ...workload.tables.flatMap(idleKeyType),

@@ -16,6 +16,9 @@ export interface IdleKey {
 export const reasons = {
   without: tr('{key} changes no answer without {other}.'),
   outranked: tr('{key} changes no answer: it is overridden by {other}.'),
+  secondSize: tr(
+    '{key} is ignored, because {other} gives the amount of data too. Keep the one that you measured.',
+  ),
   onlyDesign: tr('{key} changes no answer about this cluster: only the design of a new one reads it.'),
   notSized: tr('{key} changes no answer: only the cores and memory of this component are counted.'),
   onlyStores: tr('{key} changes no answer: it is used only for TiKV and TiFlash.'),

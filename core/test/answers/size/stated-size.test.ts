@@ -28,13 +28,13 @@ function opened(plan: string) {
 describe('answers use the kind of size and the unit of the plan', () => {
   const rows = [
     // the plan, the slider, the words after an amount, another step of the slider, and what it writes
-    ['workload: { data: 5 TB }', '5 TB', 'TB of data', '10 TB', 'data: 10 TB }'],
-    ['workload: { sizeOnDisk: 13 TB }', '13 TB', 'TB on TiKV', '20 TB', '{ sizeOnDisk: 20 TB }'],
-    ['workload: { sizeOnDisk: 7.2 TiB }', '7.2 TiB', 'TiB on TiKV', '10 TiB', '{ sizeOnDisk: 10 TiB }'],
+    ['workload: { data: 5 TB }', '5 TB', 'TB of data before compression', '10 TB', 'data: 10 TB }'],
+    ['workload: { sizeOnDisk: 13 TB }', '13 TB', 'TB on disk', '20 TB', '{ sizeOnDisk: 20 TB }'],
+    ['workload: { sizeOnDisk: 7.2 TiB }', '7.2 TiB', 'TiB on disk', '10 TiB', '{ sizeOnDisk: 10 TiB }'],
     ['workload: { innodbSize: 3T }', '3 TB', 'TB in MySQL', '6 TB', '{ innodbSize: 6 TB }'],
     // There are six stores of 4 TB.
-    ['observed:\n  storeUsed: 1,000 GB', '6 TB', 'TB on TiKV', '12 TB', 'storeUsed: 2000 GB'],
-    ['observed: { storeUsed: 25 % }', '6 TB', 'TB on TiKV', '30 TB', 'storeUsed: 5000 GB'],
+    ['observed:\n  storeUsed: 1,000 GB', '6 TB', 'TB on disk', '12 TB', 'storeUsed: 2000 GB'],
+    ['observed: { storeUsed: 25 % }', '6 TB', 'TB on disk', '30 TB', 'storeUsed: 5000 GB'],
   ] as const;
   for (const [plan, today, words, step, written] of rows)
     it(plan, () => {

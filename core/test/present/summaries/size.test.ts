@@ -66,17 +66,17 @@ describe('the first screen of size', () => {
     [
       'workload: { sizeOnDisk: 2 TiB, growth: 50 %/year }\n',
       topology,
-      /Storage 2 TiB in 3 copies today, 3 TiB in a year/,
+      /Storage 2 TiB on disk in 3 replicas today, 3 TiB in a year/,
     ],
     [
       'workload: { innodbSize: 1 TB }\n',
       topology,
-      /Storage 1 TB in MySQL take [\d.]+ .B in 3 copies today$/m,
+      /Storage 1 TB in MySQL take [\d.]+ .B on disk in 3 replicas$/m,
     ],
     [
       'observed: { storeUsed: 500 GB }\n',
       `${topology}server_configs: { pd: { replication.max-replicas: 5 } }\n`,
-      /Storage 2 TB in 4 copies today/,
+      /Storage 2 TB on disk in 4 replicas today/,
     ],
     [load, topology, /TiKV memory [\d.]+ GiB: block cache 28\.8, the rest [\d.]+$/],
     [load, shared, /Machine memory [\d.]+ GiB for PD \+ TiDB \+ TiKV: block cache 28\.8,/],

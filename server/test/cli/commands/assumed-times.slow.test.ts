@@ -25,9 +25,9 @@ describe('a time that depends on the amount of data', () => {
   // Four disks of 1.5 TB are assumed to be 60 % full.
   for (const [line, assumed, stated] of [
     ['compare a b', /1 step\n/, /1 step, about/],
-    ['change a b', /^. 1 step, no downtime.*Time: [^\n]*assuming 3.6 TB on TiKV/s, /^. 1 step, about/],
-    ['simulate a --fail machine=10.0.3.1', /done after .*assuming 3.6 TB on TiKV/, /done after/],
-    ['survive a', /A mean year.*assuming 3.6 TB on TiKV/s, /A mean year/],
+    ['change a b', /^. 1 step, no downtime.*Time: [^\n]*assuming 3.6 TB on disk/s, /^. 1 step, about/],
+    ['simulate a --fail machine=10.0.3.1', /done after .*assuming 3.6 TB on disk/, /done after/],
+    ['survive a', /A mean year.*assuming 3.6 TB on disk/s, /A mean year/],
   ] as const)
     it(`is left out or names the assumed amount in “${line}”`, () => {
       desk.write({ 'a/topology.plan.yaml': failures });

@@ -17,12 +17,12 @@ const commands = [
   'regionwise.simulateFailure',
   'regionwise.playScenario',
   'regionwise.sizeCluster',
+  'regionwise.measureSample',
   'regionwise.createPlan',
   'regionwise.newTopology',
   'regionwise.design',
   'regionwise.newScenario',
   'regionwise.compareDeployed',
-  'regionwise.measureSample',
 ];
 
 describe('language server: its commands', () => {

@@ -5,7 +5,6 @@
 
 import { compressedShare } from '../../../base/facts/compression';
 import { type Template, tr } from '../../../base/messages/message';
-import { commaList } from '../../../base/messages/punctuation';
 import { type Result, refused } from '../../../base/result';
 import { exactly, type Interval } from '../../../base/units/quantity';
 
@@ -124,7 +123,7 @@ export const dataMeasures = {
     name: 'raw',
     flag: 'data',
     words: tr('before compression'),
-    amount: tr('{bytes} before compression'),
+    amount: tr('{bytes} of data before compression'),
     hint: tr(
       'Keys and values of rows and indexes in one replica. If the cluster runs, give the size on disk instead.',
     ),
@@ -142,7 +141,7 @@ const unknownKind = tr('“{name}” is no kind of size. Use one of {kinds}.');
 /** Returns the measure for a value of `--data-kind`, which is `data` by default. A refusal lists the values. */
 export function readDataKind(name: string = dataMeasures.data.name): Result<SizeKind> {
   const kind = sizeKinds.find((one) => dataMeasures[one].name === name);
-  return kind ? { ok: true, result: kind } : refused(unknownKind, { name, kinds: commaList(dataKindNames) });
+  return kind ? { ok: true, result: kind } : refused(unknownKind, { name, kinds: dataKindNames.join(', ') });
 }
 
 /** Returns the middle estimate of the logical bytes for each byte of a kind of size. */
