@@ -28,6 +28,7 @@ export async function design(workbench: Workbench, editor: Editor, tally: Tally)
     await workbench.screenshot('design-1-empty');
     await field('Peak QPS').fill('40k');
     await field('Data growth').fill('20％');
+    await workbench.webview().getByRole('combobox', { name: 'Kind of size' }).selectOption('data');
     await field('Data').first().fill('2T');
     await result('5 replicas').waitFor();
     await workbench.screenshot('design-5-page');

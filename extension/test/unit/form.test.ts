@@ -26,6 +26,7 @@ function createForm(kept: Inputs = {}) {
       },
       load: () => void state.pageLoads++,
       post: () => undefined,
+      measureSample: async () => undefined,
       storeUnwritten: (inputs) => Object.assign(state, { kept: inputs }),
       save: async () => Boolean(Object.assign(state, { saved: state.plan })),
       close: () => Object.assign(state, { isClosed: true }),

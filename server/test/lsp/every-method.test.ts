@@ -387,6 +387,10 @@ describe('language server: every method', () => {
       'window/showMessageRequest',
       ({ actions }: lsp.ShowMessageRequestParams) => actions?.[0] ?? null,
     );
+    connection.onNotification(
+      'window/showMessage',
+      ({ message }: lsp.ShowMessageParams) => void effects.push(message),
+    );
     connection.onRequest('workspace/applyEdit', (params: object) => {
       effects.push(JSON.stringify(params));
       return { applied: true };

@@ -39,14 +39,16 @@ describe('a sample of rows in a plan', () => {
       const text = `workload: { ${key}: 4 TB } # mine\n`;
       const after = sampled(text);
       assert.ok(after.startsWith(text) && after.includes('compression_ratio'), after);
-      // These rows repeat themselves, so they take less than any assumed compression.
-      assert.ok(diskSpace(after).high < diskSpace(text).mid);
+      // These rows repeat themselves, so they take less than is assumed.
+      const [before, now] = [diskSpace(text), diskSpace(after)];
+      assert.ok(now.mid < before.mid && now.high - now.low < before.high - before.low);
       assert.equal(sampled(after), after);
     });
 
   it('keeps the amount of the plan if the statistics cover only a part of it', () => {
-    const spaceOf = (plan: string) => diskSpace(sampled(plan, [schema, rows, sizes])).mid;
-    assert.equal((spaceOf('workload:\n  innodbSize: 4 TB\n') / spaceOf('')).toFixed(1), '4.0');
+    const dataOf = (text: string) =>
+      opened(sampled(text, [schema, rows, sizes])).plan?.workload.data?.value.mid ?? 0;
+    assert.equal((dataOf('workload:\n  innodbSize: 4 TB\n') / dataOf('')).toFixed(1), '4.0');
   });
 
   it('keeps a growth in bytes in proportion to the data', () => {
