@@ -44,7 +44,6 @@ export async function sampleRows(workbench: Workbench, editor: Editor, tally: Ta
   });
 
   await tally.step('the form measures the chosen dump, and the plan gets the result', async () => {
-    await workbench.closePanel();
     await workbench.runCommand('Regionwise: Size This Cluster');
     await workbench.webview().locator('#sample-rows summary').click();
     await workbench.screenshot('sample-form');
