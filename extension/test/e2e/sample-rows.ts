@@ -13,10 +13,7 @@ export async function sampleRows(workbench: Workbench, editor: Editor, tally: Ta
   const { page } = workbench;
   const pathOf = (name: string) => join(editor.workspace, 'migration', name);
   cpSync('samples/three-zones/topology.yaml', pathOf('topology.yaml'));
-  writeFileSync(
-    pathOf('topology.plan.yaml'),
-    'workload:\n  innodbSize: 3 TB\nhardware:\n  tikv: { disk: 2 TB }\n',
-  );
+  writeFileSync(pathOf('topology.plan.yaml'), 'workload:\n  data: 3 TB\nhardware:\n  tikv: { disk: 2 TB }\n');
   // The browser's file dialog takes one file, so the schema and the rows are in one dump.
   const schema = readFileSync(`${table}/schema.sql`, 'utf8');
   const [, ...lines] = gunzipSync(readFileSync(`${table}/sample.csv.gz`))
@@ -39,18 +36,27 @@ export async function sampleRows(workbench: Workbench, editor: Editor, tally: Ta
     await workbench.openFile('migration/topology.yaml');
     await workbench.lenses(/Simulate/);
     await workbench.showReport('Capacity');
-    await workbench.webview().getByRole('button', { name: 'Measure from sample rows…' }).first().waitFor();
+    await workbench
+      .webview()
+      .locator('button', { hasText: 'Measure from sample rows…' })
+      .first()
+      .waitFor({ state: 'attached' });
     await workbench.screenshot('sample-offered');
   });
 
   await tally.step('the form measures the chosen dump, and the plan gets the result', async () => {
+    await workbench.closeAll();
+    await workbench.openFile('migration/topology.yaml');
     await workbench.runCommand('Regionwise: Size This Cluster');
+    await workbench.webview().getByRole('radio', { name: 'in MySQL' }).check();
     await workbench.webview().locator('#sample-rows summary').click();
     await workbench.screenshot('sample-form');
     await workbench.webview().getByRole('button', { name: 'Choose the files…' }).click();
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'dump.sql' }).click();
     await page.locator('.notification-list-item', { hasText: 'The measurement is in' }).waitFor();
     await workbench.screenshot('sample-measured');
+    await workbench.webview().getByRole('button', { name: 'Save the plan' }).click();
+    await page.locator('.tab', { hasText: 'Regionwise report' }).waitFor();
     assert.match(readFileSync(pathOf('topology.plan.yaml'), 'utf8'), /innodbSize: 3 TB.*compression_ratio/s);
   });
 }

@@ -135,7 +135,7 @@ export function nextSteps([first, ...laterSteps]: readonly NextStep[], view: Vie
     const buttonCommands =
       view.hrefOf === undefined ? commands.filter((command) => command.startsWith('regionwise ')) : [];
     const shellCommands = commands.filter((command) => !buttonCommands.includes(command));
-    return html`<p>${prose(title)}${exception && html` <b>${prose(exception)}</b>`} ${askStepButton(keys, view)}${buttonCommands.map((one) => commandButton(one, view))}</p>${setupBlock(setup, view)}${commandBlocks(shellCommands, language)}`;
+    return html`<p>${prose(title)}${exception && html` <b>${prose(exception)}</b>`} ${askStepButton(keys, view)}${buttonCommands.map((one) => (one.startsWith('regionwise import') ? undefined : commandButton(one, view)))}</p>${setupBlock(setup, view)}${commandBlocks(shellCommands, language)}`;
   };
   const steps = html`<ol class="steps" start="2">${laterSteps.map((one) => html`<li>${step(one)}</li>`)}</ol>`;
   return html`<div class="next"><h4>${translate(messages.next, language)}</h4>${step(first)}</div>${laterSteps.length === 0 ? undefined : collapsedSection(`${id}-steps`, translate(messages.later, language), laterSteps.length, steps)}`;

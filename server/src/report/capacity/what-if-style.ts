@@ -30,7 +30,8 @@ export const whatIfStyle = `${remedyStyle}
 .reading { font-weight: 650; font-variant-numeric: tabular-nums; white-space: nowrap; }
 .reading s { color: var(--faint); font-weight: 400; text-decoration: none; }
 .moved .reading { color: color-mix(in srgb, var(--link) 88%, var(--fg)); }
-.slider { position: relative; display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 0 6px; }
+.slider { position: relative; display: grid; grid-template-columns: minmax(0, auto) minmax(3.5em, 1fr); gap: 0 6px; }
+.slider label { overflow: hidden; white-space: nowrap; text-overflow: ellipsis; }
 .slider .limit { position: absolute; left: 6.5px; bottom: -2px; width: calc(100% - 16px); height: 8px; overflow: visible; fill: var(--red); }
 .slider .reading { overflow: hidden; text-align: right; text-overflow: ellipsis; }
 .slider input { --at: calc(8px + (100% - 16px) * var(--to, 0)); --was: calc(8px + (100% - 16px) * var(--from, 0));
@@ -73,7 +74,7 @@ main:not([data-stale=files]) [data-kept=outdated] :is([data-part=result], [role=
 @container (min-width: 900px) { .tried-bars { display: grid; grid-template-columns: 1fr 1fr; gap: 0 24px; } }
 @container (max-width: 760px) { .slider .reading s { display: none; } .what-if > header { min-height: 108px; } }
 @container (max-width: 600px) { .controls details .steppers { grid-template-columns: repeat(2, minmax(0, 1fr)); } }
-@container (max-width: 560px) { .sliders { grid-template-columns: repeat(2, minmax(0, 1fr)) minmax(0, 1.3fr); } }
+@container (max-width: 760px) { .sliders { grid-template-columns: minmax(0, 2fr) minmax(0, 1fr) minmax(0, 1.5fr); } }
 @container (max-width: 440px) {
   .sliders { grid-template-columns: minmax(0, 1fr); }
   .steppers { grid-template-columns: repeat(2, minmax(0, 1fr)); }
