@@ -15,7 +15,9 @@ import {
   maxLimitSearchMonths,
 } from '../../model/capacity/limit/deciding';
 import { toDecidingLimit } from '../../model/capacity/limit/wording';
+import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
+import { fullestInService } from '../../model/description/store-disks';
 import type { LimitCurve } from '../../model/results/size-result';
 import { lazyInterval } from '../../model/sizing/intervals';
 import type { Outlook } from '../../model/sizing/work';
@@ -75,29 +77,39 @@ export function* limitCurve(
   const { judged: presentNodes, usage } = deciding;
   const nodesAfterOrder =
     orderOf(presentNodes)?.short && withUsages(presentNodes, orderedCountsOf(cluster, presentNodes, horizon));
+  // The judge expects PD to balance the stores. But no failure makes a disk emptier than a dump shows it.
+  const { component, resource, limit } = usage;
+  const leastUse = (resource === 'disk-space' && fullestInService(cluster, component)?.use) || 0;
+  const presentUse = (outlook: Outlook) =>
+    Math.max(leastUse, highestUseOf(presentNodes, usage, demand, outlook));
   const months = hasGrowth(demand) ? monthsOf(deciding, horizon) : [0];
   const points = yield* mapInSteps(months, function* (month) {
     yield;
-    const useAt = (end: Outlook['end'], nodes = presentNodes) =>
-      highestUseOf(nodes, usage, demand, { month, end });
     return {
       month,
       date: dateAfter(today, month),
-      use: lazyInterval(useAt),
-      ...(nodesAfterOrder && { ordered: useAt('mid', nodesAfterOrder) }),
+      use: lazyInterval((end) => presentUse({ month, end })),
+      ...(nodesAfterOrder && {
+        ordered: highestUseOf(nodesAfterOrder, usage, demand, { month, end: 'mid' }),
+      }),
     };
   });
-  const date = dateAfter(today, deciding.month);
-  const limitDate = { date, name: monthName({ month: deciding.month ?? 0, date }) };
+  const useToday = points[0]?.use.mid ?? 0;
+  const isFullAlready = useToday === leastUse && isBeyond(leastUse, limit);
+  const reached = isFullAlready
+    ? { ...deciding, month: 0, usage: { ...usage, failure: undefined } }
+    : deciding;
+  const date = dateAfter(today, reached.month);
+  const limitDate = { date, name: monthName({ month: reached.month ?? 0, date }) };
   const curve = {
     orderMonth: deciding.month,
-    ...toDecidingLimit(deciding, points[0]?.use.mid ?? 0, demand, limitDate),
+    ...toDecidingLimit(reached, useToday, demand, limitDate),
     points,
   };
   if (!withSequel) return curve;
   const sequel = halfYearsAfter(points.at(-1)?.month ?? 0).map((month) => ({
     month,
-    use: highestUseOf(presentNodes, usage, demand, { month, end: 'mid' }),
+    use: presentUse({ month, end: 'mid' }),
   }));
   return { ...curve, sequel };
 }

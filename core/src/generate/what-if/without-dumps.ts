@@ -5,15 +5,14 @@
  */
 
 import { groupBy } from '../../base/collections/maps';
-import { sum } from '../../base/collections/sum';
 import { message, tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
 import { isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { type Description, describeCluster } from '../../model/description/describe';
+import { measuredOtherBytes } from '../../model/description/store-disks';
 import type { DescribedStore } from '../../model/description/stores';
-import { storesOnSameDisk } from '../../model/description/stores';
 import { asToday, type Proposal, reopened } from '../../workspace/proposal/proposal';
 import type { WhatIfKey } from './control-definition';
 import { writePlannedSize } from './planned-sizes';
@@ -50,12 +49,14 @@ interface StorePair {
  * Returns the proposal without its dump of the stores, and with the measured data and disk sizes in its plan. Returns
  * undefined if there is no such dump, or if the files cannot express what it shows:
  * - a store has different labels in the dump, or is being removed;
- * - the plan cannot describe a store's disk, or unrelated data fills that disk.
+ * - the plan cannot describe a store's disk.
  */
 export function withoutDumps(proposal: Proposal): Proposal | undefined {
-  const proposalWithoutDumps = proposal.cluster.running?.state.stores && withoutDumpFiles(proposal);
-  if (proposalWithoutDumps === undefined) return undefined;
+  if (proposal.cluster.running?.state.stores === undefined) return undefined;
   const running = describeCluster(proposal.cluster, proposal.plan);
+  const cluster = { ...proposal.cluster, otherBytes: measuredOtherBytes(running) };
+  const proposalWithoutDumps = withoutDumpFiles({ ...proposal, cluster, lacksDumps: true });
+  if (proposalWithoutDumps === undefined) return undefined;
   const { entries, edits } = measurementEdits(running, proposalWithoutDumps);
   const measuredProposal = withControlEdits(proposalWithoutDumps, {
     entries,
@@ -65,9 +66,7 @@ export function withoutDumps(proposal: Proposal): Proposal | undefined {
   if (!measuredProposal.ok || newError(proposalWithoutDumps, measuredProposal.result) !== undefined)
     return undefined;
   const readBack = describeCluster(measuredProposal.result.cluster, measuredProposal.result.plan);
-  return statesMeasurements(running, readBack)
-    ? { ...asToday(measuredProposal.result), lacksDumps: true }
-    : undefined;
+  return statesMeasurements(running, readBack) ? asToday(measuredProposal.result) : undefined;
 }
 
 /** Returns the changes that give files without a dump of the stores the data and the disks of the `running` cluster. */
@@ -83,8 +82,7 @@ export function statesMeasurements(running: Description, readBack: Description):
   return (
     amountEntries(running, readBack).length === 0 &&
     hasSameDisks(pairs) &&
-    pairs.every(hasSameLocationAndState) &&
-    !hasOtherData(running, readBack)
+    pairs.every(hasSameLocationAndState)
   );
 }
 
@@ -215,23 +213,4 @@ function hasSameLocationAndState({ dumped, stated }: StorePair): boolean {
   const keyOf = ({ node, state }: DescribedStore) =>
     JSON.stringify([[...node.domains].sort(), state === 'Offline']);
   return keyOf(dumped) === keyOf(stated);
-}
-
-/** The fraction of a disk that is not counted as used: TiKV's placeholder file and ext4's reserved blocks take 5 % each. */
-const overheadShare = 0.1;
-
-/**
- * Returns true if a dump shows much more on a disk than its stores and colocated processes use. No key of the plan
- * can express that.
- */
-function hasOtherData(running: Description, fromFiles: Description): boolean {
-  const nonStoreBytes = ({ stores }: Description, described: DescribedStore) =>
-    described.store.capacityBytes -
-    described.store.availableBytes -
-    sum(storesOnSameDisk(stores, described).map(({ store }) => store.usedBytes));
-  return pairsOf(running, fromFiles).some(
-    (pair) =>
-      nonStoreBytes(running, pair.dumped) - nonStoreBytes(fromFiles, pair.stated) >
-      overheadShare * dumpedBytes(pair),
-  );
 }

@@ -262,6 +262,8 @@ export interface Cluster {
    * that suggests none.
    */
   readonly formerSubnets?: ReadonlyMap<string, ReadonlyMap<string, string>>;
+  /** By store id, the bytes that anything but the store uses on its disk, according to a dump that no longer applies. */
+  readonly otherBytes?: ReadonlyMap<string, number>;
 }
 
 /** The link from a proposed cluster to today's, on which the plan's measurements and the dumps were made. */
@@ -273,8 +275,6 @@ export interface Proposed {
   /** The mean number of copies that a Region has today, on TiKV and on TiFlash. */
   readonly copies: number;
   readonly tiflashCopies: number;
-  /** By store id, the bytes that anything but the store uses on its disk, according to a dump. */
-  readonly otherBytes: ReadonlyMap<string, number>;
   /** The same file with its dumps, if the proposal consists of that file's stores that do not run yet. */
   readonly deployed?: Cluster;
 }

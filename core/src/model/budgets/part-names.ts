@@ -16,6 +16,7 @@ export const partNames: Readonly<Record<BudgetPart['name'], Template>> = {
   data: tr('data'),
   'old-versions': tr('old versions'),
   'raft-log': tr('Raft log'),
+  placeholder: tr('placeholder file'),
   cache: tr('cache'),
   temporary: tr('temporary files'),
   metrics: tr('metrics'),

@@ -15,9 +15,8 @@ import { measuredFillStep } from '../capacity/other-bytes';
 import { withoutGuessedDisks } from '../capacity/stated-disks';
 import type { Usage } from '../capacity/usage';
 import { isBeyond } from '../capacity/usage';
-import { outOfService } from '../description/absent-nodes';
 import type { Description } from '../description/describe';
-import { fullestMeasured } from '../description/store-disks';
+import { fullestInService } from '../description/store-disks';
 import type { Use } from '../results/size-result';
 import { componentOf, roleOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
@@ -122,9 +121,8 @@ function memoryUses(cluster: Description, horizon: number): Use[] {
  */
 function withActualFill(usage: Usage, cluster: Description, month: number, needsSample: boolean): Usage {
   const { component, resource, use, limit } = usage;
-  if (resource !== 'disk-space' || (component !== 'tikv' && component !== 'tiflash')) return usage;
-  const absent = outOfService(cluster);
-  const measured = fullestMeasured(cluster, component, (node) => !absent.includes(node));
+  if (resource !== 'disk-space') return usage;
+  const measured = fullestInService(cluster, component);
   const isTikvToday = month === 0 && component === 'tikv';
   const fullest = measured ?? (isTikvToday ? fullestPlaced(cluster, limit, needsSample) : undefined);
   if (fullest === undefined || Math.abs(fullest.use - use) <= measuredFillStep) return usage;

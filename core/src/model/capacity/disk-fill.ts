@@ -5,7 +5,7 @@ import type { Description } from '../description/describe';
 import type { Demand } from '../sizing/demand';
 import { diskWorkOf } from '../sizing/demand';
 import type { End } from '../sizing/growing';
-import { raisedReserveShare } from '../sizing/reserve';
+import { placeholderShareOfReserve, raisedReserveShare } from '../sizing/reserve';
 import type { Outlook } from '../sizing/work';
 import { placedFleetOf } from './assumed-domains';
 import { situationAllUp } from './judge';
@@ -40,6 +40,10 @@ export function monthFilled(cluster: Description, maxFill: number, end: End): nu
 
 /** Returns the share of a TiKV's disk at which a raised `storage.reserve-space` stops the writes. Without one, it is 1. */
 export function writableShare({ subject }: Demand): number {
-  // A fifth of the reserve is a placeholder file, which takes free space too.
-  return 1 - 1.2 * (raisedReserveShare(subject.cluster, subject.shapes.tikv.diskBytes) ?? 0);
+  // The placeholder file takes free space too.
+  return (
+    1 -
+    (1 + placeholderShareOfReserve) *
+      (raisedReserveShare(subject.cluster, subject.shapes.tikv.diskBytes) ?? 0)
+  );
 }

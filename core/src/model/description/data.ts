@@ -3,6 +3,7 @@
  * plan. If neither gives it, it is assumed.
  */
 
+import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { maxIsolatedCopies } from '../../engines/placement/filter/isolation';
@@ -37,19 +38,22 @@ export interface Data {
 /** The disk size that is assumed if neither the data nor the disk is known. */
 export const assumedDiskBytes = 1.5e12;
 
+/** Returns the formulas that give the real bytes. The `textbook` profile is only a rule of thumb for buying disks. */
+export const physicalSheetOf = remembered(({ subject, sheet }: Demand) =>
+  subject.plan?.profile?.value === 'textbook' ? fillSheet(subject, 'physical').sheet : sheet,
+);
+
 /** Returns the cluster's data. `splitBytes` is the size at which TiKV splits a Region. */
 export function dataOf(demand: Demand, splitBytes: number): Data {
-  const { subject, sheet: demandSheet } = demand;
+  const { subject } = demand;
   const [writeNode] = instancesOf(subject.cluster, 'tiflash-write');
   const writeNodeParts = writeNode === undefined ? [] : nonRegionPartsReader(demand, 0)(writeNode);
   const writeNodeBytes = sum(writeNodeParts.map(({ bytes }) => bytes.mid));
-  const { cluster, plan, copies } = subject;
+  const { cluster, copies } = subject;
   const tikvStores = cluster.instances.filter(({ role }) => role === 'tikv');
 
   if (subject.workload.knowsData) {
-    // The `textbook` profile is only a rule of thumb for buying disks. Use the `physical` profile to get the real
-    // bytes.
-    const sheet = plan?.profile?.value === 'textbook' ? fillSheet(subject, 'physical').sheet : demandSheet;
+    const sheet = physicalSheetOf(demand);
     const regionCount = sheet.value('regions_count')?.mid;
     const bytesPerStore = sheet.value('storage_per_store')?.mid;
     if (regionCount !== undefined && bytesPerStore !== undefined && regionCount > 0) {

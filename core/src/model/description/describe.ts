@@ -240,7 +240,7 @@ function describeAnew(written: Cluster, plan: Plan | undefined): Description {
   });
   const dumps = dumpsOf(cluster);
   const colocated = new Map(colocatedBytesOf({ stores: storesAtStart.stores, demand }));
-  for (const [id, bytes] of cluster.proposed?.otherBytes ?? []) colocated.set(id, { bytes, growingBytes: 0 });
+  for (const [id, bytes] of cluster.otherBytes ?? []) colocated.set(id, { bytes, growingBytes: 0 });
   // If the disk usage comes from a dump or is assumed, it already includes the colocated processes.
   const stores =
     dumps.includes('store') || data.isAssumed

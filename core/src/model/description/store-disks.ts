@@ -1,8 +1,16 @@
-/** Records what is on the disk of each store. Every answer about space reads these records. */
+/**
+ * Keeps the account of each store's disk today: data, old versions, Raft log, TiKV's placeholder file and other files.
+ * Every answer about space starts from this account.
+ */
 
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Role } from '../../base/facts/roles';
+import type { Component } from '../results/resource';
+import { partlyScaled } from '../sizing/growing';
+import { placeholderBytesOn } from '../sizing/reserve';
+import { outOfService } from './absent-nodes';
+import { physicalSheetOf } from './data';
 import type { Description } from './describe';
 import type { Node } from './nodes';
 import { storesOnSameDisk } from './stores';
@@ -16,8 +24,15 @@ export interface StoreDisk {
   readonly sharedBy: readonly Node[];
   /** The store's part of the disk's size. 0 if no file gives it. */
   readonly sizeBytes: number;
-  /** The store's own data. */
+  /** What the store uses: the next three parts, and the placeholder file if `StoredSize.includesPlaceholder`. */
   readonly ownBytes: number;
+  /** The compressed copies. A measurement cannot tell the old versions and the Raft log from them, so it has all here. */
+  readonly dataBytes: number;
+  /** The old versions of rows, and what compaction has not dropped yet. */
+  readonly oldVersionBytes: number;
+  readonly raftLogBytes: number;
+  /** TiKV's placeholder file, which `storage.reserve-space` sizes. It neither grows with the data nor moves with it. */
+  readonly placeholderBytes: number;
   /**
    * The bytes of everything else, such as logs and backups. They come from a dump, or else from the estimate for the
    * colocated processes.
@@ -25,40 +40,107 @@ export interface StoreDisk {
   readonly otherBytes: number;
   /** The part of `otherBytes` that grows with the queries. */
   readonly growingBytes: number;
+  /** True if `otherBytes` comes from a dump, even from one that no longer applies to the store's own bytes. */
+  readonly isOtherMeasured: boolean;
+  /**
+   * True if a dump shows the store much fuller than the size of its Regions explains. PD balances by that size, so the
+   * store stays fuller than the others.
+   */
+  readonly compressesWorse: boolean;
   /** True if a dump has measured these figures. */
   readonly isMeasured: boolean;
   /** True if a dump shows less free space than TiKV keeps in reserve. Such a store accepts no Raft entries. */
   readonly refusesWrites: boolean;
 }
 
-/** Returns the record of each store, by the id of its node. */
+/** What the used space of the TiKV stores consists of. */
+export interface StoredSize {
+  /** True if the used space was measured or assumed, and so includes the placeholder files. */
+  readonly includesPlaceholder: boolean;
+  /** The bytes of one store's Raft log. 0 unless the formulas give the used space. */
+  readonly raftLogBytes: number;
+  /** The share of the copies that is old versions. 0 unless the formulas give the used space. */
+  readonly oldShare: number;
+  /** The share of a measured size that grows with the data. The rest is mostly placeholder files. Otherwise 1. */
+  readonly growingShare: number;
+}
+
+export const storedSizeOf = remembered(({ data, demand }: Description): StoredSize => {
+  const undivided = { includesPlaceholder: true, raftLogBytes: 0, oldShare: 0, growingShare: 1 };
+  if (data.isAssumed) return undivided;
+  const sheet = physicalSheetOf(demand);
+  if (demand.subject.measured.usedBytes !== undefined)
+    return { ...undivided, growingShare: partlyScaled(sheet, 'stored', 2) - 1 };
+  if (data.isReplaced) return undivided;
+  const figure = (name: string) => sheet.value(name)?.mid ?? 0;
+  return {
+    includesPlaceholder: false,
+    raftLogBytes: figure('raft_log'),
+    oldShare: figure('stored_old_versions') / (figure('stored_copies') || 1),
+    growingShare: 1,
+  };
+});
+
+/** A store compresses worse if it has this share of its disk more than the size of its Regions explains. */
+const notableSurplus = 0.05;
+
+/** Returns the account of each store, by the id of its node. */
 export const storeDisks = remembered((cluster: Description): ReadonlyMap<string, StoreDisk> => {
   const { stores, colocated, data, diskReserve } = cluster;
   const hasDump = cluster.dumps.includes('store');
+  const { cluster: files } = cluster.demand.subject;
+  const stored = storedSizeOf(cluster);
+  const tikv = hasDump ? stores.filter(({ node }) => node.role === 'tikv') : [];
+  const bytesPerMib =
+    sum(tikv.map(({ store }) => store.usedBytes)) / sum(tikv.map(({ store }) => store.regionSizeMib));
   const disks = new Map<string, StoreDisk>();
   for (const described of stores) {
     const { node, store, hasPdId } = described;
     const storesOnDisk = storesOnSameDisk(stores, described);
-    const dataBytes = sum(storesOnDisk.map((other) => other.store.usedBytes));
+    const storesBytes = sum(storesOnDisk.map((other) => other.store.usedBytes));
     // `hasPdId` means that the dump lists this store.
     const isMeasured = hasDump && hasPdId && store.capacityBytes > 0;
-    const measuredOtherBytes = (store.capacityBytes - store.availableBytes - dataBytes) / storesOnDisk.length;
+    const restBytes = (store.capacityBytes - store.availableBytes - storesBytes) / storesOnDisk.length;
     // Use the estimate for the colocated processes only if the disk is not measured and the amount of data is known.
     // If that amount is unknown, the fill of the whole disk is assumed, and already includes those processes.
     const colocatedEstimate = isMeasured || data.isAssumed ? undefined : colocated.get(node.id);
+    const isTikv = node.role === 'tikv';
+    const includesPlaceholder = isMeasured || stored.includesPlaceholder;
+    const expectedBytes = isTikv ? placeholderBytesOn(files, store.capacityBytes) : 0;
+    // A store that uses less than the file would take has none.
+    const placeholderBytes = includesPlaceholder && store.usedBytes < expectedBytes ? 0 : expectedBytes;
+    const isModelled = isTikv && !includesPlaceholder;
+    const raftLogBytes = isModelled ? Math.min(stored.raftLogBytes, store.usedBytes) : 0;
+    const copiesBytes = store.usedBytes - raftLogBytes - (includesPlaceholder ? placeholderBytes : 0);
+    const oldVersionBytes = isModelled ? copiesBytes * stored.oldShare : 0;
+    const surplusBytes = store.usedBytes - store.regionSizeMib * bytesPerMib;
     disks.set(node.id, {
       sharedBy: storesOnDisk.map((other) => other.node),
       sizeBytes: store.capacityBytes / storesOnDisk.length,
       ownBytes: store.usedBytes,
-      otherBytes: isMeasured ? Math.max(0, Math.round(measuredOtherBytes)) : (colocatedEstimate?.bytes ?? 0),
+      dataBytes: copiesBytes - oldVersionBytes,
+      oldVersionBytes,
+      raftLogBytes,
+      placeholderBytes,
+      otherBytes: isMeasured ? Math.max(0, Math.round(restBytes)) : (colocatedEstimate?.bytes ?? 0),
       growingBytes: colocatedEstimate?.growingBytes ?? 0,
+      isOtherMeasured:
+        isMeasured || (colocatedEstimate !== undefined && files.otherBytes?.has(node.id) === true),
+      compressesWorse: isMeasured && isTikv && surplusBytes > notableSurplus * store.capacityBytes,
       isMeasured,
       // `diskReserve` returns undefined as long as TiKV accepts every write.
-      refusesWrites: isMeasured && node.role === 'tikv' && diskReserve(store) !== undefined,
+      refusesWrites: isMeasured && isTikv && diskReserve(store) !== undefined,
     });
   }
   return disks;
 });
+
+/** Returns the other bytes that a dump has measured, by store id. They stay on their disks when copies move. */
+export function measuredOtherBytes(cluster: Description): ReadonlyMap<string, number> {
+  return new Map(
+    [...storeDisks(cluster)].flatMap(([id, disk]) => (disk.isOtherMeasured ? [[id, disk.otherBytes]] : [])),
+  );
+}
 
 /** Returns the stores that are too full to accept writes. They still vote, and they serve reads. */
 export function fullStores(cluster: Description): Node[] {
@@ -82,4 +164,14 @@ export function fullestMeasured(
     .filter(({ node }) => node.role === role && disks.get(node.id)?.isMeasured && isIncluded(node))
     .map(({ node, store }) => ({ scope: node.id, use: 1 - store.availableBytes / store.capacityBytes }))
     .sort((a, b) => b.use - a.use)[0];
+}
+
+/** Works like `fullestMeasured`, for the stores of a component that are in service. */
+export function fullestInService(
+  cluster: Description,
+  component: Component,
+): ReturnType<typeof fullestMeasured> {
+  if (component !== 'tikv' && component !== 'tiflash') return undefined;
+  const absent = outOfService(cluster);
+  return fullestMeasured(cluster, component, (node) => !absent.includes(node));
 }

@@ -20,11 +20,15 @@ export type MemoryPartName =
   | 'caches'
   | 'system';
 
-/** `repair` is the room for the copies of a failed store, and `reserve` the space that must stay free. */
+/**
+ * `repair` is the room for the copies of a failed store, and `reserve` the space that must stay free. `placeholder` is
+ * TiKV's placeholder file within a measured size. Without a measurement, `reserve` covers that file.
+ */
 export type DiskPartName =
   | 'data'
   | 'old-versions'
   | 'raft-log'
+  | 'placeholder'
   | 'other'
   | 'repair'
   | 'reserve'

@@ -20,6 +20,23 @@ export const reserveSettingOf = remembered((cluster: Cluster): number => {
   return stated.length === 0 ? defaultReserveBytes : Math.max(...stated);
 });
 
+/** The share of the reserve that TiKV keeps as its placeholder file. */
+export const placeholderShareOfReserve = 0.2;
+
+/**
+ * Returns the free bytes at which a TiKV refuses writes: the setting, but at least 5 % of the disk. A setting of 0
+ * disables the reserve. Source: tikv/tikv components/server/src/common.rs, `init_fs`.
+ */
+export function reserveBytesOn(cluster: Cluster, diskBytes: number): number {
+  const bytes = reserveSettingOf(cluster);
+  return bytes === 0 ? 0 : Math.max(bytes, minReserveShare * diskBytes);
+}
+
+/** Returns the bytes of a TiKV's placeholder file. TiKV creates it at its start, and reports it as used. */
+export function placeholderBytesOn(cluster: Cluster, diskBytes: number): number {
+  return Math.round(placeholderShareOfReserve * reserveBytesOn(cluster, diskBytes));
+}
+
 /**
  * Returns the share of a disk that the setting reserves, or undefined if it reserves no more than the default does. The
  * share is capped, so that a disk always has some room and a count of stores exists.

@@ -6,8 +6,9 @@
 import { cached } from '../../base/collections/maps';
 import type { Sheet } from '../../engines/formula/sheet';
 import { regionCeiling } from '../../model/capacity/limit/hot-region';
+import { physicalSheetOf } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
-import { fillSheet } from '../../model/sizing/sheet';
+import { storedSizeOf } from '../../model/description/store-disks';
 import { storageInputs } from '../../model/sizing/storage-inputs';
 import { typicalStoreSettings } from '../../model/sizing/typical-settings';
 import { StoreFiles } from './store-files';
@@ -23,11 +24,13 @@ export class Costs {
   readonly dataBytes: number;
   /** Bytes on a disk for each byte of a copy. */
   readonly diskPerByte: number;
-  /**
-   * True if the disk usage must be increased by the overhead: the Raft log, the memtables and TiKV's placeholder file.
-   * False if the usage was measured or stated, since it then includes the overhead.
-   */
+  /** True if the simulation counts the Raft log and the memtables. A measured or stated size includes them already. */
   readonly addsOverhead: boolean;
+  /**
+   * The description's size of a copy, divided by the size here. The description counts the Raft log and a measured
+   * placeholder file as a part of the copies. Neither grows with the data, so the simulation keeps them apart.
+   */
+  readonly describedScale: number;
   /**
    * The limits on pending compaction bytes. TiKV refuses some writes above the soft limit, and all above the hard
    * limit.
@@ -40,21 +43,19 @@ export class Costs {
   constructor(private readonly cluster: Description) {
     const { data, demand } = cluster;
     const { subject } = demand;
-    // The simulation needs the formulas of the profile `physical`, even if the plan chooses `textbook`.
-    this.sheet =
-      subject.plan?.profile?.value === 'textbook' ? fillSheet(subject, 'physical').sheet : demand.sheet;
+    const { raftLogBytes, growingShare } = storedSizeOf(cluster);
+    this.sheet = physicalSheetOf(demand);
     // Without an amount of data the formula has no value. The fallback is the typical compression ratio times the
     // space amplification, with TiKV's defaults.
-    this.diskPerByte = this.figure('disk_per_byte') || 0.4 * 1.11;
-    // Find out whether the disk usage came from the formulas, or was measured or stated. Assume the formulas if their
-    // size for one copy is within 1% of the description's.
+    this.diskPerByte = this.figure('disk_per_byte') * growingShare || 0.4 * 1.11;
+    this.addsOverhead = raftLogBytes > 0;
     const describedBytes = data.regions * data.copyBytes;
-    const modelledBytes = this.figure('storage_provisioned') / subject.replicas;
-    this.addsOverhead =
-      this.figure('raft_log') > 0 && Math.abs(describedBytes - modelledBytes) < 0.01 * modelledBytes;
+    // The fill of a scenario replaces the measured size, so all of it counts as data.
+    const copyBytes = describedBytes * (data.isReplaced ? 1 : growingShare);
     this.dataBytes = this.addsOverhead
       ? this.figure('data') + this.figure('mvcc_garbage')
-      : describedBytes / this.diskPerByte;
+      : copyBytes / this.diskPerByte;
+    this.describedScale = describedBytes / (this.dataBytes * this.diskPerByte) || 1;
     const settings = typicalStoreSettings(subject.cluster);
     this.files = new StoreFiles(
       settings,

@@ -7,6 +7,7 @@ import { ordinarySsd } from '../../base/facts/hardware';
 import type { Description } from '../../model/description/describe';
 import { knowsFill } from '../../model/description/fill';
 import type { Node } from '../../model/description/nodes';
+import { storeDisks, storedSizeOf } from '../../model/description/store-disks';
 import { diskSpeed } from '../../model/sizing/store-speeds';
 import type { World } from '../pd/world';
 import { Compaction, type DiskTraffic } from './compaction';
@@ -14,9 +15,6 @@ import type { Costs } from './costs';
 
 /** A full store writes again once this share of its disk is free beyond the reserve. The margin prevents flapping. */
 const freeShareToResume = 0.005;
-
-/** The share of the reserve that is a placeholder file. Source: tikv/tikv components/server/src/common.rs. */
-const placeholderShare = 0.2;
 
 /** The cores of a small machine: half of what TiDB's documentation asks of a test machine. */
 const smallMachineCores = 4;
@@ -49,6 +47,8 @@ export class Disk {
   private readonly bandwidth: number;
   /** The reserved space. Undefined if the fill of the disk is not known. */
   private readonly reserveBytes: number | undefined;
+  /** The bytes that the store uses besides its copies and its overhead, and that no write changes. */
+  private readonly fixedBytes: number;
   /** The bytes that the store refused for lack of room. It lags behind the other stores by this amount. */
   private refusedBytes = 0;
   /** The initial bytes of the store's copies and of its Raft log. */
@@ -77,6 +77,19 @@ export class Disk {
     // `diskReserve` reports the reserve only for a disk that has reached it, so pass a disk with no free space.
     const reserve = cluster.diskReserve({ capacityBytes: world.capacityOf(storeIndex), availableBytes: 0 });
     this.reserveBytes = this.isTikv && knowsFill({ cluster }) ? (reserve?.reserveBytes ?? 0) : undefined;
+    this.fixedBytes = this.fixedBytesOf(cluster, node?.id ?? '');
+  }
+
+  /** Returns the bytes that make the store start with the fill of its account. */
+  private fixedBytesOf(cluster: Description, id: string): number {
+    const { costs, atStart, isTikv, reserveBytes } = this;
+    const { placeholderBytes = 0 } = (reserveBytes !== undefined && storeDisks(cluster).get(id)) || {};
+    const restBytes = (costs.describedScale - 1) * atStart.bytes;
+    // With a dump, the simulation adds only the changes to the store's own figure.
+    const startsFromDump = cluster.dumps.includes('store');
+    if (!isTikv) return startsFromDump ? -restBytes : 0;
+    if (!storedSizeOf(cluster).includesPlaceholder) return placeholderBytes;
+    return startsFromDump ? 0 : restBytes;
   }
 
   /** The bytes that the store can still take. Infinite if that is not known. */
@@ -126,11 +139,12 @@ export class Disk {
 
   /** Updates what is on the disk besides the copies. `missedBytes` is the data that the store missed while it was down. */
   measure(missedBytes: number): void {
-    const { world, storeIndex, costs, reserveBytes = 0 } = this;
-    const overhead =
-      this.isTikv && costs.addsOverhead && world.peersOn(storeIndex) > 0
-        ? this.overheadBytes(this.writtenBytes) + reserveBytes * placeholderShare
-        : 0;
+    const { world, storeIndex, costs } = this;
+    // TiFlash's copies have the size of the description, because none of it is kept apart.
+    const variableBytes = this.isTikv
+      ? this.overheadBytes(this.writtenBytes)
+      : (costs.describedScale - 1) * world.copiesBytesOn(storeIndex);
+    const overhead = world.peersOn(storeIndex) > 0 ? variableBytes + this.fixedBytes : 0;
     world.extraBytes[storeIndex] = overhead - missedBytes;
     const bytesIfNoneRefused = world.figuresOf(storeIndex).usedBytes;
     const room = this.roomBytes;
@@ -152,7 +166,7 @@ export class Disk {
     const { costs, world, storeIndex } = this;
     const bandwidth = this.bandwidth / slowness;
     if (!Number.isFinite(bandwidth)) return;
-    const trafficPerByte = costs.diskTrafficPerByte(world.figuresOf(storeIndex).usedBytes);
+    const trafficPerByte = costs.diskTrafficPerByte(world.figuresOf(storeIndex).usedBytes - this.fixedBytes);
     this.traffic = {
       capacity: Math.max(bandwidth / 10, bandwidth - reads - this.snapshotRate),
       trafficPerByte,

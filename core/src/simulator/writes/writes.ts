@@ -75,12 +75,6 @@ export class Writes {
   private stepSeconds = 1;
   /** True if, since the disks were last measured, a copy has moved to a disk without room for all of it. */
   private hasFilledDisk = false;
-  /**
-   * The factor that corrects the size of TiFlash's copies. The description counts TiKV's Raft log as part of a copy.
-   * This simulation counts the log separately, so its copies are smaller. TiFlash has no such log, so its copies are
-   * scaled back up to the description's size.
-   */
-  private readonly tiflashScale: number;
 
   constructor(
     private readonly world: World,
@@ -107,8 +101,6 @@ export class Writes {
     for (const piece of rows?.pieces ?? []) piece.tails *= writing.sharded?.shards ?? 1;
     this.pieces.publish();
     world.resetBaseline();
-    this.tiflashScale =
-      (start.data.regions * start.data.copyBytes) / (costs.dataBytes * costs.diskPerByte) || 1;
     this.merges = new Merges(world, this.pieces);
     this.garbage = new Garbage(this.pieces, this.merges, costs);
     this.absences = new Absences(world, this.pieces, cluster.raftstore);
@@ -193,16 +185,9 @@ export class Writes {
     const { world } = this;
     const hasChanged = this.pieces.publish();
     this.hasFilledDisk = false;
-    for (const disk of this.disks) {
-      const { storeIndex } = disk;
-      // The argument is the bytes to subtract from the disk's copies. The first term is the writes that the store
-      // missed while it was down. It is 0 for a Write Node, whose copies are in S3. The second term applies
-      // `tiflashScale`.
-      disk.measure(
-        (world.diskBytesAt(storeIndex) && this.absences.missedBytes(storeIndex)) -
-          (disk.isTikv ? 0 : (this.tiflashScale - 1) * world.copiesBytesOn(storeIndex)),
-      );
-    }
+    // A Write Node misses no bytes on its disk, because its copies are in S3.
+    for (const disk of this.disks)
+      disk.measure(world.diskBytesAt(disk.storeIndex) && this.absences.missedBytes(disk.storeIndex));
     world.renewStores();
     return hasChanged;
   }

@@ -194,8 +194,10 @@ export function reopened(
     ({ path, name }) => path === proposal.cluster.path && name === proposal.cluster.name,
   );
   if (read === undefined) return undefined;
+  // No key of the plan can state the other files that a dump showed, so they stay with the proposal.
+  const otherBytes = proposal.lacksDumps && proposal.cluster.otherBytes;
   const planned = {
-    cluster: withFormerSubnets(read, proposal.today.cluster),
+    cluster: withFormerSubnets(otherBytes ? { ...read, otherBytes } : read, proposal.today.cluster),
     plan: workspace.plans.get(read),
   };
   return {

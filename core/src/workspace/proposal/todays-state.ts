@@ -8,7 +8,7 @@ import type { Shown, ShownState } from '../../input/cluster/shown';
 import { withState } from '../../input/formats/pd/apply';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { type Description, describeCluster } from '../../model/description/describe';
-import { storeDisks } from '../../model/description/store-disks';
+import { measuredOtherBytes } from '../../model/description/store-disks';
 import { holdsRegions } from '../../model/description/stores';
 import { type Difference, differenceOf } from '../../model/difference/difference';
 import { changesPlacement } from '../../model/difference/placement';
@@ -105,20 +105,19 @@ export function withTodaysState(written: Cluster, todays: PlannedCluster): Clust
   const keepsMembers = keepsAll(({ role }) => role === 'pd');
   const state = running && stateAfter(running.state, outdated, copiesStayInPlace, keepsMembers);
   // Likewise, save what that dump showed about the disk space used by anything other than the store.
-  const otherBytes = new Map<string, number>();
-  for (const [id, { isMeasured, otherBytes: bytes }] of copiesStayInPlace ? [] : storeDisks(today))
-    if (isMeasured && stayingById.has(id)) otherBytes.set(id, bytes);
+  const measured = copiesStayInPlace ? (todays.cluster.otherBytes ?? []) : measuredOtherBytes(today);
+  const otherBytes = new Map([...measured].filter(([id]) => stayingById.has(id)));
   const { cluster, copies, tiflashCopies } = subject;
   const earlier = todays.cluster.proposed;
   return {
     ...(state === undefined ? clusterAfter : withState(clusterAfter, state)),
+    otherBytes,
     // If today's cluster is itself a proposal, the measurements are those of the cluster before it.
     proposed: {
       written,
       today: earlier?.today ?? cluster,
       copies: earlier?.copies ?? copies,
       tiflashCopies: earlier?.tiflashCopies ?? tiflashCopies,
-      otherBytes: new Map([...(earlier?.otherBytes ?? []), ...otherBytes]),
     },
   };
 }

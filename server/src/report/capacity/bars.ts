@@ -41,6 +41,7 @@ const shadeOf: Partial<Record<NamedPart['name'], Shade>> = {
   'old-versions': 'main',
   'raft-log': 'main',
   repair: 'repair',
+  placeholder: 'kept',
   system: 'kept',
   reserve: 'kept',
 };

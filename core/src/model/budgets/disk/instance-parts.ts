@@ -11,13 +11,13 @@ import { placedFleetOf } from '../../capacity/assumed-domains';
 import type { Room } from '../../capacity/node-parts';
 import { roomsOf } from '../../capacity/node-parts';
 import type { Description } from '../../description/describe';
-import { storeDisks } from '../../description/store-disks';
+import { storeDisks, storedSizeOf } from '../../description/store-disks';
 import type { Component } from '../../results/resource';
 import { componentOf } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
 import { diskWorkOf } from '../../sizing/demand';
 import { nonRegionPartsReader } from '../../sizing/disk/own-parts';
-import { type DiskPart, type Factor, formulaPart, grownPart } from '../../sizing/disk/part';
+import { type DiskPart, type Factor, formulaPart, grownPart, lazyBytes } from '../../sizing/disk/part';
 import { hasWorkload } from '../../sizing/subject';
 
 /**
@@ -44,10 +44,11 @@ export function diskPartsReader(
     // The bytes that all TiKV stores use together. `isCounted` means that they come from a dump of PD.
     const { usedBytes } = demand.subject.measured;
     const work = diskWorkOf(demand, 'tikv');
-    if (month > 0 || component !== 'tikv' || !disk?.isMeasured || !usedBytes?.isCounted || !work) return room;
-    // For month 0, take the store's share from the dump. Later months keep the computed share, because by then PD has
-    // balanced the stores.
-    const held = (work.copies * disk.ownBytes) / usedBytes.value.mid;
+    if (component !== 'tikv' || !disk?.isMeasured || !usedBytes?.isCounted || !work) return room;
+    const ownBytesShare = (work.copies * disk.ownBytes) / usedBytes.value.mid;
+    // In later months PD has balanced the stores, but one that compresses worse still has what it has today.
+    const keptShare = disk.compressesWorse ? ownBytesShare / demand.growing.stored(month, 'mid') : 0;
+    const held = month === 0 ? ownBytesShare : Math.max(room.held, keptShare);
     return { held, repair: Math.max(0, room.held + room.repair - held) };
   };
   return (instance) => {
@@ -55,8 +56,15 @@ export function diskPartsReader(
     if (component !== 'tikv' && component !== 'tiflash') return nonStorePartsOf(instance);
     const { held, repair } = roomOf(instance.id, component);
     const room = { held, repair: hasWorkload(demand.subject) ? repair : 0 };
-    return cached(storePartsCache, `${component} ${held} ${repair}`, () =>
-      storeParts(demand, month, component, room),
+    const namesPlaceholder =
+      demand.subject.profile !== 'textbook' && storedSizeOf(cluster).includesPlaceholder;
+    const placeholderBytes = namesPlaceholder
+      ? (storeDisks(cluster).get(instance.id)?.placeholderBytes ?? 0)
+      : 0;
+    return cached(storePartsCache, `${component} ${held} ${repair} ${placeholderBytes}`, () =>
+      storeParts(demand, month, component, room).flatMap((part) =>
+        splitOffPlaceholder(part, placeholderBytes),
+      ),
     );
   };
 }
@@ -65,6 +73,8 @@ export function diskPartsReader(
 const titles = {
   held: tr('This store’s share of all copies'),
   repair: tr('Share of all copies that a failure adds to it'),
+  placeholder: tr('Placeholder file'),
+  reserveSpace: tr('A fifth of TiKV’s storage.reserve-space, and at least 1 % of the disk'),
   placement: tr('PD’s placement, by the labels, the rules and the sizes of the disks'),
   failure: tr('PD’s placement after the worst failure of objectives.survive, by default that of one machine'),
 };
@@ -99,6 +109,28 @@ function storeParts(demand: Demand, month: number, component: 'tikv' | 'tiflash'
     ...grownPart('old-versions', old, month, oldVersionsFormula, growsWith, heldShare),
     ...(work.perNode === undefined ? [] : formulaPart('raft-log', demand.sheet, 'raft_log')),
     ...grownPart('repair', demand, month, totalFormula, growsWith, shareFactor('repair', titles.failure)),
+  ];
+}
+
+/** Divides the part `data` of a measured size into the data itself and TiKV's placeholder file. */
+function splitOffPlaceholder(part: DiskPart, bytes: number): DiskPart[] {
+  if (part.name !== 'data' || bytes === 0 || bytes > part.bytes.mid) return [part];
+  const name = 'placeholder_file';
+  const file: Factor = {
+    name,
+    title: titles.placeholder,
+    value: bytes,
+    unit: 'B',
+    source: titles.reserveSpace,
+  };
+  return [
+    {
+      ...part,
+      bytes: lazyBytes((end) => Math.max(0, part.bytes[end] - bytes)),
+      expression: `${part.expression} - ${name}`,
+      factors: [...part.factors, file],
+    },
+    { ...part, name: 'placeholder', bytes: lazyBytes(() => bytes), expression: name, factors: [file] },
   ];
 }
 

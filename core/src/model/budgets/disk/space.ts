@@ -48,7 +48,7 @@ export function spaceBudgetsOf(cluster: Description, month: number): readonly Sp
     const singleInstanceCache = new Map<readonly DiskPart[], Map<number | undefined, SpaceBudget[]>>();
     const budgetOf = (disk: Disk) => {
       const computeBudget = () => diskBudget(cluster, disk, partsOf);
-      if (disk.instances.length > 1 || storeDisks(cluster).get(disk.instances[0].id)?.isMeasured)
+      if (disk.instances.length > 1 || storeDisks(cluster).get(disk.instances[0].id)?.isOtherMeasured)
         return computeBudget();
       const bySize = cached(
         singleInstanceCache,
@@ -96,7 +96,7 @@ function diskBudget(
   const isTextbook = subject.profile === 'textbook';
   const measuredDisks = instances
     .flatMap(({ id }) => storeDisks(cluster).get(id) ?? [])
-    .filter(({ isMeasured }) => isMeasured);
+    .filter(({ isOtherMeasured }) => isOtherMeasured);
   // A dump measures how much of the disk is used by anything other than the stores. If there is such a measurement, it
   // replaces the estimates for colocated instances.
   const allParts: SpaceBudget['parts'] = [

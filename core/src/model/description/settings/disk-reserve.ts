@@ -2,7 +2,7 @@
 
 import { atLeast } from '../../../base/facts/versions';
 import type { Cluster } from '../../../input/cluster/cluster';
-import { minReserveShare, reserveSettingOf } from '../../sizing/reserve';
+import { reserveBytesOn, reserveSettingOf } from '../../sizing/reserve';
 
 /**
  * The first version that refuses writes on a nearly full disk. Older versions write until the disk is full, and then
@@ -24,15 +24,14 @@ export type DiskReserve = (disk: {
 }) => FullDisk | undefined;
 
 /**
- * Returns the function that tests whether a cluster's disk is full. The reserve is `storage.reserve-space`, but at
- * least 5 % of the disk. A setting of 0 disables the reserve. Source: tikv/tikv components/server/src/common.rs, and
- * check_normal_proposal_with_disk_full_opt of components/raftstore.
+ * Returns the function that tests whether a cluster's disk is full. Source: tikv/tikv components/raftstore,
+ * check_normal_proposal_with_disk_full_opt.
  */
 export function diskReserveOf(cluster: Cluster): DiskReserve {
-  const settingBytes = reserveSettingOf(cluster);
-  if (settingBytes === 0 || !atLeast(cluster.version.value, firstRefusingVersion)) return () => undefined;
+  if (reserveSettingOf(cluster) === 0 || !atLeast(cluster.version.value, firstRefusingVersion))
+    return () => undefined;
   return ({ capacityBytes, availableBytes }) => {
-    const reserveBytes = Math.max(settingBytes, capacityBytes * minReserveShare);
+    const reserveBytes = reserveBytesOn(cluster, capacityBytes);
     if (capacityBytes === 0 || availableBytes > reserveBytes) return undefined;
     return { reserveBytes, refusesAllWrites: availableBytes <= reserveBytes / 2 };
   };

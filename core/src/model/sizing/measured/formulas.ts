@@ -10,6 +10,7 @@ import { constantExpression } from '../../../engines/formula/formula';
 import type { Override } from '../../../engines/formula/sheet';
 import { replicaOnDisk } from '../../../input/formats/plan/other-sizes';
 import { sources } from '../assumptions';
+import { placeholderBytesOn } from '../reserve';
 import type { Subject } from '../subject';
 import { sourceOf } from '../workload';
 
@@ -97,23 +98,20 @@ export function measuredFormulas(subject: Subject, profile: Profile): Override[]
   for (const part of ['raft_log', 'mvcc_garbage']) add(part, '0 B', source);
   // TiKV reserves space with a placeholder file. PD's free space already excludes that file, so it must not be
   // subtracted again.
-  if (usedBytes?.isCounted && profile === 'physical') add('placeholder_share', '0', source);
+  const isFromDump = usedBytes && (usedBytes.isCounted || subject.cluster.otherBytes?.size);
+  if (isFromDump && profile === 'physical') add('placeholder_share', '0', source);
   add('stored_data', 'stored_copies', source);
   if (profile === 'physical') add('growing_copies', growingCopies(subject), source);
   return overrides;
 }
 
-/**
- * Returns the expression for the measured bytes that grow with the data. TiKV reports its placeholder file as used. That
- * file has 1 % of the disk, and at least 1 GiB. Source: tikv/tikv components/server/src/common.rs, `init_fs`.
- */
-function growingCopies({ plan, measured, measuredOn, workload }: Subject): string {
+/** Returns the expression for the measured bytes that grow with the data. The placeholder files in them do not. */
+function growingCopies({ cluster, plan, measured, measuredOn, workload }: Subject): string {
   const { usedBytes } = measured;
   // If the data is only known from the used bytes, then all of them count as data.
   if (usedBytes === undefined || workload.isDataFromUse) return 'stored_copies';
-  const placeholders = Math.round(
-    Math.max(0.01 * (measuredOn.diskBytes ?? 0), 2 ** 30 * measuredOn.tikv.count),
-  );
+  const { count } = measuredOn.tikv;
+  const placeholders = count * placeholderBytesOn(cluster, (measuredOn.diskBytes ?? 0) / (count || 1));
   // The placeholders are only estimated, so a small remainder says little about the data. It yields to the model.
   // A larger one counts, but data seldom shrinks below the low end of the range.
   const isSmall = usedBytes.value.mid < 1.25 * placeholders;
