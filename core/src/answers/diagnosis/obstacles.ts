@@ -14,6 +14,7 @@ import type { ScheduleConfig } from '../../engines/placement/model/config';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import { isSlow } from '../../engines/placement/store/state';
+import { statedShortageOf } from '../../model/description/stated-fill';
 import type { Obstacle } from '../../model/results/why-result';
 import type { Explainer } from './explainer';
 import { constraintsText, ruleName } from './messages/constraints';
@@ -42,6 +43,7 @@ const messages = {
   fullForAll: tr(
     '{store} refuses all writes, DROP included: {available} of the disk is free, less than half of the reserve of {reserve} (storage.reserve-space).',
   ),
+  stated: tr('{text}.'),
   noLeaderWeight: tr('{store} has a leader weight of 0: PD moves its leaders away, and sends none.'),
   noRegionWeight: tr('{store} has a Region weight of 0: PD moves its Regions away, and balances none to it.'),
   slow: tr('{store} is slow (score {score}): its leaders may be taken away.'),
@@ -75,6 +77,7 @@ export function schedulingObstacles(
   return [
     ...(isHalted ? [obstacleOf('halted', plainReasons.halted)] : []),
     ...(rules === undefined && hasTiflash(explainer) ? [obstacleOf('rules-off', messages.rulesOff)] : []),
+    ...statedFillObstacles(explainer),
     ...limitObstacles(view.config.schedule),
     ...mergeObstacles(explainer),
     ...schedulerObstacles(explainer),
@@ -82,6 +85,16 @@ export function schedulingObstacles(
     ...view.stores
       .filter(({ id }) => !hypotheticalIds.has(id))
       .flatMap((store) => storeObstacles(explainer, store, lacksQuorums)),
+  ];
+}
+
+/** Returns an obstacle if the plan says that TiKV's disks are too full, and no file gives their size. */
+function statedFillObstacles({ cluster }: Explainer): readonly Unrendered<Obstacle>[] {
+  const { cluster: files, plan } = cluster.demand.subject;
+  const stated = statedShortageOf(files, plan);
+  if (stated === undefined) return [];
+  return [
+    obstacleOf(stated.refusesWrites ? 'disk-full' : 'low-space', messages.stated, { text: stated.text }),
   ];
 }
 

@@ -161,6 +161,7 @@ function gathersElsewhere({ scheduler, store }: Unrendered<Obstacle>, { id }: St
 function affectsStore({ code, scheduler = '' }: Unrendered<Obstacle>, isTikv: boolean): boolean {
   if (code.includes('merge-')) return false;
   if (code === 'rules-off') return !isTikv;
+  if (code === 'disk-full' || code === 'low-space') return isTikv;
   return isTikv || !(code.startsWith('leader-') || scheduler.includes('leader'));
 }
 

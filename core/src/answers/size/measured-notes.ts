@@ -1,10 +1,13 @@
 /** Says under which conditions the plan's measurements were made, where that decides an answer of `size`. */
 
+import { sum } from '../../base/collections/sum';
 import { roleName } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
+import { printBytes } from '../../base/units/print';
 import { undeployedStores } from '../../input/cluster/as-running';
 import { type MeasuredRole, measuredRoles, measuresRole } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
+import { storeDisks, storedSizeOf } from '../../model/description/store-disks';
 import { roleOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';
 import { countedRoles, measurableNodes } from '../../model/sizing/measured/measured-on';
@@ -12,6 +15,9 @@ import { wasNearlyIdle } from '../../model/sizing/measured/nearly-idle';
 import type { Order } from './order';
 
 const messages = {
+  placeholder: tr(
+    'TiKV’s placeholder files (storage.reserve-space) take {files} of the {used} in use. They do not grow with the data.',
+  ),
   unstated: tr(
     'The measurements count as those of the {nodes} in the files. Before you add nodes by hand, write that number in observed.nodes.',
   ),
@@ -29,6 +35,19 @@ const messages = {
     'The files have {count} stores that the dumps lack, and they are not counted. If they are still to be deployed, write the number that runs in observed.nodes.',
   ),
 };
+
+/** Returns a note if the placeholder files are at least a quarter of the measured space, as in a new cluster. */
+export function placeholderNotes(cluster: Description): Message[] {
+  if (cluster.data.isAssumed || !storedSizeOf(cluster).includesPlaceholder) return [];
+  const disks = cluster.stores.flatMap(
+    ({ node }) => (node.role === 'tikv' && storeDisks(cluster).get(node.id)) || [],
+  );
+  const files = sum(disks.map(({ placeholderBytes }) => placeholderBytes));
+  const used = sum(disks.map(({ ownBytes }) => ownBytes));
+  return files > used / 4
+    ? [message(messages.placeholder, { files: printBytes(files), used: printBytes(used) })]
+    : [];
+}
 
 /** Returns the notes that stay in view: what an order rests on, and that the measured nodes are no longer all nodes. */
 export function measuredNodesNotes({ demand }: Description, orders: readonly Order[]): Message[] {

@@ -53,7 +53,7 @@ import { holdsOf } from './holds/holds';
 import { lastingShareOf, safeCountsOf } from './lasting';
 import { limitCurve } from './limit-curve';
 import { measureNext } from './measure-next';
-import { measuredNodesNotes } from './measured-notes';
+import { measuredNodesNotes, placeholderNotes } from './measured-notes';
 import { littleMemoryNotes } from './memory/little-memory';
 import { memoryBasisOf, memorySizesOf } from './memory/sizes';
 import { needOf, proposedOrdersOf } from './needs';
@@ -164,8 +164,12 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     ...unknownDiskNotes(described, horizon),
     ...speedNotes(described, diskSpeedMonths(needs, horizon)),
   ];
-  const measuredNotes = [...throttleNotes(described), ...measuredNodesNotes(described, needs)];
   const memoryBasis = memoryBasisOf(described, orders);
+  const measuredNotes = [
+    ...throttleNotes(described),
+    ...placeholderNotes(described),
+    ...measuredNodesNotes(described, needs),
+  ];
   const manyRegions = manyRegionsOf(cluster, () => described);
   const lostQuorum = lostQuorumOf(described, horizon);
   const bill = billOf(described, horizon);

@@ -24,6 +24,7 @@ import { changed, inTurn, type Step } from './steps';
 const messages = {
   bound: tr('The manifests bind the Pods to {count} zones by name. Change those names by hand.'),
   examples: tr('The zones get example names under `sites` in the plan. Replace them with yours.'),
+  unnamed: tr('The Pods are already spread by zone. Name the zones of your Nodes under `sites` in the plan.'),
   stay: tr(
     'A running Pod stays in the zone of its volume. The figures hold once the change plan has replaced such Pods.',
   ),
@@ -53,9 +54,11 @@ export function podZones(proposal: Proposal): Result<Proposal> {
   const unspread = sets.filter((set) => !isSpread(set));
   const isV2 = cluster.kind === 'operator-v2';
   // A spread constraint names no zones, so the plan has to. A policy of TiDB Operator v2 names them itself.
+  // If the Pods are spread already, examples would only make the zones look confirmed.
+  const lacksOnlyNames = known.length === 0 && unspread.length === 0;
   const needsSites =
     bound.length === 0
-      ? planned.length !== sites.length
+      ? planned.length !== sites.length && !lacksOnlyNames
       : planned.length === 0 && sets.some((set) => !set.scheduling.zones && (!isV2 || isSpread(set)));
   // In a TidbCluster, a component's own constraints replace those of the cluster.
   const maps = new Set(
@@ -70,7 +73,9 @@ export function podZones(proposal: Proposal): Result<Proposal> {
         : [...maps].flatMap((map) => constraintEdits(map, key)),
       entries: needsSites ? [{ path: ['sites'], yaml: flowText(sites) }] : [],
       notes: [
-        ...(known.length < sites.length ? [message(messages.examples)] : []),
+        ...(known.length < sites.length
+          ? [message(lacksOnlyNames ? messages.unnamed : messages.examples)]
+          : []),
         ...(unspread.length > 0 && !plan?.isUndeployed ? [message(messages.stay)] : []),
       ],
     });

@@ -4,6 +4,7 @@ import { databaseRoles, isCompanion, sizedRoles } from '../../base/facts/hardwar
 import type { Cluster } from '../../input/cluster/cluster';
 import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import type { Plan, Table } from '../../input/formats/plan/plan';
+import { statedShortageOf } from '../../model/description/stated-fill';
 import { keepsBackups } from '../../model/sizing/backups/inputs';
 import { totalDiskBytes } from '../../model/sizing/measured/measured';
 import { isClustered } from '../../model/sizing/tables/bytes';
@@ -79,7 +80,9 @@ function missingKeyRows(cluster: Cluster, plan: Plan, unpricedRole: string | und
     [!hasData, ['workload.growth', 'backups.snapshots', 'backups.log'], 'workload.data'],
     [!hasData && workload.hotData?.value.dimension === 'share', ['workload.hotData'], 'workload.data'],
     [
-      observed.storeUsed?.value.dimension === 'share' && totalDiskBytes(cluster) === undefined,
+      observed.storeUsed?.value.dimension === 'share' &&
+        totalDiskBytes(cluster) === undefined &&
+        statedShortageOf(cluster, plan) === undefined,
       ['observed.storeUsed'],
       'hardware.tikv.disk',
     ],

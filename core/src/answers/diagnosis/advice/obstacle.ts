@@ -131,9 +131,13 @@ export function obstaclesOfWhyObstacle(
   }
   // The similar code `disk-full-for-all` is left out on purpose. Such a disk refuses even a DROP, so only more space
   // helps.
-  if (code === 'disk-full') return [{ reason: code, stores }];
+  // An obstacle of space that names no store is about all TiKV.
+  const fullStores = store
+    ? stores
+    : cluster.stores.flatMap(({ node }) => (node.role === 'tikv' ? node.id : []));
+  if (code === 'disk-full') return [{ reason: code, stores: fullStores }];
   if (code === 'store-slow') return [{ reason: 'slow-store', stores }];
-  if (code === 'low-space') return lowSpaceObstacles(cluster, stores);
+  if (code === 'low-space') return lowSpaceObstacles(cluster, fullStores);
   if (code === 'isolation-too-few') return [isolationObstacle(cluster, placementRule)];
   return code === 'rule-no-store' || code === 'rule-too-few-stores'
     ? [storeShortageObstacle(cluster, placementRule)]

@@ -9,6 +9,7 @@ import { naturalByteFamily, printBytes, roundUpToPrintedBytes } from '../../../b
 import type { Cluster } from '../../../input/cluster/cluster';
 import { spaceBudgetsOf } from '../../../model/budgets/disk/space';
 import type { Description } from '../../../model/description/describe';
+import { statedShortageOf } from '../../../model/description/stated-fill';
 import { budgetMark, storeComponents } from '../../../model/results/budget';
 import type { Component } from '../../../model/results/size-result';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
@@ -83,7 +84,11 @@ export function diskCheck(
   orderedComponents: readonly Component[],
 ): Check {
   const [diskSizeMessage] = diskOrderMessages(cluster, horizon);
-  const smallDisk = smallDiskTrouble(cluster, horizon, orderedComponents);
+  const { cluster: files, plan } = cluster.demand.subject;
+  const stated = statedShortageOf(files, plan);
+  const smallDisk = stated
+    ? trouble('failed', stated.text)
+    : smallDiskTrouble(cluster, horizon, orderedComponents);
   return {
     what: 'disks',
     trouble:
@@ -109,9 +114,10 @@ export function unknownDiskNotes(cluster: Description, horizon: number): Message
 
 /** Returns the keys of the plan that would state the unknown disks. */
 function missingKeys(cluster: Description, horizon: number): string[] {
-  return [
-    ...new Set(diskOrdersOf(cluster, horizon).map(({ component }) => `hardware.${roleOf(component)}.disk`)),
-  ];
+  const { cluster: files, plan } = cluster.demand.subject;
+  const roles = diskOrdersOf(cluster, horizon).map(({ component }) => roleOf(component));
+  if (statedShortageOf(files, plan) !== undefined) roles.push('tikv');
+  return [...new Set(roles.map((role) => `hardware.${role}.disk`))];
 }
 
 /**

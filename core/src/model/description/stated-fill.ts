@@ -1,0 +1,42 @@
+/** Judges `observed.storeUsed` where it is a share of disks whose size no file gives. It then says how full they are. */
+
+import { type Message, message, tr } from '../../base/messages/message';
+import { printShare } from '../../base/units/print';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { Plan } from '../../input/formats/plan/plan';
+import { totalDiskBytes } from '../sizing/measured/measured';
+import { diskReserveOf } from './settings/disk-reserve';
+
+const messages = {
+  full: {
+    ...tr('TiKV refuses writes on disks that are {share} full (observed.storeUsed)'),
+    short: tr('The disks are {share} full'),
+  },
+  lowSpace: {
+    ...tr('PD places no replicas on disks that are {share} full (observed.storeUsed)'),
+    short: tr('The disks are {share} full'),
+  },
+};
+
+/** On a disk of this size, the reserve is the least share that TiKV keeps on any disk. */
+const hugeDiskBytes = 1e15;
+
+export interface StatedShortage {
+  readonly refusesWrites: boolean;
+  /** What the fill stops, as a sentence without a full stop. */
+  readonly text: Message;
+}
+
+/** Returns what the stated fill stops. Undefined if it stops nothing, or if the account of the disks has it in bytes. */
+export function statedShortageOf(cluster: Cluster, plan: Plan | undefined): StatedShortage | undefined {
+  const used = plan?.observed.storeUsed?.value;
+  if (used?.dimension !== 'share' || totalDiskBytes(cluster) !== undefined) return undefined;
+  const disk = {
+    capacityBytes: hugeDiskBytes,
+    availableBytes: hugeDiskBytes - Math.round(used.mid * hugeDiskBytes),
+  };
+  const refusesWrites = diskReserveOf(cluster)(disk) !== undefined;
+  if (!refusesWrites && used.mid <= cluster.replication.lowSpaceRatio.value) return undefined;
+  const template = refusesWrites ? messages.full : messages.lowSpace;
+  return { refusesWrites, text: message(template, { share: printShare(used.mid) }) };
+}
