@@ -149,6 +149,25 @@ describe('edits of manifests', () => {
       assert.match(replication(spreadOut), /^5 by \S*zone/);
       assert.equal(count(spreadOut, 'tikv'), 3 * Math.ceil(count(after, 'tikv') / 3));
     });
+
+  for (const [constraints, hasSites] of [
+    ['', true],
+    ['topologySpreadConstraints: [{ topologyKey: topology.kubernetes.io/zone }]', false],
+  ] as const)
+    it(`write ${hasSites ? 'example sites for Pods that they spread' : 'no sites for Pods that are spread already'}`, () => {
+      const text = `apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata: { name: shop }
+spec:
+  version: v8.5.1
+  pd: { replicas: 3, config: {} }
+  tikv: { replicas: 3 }
+  tidb: { replicas: 2 }
+  ${constraints}
+`;
+      const after = edited([{ path: 'shop.yaml', text }], 'layout three-zones');
+      assert.equal(textOf(after, 'shop.plan.yaml').includes('sites'), hasSites);
+    });
 });
 
 describe('edits of a cluster with dumps', () => {

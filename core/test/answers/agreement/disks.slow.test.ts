@@ -1,0 +1,176 @@
+import { strict as assert } from 'node:assert';
+import fc from 'fast-check';
+import { sum } from '#core/base/collections/sum';
+import { type Outcome, simulate, why } from '#core/index';
+import { storeDisks } from '#core/model/description/store-disks';
+import type { InputFile } from '#core/workspace/files';
+import { runs } from '../../../../tools/mocha/runs';
+import { zoned } from '../../cluster-of';
+import { describedIn } from '../../generate/reshape/clusters';
+import { size } from '../../lazy-size/library';
+
+const gib = 2 ** 30;
+
+function resultOf<T>(answer: Outcome<T>): T {
+  assert.ok(answer.ok);
+  return answer.result;
+}
+
+function filesOf(perZone: number, plan: string): InputFile[] {
+  return [
+    { path: 'topology.yaml', text: zoned(3, perZone) },
+    { path: 'topology.plan.yaml', text: `version: v8.5.1\n${plan}\n` },
+  ];
+}
+
+/** Adds a dump of disks of 2,000 GiB with equal Regions. Each row has the GiB of a store, and those of other files. */
+function withDump(files: readonly InputFile[], rows: readonly (readonly [number, number])[]): InputFile[] {
+  const stores = describedIn(files).stores.map(({ node, store }, at) => {
+    const [used = 0, other = 0] = rows[at % rows.length] ?? [];
+    return {
+      store: { id: at + 1, address: node.id, state_name: 'Up', labels: store.labels },
+      status: {
+        capacity: '2000GiB',
+        available: `${2000 - used - other}GiB`,
+        used_size: `${used}GiB`,
+        region_count: 3000,
+        region_size: 700_000,
+      },
+    };
+  });
+  const text = JSON.stringify({ count: stores.length, stores });
+  return [...files, { path: 'state/store.json', text, state: true }];
+}
+
+const tikvBudgets = (files: readonly InputFile[]) =>
+  resultOf(size(files)).budgetsToday.filter(
+    ({ resource, components }) => resource === 'disk' && components.includes('tikv'),
+  );
+
+/** Returns the used bytes of the TiKV disks as each command has them, in ascending order. */
+function fillsIn(files: readonly InputFile[]) {
+  const ascending = (bytes: number[]) => bytes.sort((a, b) => a - b);
+  const simulated = (request: object) =>
+    resultOf(simulate(files, { untilMs: 1000, ...request })).stores.map(
+      ({ before, otherBytes = 0 }) => before.usedBytes + otherBytes,
+    );
+  const ids = [...storeDisks(describedIn(files)).keys()];
+  return {
+    size: ascending(
+      tikvBudgets(files).flatMap(({ count, parts }) =>
+        Array<number>(count).fill(
+          sum(parts.map(({ name, bytes }) => (name === 'repair' || name === 'reserve' ? 0 : bytes.mid))),
+        ),
+      ),
+    ),
+    simulate: ascending(simulated({ fail: `store=${ids[0]}` })),
+    writes: ascending(simulated({ writes: true })),
+    why: ascending(
+      ids.map((store) => {
+        const { capacityBytes = 0, availableBytes = 0 } = resultOf(why(files, { store })).store ?? {};
+        return capacityBytes - availableBytes;
+      }),
+    ),
+  };
+}
+
+describe('the account of a disk', () => {
+  const growth = 'growth: 1 GB/day';
+  const disk = 'hardware: { tikv: { disk: 2000 GiB } }';
+  const drawn = fc.record({
+    perZone: fc.integer({ min: 1, max: 2 }),
+    used: fc.integer({ min: 25, max: 700 }),
+    rows: fc.array(fc.tuple(fc.integer({ min: 25, max: 1200 }), fc.constantFrom(0, 20, 150)), {
+      minLength: 1,
+    }),
+  });
+  // The last column is the share of a disk by which `--writes` may differ. If the used space is not measured, it adds
+  // the placeholder file of 1 %, which the other commands keep free instead.
+  const sources: readonly [string, (one: { used: number }) => string, number][] = [
+    ['an amount of data', ({ used }) => `workload: { data: ${used} GiB, ${growth} }\n${disk}`, 0.016],
+    ['a size on disk', ({ used }) => `workload: { sizeOnDisk: ${3 * used} GiB, ${growth} }\n${disk}`, 0.016],
+    [
+      'a measurement',
+      ({ used }) => `workload: { data: 10 GiB, ${growth} }\nobserved: { storeUsed: ${used} GiB }\n${disk}`,
+      0.005,
+    ],
+    ['a dump', () => `workload: { ${growth} }`, 0.005],
+  ];
+  for (const [source, planOf, withWrites] of sources)
+    it(`is the same in size, simulate and why, from ${source}`, () => {
+      fc.assert(
+        fc.property(drawn, (one) => {
+          const planned = filesOf(one.perZone, planOf(one));
+          const files = source === 'a dump' ? withDump(planned, one.rows) : planned;
+          const account = [...storeDisks(describedIn(files)).values()]
+            .map(({ ownBytes, otherBytes }) => ownBytes + otherBytes)
+            .sort((a, b) => a - b);
+          for (const [command, fills] of Object.entries(fillsIn(files))) {
+            const allowed = (command === 'writes' ? withWrites : 0.005) * 2000 * gib;
+            assert.equal(fills.length, account.length);
+            for (const [at, bytes] of fills.entries())
+              assert.ok(
+                Math.abs(bytes - (account[at] ?? 0)) <= allowed,
+                `${command}: ${fills}, not ${account}`,
+              );
+          }
+        }),
+        runs(30, 1),
+      );
+    }).timeout(0);
+
+  // The file has a fifth of the larger of storage.reserve-space and 5 % of the disk.
+  for (const [setting, used, placeholder] of [
+    ['5GiB', 24, 20],
+    ['500GiB', 124, 100],
+    ['0MiB', 24, 0],
+    ['5GiB', 15, 0],
+  ] as const)
+    it(`has a placeholder file of ${placeholder} in ${used} GiB, with a reserve of ${setting}`, () => {
+      const files = filesOf(
+        1,
+        `workload: { data: 4 GiB }\nobserved: { storeUsed: ${used} GiB }\n${disk}`,
+      ).map((file) => ({
+        ...file,
+        text: file.text.replace(/^server_configs:\n/m, `$&  tikv: { storage.reserve-space: ${setting} }\n`),
+      }));
+      const gibOf = (part: string) =>
+        (tikvBudgets(files)[0]?.parts.find(({ name }) => name === part)?.bytes.mid ?? 0) / gib;
+      const [account] = storeDisks(describedIn(files)).values();
+      assert.deepEqual([gibOf('data'), gibOf('placeholder')], [used - placeholder, placeholder]);
+      assert.deepEqual(
+        [account?.dataBytes, account?.placeholderBytes],
+        [(used - placeholder) * gib, placeholder * gib],
+      );
+    });
+
+  it('lets no failure and no later month empty a store that compresses worse', () => {
+    const rows = [[1400, 0], ...Array<[number, number]>(11).fill([600, 0])] as const;
+    const { curve, budgets } = resultOf(size(withDump(filesOf(4, ''), rows)));
+    assert.equal(curve?.points[0]?.use.mid, 0.7);
+    const data = budgets.flatMap(({ parts }) =>
+      parts.flatMap(({ name, bytes }) => (name === 'data' ? bytes.mid : [])),
+    );
+    assert.equal(Math.max(...data), (1400 - 20) * gib);
+  });
+
+  // With nine stores, two must hold a zone's 2,080 GiB. That is 52 % of each disk, but 92 % with the other files.
+  it('counts the other files in the remedy as in the order', () => {
+    const { needs, remedies } = resultOf(size(withDump(filesOf(2, ''), [[1040, 800]])));
+    const count = needs.find(({ component }) => component === 'tikv')?.count.mid ?? 0;
+    assert.ok(count > 9);
+    assert.deepEqual(remedies.find(({ kind }) => kind === 'nodes')?.changes, [{ key: 'tikv', value: count }]);
+  });
+
+  for (const [share, says] of [
+    [95, /TiKV refuses writes/],
+    [85, /PD places no replicas/],
+    [60, undefined],
+  ] as const)
+    it(`says ${says?.source ?? 'nothing'} of ${share} % on disks of unknown size`, () => {
+      const files = filesOf(1, `observed: { storeUsed: ${share} % }`);
+      for (const text of [resultOf(size(files)).outcome.headline, resultOf(why(files)).verdict.sentence])
+        if (says) assert.match(text, says);
+        else assert.doesNotMatch(text, /storeUsed/);
+    });
+});
