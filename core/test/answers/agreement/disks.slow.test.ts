@@ -50,7 +50,7 @@ const tikvBudgets = (files: readonly InputFile[]) =>
 /** Returns the used bytes of the TiKV disks as each command has them, in ascending order. */
 function fillsIn(files: readonly InputFile[]) {
   const ascending = (bytes: number[]) => bytes.sort((a, b) => a - b);
-  const simulated = (request: object) =>
+  const simulated = (request: { fail: string } | { writes: true }) =>
     resultOf(simulate(files, { untilMs: 1000, ...request })).stores.map(
       ({ before, otherBytes = 0 }) => before.usedBytes + otherBytes,
     );
