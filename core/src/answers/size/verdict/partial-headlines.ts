@@ -13,6 +13,7 @@ import { budgetsOf } from '../../../model/budgets/budgets';
 import type { Usage } from '../../../model/capacity/usage';
 import type { Description } from '../../../model/description/describe';
 import { componentNames } from '../../../model/sizing/components';
+import type { SingleBudget } from '../../../model/sizing/own-budget';
 import { hasHugeStore } from '../holds/arithmetic';
 import { printMostData, printMostQps } from '../holds/holdings';
 import { assumedHeadroomOf } from '../holds/holds';
@@ -46,6 +47,13 @@ const needs = {
   hasCores: tr('each {name} has {cores} cores'),
 };
 
+const fitsShort = tr('The data fits the disks');
+const fits = {
+  each: { ...tr('Each TiKV needs {disk}, which fits its disk'), short: fitsShort },
+  unequal: { ...fitsShort, short: fitsShort },
+  shared: tr('{held}; a machine needs {memory} of memory'),
+};
+
 /** The same for a size of memory that is quoted from TiDB's documentation. */
 const recommends = {
   both: { ...tr('Each TiKV needs {disk} of disk; {memory} of memory is recommended'), short: diskShort },
@@ -58,6 +66,8 @@ const recommends = {
   besideHeld: tr('{held}; {memory} of memory recommended'),
   hugeBoth: needs.huge,
 };
+
+const tikvCountOn = ({ instances }: SingleBudget) => instances.filter(({ role }) => role === 'tikv').length;
 
 /** Says what the nodes hold and serve, and on which assumption. */
 export function holdsHeadlines(cluster: Description): Message[] {
@@ -91,12 +101,7 @@ export function needsHeadlines(
   guesses: readonly Usage[],
 ): Message[] {
   const budgets = budgetsOf(cluster, month).filter(({ components }) => components.includes('tikv'));
-  const diskBytes = Math.max(
-    0,
-    ...budgets.map(
-      ({ leastBytes = 0, instances }) => leastBytes / instances.filter(({ role }) => role === 'tikv').length,
-    ),
-  );
+  const diskBytes = Math.max(0, ...budgets.map((budget) => (budget.leastBytes ?? 0) / tikvCountOn(budget)));
   const [machine] = budgets
     .filter(({ advisedBytes }) => advisedBytes !== undefined)
     .sort((a, b) => (b.advisedBytes ?? 0) - (a.advisedBytes ?? 0));
@@ -117,7 +122,15 @@ export function needsHeadlines(
       ];
     }
     if (isHuge) return [message(words.hugeBoth, args)];
-    return [message(machine.instances.length > 1 ? words.shared : words.both, args)];
+    const isShared = machine.instances.length > 1;
+    const disks = budgets.filter(({ resource }) => resource === 'disk');
+    if (disks.every(({ status }) => status === 'ok')) {
+      const fitsEach = disks.every((disk) => diskBytes <= (disk.totalBytes ?? 0) / tikvCountOn(disk));
+      const held = message(fitsEach ? fits.each : fits.unequal, args);
+      if (isShared && !machine.isAdvisedByNeed) return [held];
+      return [message(isShared ? fits.shared : words.besideHeld, { ...args, held }), held];
+    }
+    return [message(isShared ? words.shared : words.both, args)];
   }
   if (diskBytes > 0 && budgets.some(({ resource, totalBytes }) => resource === 'disk' && totalBytes === null))
     return [message(isHuge ? needs.huge : needs.disk, args)];

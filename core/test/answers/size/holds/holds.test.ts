@@ -100,8 +100,25 @@ describe('the headline of size', () => {
     [plain, hardware('1 GB'), 'unknown', /too small to hold data$/],
     [plain, load('2 TB'), 'unknown', /^Each TiKV needs 1.1\d TB of disk; 64 GB of memory is recommended$/],
     [shared, load('2 TB'), 'unknown', /^Each TiKV needs 1.1\d TB of disk$/],
+    [
+      plain,
+      `${load('2 TB')}hardware: { tikv: { disk: 3 TiB } }`,
+      'unknown',
+      /^Each TiKV needs 1.1\d TB, which fits its disk; 64 GB/,
+    ],
+    [
+      shared,
+      `${load('2 TB')}hardware: { tikv: { disk: 3 TiB } }`,
+      'unknown',
+      /^Each TiKV needs 1.\d+ TB, which fits its disk$/,
+    ],
     [plain, load('10 TB'), 'unknown', /needs 5.\d+ TB of disk, above the advised 4 TB$/],
-    [plain, 'workload: { qps: 5000 }', 'unknown', /^Holds about 2.6 TB with the recommended disks; 64 GB of memory recommended$/],
+    [
+      plain,
+      'workload: { qps: 5000 }',
+      'unknown',
+      /^Holds about 2.6 TB with the recommended disks; 64 GB of memory recommended$/,
+    ],
     [
       plain,
       `${load('1 TB')}hardware: { tikv: { disk: 2 TB, memory: 64 GiB } }`,
