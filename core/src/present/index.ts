@@ -56,6 +56,7 @@ export {
 } from './summaries/size-budgets';
 export { holdingSection } from './summaries/size-headroom';
 export { comparisonSection, horizonMonthsOf, sizeLines } from './summaries/size-lines';
+export { roomSection } from './summaries/size-room';
 export { roleTable } from './summaries/size-table';
 export { surviveSummary } from './summaries/survive';
 export { whySummary } from './summaries/why';

@@ -21,6 +21,7 @@ import { countersOf, defaultHorizon } from './count-nodes';
 import { figureContextOf } from './figures/figure';
 import { storageFiguresWith, storageGrowthOf } from './figures/storage';
 import { holdingsOf } from './holds/holdings';
+import { holdsOf } from './holds/holds';
 import { type CurveOptions, limitCurve } from './limit-curve';
 import { monthlyCount } from './needs';
 import { withUnlikelyEstimate } from './outcome';
@@ -87,7 +88,10 @@ function* sizing(
     profile,
     uses,
     memoryUse: memoryUseOf(described),
-    ...(lacksDataAndQueries(demand.subject) && { holdings: holdingsOf(described) }),
+    ...(lacksDataAndQueries(demand.subject) && {
+      holdings: holdingsOf(described),
+      holds: holdsOf(described),
+    }),
     needs: orders.map(
       ({
         component,

@@ -248,7 +248,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
         ? []
         : rendered<SizeResult['measureNext']>(measureNext(described, needs, horizon), language),
     headroom: () => ({ ...headroomOf(described) }),
-    holds: () => holdsOf(described),
+    holds: () => rendered<SizeResult['holds']>(holdsOf(described), language),
     memorySizes: () => memorySizesOf(described, orders, horizon),
     figures,
   });

@@ -81,6 +81,27 @@ export function byteUnitOf(bytes: number, family: ByteFamily): { symbol: string;
   return { symbol: symbols[power] ?? '', size: base ** power };
 }
 
+/** Prints a maximum, rounded down so that the printed size still fits: `7.1 TB`, `10.6 TB`, `237 GB`. */
+export function printMostBytes(bytes: number, family: ByteFamily): string {
+  const { size } = byteUnitOf(bytes, family);
+  const steps = bytes / size < 100 ? 10 : 1;
+  return printBytes((size * Math.floor((steps * bytes) / size + 1e-3)) / steps, family);
+}
+
+const bytesRange = tr('{low} to {high}');
+
+/** Prints the ends of an estimate with two digits each: `3.8 to 12 TB`, or `630 GB to 1.9 TB`. Equal ends give one size. */
+export function printBytesRange(range: Pick<Interval, 'low' | 'high'>, family: ByteFamily): Printed {
+  const [low = '', high = ''] = [range.low, range.high].map((bytes) => {
+    const { size } = byteUnitOf(bytes, family);
+    return printBytes(size * Number((bytes / size).toPrecision(2)), family);
+  });
+  const unit = high.slice(high.indexOf(' '));
+  return low === high
+    ? high
+    : { template: bytesRange, args: { low: low.replace(new RegExp(`${unit}$`), ''), high } };
+}
+
 /** Rounds up to the three digits that `printBytes` shows in decimal units, so that a printed minimum is sufficient. */
 export function roundUpToPrintedBytes(bytes: number): number {
   let lastDigitValue = 1;

@@ -22,7 +22,10 @@ export function answerEffect(today: Proposal, change: FileChange, key: string, l
         .filter((figure) =>
           asking.some(
             ({ role, about }) =>
-              role === section.role && (about === figure.about || isFailedOrWarning(figure)),
+              role === section.role &&
+              (about === figure.about ||
+                (about === 'data' && figure.about === 'estimate') ||
+                isFailedOrWarning(figure)),
           ),
         )
         .flatMap((figure) => figure.titles.slice(0, 1)),

@@ -34,6 +34,7 @@ import {
 } from '../../present/summaries/size-budgets';
 import { cacheComparison, storageComparison } from '../../present/summaries/size-lines';
 import type { LensContext, LensFigure } from './figure';
+import { roomSections } from './holds';
 import { withMemoryAdvice } from './memory-advice';
 
 const titles = {
@@ -123,7 +124,8 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
   ];
   if (totalBytes === null) return [{ status, titles: [format(titles.diskNeeded, { bytes })], explain }];
   const lensTitles = shareTitles(context, titles.disk, usedBytesOf(today), totalBytes);
-  return [{ status, titles: lensTitles, note: format(notes.disk, { bytes }), explain }];
+  const reasons = () => (nodes[0]?.role === 'tikv' ? roomSections(context) : []);
+  return [{ status, titles: lensTitles, note: format(notes.disk, { bytes }), explain, reasons }];
 }
 
 /**

@@ -32,7 +32,7 @@ export interface LensFigure {
   /** Alternative titles, from the longest to the shortest. */
   readonly titles: readonly string[];
   /** What a figure shows, if it needs no workload. */
-  readonly about?: Holding['of'] | 'memory';
+  readonly about?: Holding['of'] | 'estimate' | 'memory';
   /** The id of the question for the value that the figure assumes or lacks. A click on the lens asks it. */
   readonly asks?: string | undefined;
   /** A short reason for the status `warning` or `failed`, shown after the section's key. */

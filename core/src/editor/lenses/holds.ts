@@ -1,6 +1,7 @@
 /** Builds the lenses that say what the nodes hold and serve where no workload is stated. They have no mark. */
 
 import { holdingsOf } from '../../answers/size/holds/holdings';
+import { holdsOf } from '../../answers/size/holds/holds';
 import { type Language, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import { hardwareKeyOf } from '../../generate/plan/hardware';
@@ -8,8 +9,11 @@ import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import type { Component } from '../../model/results/resource';
-import type { Holding } from '../../model/results/size-result';
+import type { Holding, Holds } from '../../model/results/size-result';
 import { instancesOf } from '../../model/sizing/components';
+import { dataUnitOf } from '../../model/sizing/data-unit';
+import { roomSection } from '../../present/summaries/size-room';
+import type { Section } from '../../present/summary';
 import type { LensContext, LensFigure } from './figure';
 
 const inAll = tr('All {count}: {figure}');
@@ -29,17 +33,32 @@ export function lensHoldings(cluster: Cluster, plan: Plan | undefined, language:
 
 /** Returns the lenses of a component's holdings. If a section has only some of its nodes, they say that they cover all. */
 export function holdingFigures(
-  { described, holdings, format }: LensContext,
+  context: LensContext,
   component: Component,
   nodesInSection: number,
 ): LensFigure[] {
+  const { described, holdings, format } = context;
   const count = instancesOf(described.source.cluster, component).length;
   return holdings
     .filter((holding) => holding.component === component)
-    .map(({ of, titles, unknown, arithmetic }) => ({
-      about: of,
-      titles: nodesInSection < count ? titles.map((figure) => format(inAll, { count, figure })) : titles,
-      asks: unknown && hardwareKeyOf(described.source.cluster, unknown.node, unknown.resource),
-      explain: () => [...arithmetic],
-    }));
+    .flatMap(({ of, titles, estimate, unknown, arithmetic }): LensFigure[] => {
+      const figure = {
+        about: of,
+        titles: nodesInSection < count ? titles.map((figure) => format(inAll, { count, figure })) : titles,
+        asks: unknown && hardwareKeyOf(described.source.cluster, unknown.node, unknown.resource),
+        explain: () => [...arithmetic],
+      };
+      if (estimate === undefined) return [figure];
+      return [
+        { ...figure, reasons: () => roomSections(context) },
+        { about: 'estimate', titles: [estimate], asks: 'workload.data' },
+      ];
+    });
+}
+
+/** Returns the table of the room for data, for a hover. A very large cluster has none, because the hover would wait. */
+export function roomSections({ described, language }: LensContext): Section[] {
+  if (hasSlowHoldings(described.source.cluster)) return [];
+  const holds = rendered<Holds>(holdsOf(described), language);
+  return roomSection({ holds, dataUnit: dataUnitOf(described.demand.subject) }, language);
 }

@@ -200,6 +200,26 @@ export function placedAllUp(fleet: Fleet, demand: Demand, outlook: Outlook, need
   );
 }
 
+/** Returns the situation from which `judgedUsages` has worked out a use of the disks. */
+export function situationBehind(
+  fleet: Fleet,
+  demand: Demand,
+  outlook: Outlook,
+  { failure, isFirstTarget }: Pick<Shortfall, 'failure' | 'isFirstTarget'>,
+): Situation {
+  const after =
+    failure === undefined ? undefined : afterFailures(fleet).findLast(({ domain }) => domain === failure);
+  if (after === undefined) return situationAllUp(fleet);
+  if (!isFirstTarget) return after.situation();
+  return placedSituation(
+    fleet,
+    after.survivors,
+    after.situation(),
+    demand,
+    diskLoadsOf(fleet, demand, outlook),
+  );
+}
+
 /**
  * Returns the situations after the repairs for which the disks must have room. A store needs its `room` in copies of the
  * data, and its own Raft log besides.

@@ -118,7 +118,7 @@ export interface SizeResult extends Warned {
 /** The part of a `SizeResult` that the report's charts need. `figures` may be limited to storage and hot data. */
 export interface QuickSizeResult
   extends Warned,
-    Partial<Pick<SizeResult, 'saving'>>,
+    Partial<Pick<SizeResult, 'saving' | 'holds'>>,
     Pick<
       SizeResult,
       | 'profile'
@@ -321,6 +321,20 @@ export interface GrowthLimit {
 export interface Holds {
   /** The most bytes of one copy before compression. Null without TiKV, or if its disks stay unknown. */
   readonly data: Interval | null;
+  /** The used space of all TiKV at `data.mid`, in bytes. This and the next six fields are null where `data` is. */
+  readonly usedBytes: number | null;
+  /** The used fraction of the fullest TiKV disk at that point, with all nodes up. */
+  readonly fill: number | null;
+  /** `usedBytes` under `objectives.repair: replace`. */
+  readonly usedBytesWithoutRepair: number | null;
+  /** `data` as a size in MySQL, in bytes. */
+  readonly innodbSize: Interval | null;
+  /** `innodbSize` under `objectives.repair: replace`. */
+  readonly innodbSizeWithoutRepair: Interval | null;
+  /** The disks of all TiKV in service, in bytes. */
+  readonly diskBytes: number | null;
+  /** One sentence on what sets the limit. */
+  readonly limit: Words | null;
   /** The most queries a second. Null if the files leave out TiDB, or if the cores stay unknown. */
   readonly qps: Interval | null;
   /** The keys of the plan that were assumed, each with its value as a plan would write it. */
@@ -331,8 +345,10 @@ export interface Holds {
 export interface Holding {
   readonly component: Component;
   readonly of: 'data' | 'qps';
-  /** The figure alone, such as `about 2.6 TB`. Absent if the hardware stays unknown. */
+  /** The figure alone, such as `7.1 TB on disk`. Absent if the hardware stays unknown. */
   readonly amount?: Words;
+  /** The same amount in the measure of someone who migrates, such as `4 to 12 TB in MySQL`. */
+  readonly estimate?: Words;
   /** Alternative sentences with the figure and its assumption, from the longest to the shortest. */
   readonly titles: readonly Words[];
   /** The hardware that is assumed for each node of the component, such as `16 cores` and `1.5 TB`. */

@@ -1,38 +1,36 @@
 /** Builds the sentence on the maximum data and QPS that a cluster can take, for the terminal and the report. */
 
+import { namesOf } from '../../answers/size/holds/arithmetic';
 import { exhaustedText } from '../../answers/size/holds/wording';
-import {
-  formatIn,
-  type Language,
-  type Message,
-  message,
-  type Template,
-  tr,
-} from '../../base/messages/message';
+import { formatIn, type Language, type Message, message, tr } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
-import { printNumber } from '../../base/units/print';
-import { resourceNames } from '../../model/results/resource';
-import type { HeadroomLimit, QuickSizeResult, SizeResult } from '../../model/results/size-result';
+import { printBytesRange, printNumber, printShare } from '../../base/units/print';
+import type { Interval } from '../../base/units/quantity';
+import type { DataUnit, QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
 import { dataAmount } from '../../model/sizing/data-unit';
 import type { Section, Value } from '../summary';
 import { namedParts, printBudgetBytes, tightestBudgetOf } from './size-budgets';
 
 const messages = {
-  takes: tr('The nodes take up to {limits}.'),
+  takes: tr('The nodes can take {limits}.'),
   data: tr('{most} ({name}’s {resource})'),
   qps: tr('{most} QPS ({name}’s {resource})'),
   full: tr('The memory of {scope} is full already. Its largest part: {part}, {bytes} of {total}.'),
   sentence: tr('{due}.'),
   holdings: tr('What the nodes hold and serve'),
   about: tr('about {value}'),
+  disks: tr('{most} (TiKV’s disk space, at {fill} full)'),
 };
 
 /** Returns a note with the maximum data and QPS, each with its limiting resource. Empty if neither is known. */
-export function headroomNotes(
-  { headroom: { data, qps }, dataUnit, budgetsToday, holdings }: SizeResult,
-  language: Language,
-): Value[] {
+export function headroomNotes(result: SizeResult, language: Language): Value[] {
+  const {
+    headroom: { data, qps },
+    dataUnit,
+    budgetsToday,
+    holdings,
+  } = result;
   const format = formatIn(language);
   const exhausted = [data, qps].find((limit) => limit?.resource === 'memory' && limit.most.mid === 0);
   const budget = exhausted && tightestBudgetOf(budgetsToday, 'memory', exhausted.component);
@@ -49,29 +47,37 @@ export function headroomNotes(
   if (holdings !== undefined) return [];
   if (data?.most.mid === 0 && data.resource === 'disk-space')
     return [{ text: format(messages.sentence, { due: exhaustedText(data) }) }];
-  const describeLimit = (
-    limit: HeadroomLimit | null,
-    template: Template,
-    print: (value: number) => Message | string,
-  ) => {
-    if (limit === null || limit.most.mid === 0) return [];
-    const { most: maximum, component, resource } = limit;
-    const value = print(maximum.mid);
-    // A maximum whose high estimate exceeds the low one by more than 20 % is marked as approximate.
-    const maximumText = maximum.high > 1.2 * maximum.low ? message(messages.about, { value }) : value;
-    return format(template, {
-      most: maximumText,
-      name: componentNames[component],
-      resource: message(resourceNames[resource]),
-    });
-  };
-  const limitTexts = [
-    describeLimit(data, messages.data, (bytes) => dataAmount(bytes, dataUnit, 2)),
-    describeLimit(qps, messages.qps, (value) => printNumber(Number(value.toPrecision(2)))),
-  ].flat();
+  const limitTexts: string[] = [];
+  if (data !== null && data.most.mid > 0) {
+    const fill = data.component === 'tikv' && data.resource === 'disk-space' ? result.holds.fill : null;
+    const most = dataRange(data.most, dataUnit);
+    limitTexts.push(
+      fill === null
+        ? format(messages.data, { most, ...namesOf(data) })
+        : format(messages.disks, { most, fill: printShare(fill) }),
+    );
+  }
+  if (qps !== null && qps.most.mid > 0) {
+    const value = printNumber(Number(qps.most.mid.toPrecision(2)));
+    const most = isRough(qps.most) ? message(messages.about, { value }) : value;
+    limitTexts.push(format(messages.qps, { most, ...namesOf(qps) }));
+  }
   return limitTexts.length === 0
     ? []
     : [{ text: format(messages.takes, { limits: joinList(limitTexts, language) }) }];
+}
+
+/** Returns true if the high estimate exceeds the low one by more than 20 %. */
+function isRough({ low, high }: Interval): boolean {
+  return high > 1.2 * low;
+}
+
+/** Prints an amount of data in the plan's measure. A rough one is a range, because compression decides it. */
+function dataRange(most: Interval, unit: DataUnit): Message {
+  const amount = dataAmount(most.mid, unit, 2);
+  if (!isRough(most)) return amount;
+  const bytes = printBytesRange({ low: most.low * unit.factor, high: most.high * unit.factor }, unit.family);
+  return { ...amount, args: { ...amount.args, bytes } };
 }
 
 /** Returns the arithmetic of what each component holds or serves. It has no items if the files state a workload. */

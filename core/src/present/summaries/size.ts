@@ -48,6 +48,7 @@ import { basisSection, shortageSections } from './size-basis';
 import { budgetSection, componentName } from './size-budgets';
 import { headroomNotes, holdingSection } from './size-headroom';
 import { comparisonSection, horizonMonthsOf, sizeLines } from './size-lines';
+import { roomSection } from './size-room';
 import { needsTable } from './size-table';
 
 const messages = {
@@ -149,7 +150,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
     table: needsTable(result, language),
     figures: Object.values(sizeLines(result, language)).filter((line) => line !== undefined),
     ...(memory.comparison && { comparison: memory.comparison }),
-    reasons,
+    reasons: [...reasons, ...(result.holdings ? roomSection(result, language) : [])],
     notes,
     next: [
       ...(saving ? savingSteps(saving, result, options) : nextSteps(result, language)),
@@ -167,6 +168,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
           : [],
       ),
       holdingSection(result, language),
+      ...(result.holdings ? [] : roomSection(result, language)),
       nodeSection(result.needs, language),
       ...memory.sections,
       budgetSection(result, months, language),

@@ -22,7 +22,7 @@ export type LensText =
       readonly titles: readonly string[];
       readonly command: Omit<Command, 'title'>;
       readonly note?: LensNote;
-      /** True if a narrow editor may cut the lens off. It has one title, comes last and reserves no columns. */
+      /** True if a narrow editor may cut the lens off. It has one title, comes after the others and reserves no columns. */
       readonly isSpare?: true;
     }
   /**

@@ -44,7 +44,7 @@ export function sizingLensRows(session: Session, document: OpenDocument, reading
               ? command
               : { command: commands.sizeCluster, arguments: [uri, asks, clusterId(cluster), 'alone'] },
           // The end of this lens may be cut off, so that the lens before it keeps the room for its assumption.
-          ...(about === 'memory' && { isSpare: true as const }),
+          ...((about === 'memory' || about === 'estimate') && { isSpare: true as const }),
           ...(index === 0 && note && { note: { ...note, linesAbove: 0 } }),
         })),
       }),

@@ -9,10 +9,11 @@ import { formatIn, type Language, tr, translate } from '#core/base';
 import type { CapacityHeadline, ProposalPart, WhatIfResult } from '#core/commands';
 import type { WhatIfControl } from '#core/generate';
 import type { Budget, QuickSizeResult, SizeResult } from '#core/model';
+import { roomSection } from '#core/present';
 import { partChips } from '../compare/tab';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { statusSign, verdictHeading } from '../summary';
+import { reasonBlocks, statusSign, verdictHeading } from '../summary';
 import { calculationSection, mainBars } from './budgets';
 import { controlButtons, controlPanel } from './controls';
 import { limitChartBlock } from './curve';
@@ -114,7 +115,7 @@ function sizingResults(
 ): Results {
   const folds = calculationSection(size, notes, view);
   return {
-    roles: rolesTable(size, view),
+    roles: html`${rolesTable(size, view)}${size.holdings && reasonBlocks(roomSection(size, view.language), view)}`,
     bars: mainBars(size.budgetsToday, view.language),
     curve: limitChartBlock(size, filesSize, view.language),
     folds,

@@ -12,61 +12,99 @@ import { componentNames, instancesOf } from '../../../model/sizing/components';
 import { coresOf } from '../../../model/sizing/core-pools';
 import { demandOf } from '../../../model/sizing/demand';
 import { diskBytesReader } from '../../../model/sizing/disk-parts';
-import { withData, withQps } from '../../../model/sizing/scaled';
+import { withQps } from '../../../model/sizing/scaled';
+import { inMysql, type Room } from './room';
 
 const terms = {
   disks: tr('{bytes} of disk on {count} {name} × {limit} (the limit)'),
+  fullest: tr('{bytes} of disk on the {count} TiKV that fill first × {limit} (the limit)'),
   cores: tr('{cores} cores on {count} {name} × {limit} (the limit)'),
   room: tr('{left} × {share} (the rest is for a repair, or cannot be filled evenly)'),
   failure: tr('{left} × {share} (the rest is for a failure and other processes)'),
-  otherLimit: tr('{left} × {share} (limited by {name}’s {resource})'),
+  otherFiles: tr('{left} × {share} (for other files and the Raft logs)'),
+  otherLimit: tr('{bytes} of disk × {share} (limited by {name}’s {resource}) = {total} on disk.'),
+  onDisk: tr('{left} = {total} on disk.'),
+  someReplicas: tr('{left} ÷ {held} (replicas on these stores) × {count} (all replicas) = {total} on disk.'),
+  mysql: tr(
+    '{total} ÷ {count} (replicas) ÷ {factor} (bytes on disk for a byte in MySQL) = {bytes} in MySQL.',
+  ),
   copies: tr('{left} ÷ {count} (copies) ÷ {factor} (bytes on disk for a byte of data) = {total}.'),
   perCore: tr('{left} × {qps} QPS a core = {total} QPS.'),
 };
 
 const sentences = {
-  compression: tr('The compression is estimated, so the nodes may hold {low} to {high}.'),
+  compression: tr('That factor depends on how your rows compress, and may be {low} to {high}.'),
   queries: tr('That is an estimate. Heavy queries reach the low end of the range.'),
   limited: tr('The limit is {name}’s {resource}, at about {total} QPS.'),
   huge: tr('A store is larger than the advised 4 TB.'),
 };
 
-/** Returns the sum from a component's disks to `bytes` of data, of which each copy takes `factor` times as much disk. */
-export function diskSum(
+/** Returns the sum from TiFlash's disks to `bytes` of tables, of which each replica takes `factor` times as much disk. */
+export function tiflashSum(
   { demand: { subject, sheet } }: Description,
-  component: 'tikv' | 'tiflash',
   { bytes, copies, factor }: Readonly<Record<'bytes' | 'copies' | 'factor', number>>,
   family: ByteFamily,
-  limit?: HeadroomLimit,
 ): Message {
-  const disks = instancesOf(subject.cluster, component).map(diskBytesReader(subject.cluster));
+  const disks = instancesOf(subject.cluster, 'tiflash').map(diskBytesReader(subject.cluster));
   const [diskBytes, usable] = [sum(disks.map((size) => size ?? 0)), sheet.value('usable_share')?.mid ?? 1];
   const all = message(terms.disks, {
     bytes: printBytes(diskBytes, family),
     count: disks.length,
-    name: componentNames[component],
+    name: componentNames.tiflash,
     limit: printShare(usable),
   });
-  const share = (bytes * copies * factor) / (diskBytes * usable);
-  const left =
-    limit === undefined || (limit.resource === 'disk-space' && limit.component === component)
-      ? timesShare(all, share, terms.room)
-      : timesShare(all, share, terms.otherLimit, namesOf(limit));
+  const left = timesShare(all, (bytes * copies * factor) / (diskBytes * usable), terms.room);
   const total = printBytes(bytes, family);
   return message(terms.copies, { left, count: printNumber(copies), factor: printNumber(factor), total });
 }
 
-/** Returns the sentences behind a limit on the data, which must be above 0. */
-export function dataArithmetic(equipped: Description, limit: HeadroomLimit, family: ByteFamily): Message[] {
-  const { low, mid: bytes, high } = limit.most;
-  const { sheet, subject } = demandOf(withData(equipped.demand, bytes));
-  const raftLogBytes = subject.stores * (sheet.value('raft_log')?.mid ?? 0);
-  const { copies, replicas } = subject;
-  const factor = ((sheet.value('stored_copies')?.mid ?? 0) / replicas + raftLogBytes / copies) / bytes;
-  const range = { low: printBytes(low, family, 'rough'), high: printBytes(high, family, 'rough') };
+/** Returns the sentences from TiKV's disks to the space that they may fill, and from that to the size in MySQL. */
+export function dataArithmetic(equipped: Description, room: Room, family: ByteFamily): Message[] {
+  const { found, usedBytes, diskBytes, serving, fullest } = room;
+  const { limit, usage } = found;
+  const { copies } = equipped.demand.subject;
+  const total = printBytes(usedBytes, family);
+  const disksOf = (bytes: number, count: number) =>
+    message(fullest.length < serving.length ? terms.fullest : terms.disks, {
+      bytes: printBytes(bytes, family),
+      count,
+      name: 'TiKV',
+      limit: printShare(usage.limit),
+    });
+  const onDisk = () => {
+    if (fullest.length === 0) {
+      const share = printShare(usedBytes / diskBytes);
+      return message(terms.otherLimit, {
+        bytes: printBytes(diskBytes, family),
+        share,
+        total,
+        ...namesOf(limit),
+      });
+    }
+    const [bytes, held] = [
+      sum(fullest.map((one) => one.count * one.bytes)),
+      sum(fullest.map((one) => one.count * one.held)),
+    ];
+    const all = disksOf(bytes, sum(fullest.map(({ count }) => count)));
+    const left = timesShare(all, (usedBytes * held) / copies / (bytes * usage.limit), terms.otherFiles);
+    return Math.abs(held / copies - 1) < 0.002
+      ? message(terms.onDisk, { left, total })
+      : message(terms.someReplicas, { left, held: printNumber(held), count: printNumber(copies), total });
+  };
+  const { low, mid, high } = inMysql(limit.most);
+  const factor = (bytes: number) => printNumber(usedBytes / copies / bytes);
+  const inMysqlSum = {
+    total,
+    count: printNumber(copies),
+    factor: factor(mid),
+    bytes: printBytes(mid, family),
+  };
   return [
-    diskSum(equipped, 'tikv', { bytes, copies, factor }, family, limit),
-    ...(range.low === range.high ? [] : [message(sentences.compression, range)]),
+    onDisk(),
+    message(terms.mysql, inMysqlSum),
+    ...(factor(low) === factor(high)
+      ? []
+      : [message(sentences.compression, { low: factor(high), high: factor(low) })]),
     ...(hasHugeStore(equipped) ? [message(sentences.huge)] : []),
   ];
 }
@@ -104,13 +142,8 @@ export function qpsArithmetic({ demand: { subject } }: Description, limit: Headr
 }
 
 /** Appends a factor to a sum, unless it is 1 within the precision of the search. */
-function timesShare(
-  left: Message,
-  share: number,
-  term: Template,
-  names?: ReturnType<typeof namesOf>,
-): Message {
-  return Math.abs(share - 1) < 0.005 ? left : message(term, { left, share: printShare(share), ...names });
+function timesShare(left: Message, share: number, term: Template): Message {
+  return Math.abs(share - 1) < 0.005 ? left : message(term, { left, share: printShare(share) });
 }
 
 /** Returns the arguments that name a limit in a message. */

@@ -4,22 +4,33 @@ import { remembered } from '../../../base/collections/remembered';
 import { advisedShapes } from '../../../base/facts/hardware';
 import { type Message, message, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
-import { printBytes, printThousands } from '../../../base/units/print';
+import {
+  printBytes,
+  printBytesRange,
+  printMostBytes,
+  printShare,
+  printThousands,
+} from '../../../base/units/print';
 import type { Description } from '../../../model/description/describe';
 import type { HeadroomLimit, Holding } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
 import { assumedCores } from '../../../model/sizing/core-pools';
-import { dataUnitOf, printInDataUnit } from '../../../model/sizing/data-unit';
+import { dataUnitOf } from '../../../model/sizing/data-unit';
 import { knowsLoad } from '../../../model/sizing/demand';
 import { unreadForCounts } from '../../conditions/unread';
 import { dataArithmetic, qpsArithmetic } from './arithmetic';
 import { type AssumedValue, nodesWithoutCores, storesWithoutDisk } from './assumed-hardware';
 import { assumedHeadroomOf } from './holds';
+import { inMysql, roomOf } from './room';
 import { tiflashHoldings } from './tiflash';
 import { askingWords, exhaustedWords, type HoldingWords, sharedWords } from './wording';
 
 const messages = {
-  holds: tr('Holds about {bytes}'),
+  onDisk: tr('{bytes} on disk'),
+  holds: tr('Holds {bytes} on disk'),
+  holdsUpTo: tr('Holds {bytes} on disk (up to {fill} full)'),
+  ifEachHas: tr('{figure}, if each has {size}'),
+  mysql: tr('{range} in MySQL'),
   range: tr('{low} to {high} QPS'),
   serves: tr('Serves {range}'),
   cores: tr('{cores} cores'),
@@ -49,9 +60,10 @@ export const holdingsOf = remembered((cluster: Description): Unrendered<Holding>
   ];
 });
 
-/** Prints a limit on the data with two digits, such as `2.6 TB`. */
-export function printMostData({ demand }: Description, { most }: HeadroomLimit): string {
-  return printInDataUnit(most.mid, dataUnitOf(demand.subject), 2);
+/** Prints the space that TiKV's disks may fill, such as `7.1 TB`. It is empty if the disks stay unknown. */
+export function printMostData(cluster: Description): string {
+  const room = roomOf(assumedHeadroomOf(cluster).equipped);
+  return room ? printMostBytes(room.usedBytes, dataUnitOf(cluster.demand.subject).family) : '';
 }
 
 /** Prints a limit on the QPS as a range, such as `8k to 35k QPS`, because the cost of a query is very uncertain. */
@@ -81,22 +93,28 @@ function dataWords(cluster: Description): HoldingWords | undefined {
   const { data: limit, equipped } = assumedHeadroomOf(cluster);
   const lacking = storesWithoutDisk(subject, 'tikv');
   const [store] = lacking;
-  if (limit === null) return store && askingWords('disk', store);
+  const room = limit && roomOf(equipped);
+  if (limit === null || room === null) return store && askingWords('disk', store);
   if (limit.most.mid === 0) return exhaustedWords(limit);
-  const bytes = printMostData(cluster, limit);
-  const [amount, figure] = [message(sharedWords.about, { value: bytes }), message(messages.holds, { bytes })];
-  const arithmetic = dataArithmetic(equipped, limit, dataUnitOf(subject).family);
-  if (store === undefined) return { amount, titles: [figure], arithmetic };
+  const { family } = dataUnitOf(subject);
+  const args = { bytes: printMostData(cluster), fill: printShare(room.fill) };
+  const [long, short] = [message(messages.holdsUpTo, args), message(messages.holds, args)];
+  const words = {
+    amount: message(messages.onDisk, args),
+    estimate: message(messages.mysql, { range: printBytesRange(inMysql(limit.most), family) }),
+    arithmetic: dataArithmetic(equipped, room, family),
+  };
+  if (store === undefined) return { ...words, titles: [long, short] };
   const condition =
-    lacking.length === subject.shapes.tikv.count ? sharedWords.ifDisk : sharedWords.ifOtherDisks;
+    lacking.length === subject.shapes.tikv.count ? messages.ifEachHas : sharedWords.ifOtherDisks;
   return {
-    amount,
+    ...words,
     titles: [
-      message(condition, { figure, size: assumedDiskText }),
-      message(sharedWords.assumed, { headline: figure }),
+      message(condition, { figure: long, size: assumedDiskText }),
+      message(sharedWords.assumed, { headline: short }),
     ],
     unknown: { resource: 'disk', node: store.id },
-    arithmetic: [message(sharedWords.recommended), ...arithmetic],
+    arithmetic: [message(sharedWords.recommended), ...words.arithmetic],
   };
 }
 

@@ -1,11 +1,14 @@
 /** Finds the most data and QPS that the nodes take, on assumed hardware where the files state none. */
 
 import { remembered } from '../../../base/collections/remembered';
+import type { Unrendered } from '../../../base/messages/rendered';
 import type { Description } from '../../../model/description/describe';
 import type { Headroom, Holds } from '../../../model/results/size-result';
 import { unreadForCounts } from '../../conditions/unread';
-import { headroomOf } from '../headroom';
+import { dataLimitsOf, headroomOf } from '../headroom';
 import { type AssumedValue, assumedCpu, assumedDisks, withAssumed } from './assumed-hardware';
+import { limitSentence } from './limit-sentence';
+import { inMysql, roomOf, usedBytesAt } from './room';
 
 export interface AssumedHeadroom extends Headroom {
   readonly assumed: readonly AssumedValue[];
@@ -26,10 +29,19 @@ export const assumedHeadroomOf = remembered((cluster: Description): AssumedHeadr
 });
 
 /** Returns the key `holds` of the answer of `size`. */
-export function holdsOf(cluster: Description): Holds {
-  const { data, qps, assumed } = assumedHeadroomOf(cluster);
+export function holdsOf(cluster: Description): Unrendered<Holds> {
+  const { data, qps, assumed, equipped } = assumedHeadroomOf(cluster);
+  const room = data && roomOf(equipped);
+  const withoutRepair = data && dataLimitsOf(equipped).withoutRepair();
   return {
     data: data?.most ?? null,
+    usedBytes: room?.usedBytes ?? null,
+    fill: room?.fill ?? null,
+    usedBytesWithoutRepair: withoutRepair && usedBytesAt(withoutRepair),
+    innodbSize: data && inMysql(data.most),
+    innodbSizeWithoutRepair: withoutRepair && inMysql(withoutRepair.limit.most),
+    diskBytes: room?.diskBytes ?? null,
+    limit: room && limitSentence(equipped, room),
     qps: qps?.most ?? null,
     assumed: assumed.map(({ path, value }) => ({ key: path.join('.'), value })),
   };

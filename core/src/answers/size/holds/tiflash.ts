@@ -14,7 +14,7 @@ import type { Holding } from '../../../model/results/size-result';
 import { instancesOf } from '../../../model/sizing/components';
 import { computeCacheBytes } from '../../../model/sizing/compute-cache';
 import { familiesOf } from '../../../model/sizing/families';
-import { diskSum } from './arithmetic';
+import { tiflashSum } from './arithmetic';
 import { type AssumedValue, assumedDisks, storesWithoutDisk, withAssumed } from './assumed-hardware';
 import { askingWords, type HoldingWords, sharedWords } from './wording';
 
@@ -79,7 +79,7 @@ function diskWords(
   const [amount, figure] = [message(messages.tables, args), message(messages.holds, args)];
   const arithmetic = [
     message(messages.replicas, { count: copies }),
-    diskSum(trial, 'tiflash', { bytes, copies, factor }, family),
+    tiflashSum(trial, { bytes, copies, factor }, family),
   ];
   if (store === undefined)
     return { amount, titles: [message(messages.holdsTables, args), figure], arithmetic };

@@ -21,9 +21,9 @@ import { exhaustedText } from '../holds/wording';
 import type { Order } from '../order';
 
 const holds = {
-  data: { ...tr('Holds about {bytes}'), short: tr('Holds about {bytes}') },
+  data: { ...tr('Holds {bytes} on disk'), short: tr('Holds {bytes} on disk') },
   qps: tr('Serves {range}'),
-  both: tr('Holds about {bytes} and serves {range}'),
+  both: tr('Holds {bytes} on disk and serves {range}'),
   machines: tr('{figures} on the recommended machines'),
   cores: tr('{figures} with the recommended cores'),
   disks: { ...tr('{figures} with the recommended disks'), short: tr('{figures} (assumed)') },
@@ -75,7 +75,7 @@ export function holdsHeadlines(cluster: Description): Message[] {
   const exhausted = [data, qps].find((limit) => limit?.most.mid === 0);
   if (exhausted) return [exhaustedText(exhausted)];
   if (data === null && qps === null) return [message(holds.unknown)];
-  const args = { bytes: data ? printMostData(cluster, data) : '', range: qps ? printMostQps(qps) : '' };
+  const args = { bytes: data ? printMostData(cluster) : '', range: qps ? printMostQps(qps) : '' };
   const assumes = (resource: string) => assumed.some(({ path }) => path[2] === resource);
   const withAssumption = (figures: Message, assumesCores: boolean) => {
     if (assumes('disk')) return message(assumesCores ? holds.machines : holds.disks, { figures });

@@ -1,0 +1,95 @@
+/** Works out how much of TiKV's disks the most data takes, and which disks are then full. No guess of compression enters. */
+
+import { remembered } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
+import type { Interval } from '../../../base/units/quantity';
+import { dataPerByteOf } from '../../../input/formats/plan/other-sizes';
+import type { Group } from '../../../model/capacity/fleet';
+import { fleetInService } from '../../../model/capacity/in-service';
+import { placedAllUp, situationAllUp, situationBehind } from '../../../model/capacity/judge';
+import { rowsOf } from '../../../model/capacity/pool-rows';
+import type { Situation } from '../../../model/capacity/shares';
+import type { Description } from '../../../model/description/describe';
+import { lazyInterval } from '../../../model/sizing/intervals';
+import { dataLimitsOf } from '../headroom';
+import type { FoundLimit } from '../limit-search';
+
+/** The disks of `count` TiKV stores that are alike. */
+export interface Disks {
+  readonly group: Group;
+  readonly count: number;
+  /** The size of each store's disk, and the part of it that other files take. */
+  readonly bytes: number;
+  readonly otherBytes: number;
+  /** The data on each store, where 1 is one replica of all data. */
+  readonly held: number;
+}
+
+/** TiKV's disks at the most data that the cluster can take. */
+export interface Room {
+  readonly found: FoundLimit;
+  /** The used space of all TiKV, and the size of all their disks, in bytes. */
+  readonly usedBytes: number;
+  readonly diskBytes: number;
+  /** The used fraction of the fullest disk, with all nodes up. */
+  readonly fill: number;
+  /** All disks, with all nodes up. */
+  readonly allUp: readonly Disks[];
+  /** The disks that are left after the failure that sets the limit. Empty unless TiKV's disk space sets it. */
+  readonly serving: readonly Disks[];
+  /** Those of `serving` that are at their limit. */
+  readonly fullest: readonly Disks[];
+}
+
+const today = { month: 0, end: 'mid' } as const;
+
+/** Returns the room of a cluster, or null if its disks are unknown. */
+export const roomOf = remembered((cluster: Description): Room | null => {
+  const found = dataLimitsOf(cluster).asPlanned();
+  if (found === null) return null;
+  const { usage, demand, scale } = found;
+  const fleet = fleetInService(cluster);
+  const allUp = disksIn(situationAllUp(fleet));
+  const usedBytes = usedBytesAt(found);
+  const isOfDisks = usage.component === 'tikv' && usage.resource === 'disk-space';
+  const serving = isOfDisks ? disksIn(situationBehind(fleet, demand, today, usage)) : [];
+  const fillOf = ({ held, bytes, otherBytes }: Disks) =>
+    ((held * usedBytes) / demand.subject.copies + otherBytes) / bytes;
+  const highest = Math.max(...serving.map(fillOf));
+  const use =
+    placedAllUp(fleet, demand, today, false).find(({ component }) => component === 'tikv')?.use ?? 0;
+  return {
+    ...{ found, usedBytes, allUp, serving },
+    diskBytes: sum(allUp.map(({ count, bytes }) => count * bytes)),
+    fill: Number((use * scale).toPrecision(4)),
+    fullest: serving.filter((disks) => fillOf(disks) >= 0.99 * highest),
+  };
+});
+
+/** Returns the used space of all TiKV at a limit on the data, in bytes. */
+export function usedBytesAt({ demand, scale }: FoundLimit): number {
+  const [used = 0, growing = 0] = ['storage_provisioned', 'stored_copies'].map(
+    (name) => demand.sheet.value(name)?.mid,
+  );
+  // The Raft logs do not grow with the data.
+  return scale === 0 ? 0 : Number((used + growing * (scale - 1)).toPrecision(6));
+}
+
+/** Converts bytes of one replica before compression to the size of the same tables in MySQL. */
+export function inMysql(data: Interval): Interval {
+  return lazyInterval((end) => Number((data[end] / dataPerByteOf('innodbSize')).toPrecision(4)));
+}
+
+function disksIn(situation: Situation): Disks[] {
+  return rowsOf(situation, 'disk-space').flatMap(({ group, pool, users }) => {
+    const stores = users.filter(({ component }) => component === 'tikv');
+    if (stores.length === 0 || pool.capacity === undefined) return [];
+    return {
+      group,
+      count: group.count * stores.length,
+      bytes: pool.capacity / stores.length,
+      otherBytes: pool.foreign / stores.length,
+      held: sum(stores.map(({ room }) => room)) / stores.length,
+    };
+  });
+}

@@ -1,0 +1,85 @@
+import { strict as assert } from 'node:assert';
+import fc from 'fast-check';
+import { stringify } from 'yaml';
+import { runs } from '../../../../../tools/mocha/runs';
+import { size } from '../../../lazy-size/command';
+
+/** Each inner list is a zone, with the disk of each store in TB. */
+type Zones = readonly (readonly number[])[];
+
+interface Variant {
+  readonly labels?: string;
+  readonly isolation?: string;
+  readonly plan?: object;
+}
+
+function sized(zones: Zones, { labels = '[zone, host]', isolation = '', plan = {} }: Variant = {}) {
+  const stores = zones.flatMap((disks, zone) =>
+    disks.map((disk, at) => ({
+      disk,
+      host: `10.0.${zone + 1}.${at + 1}`,
+      labels: `zone: z${zone + 1}, ${labels.includes('rack') ? `rack: r${zone}${at % 2}, ` : ''}host: h${zone}${at}`,
+    })),
+  );
+  const topology = `server_configs:
+  pd: { replication.location-labels: ${labels}, replication.isolation-level: "${isolation}" }
+tikv_servers:
+${stores.map(({ host, labels }) => `  - { host: ${host}, config: { server.labels: { ${labels} } } }`).join('\n')}`;
+  const hosts = Object.fromEntries(stores.map(({ host, disk }) => [host, { disk: `${disk} TB` }]));
+  const files = [
+    { path: 'topology.yaml', text: topology },
+    { path: 'topology.plan.yaml', text: stringify({ hosts, ...plan }) },
+  ];
+  const answer = size(files, { language: 'en' });
+  assert.ok(answer.ok);
+  return answer.result;
+}
+
+function assertNear(actual: number | null, expected: number, what: string): void {
+  assert.ok(Math.abs((actual ?? 0) / expected - 1) < 0.01, `${what} is ${actual}, not ${expected}`);
+}
+
+describe('the room on TiKV’s disks', () => {
+  const same = (count: number) => Array.from({ length: count }, () => 2);
+  // A disk may be filled to 79 %. The figures are the TB of disk that can be used, with and without room for a repair.
+  for (const [zones, variant, usable, withoutRepair, fullest, limit] of [
+    [[[2], [2], [2]], {}, 6, 6, 1, /^Each store has a replica of all data/],
+    [[same(3), same(3), same(3)], {}, 12, 18, 2 / 3, /rebuilt within its zone, on 2 TiKV/],
+    [[same(4), same(4), same(2)], {}, 6, 12, 1 / 2, /set by zone z3, where 1 TiKV/],
+    [[same(4), same(3), same(3)], {}, 12, 18, 2 / 3, /set by zone z2 and z3, where 2 TiKV/],
+    [[same(4)], { labels: '[host]' }, 6, 8, 3 / 4, /the other 3 TiKV must have room/],
+    [[[2], [2], [1]], {}, 3, 3, 1, /set by zone z3/],
+    [[same(3), same(3), same(3)], { plan: { objectives: { repair: 'replace' } } }, 18, 18, 1, /fill evenly/],
+    [[same(3), same(3), same(3)], { plan: { formulas: { compression_ratio: 0.2 } } }, 12, 18, 2 / 3, /zone/],
+  ] as const)
+    it(`is ${usable} TB × 79 % for ${JSON.stringify([zones, variant])}`, () => {
+      const { holds } = sized(zones, variant);
+      assertNear(holds.usedBytes, usable * 0.79e12, 'usedBytes');
+      assertNear(holds.usedBytesWithoutRepair, withoutRepair * 0.79e12, 'usedBytesWithoutRepair');
+      assertNear(holds.fill, fullest * 0.79, 'fill');
+      assert.match(holds.limit ?? '', limit);
+    });
+
+  it('is where the verdict on disk space turns, for drawn zones and disks', () => {
+    const zone = fc.array(fc.constantFrom(1, 1.5, 1.92, 2, 3, 3.84, 4), { minLength: 1, maxLength: 6 });
+    fc.assert(
+      fc.property(
+        fc.array(zone, { minLength: 3, maxLength: 4 }),
+        fc.constantFrom('[zone, host]', '[zone, rack, host]'),
+        fc.constantFrom('', 'zone'),
+        fc.constantFrom('host', 'zone'),
+        (zones, labels, isolation, survive) => {
+          const withPlan = (more: object) =>
+            sized(zones, { labels, isolation, plan: { objectives: { survive }, ...more } });
+          const { usedBytes, limit } = withPlan({}).holds;
+          const lacksSpace = (factor: number) =>
+            withPlan({ workload: { sizeOnDisk: `${((usedBytes ?? 0) * factor) / 1e9} GB` } }).needs.some(
+              ({ component, short, because }) => component === 'tikv' && short && because === 'disk-space',
+            );
+          assert.deepEqual([0.98, 1.02].map(lacksSpace), [false, true], `${usedBytes}: ${limit}`);
+        },
+      ),
+      runs(80, 4),
+    );
+  });
+});
