@@ -65,6 +65,7 @@ export async function rightFiles(workbench: Workbench, editor: Editor, tally: Ta
       await page.waitForTimeout(100);
     assert.deepEqual(onDisk('test'), before);
     assert.deepEqual(onDisk('prod'), original);
+    await untilSaved();
     await workbench.closeAll();
   });
 

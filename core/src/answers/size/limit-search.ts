@@ -96,7 +96,8 @@ export function searchLimit(cluster: Description, search: LimitSearch): FoundLim
     if (line && guess !== undefined && Math.abs(earlierSlope / line.slope - 1) < 0.1) {
       const isReached =
         Math.abs(guess / last.value - 1) <= precision && last.value <= (exceeds?.value ?? Infinity);
-      if (isReached || (guess === 0 && fits === undefined)) return found(guess, last, line.usage, lines);
+      if (isReached || (guess === 0 && fits === undefined))
+        return found(guess, last, explaining(line, lines), lines);
     }
     if (
       exceeds &&
@@ -136,6 +137,16 @@ function bracketOf(trials: readonly Trial[], keys: ReadonlySet<string>) {
 function earliest(lines: readonly UseLine[]): UseLine | undefined {
   const least = Math.min(...lines.map(({ quantityAtLimit }) => quantityAtLimit(1)));
   return lines.find(({ quantityAtLimit }) => quantityAtLimit(1) <= least * (1 + 1e-6));
+}
+
+/** Returns the use that explains a limit. A failure does not, if the use with all nodes up allows at most 1 % more. */
+function explaining(first: UseLine, lines: readonly UseLine[]): Shortfall {
+  const isAlike = ({ usage: { component, resource, failure }, quantityAtLimit }: UseLine) =>
+    component === first.usage.component &&
+    resource === first.usage.resource &&
+    failure === undefined &&
+    quantityAtLimit(1) <= 1.01 * first.quantityAtLimit(1);
+  return (lines.find(isAlike) ?? first).usage;
 }
 
 /** Returns the limit at one end of its range. The high end of the uses gives the low end of the limit. */

@@ -1,7 +1,7 @@
 /** This module builds the hover from independent parts, each of which explains one kind of thing under the cursor. */
 
 import type { CancellationToken, Hover, HoverParams, Position } from 'vscode-languageserver';
-import { absolute, type Place, sanitize, translate } from '#core/base';
+import { absolute, type Place, sanitize, tr, translate } from '#core/base';
 import {
   figureParagraphs,
   hoverContextAt,
@@ -155,6 +155,8 @@ function sizingHover(session: Session, document: OpenDocument, position: Positio
     : [[...paragraphs, ...reportLink(session, document, 'capacity')].join('\n\n')];
 }
 
+const measureTitle = tr('Measure the size in MySQL from a sample of rows');
+
 /** Explains the sizing figures of the sections that start on the cursor's line. */
 function sectionParagraphs(session: Session, document: OpenDocument, { line }: Position): string[] {
   const { analysis, lines } = session.documents.read(document);
@@ -169,7 +171,12 @@ function sectionParagraphs(session: Session, document: OpenDocument, { line }: P
     .flatMap((cluster) =>
       sectionFigures(analysis, cluster, document, language)
         .filter(({ section }) => isOnCursorLine(section.key))
-        .flatMap(({ figures }) => figureParagraphs(figures, language, askLink(session, document, cluster))),
+        .flatMap(({ figures }) => [
+          ...figureParagraphs(figures, language, askLink(session, document, cluster)),
+          ...(session.client.runsCommands && figures.some(({ about }) => about === 'estimate')
+            ? [`[${translate(measureTitle, language)}](${commandUri(commands.measureSample, document.uri, clusterId(cluster))})`]
+            : []),
+        ]),
     );
 }
 

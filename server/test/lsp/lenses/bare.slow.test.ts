@@ -34,7 +34,7 @@ describe('language server: the lenses of a cluster without a plan', () => {
   const counts = { ...usualBare.counts, tiflash: 1 };
 
   for (const [changes, title, answer, effect] of [
-    [{}, /each disk has 1.5 TB/, '3T', /^Holds about 5.3 TB$/],
+    [{}, /each has 1.5 TB/, '3T', /^Holds 7.1 TB on disk \(up to 79 % full\) \| .* TB in MySQL$/],
     [{}, /each has 16 cores/, '32', /^Serves .*, if each TiKV has 16 cores$/],
     [{}, /64 GB recommended/, '128G', /^Memory: 128 GiB$/],
     [{ counts }, /each disk has 2 TB/, '1 TB', /^Holds about 1.8 TB of tables$/],

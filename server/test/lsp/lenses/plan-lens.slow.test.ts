@@ -70,7 +70,7 @@ describe('language server: the lenses of a plan', () => {
       'objectives: ✕ headroom',
     ]);
     assert.deepEqual(await lenses(open('workload:\nobjectives: { survive: rack }\n', healthy)), [
-      'workload: ? Holds about 2.6 TB (assumed)',
+      'workload: ? Holds 3.5 TB on disk (assumed)',
       'objectives: ? The rack of each store is unknown',
     ]);
   });

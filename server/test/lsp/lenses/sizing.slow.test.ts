@@ -119,7 +119,8 @@ describe('language server: sizing', () => {
       'server_configs: Report',
       'tidb_servers: Serves 8.3k to 35k QPS, if each has 16 cores',
       'tidb_servers: Memory: 48 GB recommended',
-      'tikv_servers: Holds about 2.6 TB, if each disk has 1.5 TB',
+      'tikv_servers: Holds 3.5 TB on disk (up to 79 % full), if each has 1.5 TB',
+      'tikv_servers: 1.9 to 5.9 TB in MySQL',
       'tikv_servers: Memory: 64 GB recommended',
     ]);
   });

@@ -13,11 +13,11 @@ import { coresOf } from '../../../model/sizing/core-pools';
 import { demandOf } from '../../../model/sizing/demand';
 import { diskBytesReader } from '../../../model/sizing/disk-parts';
 import { withQps } from '../../../model/sizing/scaled';
-import { inMysql, type Room } from './room';
+import { inMysql, type Room, replicasOn } from './room';
 
 const terms = {
   disks: tr('{bytes} of disk on {count} {name} × {limit} (the limit)'),
-  fullest: tr('{bytes} of disk on the {count} TiKV that fill first × {limit} (the limit)'),
+  fullest: tr('{bytes} of disk on {count} TiKV (the first to fill) × {limit} (the limit)'),
   cores: tr('{cores} cores on {count} {name} × {limit} (the limit)'),
   room: tr('{left} × {share} (the rest is for a repair, or cannot be filled evenly)'),
   failure: tr('{left} × {share} (the rest is for a failure and other processes)'),
@@ -62,7 +62,7 @@ export function tiflashSum(
 export function dataArithmetic(equipped: Description, room: Room, family: ByteFamily): Message[] {
   const { found, usedBytes, diskBytes, serving, fullest } = room;
   const { limit, usage } = found;
-  const { copies } = equipped.demand.subject;
+  const copies = replicasOn(room.allUp);
   const total = printBytes(usedBytes, family);
   const disksOf = (bytes: number, count: number) =>
     message(fullest.length < serving.length ? terms.fullest : terms.disks, {
@@ -81,10 +81,7 @@ export function dataArithmetic(equipped: Description, room: Room, family: ByteFa
         ...namesOf(limit),
       });
     }
-    const [bytes, held] = [
-      sum(fullest.map((one) => one.count * one.bytes)),
-      sum(fullest.map((one) => one.count * one.held)),
-    ];
+    const [bytes, held] = [sum(fullest.map((one) => one.count * one.bytes)), replicasOn(fullest)];
     const all = disksOf(bytes, sum(fullest.map(({ count }) => count)));
     const left = timesShare(all, (usedBytes * held) / copies / (bytes * usage.limit), terms.otherFiles);
     return Math.abs(held / copies - 1) < 0.002

@@ -37,7 +37,7 @@ export function holdsOf(cluster: Description): Unrendered<Holds> {
     data: data?.most ?? null,
     usedBytes: room?.usedBytes ?? null,
     fill: room?.fill ?? null,
-    usedBytesWithoutRepair: withoutRepair && usedBytesAt(withoutRepair),
+    usedBytesWithoutRepair: withoutRepair && usedBytesAt(equipped, withoutRepair),
     innodbSize: data && inMysql(data.most),
     innodbSizeWithoutRepair: withoutRepair && inMysql(withoutRepair.limit.most),
     diskBytes: room?.diskBytes ?? null,

@@ -6,7 +6,7 @@ import { type Message, message, tr } from '../../../base/messages/message';
 import { printHardwareBytes } from '../../../base/units/print';
 import { isAssumedDomain } from '../../../model/capacity/assumed-domains';
 import type { Description } from '../../../model/description/describe';
-import { levelName, partLevel } from '../../../model/results/names';
+import { levelName, partLevel, partName } from '../../../model/results/names';
 import { abbreviatedList } from '../../conditions/name-lists';
 import { namesOf } from './arithmetic';
 import type { Disks, Room } from './room';
@@ -17,21 +17,19 @@ const messages = {
     'Each store has a replica of all data, so no store can rebuild another, and no room is kept for that.',
   ),
   even: tr('All disks fill evenly up to their limit, and no room is kept for a repair.'),
-  others: tr('If one {lost:term} is lost, the other {count} TiKV must have room to rebuild its replicas.'),
-  own: tr('If one {lost:term} is lost, its replicas are rebuilt within its {level:term}, on {count} TiKV.'),
+  others: tr('If one {lost} is lost, the other {count} TiKV must have room to rebuild its replicas.'),
+  own: tr('If one {lost} is lost, its replicas are rebuilt within its {level}, on {count} TiKV.'),
   machine: tr('If one store is lost, its replicas are rebuilt on the same machine, on {count} TiKV.'),
-  domains: tr('The limit is set by {level:term} {names}, where each replica has the least disk space.'),
+  domains: tr('The limit is set by {names}, where each replica has the least disk space.'),
   domainsAfter: tr(
-    'The limit is set by {level:term} {names}, where {count} TiKV must hold the replicas once one {lost:term} is lost.',
+    'The limit is set by {names}, where {count} TiKV must hold the replicas once one {lost} is lost.',
   ),
   disks: tr('The limit is set by the disks of {size}, which PD fills first.'),
   disksAfter: tr(
-    'The limit is set by the disks of {size}, which PD fills first when it rebuilds a lost {lost:term}.',
+    'The limit is set by the disks of {size}, which PD fills first when it rebuilds a lost {lost}.',
   ),
   stores: tr('The limit is set by {names}, where the disks fill first.'),
-  storesAfter: tr(
-    'The limit is set by {names}, where the disks fill first when a lost {lost:term} is rebuilt.',
-  ),
+  storesAfter: tr('The limit is set by {names}, where the disks fill first when a lost {lost} is rebuilt.'),
 };
 
 const countOf = (disks: readonly Disks[]) => sum(disks.map(({ count }) => count));
@@ -54,8 +52,9 @@ export function limitSentence(cluster: Description, room: Room): Message {
   const domains = limitingDomains(room);
   if (domains !== undefined) {
     const { level, names, areAll } = domains;
+    const named = names.map((name) => partName(`${level}=${name}`, { withLevel: true }));
     const template = isAllUp ? messages.domains : areAll ? messages.own : messages.domainsAfter;
-    return message(template, { ...args, level, names: abbreviatedList(names, 3) });
+    return message(template, { ...args, level, names: abbreviatedList(named, 3) });
   }
   const [size, otherSize] = new Set(fullest.map(({ bytes }) => bytes));
   if (size !== undefined && otherSize === undefined && serving.some(({ bytes }) => bytes > size))

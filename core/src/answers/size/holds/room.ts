@@ -10,6 +10,7 @@ import { placedAllUp, situationAllUp, situationBehind } from '../../../model/cap
 import { rowsOf } from '../../../model/capacity/pool-rows';
 import type { Situation } from '../../../model/capacity/shares';
 import type { Description } from '../../../model/description/describe';
+import { diskWorkOf } from '../../../model/sizing/demand';
 import { lazyInterval } from '../../../model/sizing/intervals';
 import { dataLimitsOf } from '../headroom';
 import type { FoundLimit } from '../limit-search';
@@ -50,11 +51,11 @@ export const roomOf = remembered((cluster: Description): Room | null => {
   const { usage, demand, scale } = found;
   const fleet = fleetInService(cluster);
   const allUp = disksIn(situationAllUp(fleet));
-  const usedBytes = usedBytesAt(found);
+  const usedBytes = usedBytesAt(cluster, found);
+  const replicas = replicasOn(allUp);
   const isOfDisks = usage.component === 'tikv' && usage.resource === 'disk-space';
   const serving = isOfDisks ? disksIn(situationBehind(fleet, demand, today, usage)) : [];
-  const fillOf = ({ held, bytes, otherBytes }: Disks) =>
-    ((held * usedBytes) / demand.subject.copies + otherBytes) / bytes;
+  const fillOf = ({ held, bytes, otherBytes }: Disks) => ((held * usedBytes) / replicas + otherBytes) / bytes;
   const highest = Math.max(...serving.map(fillOf));
   const use =
     placedAllUp(fleet, demand, today, false).find(({ component }) => component === 'tikv')?.use ?? 0;
@@ -67,12 +68,19 @@ export const roomOf = remembered((cluster: Description): Room | null => {
 });
 
 /** Returns the used space of all TiKV at a limit on the data, in bytes. */
-export function usedBytesAt({ demand, scale }: FoundLimit): number {
-  const [used = 0, growing = 0] = ['storage_provisioned', 'stored_copies'].map(
-    (name) => demand.sheet.value(name)?.mid,
-  );
-  // The Raft logs do not grow with the data.
-  return scale === 0 ? 0 : Number((used + growing * (scale - 1)).toPrecision(6));
+export function usedBytesAt(cluster: Description, { demand, scale }: FoundLimit): number {
+  const work = diskWorkOf(demand, 'tikv');
+  if (work === undefined || scale === 0) return 0;
+  const disks = disksIn(situationAllUp(fleetInService(cluster)));
+  const stores = sum(disks.map(({ count }) => count));
+  // A cluster with fewer stores than replicas does not have all replicas.
+  const replicaBytes = (scale * work.amount(today, stores) * replicasOn(disks)) / work.copies;
+  return Number((replicaBytes + stores * (work.perNode?.mid ?? 0)).toPrecision(6));
+}
+
+/** Returns how many replicas of all data these disks hold. */
+export function replicasOn(disks: readonly Disks[]): number {
+  return sum(disks.map(({ count, held }) => count * held));
 }
 
 /** Converts bytes of one replica before compression to the size of the same tables in MySQL. */

@@ -94,9 +94,9 @@ describe('what the nodes hold', () => {
 describe('the headline of size', () => {
   const load = (data: string, qps = 5000, rest = '') => `workload: { data: ${data}, qps: ${qps}${rest} }\n`;
   for (const [text, plan, status, headline] of [
-    [plain, '', 'unknown', /^Holds about 2.6 TB and serves .* QPS on the recommended machines$/],
-    [plain, hardware('3 TB'), 'unknown', /^Holds about 5.3 TB and serves .* QPS$/],
-    [plain, hardware('8 TB'), 'unknown', /^Holds about .*above the advised 4 TB$/],
+    [plain, '', 'unknown', /^Holds 3.5 TB on disk and serves .* QPS on the recommended machines$/],
+    [plain, hardware('3 TB'), 'unknown', /^Holds 7.1 TB on disk and serves .* QPS$/],
+    [plain, hardware('8 TB'), 'unknown', /^Holds 18.9 TB on disk.*above the advised 4 TB$/],
     [plain, hardware('1 GB'), 'unknown', /too small to hold data$/],
     [plain, load('2 TB'), 'unknown', /^Each TiKV needs 1.1\d TB of disk; 64 GB of memory is recommended$/],
     [shared, load('2 TB'), 'unknown', /^Each TiKV needs 1.1\d TB of disk$/],
@@ -117,7 +117,7 @@ describe('the headline of size', () => {
       plain,
       'workload: { qps: 5000 }',
       'unknown',
-      /^Holds about 2.6 TB with the recommended disks; 64 GB of memory recommended$/,
+      /^Holds 3.5 TB on disk with the recommended disks; 64 GB of memory recommended$/,
     ],
     [
       plain,
