@@ -19,18 +19,18 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
     await workbench.closeAll();
     await workbench.openFile('bare/mine.yaml');
     await workbench.lenses(/Serves.*QPS,\sif\seach\shas\s16\scores.*48\sGB/);
-    await workbench.lenses(/Holds\sabout\s2.6\sTB,\sif\seach\sdisk\shas\s1.5\sTB.*64\sGB/);
+    await workbench.lenses(/Holds\s3.5\sTB\son\sdisk.*if\seach\shas\s1.5\sTB.*in\sMySQL.*64\sGB/);
   });
 
   await tally.step('a click asks for the disk, shows its effect, and writes the plan', async () => {
     const box = page.locator('.quick-input-widget', { hasText: 'How large is the data disk' });
     await workbench.clickUntil(page.locator('.codelens-decoration a', { hasText: 'Holds' }), box);
     await box.locator('input[type=text]').fill('3.84 TB');
-    // Each store has a whole copy: 3.84 TB × 79 % ÷ 0.445.
-    await box.getByText('Holds about 6.8 TB').waitFor();
+    // Each of the three stores has a whole replica: 3 × 3.84 TB × 79 %.
+    await box.getByText('Holds 9.1 TB on disk').waitFor();
     await workbench.screenshot('bare-question');
     await page.keyboard.press('Enter');
-    await workbench.lenses(/Holds\sabout\s6.8\sTB/);
+    await workbench.lenses(/Holds\s9.1\sTB\son\sdisk/);
     assert.match(readFileSync(join(folder, 'mine.plan.yaml'), 'utf8'), /disk: 3.84 TB/);
     await workbench.runCommand('Notifications: Clear All Notifications');
   });
@@ -38,7 +38,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
   await tally.step('the tab Capacity leads with the same figure', async () => {
     await workbench.clickUntil(
       page.locator('.codelens-decoration a', { hasText: 'Holds' }),
-      workbench.webview().locator('.capacity [data-part=status]', { hasText: /Holds\sabout\s6.8\sTB/ }),
+      workbench.webview().locator('.capacity [data-part=status]', { hasText: /Holds\s9.1\sTB\son\sdisk/ }),
     );
     await workbench.screenshot('bare-capacity');
   });

@@ -43,7 +43,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     if (hasSideBar) await toggleSideBar();
     await workbench.lenses(quoted('✕ Zone loss destroys data'));
     await workbench.lenses(quoted('Serves 17k to 71k QPS, if each has 16 cores'));
-    await workbench.lenses(quoted('Holds about 7 TB, if each disk has 1.5 TB'));
+    await workbench.lenses(quoted('Holds 9.4 TB on disk (up to 70.2 % full), if each has 1.5 TB'));
     await workbench.clickUntil(lens('Report'), verdict(/✕/));
     await workbench.screenshot('tutorial-overview');
   });

@@ -91,7 +91,7 @@ export function printMostBytes(bytes: number, family: ByteFamily): string {
 const bytesRange = tr('{low} to {high}');
 
 /** Prints the ends of an estimate with two digits each: `3.8 to 12 TB`, or `630 GB to 1.9 TB`. Equal ends give one size. */
-export function printBytesRange(range: Pick<Interval, 'low' | 'high'>, family: ByteFamily): Printed {
+export function printBytesRange(range: Pick<Interval, 'low' | 'high'>, family: ByteFamily): Message | string {
   const [low = '', high = ''] = [range.low, range.high].map((bytes) => {
     const { size } = byteUnitOf(bytes, family);
     return printBytes(size * Number((bytes / size).toPrecision(2)), family);
