@@ -13,6 +13,7 @@ const readersOfChinese = [
   'core/src/base/units/dimension.ts',
   'core/src/base/units/spelling.ts',
   'core/src/generate/design/answer-fields.ts',
+  'core/src/generate/edit-forms/address-list.ts',
   'core/src/generate/import/addition.ts',
   'core/src/generate/import/update.ts',
   'core/src/generate/plan/read-shape.ts',

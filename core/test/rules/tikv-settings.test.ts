@@ -147,7 +147,11 @@ describe('TiKV’s validation', () => {
     ['v8.5.6', 'server.grpc-raft-conn-num: 0', /^warning/],
     ['v8.5.7', 'server.grpc-raft-conn-num: 0', refused],
     ['v8.5.0', 'storage.block-cache.capacity: 12', /^warning config\/bad-unit .* 12 bytes/],
-    ['v8.5.0', 'coprocessor.region-max-size: 192MiB; coprocessor.region-split-size: <size>', starts],
+    [
+      'v8.5.0',
+      'coprocessor.region-max-size: 192MiB; coprocessor.region-split-size: <size>',
+      /^warning config\/placeholder [^\n]*$/,
+    ],
   ];
   for (const [version, settings, expected] of rows)
     it(`${version} ${settings}`, () => assert.match(found(tiup(version, settings)), expected));

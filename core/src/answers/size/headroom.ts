@@ -10,7 +10,7 @@ import { type Demand, demandOf } from '../../model/sizing/demand';
 import { wasNearlyIdle } from '../../model/sizing/measured/nearly-idle';
 import { withData, withQps } from '../../model/sizing/scaled';
 import { unreadForCounts } from '../conditions/unread';
-import { type FoundLimit, type LimitSearch, searchLimit } from './limit-search';
+import { type FoundLimit, type LimitSearch, searchLimit } from './holds/limit-search';
 
 /**
  * Returns the limit on the data and the limit on the QPS. Their low and high ends are computed only when they are

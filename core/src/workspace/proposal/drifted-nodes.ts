@@ -2,7 +2,7 @@
 
 import { asRunning, isTombstone } from '../../input/cluster/as-running';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { withDumpedMembers } from '../../model/description/describe';
+import { withDumpedMembers } from '../../input/formats/pd/dumped-members';
 
 /**
  * Returns the stores and PD members that the dumps have and the file lacks. Such stores are already among

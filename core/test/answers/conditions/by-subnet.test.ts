@@ -117,7 +117,9 @@ describe('zones by subnet', () => {
       for (const more of [{}, { healsMs: 300_000 }, { how: 'partition' }] as const) {
         const { outcome, verdict } = simulate(more);
         assert.deepEqual([outcome.status, verdict.ok], ['unknown', true]);
-        assert.doesNotMatch(JSON.stringify(verdict.next), /10\.1\.2\.1\d|pd-recover/);
+        // Starting a server does no harm if the guess is wrong. No other command may rest on the guess.
+        const steps = JSON.stringify(verdict.next).replaceAll(/"tiup cluster start [^"]*"/g, '');
+        assert.doesNotMatch(steps, /10\.1\.2\.1\d|pd-recover/);
       }
     });
 

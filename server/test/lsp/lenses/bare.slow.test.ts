@@ -66,8 +66,8 @@ describe('language server: the lenses of a cluster without a plan', () => {
     let titles = await titlesOf(uri);
     assert.equal(titles.find(isHolding), undefined);
     while (!titles.some(isHolding)) titles = await titlesOf(uri);
-    // 209 stores × 1.5 TB × 79 % ÷ 3 ÷ 0.45.
-    assert.match(titles.find(isHolding) ?? '', /about 180 TB/);
+    // 209 stores × 1.5 TB × 79 %.
+    assert.match(titles.find(isHolding) ?? '', /247 TB on disk/);
   });
 
   it('asks for larger disks as size does, in place of dozens of nodes', async () => {

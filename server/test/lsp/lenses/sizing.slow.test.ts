@@ -119,8 +119,8 @@ describe('language server: sizing', () => {
       'server_configs: Report',
       'tidb_servers: Serves 8.3k to 35k QPS, if each has 16 cores',
       'tidb_servers: Memory: 48 GB recommended',
-      'tikv_servers: Holds 3.5 TB on disk (up to 79 % full), if each has 1.5 TB',
-      'tikv_servers: 1.9 to 5.9 TB in MySQL',
+      'tikv_servers: Holds 3.5 TB on disk (up to 39.5 % full), if each has 1.5 TB',
+      'tikv_servers: 1.8 to 5.8 TB in MySQL',
       'tikv_servers: Memory: 64 GB recommended',
     ]);
   });
@@ -137,7 +137,8 @@ describe('language server: sizing', () => {
     const text = await hoverOn(uri, 'tikv_servers');
     assert.match(text, /^\*\*tikv_servers\*\* — .*\*\*Disk .*\*\*Memory /s);
     assert.doesNotMatch(text, /\d TiDB|```/);
-    assert.ok(text.split('\n').filter((line) => line !== '').length <= 15, text);
+    // Ten of these lines are the tables of the room for data and of the sizes of memory.
+    assert.ok(text.split('\n').filter((line) => line !== '').length <= 24, text);
   });
 
   it('names the memory of the machine on a setting of memory', async () => {

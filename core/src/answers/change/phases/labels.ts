@@ -28,7 +28,7 @@ const labelsReverted = tr(
 );
 
 const assumedLocation = tr(
-  'The location of {names} is {location}, like that of the stores that stay. No file says so: if it is another, correct the commands.',
+  'The location of {names} is assumed to be {location}, like that of the stores that stay. If it is another, correct the commands.',
 );
 
 /** Returns each relabelled store as PD has it, together with its new labels. */

@@ -6,14 +6,14 @@ import type { Interval } from '../../../base/units/quantity';
 import { dataPerByteOf } from '../../../input/formats/plan/other-sizes';
 import type { Group } from '../../../model/capacity/fleet';
 import { fleetInService } from '../../../model/capacity/in-service';
-import { placedAllUp, situationAllUp, situationBehind } from '../../../model/capacity/judge';
+import { placedAllUp, situationAllUp, situationBehind, usagesAllUp } from '../../../model/capacity/judge';
 import { rowsOf } from '../../../model/capacity/pool-rows';
 import type { Situation } from '../../../model/capacity/shares';
 import type { Description } from '../../../model/description/describe';
 import { diskWorkOf } from '../../../model/sizing/demand';
 import { lazyInterval } from '../../../model/sizing/intervals';
 import { dataLimitsOf } from '../headroom';
-import type { FoundLimit } from '../limit-search';
+import type { FoundLimit } from './limit-search';
 
 /** The disks of `count` TiKV stores that are alike. */
 export interface Disks {
@@ -57,12 +57,14 @@ export const roomOf = remembered((cluster: Description): Room | null => {
   const serving = isOfDisks ? disksIn(situationBehind(fleet, demand, today, usage)) : [];
   const fillOf = ({ held, bytes, otherBytes }: Disks) => ((held * usedBytes) / replicas + otherBytes) / bytes;
   const highest = Math.max(...serving.map(fillOf));
-  const use =
-    placedAllUp(fleet, demand, today, false).find(({ component }) => component === 'tikv')?.use ?? 0;
+  // PD's placement is uneven, but it counts the Raft logs as data, which is too little where replicas are missing.
+  const uses = [...placedAllUp(fleet, demand, today, false), ...usagesAllUp(fleet, demand, today)].flatMap(
+    ({ component, resource, use }) => (component === 'tikv' && resource === 'disk-space' ? use : []),
+  );
   return {
     ...{ found, usedBytes, allUp, serving },
     diskBytes: sum(allUp.map(({ count, bytes }) => count * bytes)),
-    fill: Number((use * scale).toPrecision(4)),
+    fill: Number((Math.max(0, ...uses) * scale).toPrecision(4)),
     fullest: serving.filter((disks) => fillOf(disks) >= 0.99 * highest),
   };
 });

@@ -23,6 +23,8 @@ function sized(zones: Zones, { labels = '[zone, host]', isolation = '', plan = {
   );
   const topology = `server_configs:
   pd: { replication.location-labels: ${labels}, replication.isolation-level: "${isolation}" }
+pd_servers: [{ host: 10.0.9.1 }]
+tidb_servers: [{ host: 10.0.9.2 }]
 tikv_servers:
 ${stores.map(({ host, labels }) => `  - { host: ${host}, config: { server.labels: { ${labels} } } }`).join('\n')}`;
   const hosts = Object.fromEntries(stores.map(({ host, disk }) => [host, { disk: `${disk} TB` }]));

@@ -3,18 +3,18 @@
  * or the QPS. An `End` is the low, middle or high end of an uncertain figure.
  */
 
-import { cached } from '../../base/collections/maps';
-import { rememberedPair } from '../../base/collections/remembered';
-import { fleetInService } from '../../model/capacity/in-service';
-import { judgedUsages, type Shortfall } from '../../model/capacity/judge';
-import { withoutGuessedDisks } from '../../model/capacity/stated-disks';
-import { isBeyond } from '../../model/capacity/usage';
-import type { Description } from '../../model/description/describe';
-import type { HeadroomLimit } from '../../model/results/size-result';
-import { roleOf } from '../../model/sizing/components';
-import type { Demand } from '../../model/sizing/demand';
-import type { End } from '../../model/sizing/growing';
-import { lazyInterval } from '../../model/sizing/intervals';
+import { cached } from '../../../base/collections/maps';
+import { rememberedPair } from '../../../base/collections/remembered';
+import { fleetInService } from '../../../model/capacity/in-service';
+import { judgedUsages, type Shortfall } from '../../../model/capacity/judge';
+import { withoutGuessedDisks } from '../../../model/capacity/stated-disks';
+import { isBeyond } from '../../../model/capacity/usage';
+import type { Description } from '../../../model/description/describe';
+import type { HeadroomLimit } from '../../../model/results/size-result';
+import { roleOf } from '../../../model/sizing/components';
+import type { Demand } from '../../../model/sizing/demand';
+import type { End } from '../../../model/sizing/growing';
+import { lazyInterval } from '../../../model/sizing/intervals';
 
 export interface LimitSearch {
   /** The present quantity, if the files give it. */

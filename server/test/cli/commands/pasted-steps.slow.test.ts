@@ -11,8 +11,8 @@ import { createStyle } from '#server/cli/style';
 import type { Terminal } from '#server/cli/terminal';
 import { changePage } from '#server/report/change-page';
 import { nextSteps } from '#server/report/summary';
-import { adding, base, cluster, configured } from '../../../core/test/answers/change/table';
-import { inputFiles } from '../../../core/test/answers/change/written';
+import { adding, base, cluster, configured } from '../../../../core/test/answers/change/table';
+import { inputFiles } from '../../../../core/test/answers/change/written';
 
 /** What each command of TiUP v1.16.5 wants to be told, from `pkg/cluster/manager`. A new command needs a row. */
 const answers: Readonly<Record<string, RegExp | undefined>> = {

@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import fc from 'fast-check';
-import { runs } from '../../../tools/mocha/runs';
-import { Desk, topologyText } from './command';
-import { runInProcess } from './in-process';
+import { runs } from '../../../../tools/mocha/runs';
+import { Desk, topologyText } from '../command';
+import { runInProcess } from '../in-process';
 
 /** `--fix` renames the misspelt section. */
 const faulty = topologyText(3, 1).replace('tikv_servers', 'tikv_server');
