@@ -25,7 +25,7 @@ import {
 const messages = {
   storage: tr('Storage'),
   stored: tr('{stored} on disk in {replicas} replicas today'),
-  converted: tr('{data} take {stored} on disk in {replicas} replicas'),
+  converted: tr('{data} take {stored} in {replicas} replicas'),
   inYear: tr('{today}, {stored} in a year'),
   inMonths: tr('{today}, {stored} in {months} months'),
   memory: tr('TiKV memory'),

@@ -71,7 +71,7 @@ describe('the first screen of size', () => {
     [
       'workload: { innodbSize: 1 TB }\n',
       topology,
-      /Storage 1 TB in MySQL take [\d.]+ .B on disk in 3 replicas$/m,
+      /Storage 1 TB in MySQL take [\d.]+ .B in 3 replicas$/m,
     ],
     [
       'observed: { storeUsed: 500 GB }\n',
