@@ -27,7 +27,7 @@ const messages = {
   stated: tr('{bytes}, today'),
   requested: tr('{bytes} requested'),
   recommended: tr('{bytes} recommended'),
-  range: tr('{mid} ({low} to {high})'),
+  range: tr('{reads} ({low} to {high})'),
   estimated: tr(
     'The reads of the busiest store are estimated. `observed.cacheHitRate` replaces the estimate.',
   ),
@@ -83,7 +83,7 @@ function sizesTable(sizes: readonly MemorySize[], basis: MemoryBasis, language: 
   const rough = (count: number) => printNumber(Number(count.toPrecision(2)));
   const printReads = (reads: Interval) => {
     const [low, mid, high] = [rough(reads.low), rough(reads.mid), rough(reads.high)];
-    return low === high ? mid : format(messages.range, { low, mid, high });
+    return low === high ? mid : format(messages.range, { reads: mid, low, high });
   };
   const rows = sizes.map(({ memoryBytes, cacheBytes, cachedShare, diskReads, status }, index): Cell[] => {
     const bytes = printHardwareBytes(memoryBytes);
