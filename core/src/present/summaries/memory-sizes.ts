@@ -2,6 +2,7 @@
 
 import { lazyFields, withFields } from '../../base/collections/lazy-fields';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
+import { punctuation } from '../../base/messages/punctuation';
 import {
   naturalByteFamily,
   printBytes,
@@ -18,7 +19,6 @@ import { leftColumn, rightColumn } from './parts';
 
 const messages = {
   title: tr('What memory buys'),
-  text: tr('The figures are for today’s stores, with all nodes up.'),
   memory: tr('Memory of a TiKV'),
   cache: tr('Block cache'),
   hot: tr('Hot data cached'),
@@ -48,15 +48,13 @@ export function memorySizesSections(result: Sizes, language: Language): Section[
   const format = formatIn(language);
   const items = () => {
     const { hitRate, hasHotData } = basis;
-    if (!result.memorySizes[0]?.diskReads) return [format(messages.blocks)];
-    if (hitRate !== null)
-      return [format(messages.measured, { share: printShare(hitRate, 'exact') }), format(messages.blocks)];
-    return [messages.estimated, ...(hasHotData ? [] : [messages.fits]), messages.blocks].map((one) =>
-      format(one),
-    );
+    if (!result.memorySizes[0]?.diskReads) return [];
+    if (hitRate !== null) return [format(messages.measured, { share: printShare(hitRate, 'exact') })];
+    const sentences = [messages.estimated, ...(hasHotData ? [] : [messages.fits])];
+    return [sentences.map((one) => format(one)).join(punctuation(language).sentence)];
   };
   const table = () => sizesTable(result.memorySizes, basis, language);
-  const heading = { id: 'memory-sizes', title: format(messages.title), text: format(messages.text) };
+  const heading = { id: 'memory-sizes', title: format(messages.title), text: format(messages.blocks) };
   return [withFields(heading, lazyFields({ table, items }))];
 }
 
