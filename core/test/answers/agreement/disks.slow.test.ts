@@ -154,6 +154,13 @@ describe('the account of a disk', () => {
     assert.equal(Math.max(...data), (1400 - 20) * gib);
   });
 
+  it('calls no disk too small because its store alone is over the limit', () => {
+    const rows = [[1700, 0], ...Array<[number, number]>(11).fill([600, 0])] as const;
+    const { curve, budgets } = resultOf(size(withDump(filesOf(4, ''), rows)));
+    assert.equal(curve?.month, 0);
+    assert.ok(budgets.every(({ status }) => status !== 'failed'));
+  });
+
   // With nine stores, two must hold a zone's 2,080 GiB. That is 52 % of each disk, but 92 % with the other files.
   it('counts the other files in the remedy as in the order', () => {
     const { needs, remedies } = resultOf(size(withDump(filesOf(2, ''), [[1040, 800]])));

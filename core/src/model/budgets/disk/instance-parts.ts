@@ -45,10 +45,13 @@ export function diskPartsReader(
     const { usedBytes } = demand.subject.measured;
     const work = diskWorkOf(demand, 'tikv');
     if (component !== 'tikv' || !disk?.isMeasured || !usedBytes?.isCounted || !work) return room;
-    const ownBytesShare = (work.copies * disk.ownBytes) / usedBytes.value.mid;
-    // In later months PD has balanced the stores, but one that compresses worse still has what it has today.
-    const keptShare = disk.compressesWorse ? ownBytesShare / demand.growing.stored(month, 'mid') : 0;
-    const held = month === 0 ? ownBytesShare : Math.max(room.held, keptShare);
+    const copiesIn = (bytes: number) => (work.copies * bytes) / usedBytes.value.mid;
+    // In later months PD has balanced the stores. One that compresses worse keeps what it has, up to its limit.
+    const keptBytes = disk.compressesWorse
+      ? Math.min(disk.ownBytes, work.limit * disk.sizeBytes - disk.otherBytes)
+      : 0;
+    const kept = copiesIn(keptBytes) / demand.growing.stored(month, 'mid');
+    const held = month === 0 ? copiesIn(disk.ownBytes) : Math.max(room.held, kept);
     return { held, repair: Math.max(0, room.held + room.repair - held) };
   };
   return (instance) => {
