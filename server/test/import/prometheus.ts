@@ -111,7 +111,7 @@ describe('import --prometheus', () => {
       nodes.filter(({ component }) => component === 'tidb').map(({ address }) => address),
       ['10.0.1.5:4000', '10.0.2.5:4000'],
     );
-    assert.equal(plan().match(/ # Prometheus, \d{4}-\d\d-\d\d: /g)?.length, 21);
+    assert.equal(plan().match(/ # Prometheus, \d{4}-\d\d-\d\d: /g)?.length, 22);
     const check = await run(desk, ['check', 'prod/topology.yaml', '--format', 'json']);
     const { summary } = JSON.parse(check.out);
     // Two TiDB servers at 50 % CPU have no reserve for the loss of one.
