@@ -8,7 +8,7 @@ import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Description } from '../description/describe';
 import type { Node } from '../description/nodes';
-import { type StoreDisk, storeDisks } from '../description/store-disks';
+import { measuredFillStep, type StoreDisk, storeDisks } from '../description/store-disks';
 import type { Fleet, Group } from './fleet';
 import { fleetOf } from './fleet';
 
@@ -17,9 +17,6 @@ import { fleetOf } from './fleet';
  * this fraction of its weight, because a weight of 0 could leave the copies nowhere to go.
  */
 const minWeightShare = 1e-3;
-
-/** Measured other bytes are rounded to this fraction of the disk, so that similar machines stay in one group. */
-export const measuredFillStep = 0.01;
 
 /** `growingBytes` is the part of `otherBytes` that grows with the queries. */
 type OtherBytes = Pick<StoreDisk, 'otherBytes' | 'growingBytes'>;

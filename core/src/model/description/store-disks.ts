@@ -3,6 +3,7 @@
  * Every answer about space starts from this account.
  */
 
+import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Role } from '../../base/facts/roles';
@@ -135,10 +136,24 @@ export const storeDisks = remembered((cluster: Description): ReadonlyMap<string,
   return disks;
 });
 
-/** Returns the other bytes that a dump has measured, by store id. They stay on their disks when copies move. */
+/** Measured other bytes are rounded to this fraction of the disk, so that similar machines stay in one group. */
+export const measuredFillStep = 0.01;
+
+/**
+ * Returns the other bytes that a dump has measured, by store id. They stay on their disks when copies move. Similar
+ * disks get their mean, as they do in the fleet of the dump itself.
+ */
 export function measuredOtherBytes(cluster: Description): ReadonlyMap<string, number> {
+  const similarDisks = groupBy(
+    [...storeDisks(cluster)].filter(([, disk]) => disk.isOtherMeasured),
+    ([, { otherBytes, sizeBytes }]) =>
+      `${sizeBytes.toPrecision(4)} ${Math.round(otherBytes / sizeBytes / measuredFillStep)}`,
+  );
   return new Map(
-    [...storeDisks(cluster)].flatMap(([id, disk]) => (disk.isOtherMeasured ? [[id, disk.otherBytes]] : [])),
+    [...similarDisks.values()].flatMap((disks) => {
+      const mean = Math.round(sum(disks.map(([, { otherBytes }]) => otherBytes)) / disks.length);
+      return disks.map(([id]) => [id, mean]);
+    }),
   );
 }
 
