@@ -45,7 +45,8 @@ export const fleetWithOtherBytes = remembered((cluster: Description): Fleet => {
         otherBytes: mean(index, 'otherBytes'),
         growingBytes: mean(index, 'growingBytes'),
       }));
-      const subgroup = { ...group, machines, count: machines.length };
+      // `roomsOf` tells groups apart by their `location` objects, and these machines hold another share of the copies.
+      const subgroup = { ...group, machines, count: machines.length, location: new Map(group.location) };
       return otherBytesByProcess.some(({ otherBytes }) => otherBytes > 0)
         ? groupWithOtherBytes({ ...subgroup, kind: `${group.kind} ${key}` }, otherBytesByProcess, usableShare)
         : subgroup;

@@ -161,6 +161,29 @@ describe('the account of a disk', () => {
     assert.ok(budgets.every(({ status }) => status !== 'failed'));
   });
 
+  it('keeps less room for copies on a disk that has other files', () => {
+    const { budgets } = resultOf(
+      size(
+        withDump(filesOf(4, ''), [
+          [1000, 400],
+          [1000, 0],
+        ]),
+      ),
+    );
+    const disks = budgets.filter(
+      ({ resource, components }) => resource === 'disk' && components.includes('tikv'),
+    );
+    const copies = (hasOther: boolean) =>
+      Math.max(
+        ...disks
+          .filter(({ parts }) => parts.some(({ name }) => name === 'other') === hasOther)
+          .map(({ parts }) =>
+            sum(parts.map(({ name, bytes }) => (name === 'data' || name === 'repair' ? bytes.mid : 0))),
+          ),
+      );
+    assert.ok(copies(true) < copies(false));
+  });
+
   // With nine stores, two must hold a zone's 2,080 GiB. That is 52 % of each disk, but 92 % with the other files.
   it('counts the other files in the remedy as in the order', () => {
     const { needs, remedies } = resultOf(size(withDump(filesOf(2, ''), [[1040, 800]])));
