@@ -16,9 +16,9 @@ import {
 import type { BaseLanguageClient, LanguageClientOptions, ProgressType } from 'vscode-languageclient';
 import type { SimulatedDown } from '../../server/src/protocol/clusters';
 import { listFolderRequest, type ReadFileAnswer, readFileRequest } from '../../server/src/protocol/files';
+import type { InitializationOptions } from '../../server/src/protocol/initialization';
 import {
   commands,
-  type InitializationOptions,
   type StatusParams,
   statusNotification,
   trustNotification,

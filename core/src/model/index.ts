@@ -25,7 +25,6 @@ export {
   printLikelihood,
   shownDesigns,
 } from './results/design-result';
-export { hasKnownDisks, isInS3 } from './results/disk-fill';
 export type { ImportResult } from './results/import-result';
 export { toJson } from './results/json';
 export { levelName, levelWord, partName, partNames } from './results/names';
@@ -65,6 +64,7 @@ export type {
 export { resourceNames } from './results/resource';
 export type { LoneResult, SimulateResult, SurviveResult, Warned } from './results/results';
 export { atLeast, countBySeverity, severities } from './results/severity';
+export { hasKnownDisks, isInS3 } from './results/simulation/disk-fill';
 export type { SimulatedEvent } from './results/simulation/event';
 export { lastingErrors } from './results/simulation/lasting';
 export type { Figure, Holding, LimitCurve, QuickSizeResult, SizeResult } from './results/size-result';

@@ -1,6 +1,6 @@
 import type { CompletionClientCapabilities, InitializeParams } from 'vscode-languageserver';
 import { type Language, languageOfTag } from '#core/base';
-import type { InitializationOptions } from '../protocol/requests';
+import type { InitializationOptions } from '../protocol/initialization';
 import { CompletionItemTag, InsertTextMode } from './protocol-values';
 
 /** The client's capabilities that affect the server's answers. */

@@ -5,7 +5,7 @@ import { partOf } from '../../../tools/mocha/runs';
 import { Desk, topologyText } from './command';
 
 /** Longer than a text that is written, and in no result. */
-const old = 'the old content\n'.repeat(2000);
+const oldText = 'the old content\n'.repeat(2000);
 
 /** Every way to have a file written; `FILE` is where. */
 const writers = [
@@ -23,7 +23,7 @@ describe('a file that a command writes', () => {
       '    config:\n',
       '    config:\n      raftstore.no-such: 1\n',
     );
-    desk = new Desk().write({ 'a.yaml': faulty, 'out/old': old });
+    desk = new Desk().write({ 'a.yaml': faulty, 'out/old': oldText });
   });
   afterEach(() => desk.clear());
   const at = (path: string) => join(desk.folder, path);
@@ -31,8 +31,13 @@ describe('a file that a command writes', () => {
 
   for (const writer of partOf(writers, 2)) {
     const to = (file: string) => `regionwise ${writer.replace('FILE', file)}`;
+    // A baseline replaces only a baseline.
+    const old = writer.includes('--write-baseline')
+      ? `{"schema": "regionwise/baseline/1"${oldText}`
+      : oldText;
 
     it(`is written whole or not at all: ${writer}`, () => {
+      desk.write({ 'out/old': old });
       // No file may grow, as on a disk that is full.
       const { code, err } = desk.shell(
         `ulimit -f 0; ${to('out/old')} | cat >/dev/null; ${to('out/new')} >&2`,
@@ -45,6 +50,7 @@ describe('a file that a command writes', () => {
     });
 
     it(`replaces the old file, keeps its mode and follows its links: ${writer}`, () => {
+      desk.write({ 'out/old': old });
       chmodSync(at('out/old'), 0o666);
       symlinkSync('out/old', at('link'));
       symlinkSync('out/new', at('ahead'));

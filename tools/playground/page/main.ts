@@ -4,8 +4,8 @@ import type { Language } from '#core/base/messages/message';
 import { Actions } from '../../../extension/webview/acts/actions';
 import { type DesignAnswer, newClusterWish } from '../../../server/src/protocol/design';
 import { type ImportAnswer, type ImportParams, importRequest } from '../../../server/src/protocol/import';
+import type { InitializationOptions } from '../../../server/src/protocol/initialization';
 import {
-  type InitializationOptions,
   type NewPlanAnswer,
   type NewPlanParams,
   newPlanRequest,

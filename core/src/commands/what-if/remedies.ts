@@ -8,28 +8,24 @@ import { proposedOrdersOf } from '../../answers/size/needs';
 import type { Order } from '../../answers/size/order';
 import { isLackOfCapacity, isShortage, lacksCapacity, noCountTrouble } from '../../answers/size/outcome';
 import { trialSize } from '../../answers/size/quick-size';
-import { maxTriedNodes, ordersOf } from '../../answers/size/verdict/accepted-orders';
+import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { relievesDisk } from '../../answers/size/verdict/disks';
 import { groupBy } from '../../base/collections/maps';
-import { sum } from '../../base/collections/sum';
 import { localized, type Message, message, render, tr } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Steps } from '../../base/steps';
 import { clusterErrors } from '../../check/analyse';
 import { fasterDisksStep } from '../../generate/what-if/faster-disks';
-import { newError } from '../../generate/what-if/read-back';
 import {
   cacheStep,
   isolationStep,
-  orderStep,
   preferencesStep,
   type RemedyStep,
   replaceStep,
   type Upgrade,
   upgradeSteps,
 } from '../../generate/what-if/remedy-steps';
-import { withControlEdits } from '../../generate/what-if/rewrite';
 import { isTrialCluster } from '../../input/formats/plan/trial-cluster';
 import { budgetsOf } from '../../model/budgets/budgets';
 import { describeCluster } from '../../model/description/describe';
@@ -40,6 +36,7 @@ import type { QuickSizeResult, SizeResult } from '../../model/results/size-resul
 import { isWorse } from '../../model/results/verdict';
 import { roleOf } from '../../model/sizing/components';
 import { asToday, type Proposal } from '../../workspace/proposal/proposal';
+import { type Attempt, addedNodes, withOrders, withStep } from './attempt';
 import { effectOf, type RemedyOptions } from './effect';
 
 const messages = {
@@ -69,16 +66,9 @@ export interface Remedies extends Pick<SizeResult, 'noRemedy'> {
   readonly tried: readonly TriedRemedy[];
 }
 
-/** A proposal with the steps that led to it. `addsNodes` marks the step of an order. */
-interface Attempt {
-  readonly proposal: Proposal;
-  readonly steps: readonly (RemedyStep & { readonly addsNodes?: true })[];
-}
-
 const described = ({ cluster, plan }: Proposal) => describeCluster(cluster, plan);
 const holdsData = (component: Component) => component === 'tikv' || roleOf(component) === 'tiflash';
 const priceOf = ({ costPerMonth, costOnce }: Remedy) => costOnce ?? costPerMonth ?? Number.MAX_VALUE;
-const addedNodes = (orders: readonly Order[]) => sum(orders.map(({ count, present }) => count.mid - present));
 
 /**
  * Returns at most one remedy of each kind, the cheapest first and `objective` last. `proposal` must have no dump of the
@@ -384,24 +374,4 @@ class RemedySearch {
       markOf(this.before, 'repair') === 'warning'
     );
   }
-}
-
-/** Returns the attempt after one more step, or undefined if there is no step or the files cannot take it. */
-function withStep(
-  { proposal, steps }: Attempt,
-  step: RemedyStep | undefined,
-  addsNodes?: true,
-): Attempt | undefined {
-  const next = step && withControlEdits(proposal, step.edits);
-  if (step === undefined || !next?.ok || newError(proposal, next.result) !== undefined) return undefined;
-  return {
-    proposal: next.result,
-    steps: [...steps, { ...step, ...(addsNodes && { addsNodes }) }],
-  };
-}
-
-/** Returns the attempt with the nodes of these orders, or undefined if they cannot be tried. */
-function withOrders(attempt: Attempt, orders: readonly Order[]): Attempt | undefined {
-  if (addedNodes(orders) > maxTriedNodes || orders.some(({ costsQuorum }) => costsQuorum)) return undefined;
-  return orders.length === 0 ? attempt : withStep(attempt, orderStep(attempt.proposal, orders), true);
 }

@@ -2,8 +2,8 @@
 
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
-import { diskFill, hasKnownDisks, isInS3 } from '../../model/results/disk-fill';
 import type { SimulateResult } from '../../model/results/results';
+import { diskFill, hasKnownDisks, isInS3 } from '../../model/results/simulation/disk-fill';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 
 const messages = {

@@ -6,10 +6,10 @@
 import { formatIn, type Language, render, tr, translate } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printShare } from '../../base/units/print';
-import { diskFill, isInS3 } from '../../model/results/disk-fill';
 import { markOf } from '../../model/results/outcome';
 import { resourceNames } from '../../model/results/resource';
 import type { SimulateResult } from '../../model/results/results';
+import { diskFill, isInS3 } from '../../model/results/simulation/disk-fill';
 import type { SimulatedEvent } from '../../model/results/simulation/event';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
 import { scopeName } from '../../model/sizing/components';

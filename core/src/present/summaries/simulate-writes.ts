@@ -11,8 +11,8 @@ import {
 } from '../../base/messages/message';
 import { punctuation } from '../../base/messages/punctuation';
 import { printBytes, printDuration, printNumber, printShare } from '../../base/units/print';
-import { hasKnownDisks } from '../../model/results/disk-fill';
 import type { SimulateResult } from '../../model/results/results';
+import { hasKnownDisks } from '../../model/results/simulation/disk-fill';
 import type { SeriesPoint, WriteLimit, WritesResult } from '../../model/results/simulation/writes-result';
 import type { SummaryFigure, Value } from '../summary';
 

@@ -2,7 +2,7 @@
 
 import { tr } from '../../../base/messages/message';
 import { coveredValue } from '../../../base/secrets/in-tree';
-import { withSetting } from '../../../model/description/with-setting';
+import { withSetting } from '../../../model/description/settings/with-setting';
 import type { Difference } from '../../../model/difference/difference';
 import {
   isPersistedByPd,

@@ -88,7 +88,7 @@ export function dataArithmetic(equipped: Description, room: Room, family: ByteFa
       ? message(terms.onDisk, { left, total })
       : message(terms.someReplicas, { left, held: printNumber(held), count: printNumber(copies), total });
   };
-  const { low, mid, high } = inMysql(limit.most);
+  const { low, mid, high } = inMysql(found);
   const factor = (bytes: number) => printNumber(usedBytes / copies / bytes);
   const inMysqlSum = {
     total,

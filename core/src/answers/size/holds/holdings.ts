@@ -101,7 +101,7 @@ function dataWords(cluster: Description): HoldingWords | undefined {
   const [long, short] = [message(messages.holdsUpTo, args), message(messages.holds, args)];
   const words = {
     amount: message(messages.onDisk, args),
-    estimate: message(messages.mysql, { range: printBytesRange(inMysql(limit.most), family) }),
+    estimate: message(messages.mysql, { range: printBytesRange(inMysql(room.found), family) }),
     arithmetic: dataArithmetic(equipped, room, family),
   };
   if (store === undefined) return { ...words, titles: [long, short] };

@@ -3,7 +3,7 @@
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import type { Interval } from '../../../base/units/quantity';
-import { dataPerByteOf } from '../../../input/formats/plan/other-sizes';
+import { dataPerByteOf, dataPerDiskByte } from '../../../input/formats/plan/other-sizes';
 import type { Group } from '../../../model/capacity/fleet';
 import { fleetInService } from '../../../model/capacity/in-service';
 import { placedAllUp, situationAllUp, situationBehind, usagesAllUp } from '../../../model/capacity/judge';
@@ -11,6 +11,7 @@ import { rowsOf } from '../../../model/capacity/pool-rows';
 import type { Situation } from '../../../model/capacity/shares';
 import type { Description } from '../../../model/description/describe';
 import { diskWorkOf } from '../../../model/sizing/demand';
+import type { End } from '../../../model/sizing/growing';
 import { lazyInterval } from '../../../model/sizing/intervals';
 import { dataLimitsOf } from '../headroom';
 import type { FoundLimit } from './limit-search';
@@ -85,9 +86,23 @@ export function replicasOn(disks: readonly Disks[]): number {
   return sum(disks.map(({ count, held }) => count * held));
 }
 
-/** Converts bytes of one replica before compression to the size of the same tables in MySQL. */
-export function inMysql(data: Interval): Interval {
-  return lazyInterval((end) => Number((data[end] / dataPerByteOf('innodbSize')).toPrecision(4)));
+/**
+ * Returns the size that the data at a limit has in MySQL, in bytes. A measurement of the disks fits only the measure that
+ * it was made with. Unless that is the size in MySQL, the estimate then starts from the space of one replica.
+ */
+export function inMysql({ limit: { most }, demand, scale }: FoundLimit): Interval {
+  const { plan, measured } = demand.subject;
+  const { dataFrom, tables = [] } = plan?.workload ?? {};
+  const isMeasured =
+    measured.usedBytes !== undefined ||
+    dataFrom === 'sizeOnDisk' ||
+    (plan?.formulas.some(({ name }) => name === 'compression_ratio') && tables.length > 0);
+  const work = diskWorkOf(demand, 'tikv');
+  const dataAt = (end: End) =>
+    work && isMeasured && dataFrom !== 'innodbSize'
+      ? ((scale * work.amount(today, demand.subject.stores)) / work.copies) * dataPerDiskByte[end]
+      : most[end];
+  return lazyInterval((end) => Number((dataAt(end) / dataPerByteOf('innodbSize')).toPrecision(4)));
 }
 
 function disksIn(situation: Situation): Disks[] {

@@ -16,7 +16,7 @@ import { schemaError } from '../../../input/formats/schema/messages';
 import type { Description } from '../../../model/description/describe';
 import { type Layout, resolveFailure } from '../../../model/description/failures/failure-domain';
 import type { Node } from '../../../model/description/nodes';
-import { gcLifeKey, storeLimitKey, withSetting } from '../../../model/description/with-setting';
+import { gcLifeKey, storeLimitKey, withSetting } from '../../../model/description/settings/with-setting';
 import { withDataAmount, withNodesOf } from '../../../model/description/with-stores';
 import { bucketPath, isBucket } from '../../../model/results/bucket';
 import { dataChangeOf, noPlannedWrites } from './data-change';

@@ -63,6 +63,20 @@ describe('the room on TiKV’s disks', () => {
       assert.match(holds.limit ?? '', limit);
     });
 
+  it('is the same range in MySQL, whichever measure states the data', () => {
+    const zones = [same(3), same(3), same(3)];
+    // One replica may take 12 TB × 79 % ÷ 3. A byte in MySQL is 0.85 of data, which takes 0.4 × 1.11 on disk.
+    for (const plan of [
+      {},
+      { workload: { sizeOnDisk: '3 TB' } },
+      { workload: { data: '4 TB' }, observed: { storeUsed: '300 GB' } },
+    ]) {
+      const { low = 0, mid = 0, high = 0 } = sized(zones, { plan }).holds.innodbSize ?? {};
+      assert.ok(Math.abs(mid / (3.16e12 / (0.85 * 0.444)) - 1) < 0.03, `${mid}`);
+      assert.ok(low < 0.7 * mid && high > 1.5 * mid, JSON.stringify(plan));
+    }
+  });
+
   it('is where the verdict on disk space turns, for drawn zones and disks', () => {
     const zone = fc.array(fc.constantFrom(1, 1.5, 1.92, 2, 3, 3.84, 4), { minLength: 1, maxLength: 6 });
     fc.assert(

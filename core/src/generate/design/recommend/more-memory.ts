@@ -1,9 +1,9 @@
 /** Says what more memory would do for a design whose disks must be faster than an ordinary SSD. */
 
-import { memorySizesOf } from '../../answers/size/memory/sizes';
-import { type Message, message, tr } from '../../base/messages/message';
-import { printHardwareBytes } from '../../base/units/print';
-import type { FoundDesign } from './attempt';
+import { memorySizesOf } from '../../../answers/size/memory/sizes';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { printHardwareBytes } from '../../../base/units/print';
+import type { FoundDesign } from '../attempt';
 
 const enough = tr(
   'With {bytes} of memory for each TiKV, an ordinary SSD would carry the reads with all nodes up.',

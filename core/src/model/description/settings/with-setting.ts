@@ -3,22 +3,22 @@
  * limit all`), to TiDB or to TiKV.
  */
 
-import { nearestWords } from '../../base/collections/nearest-words';
-import { message, tr } from '../../base/messages/message';
-import type { Result } from '../../base/result';
-import { refused } from '../../base/result';
-import { booleanOf } from '../../base/text/tree/scalar';
-import { parseReadableSize } from '../../base/units/bytes';
-import { parseGoDuration } from '../../base/units/duration';
-import type { ReplicationConfig } from '../../engines/placement/model/config';
-import { defaultRules } from '../../engines/placement/rules/default-rules';
-import { changeReplication } from '../../engines/placement/rules/replication-change';
-import { ruleView } from '../../engines/placement/rules/rule-list';
-import { ruleSet } from '../../engines/placement/rules/rule-set';
-import { configKeys } from '../../input/schemas/config/catalogue';
-import type { Description } from './describe';
-import { hasPdSetting, scheduleRows } from './settings/pd-config';
-import { snapshotKeys } from './settings/snapshots';
+import { nearestWords } from '../../../base/collections/nearest-words';
+import { message, tr } from '../../../base/messages/message';
+import type { Result } from '../../../base/result';
+import { refused } from '../../../base/result';
+import { booleanOf } from '../../../base/text/tree/scalar';
+import { parseReadableSize } from '../../../base/units/bytes';
+import { parseGoDuration } from '../../../base/units/duration';
+import type { ReplicationConfig } from '../../../engines/placement/model/config';
+import { defaultRules } from '../../../engines/placement/rules/default-rules';
+import { changeReplication } from '../../../engines/placement/rules/replication-change';
+import { ruleView } from '../../../engines/placement/rules/rule-list';
+import { ruleSet } from '../../../engines/placement/rules/rule-set';
+import { configKeys } from '../../../input/schemas/config/catalogue';
+import type { Description } from '../describe';
+import { hasPdSetting, scheduleRows } from './pd-config';
+import { snapshotKeys } from './snapshots';
 
 const messages = {
   unknown: tr('PD {version} has no setting {key}.'),

@@ -1,5 +1,5 @@
-import type { SimulateResult } from './results';
-import type { SimulatedStore } from './simulation/store-result';
+import type { SimulateResult } from '../results';
+import type { SimulatedStore } from './store-result';
 
 /**
  * Returns how full a store's disk is before or after a simulation, from 0 to 1. As in PD, all files on the disk count,

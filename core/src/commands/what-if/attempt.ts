@@ -1,0 +1,39 @@
+/** Applies the steps of a remedy, one after the other, to an edited copy of a cluster's files. */
+
+import type { Order } from '../../answers/size/order';
+import { maxTriedNodes } from '../../answers/size/verdict/accepted-orders';
+import { sum } from '../../base/collections/sum';
+import { newError } from '../../generate/what-if/read-back';
+import { orderStep, type RemedyStep } from '../../generate/what-if/remedy-steps';
+import { withControlEdits } from '../../generate/what-if/rewrite';
+import type { Proposal } from '../../workspace/proposal/proposal';
+
+/** A proposal with the steps that led to it. `addsNodes` marks the step of an order. */
+export interface Attempt {
+  readonly proposal: Proposal;
+  readonly steps: readonly (RemedyStep & { readonly addsNodes?: true })[];
+}
+
+/** Returns the number of nodes that the orders add. */
+export const addedNodes = (orders: readonly Order[]) =>
+  sum(orders.map(({ count, present }) => count.mid - present));
+
+/** Returns the attempt after one more step, or undefined if there is no step or the files cannot take it. */
+export function withStep(
+  { proposal, steps }: Attempt,
+  step: RemedyStep | undefined,
+  addsNodes?: true,
+): Attempt | undefined {
+  const next = step && withControlEdits(proposal, step.edits);
+  if (step === undefined || !next?.ok || newError(proposal, next.result) !== undefined) return undefined;
+  return {
+    proposal: next.result,
+    steps: [...steps, { ...step, ...(addsNodes && { addsNodes }) }],
+  };
+}
+
+/** Returns the attempt with the nodes of these orders, or undefined if they cannot be tried. */
+export function withOrders(attempt: Attempt, orders: readonly Order[]): Attempt | undefined {
+  if (addedNodes(orders) > maxTriedNodes || orders.some(({ costsQuorum }) => costsQuorum)) return undefined;
+  return orders.length === 0 ? attempt : withStep(attempt, orderStep(attempt.proposal, orders), true);
+}

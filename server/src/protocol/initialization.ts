@@ -1,0 +1,19 @@
+/** The options that the client sends with `initialize`. */
+export interface InitializationOptions {
+  /** The editor's language. `zh-cn` selects Chinese, and any other value selects English. */
+  readonly language?: string;
+  /** The prefix of the client's rule pages. A diagnostic's code links to this prefix, followed by the code and `.md`. */
+  readonly rulePages?: string;
+  /** True if the client answers `regionwise/readFile`. */
+  readonly readsFiles?: boolean;
+  /** True if the client answers `regionwise/listFolder`. */
+  readonly listsFolders?: boolean;
+  /** True if the client runs `commands` itself. The server then offers none, because VS Code refuses duplicates. */
+  readonly runsCommands?: boolean;
+  /** True if the client has `askEditCommand`. */
+  readonly asksEdits?: boolean;
+  /** True if the workspace is not trusted. The server then does not run git until it receives `regionwise/trust`. */
+  readonly untrusted?: boolean;
+  /** Absolute paths of git. The first that exists is used in place of the one on `PATH`. */
+  readonly gitPaths?: readonly string[];
+}
