@@ -54,7 +54,12 @@ describe('the manifest of the extension', () => {
     const registered = [...Object.values(commands), ...extensionCommands].sort();
     assert.deepEqual(contributed, registered);
     const rowCommands = extensionCommands.filter((command) => command.startsWith('regionwise.clusters.'));
-    const offeredElsewhere = [commands.design, commands.createPlan, commands.playScenario, commands.measureSample];
+    const offeredElsewhere = [
+      commands.design,
+      commands.createPlan,
+      commands.playScenario,
+      commands.measureSample,
+    ];
     assert.deepEqual(hiddenFromPalette, [...rowCommands, ...offeredElsewhere].sort());
     for (const { command, category } of contributes.commands)
       if (!hiddenFromPalette.includes(command)) assert.match(category, /TiDB/, command);

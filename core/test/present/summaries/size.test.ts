@@ -68,11 +68,7 @@ describe('the first screen of size', () => {
       topology,
       /Storage 2 TiB on disk in 3 replicas today, 3 TiB in a year/,
     ],
-    [
-      'workload: { innodbSize: 1 TB }\n',
-      topology,
-      /Storage 1 TB in MySQL take [\d.]+ .B in 3 replicas$/m,
-    ],
+    ['workload: { innodbSize: 1 TB }\n', topology, /Storage 1 TB in MySQL take [\d.]+ .B in 3 replicas$/m],
     [
       'observed: { storeUsed: 500 GB }\n',
       `${topology}server_configs: { pd: { replication.max-replicas: 5 } }\n`,

@@ -174,7 +174,9 @@ function sectionParagraphs(session: Session, document: OpenDocument, { line }: P
         .flatMap(({ figures }) => [
           ...figureParagraphs(figures, language, askLink(session, document, cluster)),
           ...(session.client.runsCommands && figures.some(({ about }) => about === 'estimate')
-            ? [`[${translate(measureTitle, language)}](${commandUri(commands.measureSample, document.uri, clusterId(cluster))})`]
+            ? [
+                `[${translate(measureTitle, language)}](${commandUri(commands.measureSample, document.uri, clusterId(cluster))})`,
+              ]
             : []),
         ]),
     );

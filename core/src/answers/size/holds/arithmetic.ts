@@ -5,6 +5,7 @@ import { advisedStoreBytes } from '../../../base/facts/hardware';
 import { type Message, message, type Template, tr } from '../../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
 import type { ByteFamily } from '../../../base/units/unit';
+import { replicasOn } from '../../../model/capacity/limit/tikv-disks';
 import type { Description } from '../../../model/description/describe';
 import { resourceNames } from '../../../model/results/resource';
 import type { HeadroomLimit } from '../../../model/results/size-result';
@@ -13,7 +14,7 @@ import { coresOf } from '../../../model/sizing/core-pools';
 import { demandOf } from '../../../model/sizing/demand';
 import { diskBytesReader } from '../../../model/sizing/disk-parts';
 import { withQps } from '../../../model/sizing/scaled';
-import { inMysql, type Room, replicasOn } from './room';
+import { inMysql, type Room } from './room';
 
 const terms = {
   disks: tr('{bytes} of disk on {count} {name} × {limit} (the limit)'),

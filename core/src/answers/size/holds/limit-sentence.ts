@@ -5,11 +5,12 @@ import { sum } from '../../../base/collections/sum';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { printHardwareBytes } from '../../../base/units/print';
 import { isAssumedDomain } from '../../../model/capacity/assumed-domains';
+import type { Disks } from '../../../model/capacity/limit/tikv-disks';
 import type { Description } from '../../../model/description/describe';
 import { levelName, partLevel, partName } from '../../../model/results/names';
 import { abbreviatedList } from '../../conditions/name-lists';
 import { namesOf } from './arithmetic';
-import type { Disks, Room } from './room';
+import type { Room } from './room';
 
 const messages = {
   resource: tr('{name}’s {resource} sets the limit, before TiKV’s disks are full.'),

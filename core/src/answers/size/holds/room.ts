@@ -4,28 +4,15 @@ import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import type { Interval } from '../../../base/units/quantity';
 import { dataPerByteOf, dataPerDiskByte } from '../../../input/formats/plan/other-sizes';
-import type { Group } from '../../../model/capacity/fleet';
 import { fleetInService } from '../../../model/capacity/in-service';
 import { placedAllUp, situationAllUp, situationBehind, usagesAllUp } from '../../../model/capacity/judge';
-import { rowsOf } from '../../../model/capacity/pool-rows';
-import type { Situation } from '../../../model/capacity/shares';
+import { type Disks, disksIn, replicasOn } from '../../../model/capacity/limit/tikv-disks';
 import type { Description } from '../../../model/description/describe';
 import { diskWorkOf } from '../../../model/sizing/demand';
 import type { End } from '../../../model/sizing/growing';
 import { lazyInterval } from '../../../model/sizing/intervals';
 import { dataLimitsOf } from '../headroom';
 import type { FoundLimit } from './limit-search';
-
-/** The disks of `count` TiKV stores that are alike. */
-export interface Disks {
-  readonly group: Group;
-  readonly count: number;
-  /** The size of each store's disk, and the part of it that other files take. */
-  readonly bytes: number;
-  readonly otherBytes: number;
-  /** The data on each store, where 1 is one replica of all data. */
-  readonly held: number;
-}
 
 /** TiKV's disks at the most data that the cluster can take. */
 export interface Room {
@@ -81,11 +68,6 @@ export function usedBytesAt(cluster: Description, { demand, scale }: FoundLimit)
   return Number((replicaBytes + stores * (work.perNode?.mid ?? 0)).toPrecision(6));
 }
 
-/** Returns how many replicas of all data these disks hold. */
-export function replicasOn(disks: readonly Disks[]): number {
-  return sum(disks.map(({ count, held }) => count * held));
-}
-
 /**
  * Returns the size that the data at a limit has in MySQL, in bytes. A measurement of the disks fits only the measure that
  * it was made with. Unless that is the size in MySQL, the estimate then starts from the space of one replica.
@@ -103,18 +85,4 @@ export function inMysql({ limit: { most }, demand, scale }: FoundLimit): Interva
       ? ((scale * work.amount(today, demand.subject.stores)) / work.copies) * dataPerDiskByte[end]
       : most[end];
   return lazyInterval((end) => Number((dataAt(end) / dataPerByteOf('innodbSize')).toPrecision(4)));
-}
-
-function disksIn(situation: Situation): Disks[] {
-  return rowsOf(situation, 'disk-space').flatMap(({ group, pool, users }) => {
-    const stores = users.filter(({ component }) => component === 'tikv');
-    if (stores.length === 0 || pool.capacity === undefined) return [];
-    return {
-      group,
-      count: group.count * stores.length,
-      bytes: pool.capacity / stores.length,
-      otherBytes: pool.foreign / stores.length,
-      held: sum(stores.map(({ room }) => room)) / stores.length,
-    };
-  });
 }
