@@ -125,6 +125,7 @@ export class Desk {
       cwd: this.folder,
       env: { PATH: process.env.PATH, LC_ALL: 'C' },
       timeout: patienceMs,
+      maxBuffer: 64 * 1024 ** 2,
     });
     return { code: done.status, out: done.stdout.toString('utf8'), err: done.stderr.toString('utf8') };
   }
