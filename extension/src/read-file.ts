@@ -24,7 +24,7 @@ function throwWithSystemCode(error: unknown): never {
 }
 
 /** The `Disk` that uses VS Code's file system, so it works locally, on a remote machine and in the browser. */
-const workspaceDisk: Disk<Uri> = {
+export const workspaceDisk: Disk<Uri> = {
   stat: async (uri) => {
     const { type, size } = await workspace.fs.stat(uri).then(undefined, throwWithSystemCode);
     if (type & FileType.Directory) return { kind: 'folder', bytes: 0 };

@@ -69,9 +69,9 @@ describe('the measures of data', () => {
   });
 
   // One replica takes 1 TiB, and its Regions four times that: 4 × 1024 × 1024 MiB ÷ 256 MiB.
-  for (const plan of ['workload: { sizeOnDisk: 3 TiB }', 'observed: { storeUsed: 512 GiB }'])
-    it(`counts the Regions of ${plan} with the measured ratio`, () => {
-      const regions = opened(`version: v8.5.0\n${plan}`).demand.sheet.value('regions_count')?.mid ?? 0;
-      assert.ok(Math.abs(regions - 16_384) <= 1, `${regions}`);
-    });
+  it('counts the Regions of a size on disk with the measured ratio', () => {
+    const { sheet } = opened('version: v8.5.0\nworkload: { sizeOnDisk: 3 TiB }').demand;
+    const regions = sheet.value('regions_count')?.mid ?? 0;
+    assert.ok(Math.abs(regions - 16_384) <= 1, `${regions}`);
+  });
 });

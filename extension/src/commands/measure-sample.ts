@@ -1,7 +1,8 @@
 import { l10n, Uri, window, workspace } from 'vscode';
-import { decode } from '../../../server/src/files/decode';
+import { readText } from '../../../server/src/files/read-text';
 import type { SampleAction } from '../../../server/src/protocol/report-action';
 import { type ActionHost, Actions } from '../../webview/acts/actions';
+import { workspaceDisk } from '../read-file';
 
 /** The files travel to the server in one message. The command line reads dumps of any size as a stream. */
 const maxMegabytes = 32;
@@ -36,7 +37,9 @@ async function readFiles(uris: readonly Uri[]): Promise<NonNullable<SampleAction
         'The files have more than {0} MB. Choose fewer rows, or give the files to `regionwise import`.',
         maxMegabytes,
       );
-    const text = decode(await workspace.fs.readFile(uri));
+    const read = await readText(workspaceDisk, uri, maxMegabytes * 1e6);
+    if (read === undefined || 'unreadable' in read) return l10n.t('{0} cannot be read.', path);
+    const { text } = read;
     // Bytes that are no text all become U+FFFD, which would compress far too well.
     if (text.includes('\ufffd'))
       return l10n.t(

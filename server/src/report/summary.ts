@@ -87,7 +87,10 @@ export function tableBlock({ columns, rows }: Table, view: View, kind?: 'answer'
     index === 0
       ? html`<th scope="row"${align(index)}>${valueMarkup(item, view)}</th>`
       : html`<td${align(index)}${kind && html` data-column="${columns[index]?.title}"`}>${valueMarkup(item, view)}</td>`;
-  const headerCells = columns.map(({ title }, index) => html`<th scope="col"${align(index)}>${title}</th>`);
+  const headerCells = columns.map(({ title }, index) =>
+    // A screen reader would announce an empty header.
+    title === '' ? html`<td></td>` : html`<th scope="col"${align(index)}>${title}</th>`,
+  );
   return html`<table class="${kind}"><thead><tr>${headerCells}</tr></thead><tbody>${rows.map((row) => html`<tr>${row.map(cell)}</tr>`)}</tbody></table>`;
 }
 

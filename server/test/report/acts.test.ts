@@ -16,7 +16,7 @@ describe('the chips and the buttons of a report', () => {
     assert.match(rows[0] ?? '', /^Assumed: TiKV disk not checked ✎/);
     assert.deepEqual(
       rows.map((row) => row.split('✎').length - 1),
-      [3, 7],
+      [3, 8],
     );
   });
 

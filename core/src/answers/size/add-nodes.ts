@@ -96,7 +96,7 @@ function addServers({ root, scaleOutRoot }: Cluster, machines: readonly NewMachi
 }
 
 /** Returns an entry without TiUP's `offline`, so that the copy of a leaving store does not count as leaving. */
-function withoutOfflineMark(node: YamlNode | undefined): YamlNode | undefined {
+export function withoutOfflineMark(node: YamlNode | undefined): YamlNode | undefined {
   const map = asMap(node);
   return map === undefined || find(map, 'offline') === undefined
     ? node

@@ -22,7 +22,7 @@ import type { HoverContext } from './context';
 const memoryLimitPattern = /(?:resource_control\.memory_limit|(?:limits|requests|resources)\.memory)$/;
 
 /** Returns the target of a link that asks the user for a key of the plan. Only some editors can follow one. */
-export type AskLink = (key: string) => string;
+export type AskLink = (key: string | undefined) => string;
 
 /**
  * Returns a Markdown paragraph for each lens that has an explanation. A lens without an explanation adds its title to
@@ -48,9 +48,11 @@ export function figureParagraphs(
         ' — ',
       ),
     ),
-    ...figures.flatMap(({ reasons, measure }) => [
+    ...figures.flatMap(({ reasons, measures }) => [
       ...(reasons?.() ?? []).map((one) => reasonMarkdown(one, language, '&emsp;')),
-      ...(measure && askLink ? [`[${inlineMarkdown(measure.title)}](${askLink(measure.key)})`] : []),
+      ...(measures && askLink
+        ? [measures.map(({ key, title }) => `[${inlineMarkdown(title)}](${askLink(key)})`).join(' · ')]
+        : []),
     ]),
   ];
 }

@@ -41,8 +41,8 @@ export interface LensFigure {
   readonly explain?: () => string[];
   /** Returns the arithmetic of a count, or another table, for the hover. */
   readonly reasons?: () => Section[];
-  /** The question whose answer replaces an estimate in the hover, and the text of the link that asks it. */
-  readonly measure?: { readonly key: string; readonly title: string };
+  /** The links of the hover that replace an estimate. Each asks for a `key` of the plan, or else for a sample of rows. */
+  readonly measures?: readonly { readonly key?: string; readonly title: string }[];
 }
 
 /** Returns true if a figure has the status `failed` or `warning`. An unknown status does not count. */

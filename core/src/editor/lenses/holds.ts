@@ -17,6 +17,8 @@ import type { Section } from '../../present/summary';
 import type { LensContext, LensFigure } from './figure';
 
 const inAll = tr('All {count}: {figure}');
+const enterUsed = tr('Enter the used space');
+const measureRows = tr('Measure the size in MySQL from a sample of rows');
 
 /** The most nodes whose holdings are computed between two keystrokes. */
 const maxQuickNodes = 200;
@@ -50,7 +52,11 @@ export function holdingFigures(
       };
       if (estimate === undefined) return [figure];
       return [
-        { ...figure, reasons: () => roomSections(context) },
+        {
+          ...figure,
+          reasons: () => roomSections(context),
+          measures: [{ key: 'workload.data', title: format(enterUsed) }, { title: format(measureRows) }],
+        },
         { about: 'estimate', titles: [estimate], asks: 'workload.data' },
       ];
     });

@@ -47,6 +47,6 @@ function sizesOfTikv({ described, format, language }: LensContext): Pick<LensFig
   const isEstimated = workload.knowsData && workload.knowsQueries && !plan?.observed.cacheHitRate;
   return {
     reasons,
-    ...(isEstimated && { measure: { key: hitRateKey, title: format(messages.enterHitRate) } }),
+    ...(isEstimated && { measures: [{ key: hitRateKey, title: format(messages.enterHitRate) }] }),
   };
 }

@@ -3,6 +3,7 @@
  * divide its cache and its read threads. Source: TiDB documentation, hybrid-deployment-topology.
  */
 
+import { withoutOfflineMark } from '../../answers/size/add-nodes';
 import { recordMeasuredOn } from '../../answers/size/observed';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -166,7 +167,7 @@ function statusPortOf({ node }: Instance): number {
 
 /** Returns the entry of a new store: a copy of the machine's first store, with its own ports and folders. */
 function storeLines({ like, port, statusPort, mount, numaNode }: NewStore, isFlow: boolean): string[] {
-  const map = asMap(like.node);
+  const map = asMap(withoutOfflineMark(like.node));
   const dataDir = `${mount.replace(/\/$/, '')}/tikv-${port}`;
   const own = { port, status_port: statusPort, data_dir: stringText(dataDir) };
   const [oldPort, oldDataDir] = [String(like.port?.value), dataDirOf(like)];

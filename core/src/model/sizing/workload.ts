@@ -165,8 +165,7 @@ function statedData(
   }
   if (usedBytes === undefined) return undefined;
   const value = times(times(usedBytes.value, exactly(1 / copies)), dataPerDiskByte);
-  const keyBytes = keyBytesOf(value, 'sizeOnDisk');
-  return { value, source: sourceOf(usedBytes), template: assumptionTexts.dataFromUse, keyBytes };
+  return { value, source: sourceOf(usedBytes), template: assumptionTexts.dataFromUse };
 }
 
 /** Returns what Regions count beyond the `data` that was estimated from a measure. */

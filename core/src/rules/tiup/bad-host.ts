@@ -17,7 +17,9 @@ export const badHost: Rule = {
     const at = writtenScalarAt(node, 'host');
     const problem = at === undefined ? undefined : hostProblemOf(at.text);
     if (at === undefined || problem === undefined) return;
-    yield { at, template: messages[problem], args: { host: at.text }, fixes: bareHostFix(at) };
+    // A resolver may read such an address as its writer meant it.
+    const severity = problem === 'zero' ? 'warning' : 'error';
+    yield { at, severity, template: messages[problem], args: { host: at.text }, fixes: bareHostFix(at) };
   }),
 };
 

@@ -218,3 +218,11 @@ pd_servers: [{ host: pd }]\ntikv_servers:\n${stores.join('')}`;
       assert.match(result.ok ? '' : render(result.problem, 'en'), /YAML anchor/);
     });
 });
+
+describe('a new store that is copied from a leaving one', () => {
+  const text = `pd_servers: [{ host: pd }]\ntidb_servers: [{ host: db }]
+tikv_servers:\n${[1, 2, 3, 4].map((n) => `  - host: kv${n}\n${n === 1 ? '    offline: true\n' : ''}`).join('')}`;
+  for (const edit of ['add 2 tikv', 'stores-per-machine 2'])
+    it(`does not get TiUP’s mark: ${edit}`, () =>
+      assert.equal(textOf(edited([{ path: 'topology.yaml', text }], edit)).split('offline').length, 2));
+});

@@ -1,7 +1,7 @@
 /** This module builds the hover from independent parts, each of which explains one kind of thing under the cursor. */
 
 import type { CancellationToken, Hover, HoverParams, Position } from 'vscode-languageserver';
-import { absolute, type Place, sanitize, tr, translate } from '#core/base';
+import { absolute, type Place, sanitize, translate } from '#core/base';
 import {
   figureParagraphs,
   hoverContextAt,
@@ -19,7 +19,7 @@ import { toRange } from '../convert';
 import type { OpenDocument } from '../documents/document';
 import { answerWhenIdle } from '../idle-answer';
 import { verdictLines } from '../lenses/cluster-row';
-import { clustersWithSectionsIn, sectionFigures } from '../lenses/sizing';
+import { askArguments, clustersWithSectionsIn, sectionFigures } from '../lenses/sizing';
 import { messages } from '../messages';
 import { languageOf, type Session } from '../session';
 import { findingHover } from './finding';
@@ -155,8 +155,6 @@ function sizingHover(session: Session, document: OpenDocument, position: Positio
     : [[...paragraphs, ...reportLink(session, document, 'capacity')].join('\n\n')];
 }
 
-const measureTitle = tr('Measure the size in MySQL from a sample of rows');
-
 /** Explains the sizing figures of the sections that start on the cursor's line. */
 function sectionParagraphs(session: Session, document: OpenDocument, { line }: Position): string[] {
   const { analysis, lines } = session.documents.read(document);
@@ -171,14 +169,7 @@ function sectionParagraphs(session: Session, document: OpenDocument, { line }: P
     .flatMap((cluster) =>
       sectionFigures(analysis, cluster, document, language)
         .filter(({ section }) => isOnCursorLine(section.key))
-        .flatMap(({ figures }) => [
-          ...figureParagraphs(figures, language, askLink(session, document, cluster)),
-          ...(session.client.runsCommands && figures.some(({ about }) => about === 'estimate')
-            ? [
-                `[${translate(measureTitle, language)}](${commandUri(commands.measureSample, document.uri, clusterId(cluster))})`,
-              ]
-            : []),
-        ]),
+        .flatMap(({ figures }) => figureParagraphs(figures, language, askLink(session, document, cluster))),
     );
 }
 
@@ -198,10 +189,13 @@ function reportLink(session: Session, { uri }: OpenDocument, tab: 'capacity' | '
   return [`[${translate(title, languageOf(session, uri))}](${commandUri(commands.showReport, uri, tab)})`];
 }
 
-/** Returns the links that ask for a key of the cluster's plan, or undefined if the client does not run commands. */
+/** Returns the links that ask for a key of the plan or for a sample of rows, or undefined if the client does not run commands. */
 function askLink(session: Session, { uri }: OpenDocument, cluster: Cluster) {
   return session.client.runsCommands
-    ? (key: string) => commandUri(commands.sizeCluster, uri, key, clusterId(cluster), 'alone')
+    ? (key: string | undefined) =>
+        key === undefined
+          ? commandUri(commands.measureSample, uri, clusterId(cluster))
+          : commandUri(commands.sizeCluster, ...askArguments(uri, key, cluster))
     : undefined;
 }
 

@@ -42,7 +42,7 @@ export function sizingLensRows(session: Session, document: OpenDocument, reading
           command:
             asks === undefined
               ? command
-              : { command: commands.sizeCluster, arguments: [uri, asks, clusterId(cluster), 'alone'] },
+              : { command: commands.sizeCluster, arguments: askArguments(uri, asks, cluster) },
           // The end of this lens may be cut off, so that the lens before it keeps the room for its assumption.
           ...((about === 'memory' || about === 'estimate') && { isSpare: true as const }),
           ...(index === 0 && note && { note: { ...note, linesAbove: 0 } }),
@@ -50,6 +50,11 @@ export function sizingLensRows(session: Session, document: OpenDocument, reading
       }),
     );
   });
+}
+
+/** Returns the arguments of the command that asks for a key. The data is asked in the form, which offers its measures. */
+export function askArguments(uri: string, key: string, cluster: Cluster): string[] {
+  return [uri, key, clusterId(cluster), ...(key === 'workload.data' ? [] : ['alone'])];
 }
 
 /** Returns the clusters that have sections in a file. A TidbMonitor may be in a separate file. */
