@@ -25,7 +25,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
   /** Returns a pattern for a text that the tutorial must quote. The editor draws other spaces than the page has. */
   const quoted = (text: string) => {
     assert.ok(guide.includes(text), `The tutorial does not say: ${text}`);
-    return new RegExp(text.replace(/[.?|]/g, '\\$&').replaceAll(' ', '\\s*'));
+    return new RegExp(text.replace(/[.?|()]/g, '\\$&').replaceAll(' ', '\\s*'));
   };
   const lens = (hasText: string) => page.locator('.codelens-decoration a', { hasText }).first();
   const panel = () => workbench.webview().locator('.panel.open');

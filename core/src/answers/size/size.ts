@@ -50,6 +50,7 @@ import { forecastOf, growthOf } from './growth';
 import { headroomOf } from './headroom';
 import { holdingsOf } from './holds/holdings';
 import { holdsOf } from './holds/holds';
+import { roomOf } from './holds/room';
 import { lastingShareOf, safeCountsOf } from './lasting';
 import { limitCurve } from './limit-curve';
 import { measureNext } from './measure-next';
@@ -247,7 +248,10 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
       problem || unread
         ? []
         : rendered<SizeResult['measureNext']>(measureNext(described, needs, horizon), language),
-    headroom: () => ({ ...headroomOf(described) }),
+    headroom: () => {
+      const { data, qps } = headroomOf(described);
+      return { data: data && { ...data, fill: roomOf(described)?.fill ?? 0 }, qps };
+    },
     holds: () => rendered<SizeResult['holds']>(holdsOf(described), language),
     memorySizes: () => memorySizesOf(described, orders, horizon),
     figures,

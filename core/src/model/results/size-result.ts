@@ -179,6 +179,8 @@ export interface HeadroomLimit {
   readonly today: number | null;
   readonly component: Component;
   readonly resource: Resource;
+  /** For the data: the used fraction of the fullest TiKV disk at the limit, with all nodes up. */
+  readonly fill?: number;
 }
 
 /** The duration of a backup or a restore of the data at the horizon, or of the first import of today's data. */

@@ -49,10 +49,10 @@ export function headroomNotes(result: SizeResult, language: Language): Value[] {
     return [{ text: format(messages.sentence, { due: exhaustedText(data) }) }];
   const limitTexts: string[] = [];
   if (data !== null && data.most.mid > 0) {
-    const fill = data.component === 'tikv' && data.resource === 'disk-space' ? result.holds.fill : null;
+    const fill = data.component === 'tikv' && data.resource === 'disk-space' ? data.fill : undefined;
     const most = dataRange(data.most, dataUnit);
     limitTexts.push(
-      fill === null
+      fill === undefined
         ? format(messages.data, { most, ...namesOf(data) })
         : format(messages.disks, { most, fill: printShare(fill) }),
     );

@@ -1,14 +1,17 @@
 /** Builds the table of the room for data, which the terminal, the tab *Capacity* and the hover show alike. */
 
+import { lazyFields, withFields } from '../../base/collections/lazy-fields';
+import { once } from '../../base/collections/remembered';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { printBytes, printBytesRange, printMostBytes, printShare } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
-import type { QuickSizeResult } from '../../model/results/size-result';
+import type { QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import type { Section } from '../summary';
 import { leftColumn } from './parts';
 
 const messages = {
   title: tr('Keep the fullest disk below {fill}'),
+  together: tr('These figures are for all TiKV together.'),
   onDisk: tr('On TiKV’s disks'),
   mysql: tr('In MySQL'),
   withRoom: tr('With room for a repair'),
@@ -51,5 +54,27 @@ export function roomSection(
         rows,
       },
     },
+  ];
+}
+
+/** Works like `roomSection` for a section that is folded, so that its figures are computed only if it is shown. */
+export function foldedRoomSection(result: SizeResult, language: Language): Section[] {
+  const { fill } = result.headroom.data ?? {};
+  if (!fill) return [];
+  const format = formatIn(language);
+  const section = once(() => roomSection(result, language)[0]);
+  const head = {
+    id: 'room',
+    title: format(messages.title, { fill: printShare(fill) }),
+    text: format(messages.together),
+  };
+  return [
+    withFields(
+      head,
+      lazyFields({
+        items: () => [section()?.text ?? ''],
+        table: () => section()?.table ?? { columns: [], rows: [] },
+      }),
+    ),
   ];
 }

@@ -48,7 +48,7 @@ import { basisSection, shortageSections } from './size-basis';
 import { budgetSection, componentName } from './size-budgets';
 import { headroomNotes, holdingSection } from './size-headroom';
 import { comparisonSection, horizonMonthsOf, sizeLines } from './size-lines';
-import { roomSection } from './size-room';
+import { foldedRoomSection, roomSection } from './size-room';
 import { needsTable } from './size-table';
 
 const messages = {
@@ -168,7 +168,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
           : [],
       ),
       holdingSection(result, language),
-      ...(result.holdings ? [] : roomSection(result, language)),
+      ...(result.holdings ? [] : foldedRoomSection(result, language)),
       nodeSection(result.needs, language),
       ...memory.sections,
       budgetSection(result, months, language),

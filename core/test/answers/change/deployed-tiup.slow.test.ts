@@ -85,7 +85,7 @@ table('a move from one zone to three', [
     oneZone,
     threeZones,
     [
-      'before: The location of 10.0.1.12:20160 and 10.0.1.13:20160 is zone=z1',
+      'before: The location of 10.0.1.12:20160 and 10.0.1.13:20160 is assumed to be zone=z1',
       '10.0.1.12:20160)" zone z1',
       '10.0.1.12:20160)" host 10.0.1.12',
       '10.0.1.13:20160)" zone z1',

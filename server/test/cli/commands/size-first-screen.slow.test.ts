@@ -36,7 +36,8 @@ describe('the first screen of size', () => {
       assert.ok(Object.values(Object.getOwnPropertyDescriptors(whole)).every((field) => 'value' in field));
       const lazy = sizeLazily(files, {});
       assert.ok(lazy.ok);
-      for (const key of ['figures', 'lasts', 'holds']) {
+      // Without a workload, what the nodes hold is the answer.
+      for (const key of ['figures', 'lasts', ...(whole.holdings ? [] : ['holds'])]) {
         assert.ok(Object.getOwnPropertyDescriptor(lazy.result, key)?.get, `${key} was computed`);
         Object.defineProperty(lazy.result, key, { get: () => assert.fail(`${key} was read`) });
       }

@@ -52,8 +52,12 @@ describe('language server: a line of lenses has at most 70 columns before those 
       assert.deepEqual(
         lines.filter(
           (line) =>
-            width(line.replace(/ \| (?:Report|报告|Memory: .*|内存：.*)(?: \| .*)?$/, '')) > 70 ||
-            /\(none\)|See the report|详见报告/.test(line),
+            width(
+              line.replace(
+                / \| (?:Report|报告|[^|]* in MySQL|相当于 MySQL[^|]*|Memory: .*|内存：.*)(?: \| .*)?$/,
+                '',
+              ),
+            ) > 70 || /\(none\)|See the report|详见报告/.test(line),
         ),
         [],
         uri,

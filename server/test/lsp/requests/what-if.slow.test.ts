@@ -40,7 +40,7 @@ describe('language server: What if', () => {
     });
 
   const rows: readonly [wanted: object, expected: RegExp][] = [
-    [{}, /^▲ Add 3 TiKV .*now.*Data 2 TB.*TiKV − 6 \+.*Role Has Needs/],
+    [{}, /^▲ Add 3 TiKV .*now.*Data before compression 2 TB.*TiKV − 6 \+.*Role Has Needs/],
     [
       { tikv: 9 },
       /^▲ 9 TiKV would last until .*in the files is too small today.*overcommitted.*\+2,190 USD a month\..*TiKV 9 .*Fullest TiKV disk.*6 TiKV 9 TiKV/,
@@ -50,7 +50,10 @@ describe('language server: What if', () => {
       /^✕ The data does not fit on the disks Add \d+ TiKV, starting now.*too small.*Storage: 8 TB/,
     ],
     [{ growth: 0 }, /the files 6 TiKV/],
-    [{ tiflash: 2 }, /^✕ These values cannot be tried The cluster has no value “tiflash”\. Data 2 TB/],
+    [
+      { tiflash: 2 },
+      /^✕ These values cannot be tried The cluster has no value “tiflash”\. Data before compression 2 TB/,
+    ],
     [{ colour: 1 }, /^`colour` cannot be changed/],
     [{ data: 'lots' }, /^The value of `data` must be a number/],
     [{ qps: -1 }, /^The value of `qps` must be a number/],
@@ -141,7 +144,7 @@ describe('language server: What if', () => {
   it('plans the change of a TidbCluster whose plan is created by the same edit', async () => {
     const text = readFileSync('samples/kubernetes/tidb-cluster.yaml', 'utf8');
     const uri = client.openAt('file:///what-if-k8s/tidb-cluster.yaml', text);
-    assert.match(await shown(uri, {}), /Data \? QPS \? Growth \?/);
+    assert.match(await shown(uri, {}), /Data before compression \? QPS \? Growth \?/);
     const answer = await apply(uri, { tidb: 6, data: 1e11 });
     assert.ok('edit' in answer, JSON.stringify(answer));
     const change = await client.request<ChangeAnswer>('regionwise/change', { uri, rollout: answer.rollout });
