@@ -42,18 +42,21 @@ export function figureParagraphs(
     if (text === '' && last !== undefined) last.titles.push(title);
     else paragraphs.push({ titles: [title], text });
   }
+  const details = ({ reasons, measures }: LensFigure) => [
+    ...(reasons?.() ?? []).map((one) => reasonMarkdown(one, language, '&emsp;')),
+    ...(measures && askLink
+      ? [measures.map(({ key, title }) => `[${inlineMarkdown(title)}](${askLink(key)})`).join(' · ')]
+      : []),
+  ];
   return [
+    // A hover shows about ten lines without scrolling, so the room for data comes before its arithmetic.
+    ...figures.filter(({ about }) => about === 'data').flatMap(details),
     ...paragraphs.map(({ titles, text }) =>
       [`**${inlineMarkdown(titles.join(' · '))}**`, ...(text === '' ? [] : [inlineMarkdown(text)])].join(
         ' — ',
       ),
     ),
-    ...figures.flatMap(({ reasons, measures }) => [
-      ...(reasons?.() ?? []).map((one) => reasonMarkdown(one, language, '&emsp;')),
-      ...(measures && askLink
-        ? [measures.map(({ key, title }) => `[${inlineMarkdown(title)}](${askLink(key)})`).join(' · ')]
-        : []),
-    ]),
+    ...figures.filter(({ about }) => about !== 'data').flatMap(details),
   ];
 }
 
