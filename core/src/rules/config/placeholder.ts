@@ -1,8 +1,9 @@
 /** Reports values such as `<the number of cores>`, which an example leaves for its reader to fill in. */
 
+import { remembered } from '../../base/collections/remembered';
 import { message, type Template, tr } from '../../base/messages/message';
-import type { Place, ScalarNode } from '../../base/text/tree/node';
-import { scalarsWhere } from '../../base/text/tree/walk';
+import type { Place, ScalarNode, YamlNode } from '../../base/text/tree/node';
+import { asMap, entries, scalarsWhere } from '../../base/text/tree/walk';
 import { isBlank } from '../../base/text/yaml/templates';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { configMapsOf } from '../../input/config/maps';
@@ -42,15 +43,18 @@ export const placeholder: Rule = {
           ...cluster.kubernetes.podSets.map(({ spec }) => spec),
           ...configMapsOf(cluster).map(({ map }) => map),
         ]
-      : [cluster.root];
-    const blanks = new Set(
-      [...new Set(roots)].flatMap((root) => scalarsWhere(root, ({ text }) => isBlank(text))),
-    );
+      : entries(asMap(cluster.root)).flatMap(({ value }) =>
+          value?.kind === 'sequence' ? value.items : value,
+        );
+    const blanks = new Set([...new Set(roots)].flatMap((root) => (root ? blanksIn(root) : [])));
     if (blanks.size === 0) return;
     const reported = reportedElsewhere(cluster);
     for (const at of blanks) if (!reported.has(at)) yield violationOf(cluster, context, at);
   },
 };
+
+/** Most entries of a long file keep their nodes between two keystrokes, so each is searched only once. */
+const blanksIn = remembered((node: YamlNode) => scalarsWhere(node, ({ text }) => isBlank(text)));
 
 /** Returns the values that `tiup/blank-address` and `tiflash/s3-placeholder` report. */
 function reportedElsewhere(cluster: Cluster): Set<Place | undefined> {

@@ -74,7 +74,7 @@ main:not([data-stale=files]) [data-kept=outdated] :is([data-part=result], [role=
 @container (min-width: 900px) { .tried-bars { display: grid; grid-template-columns: 1fr 1fr; gap: 0 24px; } }
 @container (max-width: 760px) { .slider .reading s { display: none; } .what-if > header { min-height: 108px; } }
 @container (max-width: 600px) { .controls details .steppers { grid-template-columns: repeat(2, minmax(0, 1fr)); } }
-@container (max-width: 760px) { .sliders { grid-template-columns: minmax(0, 2.5fr) minmax(0, 1fr) minmax(0, 1.5fr); } }
+@container (max-width: 760px) { .sliders { grid-template-columns: minmax(0, 2.2fr) minmax(0, 1fr) minmax(0, 1.7fr); } }
 @container (max-width: 440px) {
   .sliders { grid-template-columns: minmax(0, 1fr); }
   .steppers { grid-template-columns: repeat(2, minmax(0, 1fr)); }

@@ -27,7 +27,7 @@ export function isTemplate(text: string): boolean {
 
 /** Returns whether a value is an instruction in angle brackets, such as `<the number of cores>`, which no program replaces. */
 export function isBlank(text: string): boolean {
-  return /^<.*>$/.test(text) && !isTemplate(text);
+  return text.startsWith('<') && /^<.*>$/.test(text) && !isTemplate(text);
 }
 
 /** Returns whether a text has a template's loop or condition, so that it is unknown which lines the rendered file has. */
