@@ -36,7 +36,7 @@ export function withMemoryAdvice(
 }
 
 /** Returns the table of the sizes for the hover, and its link to the measurement that would replace the estimate. */
-function sizesOfTikv({ described, format, language }: LensContext): Pick<LensFigure, 'reasons' | 'measure'> {
+function sizesOfTikv({ described, format, language }: LensContext): Pick<LensFigure, 'reasons' | 'measures'> {
   const { plan, workload } = described.demand.subject;
   const reasons = () => {
     const { orders } = sizingForLenses(described);
