@@ -83,8 +83,9 @@ describe('import --prometheus', () => {
   it('finds the peak, its mix, the machines and the growth, and size accepts the plan', async () => {
     const { values, warnings, nodes } = await measure('prod', '--pd', pd.url);
     assert.deepEqual(values, {
-      'workload.data': '2 TB',
-      'workload.growth': '10 GB/day',
+      'workload.sizeOnDisk': '1.5 TB',
+      // 7.5 GB on disk are 7.5 / 3 replicas / (0.4 × 1.11) = 5.63 GB before compression.
+      'workload.growth': '5.63 GB/day',
       'workload.qps': '12000',
       'workload.reads': '70 %',
       'workload.connections': '900',
@@ -121,14 +122,13 @@ describe('import --prometheus', () => {
     assert.notEqual(size.code, 2, size.err);
   });
 
-  it('names a gap, fits across it, and takes the growth from the disks without PD’s metrics', async () => {
+  it('names a gap, fits across it, and measures the data without PD’s metrics', async () => {
     const { values, warnings } = await measure('gaps');
-    // 10 GB a day are 3.65 TB a year, of 2 TB.
-    assert.match(values['workload.growth'], /^18[23] %\/year$/);
+    // This cluster has two replicas, and a plan states the size of three.
+    assert.equal(values['workload.growth'], '8.45 GB/day');
     assert.equal(values['workload.qps'], '12000');
-    assert.equal(values['workload.data'], undefined);
+    assert.equal(values['workload.sizeOnDisk'], '2.25 TB');
     assert.match(warnings.join('\n'), /no data on queries for 12(\.\d)? h/);
-    assert.match(warnings.join('\n'), /no data for pd_scheduler_store_status, so workload.data/);
   });
 
   it('escapes a name in PromQL, and fits no growth to a single day', async () => {
@@ -157,7 +157,7 @@ describe('import --prometheus', () => {
 
   for (const [cluster, growth, warning] of [
     ['replicas', undefined, /data size covers only 2\d.* h.*It takes a week/],
-    ['prod', '10 GB/day', /^$/],
+    ['prod', '5.63 GB/day', /^$/],
   ] as const) {
     it(`fits ${growth ?? 'no growth'} to what “${cluster}” has of ten years`, async () => {
       const { values, warnings } = await measure(cluster, '--days', '3650');

@@ -3,6 +3,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { type Language, render, tr, translate } from '../../base/messages/message';
 import { commentLine, type EditValue, flowText, stringText } from '../../base/text/edit/render';
+import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import type { ImportedNode, Measurement } from '../../input/import/inventory';
 import { hostAndPort, isTombstoneNode, type MergedImport } from './merge';
 import { machineOf } from './shares';
@@ -30,15 +31,11 @@ export function planFile(merged: MergedImport, sources: string, language: Langua
     ...roles.map(({ path, value }) => ({ path, text: `${value} ${sourceComment}` })),
   ];
   const uniqueRows = [...groupBy(rows, ({ path }) => path.join('.')).values()].map(([first]) => first);
-  const tableLines = merged.tables.length === 0 ? [] : workloadLines(merged.tables, language);
+  // A plan may give the size of the data only once, and a measurement outranks the estimate from the tables.
+  const isMeasured = merged.measured.some(({ key }) => sizeKeys.includes(key));
+  const tableLines = workloadLines(merged.tables, language, isMeasured);
   const isOfWorkload = ({ path }: Row) => path[0] === 'workload';
-  // A plan may give the size of the data only once. If the lines for the tables give it, a measured size is dropped.
-  const hasSize = tableLines.some((line) => /^ {2}(?:data|innodbSize):/.test(line));
-  const repeatsDataSize = ({ path }: Row) => hasSize && path[1] === 'data';
-  const workload = nestedLines(
-    uniqueRows.filter((row) => isOfWorkload(row) && !repeatsDataSize(row)),
-    0,
-  );
+  const workload = nestedLines(uniqueRows.filter(isOfWorkload), 0);
   return [
     commentLine(translate(messages.about, language)),
     ...(merged.version === undefined ? [] : [`version: ${stringText(merged.version)} ${sourceComment}`]),

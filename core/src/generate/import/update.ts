@@ -2,7 +2,7 @@
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { checkedText } from '../../base/text/edit/checked-edits';
-import { applyEdits, setPath } from '../../base/text/edit/edit';
+import { applyEdits, replaceScalar, setPath } from '../../base/text/edit/edit';
 import { isJson } from '../../base/text/edit/keep-json';
 import { parseFile } from '../../base/text/parse';
 import type { Edit, Pair, ParsedFile, YamlNode } from '../../base/text/tree/node';
@@ -35,7 +35,9 @@ const cpuKeys = ['observed.qps', 'observed.tidbCpu', 'observed.tikvCpu'];
  * together. The update skips a key if the user has set one of its tied keys.
  */
 const tiedKeys: Readonly<Record<string, readonly string[]>> = {
-  'workload.data': sizeKeys,
+  'workload.sizeOnDisk': sizeKeys,
+  // A growth in bytes is converted from the size on disk, so it would not fit another measure.
+  'workload.growth': sizeKeys.filter((key) => key !== 'workload.sizeOnDisk'),
   'observed.cacheHitRate': ['observed.blockCaches'],
   'workload.reads': ['workload.statements'],
   'hardware.tikv.disk': ['hardware.tikv.disks'],
@@ -60,7 +62,8 @@ export function updatePlan(path: string, oldText: string, newText: string): Plan
     return message(messages.notYaml, { path });
   const changes: PlanUpdate['changes'][number][] = [];
   const warnings: Message[] = [];
-  let text = oldText;
+  let text = withSizeOnDisk(oldText, newText);
+  const renamedText = text;
   for (const key of keysOf(parseFile(path, newText).documents[0]?.root)) {
     const measured = measuredAt(newText, key);
     if (measured === undefined) continue;
@@ -74,7 +77,7 @@ export function updatePlan(path: string, oldText: string, newText: string): Plan
     const isStale = (tiedKey: string) =>
       measuredAt(text, tiedKey) !== undefined && measuredAt(newText, tiedKey) === undefined;
     const blockingKey =
-      tied.map((tiedKey) => userWrittenKey(oldText, tiedKey)).find(Boolean) ?? tied.find(isStale);
+      tied.map((tiedKey) => userWrittenKey(renamedText, tiedKey)).find(Boolean) ?? tied.find(isStale);
     const old = measuredAt(text, key);
     const file = parseFile(path, text);
     const block = { path, text, start: 0 };
@@ -92,6 +95,21 @@ export function updatePlan(path: string, oldText: string, newText: string): Plan
     text = updated.result;
   }
   return { text, changes, warnings };
+}
+
+/**
+ * Renames a measured `workload.data` if the new import has a size on disk to put there. Releases up to 0.5.0 wrote
+ * PD's size of the Regions under that key.
+ */
+function withSizeOnDisk(oldText: string, newText: string): string {
+  const key = pairsTo(oldText, 'workload.data')[1]?.key;
+  const isOnlySize = sizeKeys.filter((one) => pairsTo(oldText, one).length === 2).length === 1;
+  return key &&
+    isOnlySize &&
+    measuredAt(oldText, 'workload.data') &&
+    measuredAt(newText, 'workload.sizeOnDisk')
+    ? applyEdits(oldText, replaceScalar(key, 'sizeOnDisk'))
+    : oldText;
 }
 
 /** Returns the dotted keys of all scalars in block maps, such as `workload.qps`. */

@@ -53,8 +53,15 @@ const maxListedTables = 500;
 /** The maximum number of table names in one warning. */
 const maxNamedTables = 5;
 
-/** Returns the YAML lines below `workload:`, and then the `formulas` that belong to them. Empty if there are no tables. */
-export function workloadLines(tables: readonly ImportedTable[], language: Language): string[] {
+/**
+ * Returns the YAML lines below `workload:`, and then the `formulas` that belong to them. Empty if there are no tables.
+ * If the size `isMeasured`, the lines only list the tables.
+ */
+export function workloadLines(
+  tables: readonly ImportedTable[],
+  language: Language,
+  isMeasured = false,
+): string[] {
   if (tables.length === 0) return [];
   const format = formatIn(language);
   const bytes = tables.map(logicalBytes);
@@ -65,8 +72,8 @@ export function workloadLines(tables: readonly ImportedTable[], language: Langua
   const isInnodb =
     sampled === 0 &&
     sizedTables.every(({ countedBy, dataBytes }) => countedBy === 'innodb' && dataBytes !== undefined);
-  if (totalBytes.mid === 0) lines.push(`# ${format(messages.noSize)}`);
-  else {
+  if (!isMeasured && totalBytes.mid === 0) lines.push(`# ${format(messages.noSize)}`);
+  if (!isMeasured && totalBytes.mid > 0) {
     const source = isInnodb ? messages.innodb : sampled > 0 ? messages.sampled : messages.estimated;
     lines.push(`# ${format(source, { sampled, count: tables.length })}`);
     if (sizedTables.length < tables.length)
@@ -85,7 +92,10 @@ export function workloadLines(tables: readonly ImportedTable[], language: Langua
     );
   }
   lines.push('tables:', ...largestFirst(tables).slice(0, maxListedTables).map(tableLine));
-  return [...lines.map((line) => `  ${line}`), ...(isInnodb ? [] : compressionLines(tables, language))];
+  return [
+    ...lines.map((line) => `  ${line}`),
+    ...(isInnodb || isMeasured ? [] : compressionLines(tables, language)),
+  ];
 }
 
 /** Returns the plan's `formulas`, unless the tables compress as sizing assumes anyway. */

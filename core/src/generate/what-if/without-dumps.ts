@@ -10,6 +10,7 @@ import { stringText } from '../../base/text/edit/render';
 import { isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
 import type { PlanEntry } from '../../input/formats/plan/entries';
+import { dataPerByteOf } from '../../input/formats/plan/other-sizes';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { measuredOtherBytes } from '../../model/description/store-disks';
 import type { DescribedStore } from '../../model/description/stores';
@@ -120,11 +121,16 @@ function pairsOf(running: Description, described: Description): StorePair[] {
 
 /** Returns a plan entry (a key with its value) for each measured amount that is missing or different in the files. */
 function amountEntries(running: Description, stated: Description): PlanEntry[] {
-  const { measuredOn, copies } = stated.demand.subject;
+  const { measuredOn, copies, plan } = stated.demand.subject;
+  const kind = plan?.workload.dataFrom === 'sizeOnDisk' ? 'sizeOnDisk' : 'data';
   // The mean is written for the nodes and the copies to which the plan's other measurements refer.
   const storeCount = (measuredOn.tikv.count * copies) / measuredOn.copies;
   const amountsOf = ({ demand: { subject } }: Description) => [
-    { path: ['workload', 'data'], value: subject.workload.given.get('data')?.value.mid, print: dumpedSize },
+    {
+      path: ['workload', kind],
+      value: subject.workload.given.get('data')?.value.mid,
+      print: (bytes: number) => dumpedSize(bytes / dataPerByteOf(kind)),
+    },
     { path: ['observed', 'regions'], value: subject.measured.regions?.value.mid, print: String },
     {
       path: ['observed', 'storeUsed'],

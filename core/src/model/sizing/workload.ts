@@ -132,6 +132,15 @@ function statedData(
   regionBytes: number,
   copies: number,
 ): DataEstimate | undefined {
+  const fromUse = usedBytes && times(times(usedBytes.value, exactly(1 / copies)), dataPerDiskByte);
+  // A dump replaces a size on disk by the same measure, so that a growth in bytes keeps its meaning.
+  if (fromUse && usedBytes.isCounted && plan?.workload.dataFrom === 'sizeOnDisk')
+    return {
+      value: fromUse,
+      source: sources.counted,
+      template: assumptionTexts.dataCounted,
+      keyBytes: keyBytesOf(fromUse, 'sizeOnDisk'),
+    };
   if (dataBytes !== undefined) {
     return { value: exactly(dataBytes), source: sources.counted, template: assumptionTexts.dataCounted };
   }
@@ -163,9 +172,7 @@ function statedData(
     const value = times(regions.value, exactly(regionBytes));
     return { value, source: sourceOf(regions), template: assumptionTexts.dataFromRegions };
   }
-  if (usedBytes === undefined) return undefined;
-  const value = times(times(usedBytes.value, exactly(1 / copies)), dataPerDiskByte);
-  return { value, source: sourceOf(usedBytes), template: assumptionTexts.dataFromUse };
+  return fromUse && { value: fromUse, source: sourceOf(usedBytes), template: assumptionTexts.dataFromUse };
 }
 
 /** Returns what Regions count beyond the `data` that was estimated from a measure. */

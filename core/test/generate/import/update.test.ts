@@ -41,6 +41,17 @@ const cases: readonly (readonly [string, string, string, string?])[] = [
     `observed:\n  storeUsed: 9 GB\n  nodes:\n    tikv: 3 ${old}\n`,
     used,
   ],
+  [
+    'replaces PD’s size of the Regions by the size on disk',
+    `workload:\n  data: 4 TB ${old}\n  growth: 9 GB/day ${old}\n`,
+    `workload:\n  sizeOnDisk: 3 TB ${now}\n  growth: 5 GB/day ${now}\n`,
+    `workload:\n  sizeOnDisk: 3 TB ${now}\n  growth: 5 GB/day ${now}\n`,
+  ],
+  [
+    'keeps the growth beside another measure',
+    `workload:\n  data: 4 TB\n  growth: 9 GB/day ${old}\n`,
+    `workload:\n  growth: 5 GB/day ${now}\n`,
+  ],
   ['keeps a value without a comment', 'workload:\n  qps: 5\n', qps],
   ['keeps a value with another comment', 'workload:\n  qps: 5 # From sales, 2026-01-01\n', qps],
   ['keeps an interval', `workload:\n  qps: { low: 1, mid: 2, high: 3 } ${old}\n`, qps],
@@ -50,7 +61,7 @@ const cases: readonly (readonly [string, string, string, string?])[] = [
     'hardware:\n  tikv: &big\n    memory: 8 GiB\n  tidb: *big\n',
     `hardware:\n  tikv:\n    cpu: 4 ${now}\n`,
   ],
-  ['adds no second size', 'workload:\n  innodbSize: 1 TB\n', `workload:\n  data: 2 TB ${now}\n`],
+  ['adds no second size', 'workload:\n  innodbSize: 1 TB\n', `workload:\n  sizeOnDisk: 2 TB ${now}\n`],
   ['keeps the QPS of a CPU use of the user’s', `observed:\n  qps: 5 ${old}\n  tidbCpu: 10 %\n`, cpu],
   [
     'keeps the QPS of a CPU use that was not measured again',

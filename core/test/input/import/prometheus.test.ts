@@ -28,11 +28,12 @@ function surveyWith(
 }
 
 describe('measuring with Prometheus', () => {
+  // 10 GB on disk are 10 / 3 replicas / (0.4 × 1.11) = 7.51 GB before compression.
   for (const [name, gigabytesOn, growth, warning] of [
-    ['a straight line', (day: number) => 1000 + 10 * day, '10 GB/day'],
-    ['a spike of a day', (day: number) => 1000 + 10 * day + (day > 20 && day < 21 ? 900 : 0), '10 GB/day'],
+    ['a straight line', (day: number) => 1000 + 10 * day, '7.51 GB/day'],
+    ['a spike of a day', (day: number) => 1000 + 10 * day + (day > 20 && day < 21 ? 900 : 0), '7.51 GB/day'],
     ['no change', () => 1000, '0 %/year'],
-    ['a late bulk load', (day: number) => 1000 + 10 * day + (day > 28 ? 900 : 0), '10 GB/day', /unevenly/],
+    ['a late bulk load', (day: number) => 1000 + 10 * day + (day > 28 ? 900 : 0), '7.51 GB/day', /unevenly/],
     ['a cleanup', (day: number) => 1000 - day, undefined, /has shrunk/],
   ] as const) {
     it(`fits the growth of ${name}`, () => {

@@ -76,6 +76,8 @@ export function historyOf({
     add('tikv_server_cpu_cores_quota', { instance }, () => 16, day);
     add('tikv_store_size_bytes', { instance, type: 'used' }, (age) => bytes(age) / 4);
     current('tikv_store_size_bytes', { instance, type: 'capacity' }, 2048 * gib);
+    current('tikv_raftstore_region_count', { instance, type: 'leader' }, 7000);
+    current('tikv_raftstore_region_count', { instance, type: 'region' }, hasPd ? 21_020 : 14_000);
     machine(`10.0.${zone}.1`, 16);
     const store = { instance: '10.0.1.9:2379', address: `10.0.${zone}.1:20160`, store: String(zone) };
     if (hasPd)

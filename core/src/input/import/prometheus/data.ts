@@ -4,29 +4,27 @@
  */
 
 import { printBytes, printDuration } from '../../../base/units/print';
+import { dataPerByteOf, shownPerStatedByte } from '../../formats/plan/other-sizes';
 import { messages } from './messages';
 import { lastValue, type QuerySteps, type TimeSample } from './query';
 import { dateOf, daySeconds, type Survey } from './survey';
 
-const mib = 1024 ** 2;
 /** The number of steps into which a query of the history is divided. */
 const maxSteps = 240;
-const storeStatusMetric = 'pd_scheduler_store_status';
 const storeSizeMetric = 'tikv_store_size_bytes';
 
-/** Measures `workload.data`, `workload.growth`, `observed.regions` and `observed.storeUsed`. */
+/** Measures `workload.sizeOnDisk`, `workload.growth`, `observed.regions` and `observed.storeUsed`. */
 export function* measureData(survey: Survey): QuerySteps<void> {
-  // The logical size is the size of one copy before compression. It equals the sum of PD's leader sizes, which are in
-  // MiB. `max` removes the duplicate series that a former PD leader still reports.
-  const logicalBytesQuery = `sum(max by (store) (${survey.select(storeStatusMetric, { type: 'leader_size' })})) * ${mib} > 0`;
   const usedBytesQuery = survey.deduplicated(survey.select(storeSizeMetric, { type: 'used' }));
   // Since v8.5.5, PD reports the leaders of each store. Before, it reported their total without the label `store`
   // (tikv/pd, pkg/statistics/store_collection.go). Each PD is summed alone, because during an upgrade a former leader
   // may still show the other form.
   const leaders = survey.select('pd_cluster_status', { type: 'leader_count' });
   const regionCountQuery = `max(sum by (instance) (max by (instance, store) (${leaders})))`;
+  const usedPerStatedByte = shownPerStatedByte('sizeOnDisk', yield* replicasOf(survey));
+  const sizeQuery = `sum(${usedBytesQuery}) / ${usedPerStatedByte} > 0`;
   const measurements = [
-    ['workload.data', logicalBytesQuery, storeStatusMetric, printBytes],
+    ['workload.sizeOnDisk', sizeQuery, storeSizeMetric, printBytes],
     ['observed.regions', regionCountQuery, 'pd_cluster_status', String],
     ['observed.storeUsed', `avg(${usedBytesQuery})`, storeSizeMetric, printBytes],
   ] as const;
@@ -35,11 +33,19 @@ export function* measureData(survey: Survey): QuerySteps<void> {
     if (value > 0) survey.add(key, print(value), messages.metric, { metric });
     else survey.warn(messages.noMetric, { metric, key });
   }
-  const logicalHistory = yield* historyOf(logicalBytesQuery, survey);
-  const history = logicalHistory ?? (yield* historyOf(`sum(${usedBytesQuery}) > 0`, survey));
+  const history = yield* historyOf(sizeQuery, survey);
   if (history === undefined)
     survey.warn(messages.noMetric, { metric: storeSizeMetric, key: 'workload.growth' });
-  else addGrowth(survey, history, logicalHistory !== undefined);
+  else addGrowth(survey, history);
+}
+
+/** Returns the mean number of replicas that a Region has on TiKV, or 0 if that is unknown. */
+function* replicasOf(survey: Survey): QuerySteps<number> {
+  const countOf = (type: string) =>
+    `sum(${survey.deduplicated(survey.select('tikv_raftstore_region_count', { type }))})`;
+  // The rounding hides the replicas that are just moving.
+  const query = `round(${countOf('region')} / (${countOf('leader')} > 0), 0.1)`;
+  return lastValue((yield { query, time: survey.now })[0]) ?? 0;
 }
 
 interface History {
@@ -68,11 +74,8 @@ function* historyOf(query: string, { start, now }: Survey): QuerySteps<History |
   }
 }
 
-/**
- * Records `workload.growth`. If the history has logical sizes, the growth is in bytes per day. If it has bytes on disk,
- * the growth is in percent per year, because bytes in a plan are always logical.
- */
-function addGrowth(survey: Survey, { samples, step }: History, isLogical: boolean): void {
+/** Records `workload.growth` from a history of the size on disk. A plan states a growth in bytes before compression. */
+function addGrowth(survey: Survey, { samples, step }: History): void {
   // Count the time from the first to the last sample, plus one step. That extra step is capped at an hour, so that a
   // single sample with a long step does not pass as a long history.
   const coveredSeconds = (samples.length - 1) * step + Math.min(step, 3600);
@@ -87,11 +90,9 @@ function addGrowth(survey: Survey, { samples, step }: History, isLogical: boolea
     return;
   }
   const growthText =
-    isLogical && slope > 0
-      ? `${printBytes(slope * daySeconds)}/day`
-      : `${Number(((slope * 365 * daySeconds * 100) / last).toPrecision(3))} %/year`;
+    slope > 0 ? `${printBytes(slope * daySeconds * dataPerByteOf('sizeOnDisk'))}/day` : '0 %/year';
   survey.add('workload.growth', growthText, messages.fitted, {
-    metric: isLogical ? storeStatusMetric : storeSizeMetric,
+    metric: storeSizeMetric,
     since,
   });
   // Warn if the growth is uneven, as after a bulk load. The fitted slope is compared with three other slopes: those of

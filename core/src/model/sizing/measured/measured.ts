@@ -24,7 +24,7 @@ export interface Measured {
   readonly peers?: number;
   /** The total bytes on the disks of all TiKV stores. */
   readonly usedBytes?: Measurement;
-  /** The bytes of one copy of all data before compression, as PD counts them. */
+  /** PD's size of the Regions, for one copy. It also counts key padding and old versions, so no text shows it as data. */
   readonly dataBytes?: number;
   /** The total bytes on the disks of all TiFlash stores, as reported to PD. */
   readonly tiflashBytes?: number;
