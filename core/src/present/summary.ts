@@ -46,6 +46,8 @@ export interface Value {
   readonly status?: OutcomeStatus | undefined;
   /** A remark that is shown in a fainter colour. */
   readonly note?: string | undefined;
+  /** A share from 0 to 1, which the report draws as a bar beside the text. */
+  readonly bar?: number;
   /** True if the text only qualifies the answer. The report may fold such a text away. */
   readonly isCaveat?: boolean;
   /** The file and the line, starting at 0, that the report links the text to. */

@@ -88,7 +88,7 @@ function sizesTable(sizes: readonly MemorySize[], basis: MemoryBasis, language: 
     return [
       index === 1 ? format(messages[basis.memory], { bytes }) : bytes,
       printBytes(cacheBytes, family, 'rough'),
-      render(printShare(cachedShare, 'rough'), language),
+      { text: render(printShare(cachedShare, 'rough'), language), bar: cachedShare },
       ...(diskReads ? [printReads(diskReads)] : []),
       { text: statusMarks[status], status },
     ];

@@ -19,6 +19,7 @@ export const barStyle = `
 .gauge span:first-child::first-letter { text-transform: uppercase; }
 .gauge rect { fill: none; stroke: color-mix(in srgb, var(--fg) 35%, var(--bg)); }
 .gauge line { stroke: var(--red); stroke-width: 2; }
+.share-bar { width: 64px; height: 9px; margin-left: 6px; fill: var(--blue); background: color-mix(in srgb, var(--fg) 10%, var(--bg)); }
 .shade-main { background: color-mix(in srgb, var(--blue) 88%, var(--fg)); color: var(--bg); }
 .shade-rest { background: color-mix(in srgb, var(--blue) 42%, var(--bg)); }
 .shade-repair { background: color-mix(in srgb, var(--purple) 28%, var(--bg)); }
