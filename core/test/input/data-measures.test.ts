@@ -42,7 +42,7 @@ describe('the measures of data', () => {
       it(`${words} in the form is the same in the answers, with ${replicas} replicas`, () => {
         const { text } = opened('', replicas).form({ 'workload.data': '6 TB', dataKind: key });
         const { demand, form } = opened(text, replicas);
-        assert.equal(render(statedAmount(demand.subject), 'en'), words);
+        assert.equal(render(statedAmount(demand), 'en'), words);
         assert.equal(form({}).fields[0]?.suggested, '6 TB');
         if (key === 'sizeOnDisk') assert.equal(demand.sheet.value('storage_provisioned')?.mid, 6e12);
       });

@@ -5,6 +5,7 @@
 
 import type { Unrendered } from '../../base/messages/rendered';
 import { mapInSteps, type Steps } from '../../base/steps';
+import { diskPartsReader } from '../../model/budgets/disk/instance-parts';
 import {
   type FirstReachedLimit,
   firstReachedLimitOf,
@@ -17,7 +18,7 @@ import {
 import { toDecidingLimit } from '../../model/capacity/limit/wording';
 import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
-import { fullestInService } from '../../model/description/store-disks';
+import { fullestInService, storeDisks } from '../../model/description/store-disks';
 import type { LimitCurve } from '../../model/results/size-result';
 import { lazyInterval } from '../../model/sizing/intervals';
 import type { Outlook } from '../../model/sizing/work';
@@ -79,7 +80,8 @@ export function* limitCurve(
     orderOf(presentNodes)?.short && withUsages(presentNodes, orderedCountsOf(cluster, presentNodes, horizon));
   // The judge expects PD to balance the stores. But no failure makes a disk emptier than a dump shows it.
   const { component, resource, limit } = usage;
-  const leastUse = (resource === 'disk-space' && fullestInService(cluster, component)?.use) || 0;
+  const fullest = resource === 'disk-space' ? fullestInService(cluster, component) : undefined;
+  const leastUse = fullest ? fullest.use + (usage.failure ? repairShareOf(cluster, fullest.scope) : 0) : 0;
   const presentUse = (outlook: Outlook) =>
     Math.max(leastUse, highestUseOf(presentNodes, usage, demand, outlook));
   const months = hasGrowth(demand) ? monthsOf(deciding, horizon) : [0];
@@ -112,6 +114,15 @@ export function* limitCurve(
     use: presentUse({ month, end: 'mid' }),
   }));
   return { ...curve, sequel };
+}
+
+/** Returns the share of its disk that a repair adds to a store that compresses worse. The judge knows all other stores. */
+function repairShareOf(cluster: Description, id: string): number {
+  const disk = storeDisks(cluster).get(id);
+  const store = cluster.demand.subject.cluster.instances.find((instance) => instance.id === id);
+  if (!disk?.compressesWorse || store === undefined) return 0;
+  const repair = diskPartsReader(cluster, 0)(store).find(({ name }) => name === 'repair');
+  return (repair?.bytes.mid ?? 0) / disk.sizeBytes;
 }
 
 /** Returns every sixth month after `last`, up to the end of the longest curve. */

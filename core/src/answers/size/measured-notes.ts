@@ -7,7 +7,7 @@ import { printBytes } from '../../base/units/print';
 import { undeployedStores } from '../../input/cluster/as-running';
 import { type MeasuredRole, measuredRoles, measuresRole } from '../../input/formats/plan/plan';
 import type { Description } from '../../model/description/describe';
-import { storeDisks, storedSizeOf } from '../../model/description/store-disks';
+import { fullestInService, storeDisks, storedSizeOf } from '../../model/description/store-disks';
 import { roleOf } from '../../model/sizing/components';
 import { coresOf } from '../../model/sizing/core-pools';
 import { countedRoles, measurableNodes } from '../../model/sizing/measured/measured-on';
@@ -17,6 +17,9 @@ import type { Order } from './order';
 const messages = {
   placeholder: tr(
     'TiKV’s placeholder files (storage.reserve-space) take {files} of the {used} in use. They do not grow with the data.',
+  ),
+  compression: tr(
+    'The data of {store} compresses worse, so its disk reaches the limit first. PD then puts further replicas on the other stores.',
   ),
   unstated: tr(
     'The measurements count as those of the {nodes} in the files. Before you add nodes by hand, write that number in observed.nodes.',
@@ -46,6 +49,14 @@ export function placeholderNotes(cluster: Description): Message[] {
   const used = sum(disks.map(({ ownBytes }) => ownBytes));
   return files > used / 4
     ? [message(messages.placeholder, { files: printBytes(files), used: printBytes(used) })]
+    : [];
+}
+
+/** Returns a note if the fullest disk stays fuller than the others, however PD balances them. */
+export function compressionNotes(cluster: Description): Message[] {
+  const store = fullestInService(cluster, 'tikv')?.scope;
+  return store && storeDisks(cluster).get(store)?.compressesWorse
+    ? [message(messages.compression, { store })]
     : [];
 }
 

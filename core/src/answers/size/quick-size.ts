@@ -82,7 +82,7 @@ function* sizing(
   const result: Unrendered<QuickSizeResult> = {
     outcome: withUnread(reword(outcome, described, orders, horizon), plan),
     ...(unread && { unread }),
-    dataUnit: dataUnitOf(demand.subject),
+    dataUnit: dataUnitOf(demand),
     dataGrowth: demand.growing.data(horizon, 'mid'),
     storageGrowth: storageGrowthOf(demand, horizon),
     profile,

@@ -54,7 +54,7 @@ import { roomOf } from './holds/room';
 import { lastingShareOf, safeCountsOf } from './lasting';
 import { limitCurve } from './limit-curve';
 import { measureNext } from './measure-next';
-import { measuredNodesNotes, placeholderNotes } from './measured-notes';
+import { compressionNotes, measuredNodesNotes, placeholderNotes } from './measured-notes';
 import { littleMemoryNotes } from './memory/little-memory';
 import { memoryBasisOf, memorySizesOf } from './memory/sizes';
 import { needOf, proposedOrdersOf } from './needs';
@@ -169,6 +169,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   const measuredNotes = [
     ...throttleNotes(described),
     ...placeholderNotes(described),
+    ...compressionNotes(described),
     ...measuredNodesNotes(described, needs),
   ];
   const manyRegions = manyRegionsOf(cluster, () => described);
@@ -210,8 +211,8 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     budgetsToday: mergedBudgets(budgetsOf(described, 0)),
     memoryUse: memoryUseOf(described),
     ...(memoryBasis && { memoryBasis }),
-    dataUnit: dataUnitOf(subject),
-    workload: workloadText(subject),
+    dataUnit: dataUnitOf(described.demand),
+    workload: workloadText(described.demand),
     ...(ifFaster && { ifFaster }),
     // Remedies and the saving are tried on the files, so the command adds them.
     saving: null,

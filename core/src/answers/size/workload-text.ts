@@ -11,10 +11,9 @@ import { exceedsAnyLimit, needsNodes } from '../../model/capacity/judge';
 import { withoutGuessedDisks } from '../../model/capacity/stated-disks';
 import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
-import { dataUnitOf, printInDataUnit, statedAmount } from '../../model/sizing/data-unit';
-import { demandOf } from '../../model/sizing/demand';
+import { dataUnitOf, printGrowthInDataUnit, statedAmount } from '../../model/sizing/data-unit';
+import { type Demand, demandOf } from '../../model/sizing/demand';
 import type { Growth } from '../../model/sizing/growing';
-import type { Subject } from '../../model/sizing/subject';
 import { dateAfter, monthName } from './dates';
 
 const messages = {
@@ -31,11 +30,12 @@ const messages = {
 };
 
 /** Returns the sentences on the data, the queries and the failure to survive, as far as the files state them. */
-export function workloadText(subject: Subject): Message {
+export function workloadText(demand: Demand): Message {
+  const { subject } = demand;
   const { growth, qpsGrowth } = subject.plan?.workload ?? {};
   const { survive } = subject.plan?.objectives ?? {};
   const [data, qps] = ['data', 'qps'].map((name) => subject.workload.given.get(name)?.value.mid);
-  const unit = dataUnitOf(subject);
+  const unit = dataUnitOf(demand);
   const [dataRate = 0, qpsRate = 0] = [growth?.value.mid, qpsGrowth?.value.mid];
   const byAmount = subject.workload.startsEmpty ? messages.empty : messages.dataByAmount;
   const growing = growth?.value.dimension === 'byteRate' ? byAmount : messages.dataByShare;
@@ -45,9 +45,9 @@ export function workloadText(subject: Subject): Message {
   const sentences = [
     data &&
       message(dataRate > 0 ? growing : messages.data, {
-        data: statedAmount(subject),
+        data: statedAmount(demand),
         share: printShare(dataRate),
-        bytes: printInDataUnit(dataRate * 86_400, unit),
+        bytes: printGrowthInDataUnit(dataRate * 86_400, unit),
       }),
     qps &&
       message(qpsRate > 0 ? messages.queriesByShare : messages.queries, {
@@ -81,7 +81,7 @@ export function fasterGrowthText(
   if (month === undefined) return undefined;
   return message(value.dimension === 'byteRate' ? messages.fasterByAmount : messages.fasterByShare, {
     share: printShare(rate),
-    bytes: printInDataUnit(rate * 86_400, dataUnitOf(subject)),
+    bytes: printGrowthInDataUnit(rate * 86_400, dataUnitOf(cluster.demand)),
     when: monthName({ month, date: dateAfter(today, month) }),
   });
 }

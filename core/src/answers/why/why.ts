@@ -12,6 +12,7 @@ import type { Plan } from '../../input/formats/plan/plan';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
+import { usedPartsOf } from '../../model/description/store-disks';
 import type { WhyResult } from '../../model/results/why-result';
 import { withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
 import { obstaclesOfBlockedRegion, obstaclesOfWhyObstacle } from '../diagnosis/advice/obstacle';
@@ -106,7 +107,9 @@ class Question {
     const index = this.index();
     const { why, obstacles, ...verdict } = whyStore(this.explainer, storeLookup.result, circumstances, index);
     const question = message(messages.store, { store: why.address });
-    const share = this.hypothesis.domains.length === 0 ? storeShareOf(this.hypothesis, why) : undefined;
+    const isToday = this.hypothesis.domains.length === 0;
+    const share = isToday ? storeShareOf(this.hypothesis, why) : undefined;
+    const diskParts = isToday ? usedPartsOf(this.described, storeLookup.result.node.id) : [];
     // Whether a leaving store can be emptied depends on where its Regions can go, so examine the Regions too.
     const leavingFacts =
       storeLookup.result.state === 'Offline' && storeLookup.result.node.role === 'tikv'
@@ -115,7 +118,7 @@ class Question {
     return this.result(
       question,
       withPdMajorityChecked(this.hypothesis, verdict),
-      { store: { ...why, ...(share && { share }) } },
+      { store: { ...why, ...(share && { share }), ...(diskParts.length > 0 && { diskParts }) } },
       {
         noQuorumShare: 0,
         noCopyShare: 0,

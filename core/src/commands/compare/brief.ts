@@ -63,7 +63,7 @@ export function briefOf(
     hardwareDiffers(base.described.demand.subject, subject) &&
     keepsPrice(balance);
   return {
-    workload: render(workloadText(subject), language),
+    workload: render(workloadText(described.demand), language),
     balance,
     caveats: [
       ...(version?.caveats ?? []).map(({ template, args }) =>

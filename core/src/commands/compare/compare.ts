@@ -143,10 +143,8 @@ export function* comparingVersions(
       );
   }
   const outcome = rendered<Headline>(compareHeadline(first, compared.at(-1) ?? first), language);
-  const subject = today.ok
-    ? describeCluster(today.result.cluster, today.result.plan).demand.subject
-    : undefined;
-  const data = subject?.workload.knowsData ? { data: render(statedAmount(subject), language) } : {};
+  const demand = today.ok ? describeCluster(today.result.cluster, today.result.plan).demand : undefined;
+  const data = demand?.subject.workload.knowsData ? { data: render(statedAmount(demand), language) } : {};
   return { result: { schema: 'regionwise/compare/1', outcome, ...data, options: compared }, today, versions };
 }
 

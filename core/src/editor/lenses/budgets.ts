@@ -116,7 +116,7 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
           {
             profile: described.demand.subject.profile,
             figures: storageFigures(described, language),
-            dataUnit: dataUnitOf(described.demand.subject),
+            dataUnit: dataUnitOf(described.demand),
           },
           language,
         )

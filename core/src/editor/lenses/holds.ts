@@ -66,5 +66,5 @@ export function holdingFigures(
 export function roomSections({ described, language }: LensContext): Section[] {
   if (hasSlowHoldings(described.source.cluster)) return [];
   const holds = rendered<Holds>(holdsOf(described), language);
-  return roomSection({ holds, dataUnit: dataUnitOf(described.demand.subject) }, language);
+  return roomSection({ holds, dataUnit: dataUnitOf(described.demand) }, language);
 }

@@ -279,8 +279,8 @@ function* resultOf(task: Task, cheapest: FoundDesign, recommended: FoundDesign):
     ...(yield* judgementOf(wish, recommended)),
     ok: true,
     summary: render(sentenceOf(wish, recommended), language),
-    data: render(statedAmount(recommended.cluster.demand.subject), language),
-    workload: render(workloadText(recommended.cluster.demand.subject), language),
+    data: render(statedAmount(recommended.cluster.demand), language),
+    workload: render(workloadText(recommended.cluster.demand), language),
     horizon,
     designs: [
       yield* designOf('cheapest', task, cheapest, recommended),

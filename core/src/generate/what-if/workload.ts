@@ -46,11 +46,12 @@ const secondsOfDay = 86_400;
  */
 export function dataControl(proposal: Proposal): ControlDefinition {
   const { cluster, plan } = proposal;
-  const { subject } = describeCluster(cluster, plan).demand;
+  const { demand } = describeCluster(cluster, plan);
+  const { subject } = demand;
   const { workload, measured } = subject;
   const data = workload.given.get('data');
-  const unit = dataUnitOf(subject);
-  const { kind, factor, family } = unit;
+  const unit = dataUnitOf(demand);
+  const { kind, factor, fixedBytes = 0, family } = unit;
   const print = (bytes: number) => printInDataUnit(bytes, unit);
   // Round the present value to whole bytes, as the control's steps are. A size such as `1.2 TiB` is not a whole number
   // of bytes.
@@ -69,9 +70,9 @@ export function dataControl(proposal: Proposal): ControlDefinition {
       : rangeText(statedRange, print),
     defaultValue: gigabytes(1000, family),
     steps: () =>
-      stepsAround(present ? (present * factor) / 1e9 : undefined, 100, 200_000).map((size) =>
-        Math.round(gigabytes(size, family) / factor),
-      ),
+      stepsAround(present ? (fixedBytes + present * factor) / 1e9 : undefined, 100, 200_000)
+        .map((size) => Math.round((gigabytes(size, family) - fixedBytes) / factor))
+        .filter((bytes) => bytes > 0),
     print: (bytes) => message(verbatim(print(bytes))),
     printRoughly: (bytes) => message(verbatim(printInDataUnit(bytes, unit, 2))),
     // `isCounted` means that the used space comes from PD's dump and not from the plan.
@@ -143,12 +144,13 @@ const growthPercents = [0, 5, 10, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90, 100, 1
  */
 export function growthControl({ cluster, plan }: Proposal): ControlDefinition {
   const growth = plan?.workload.growth;
-  const { subject } = describeCluster(cluster, plan).demand;
+  const { demand } = describeCluster(cluster, plan);
+  const { subject } = demand;
   const data = subject.workload.given.get('data')?.value.mid;
   const byteRate = growth?.value.dimension === 'byteRate' ? growth.value : undefined;
   const firstYearShare = growth && data ? dataAfter(data, 12, growth, 'mid') / data - 1 : undefined;
   const printDaily = (rate: number) =>
-    printBytes(rate * secondsOfDay * dataUnitOf(subject).factor, byteRate?.family);
+    printBytes(rate * secondsOfDay * dataUnitOf(demand).factor, byteRate?.family);
   const shareRange = rangeText(growth?.value, (share) => printShare(share, 'exact'));
   return {
     key: 'growth',

@@ -7,6 +7,7 @@ import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import type { Role } from '../../base/facts/roles';
+import type { BudgetPart } from '../results/budget';
 import type { Component } from '../results/resource';
 import { partlyScaled } from '../sizing/growing';
 import { placeholderBytesOn } from '../sizing/reserve';
@@ -135,6 +136,21 @@ export const storeDisks = remembered((cluster: Description): ReadonlyMap<string,
   }
   return disks;
 });
+
+/** Lists the parts of a store's account that are not empty. They add up to `ownBytes` and `otherBytes`. */
+export function usedPartsOf(cluster: Description, id: string): { name: BudgetPart['name']; bytes: number }[] {
+  const disk = storeDisks(cluster).get(id);
+  if (disk === undefined || (cluster.data.isAssumed && !disk.isMeasured)) return [];
+  const countsPlaceholder = disk.isMeasured || storedSizeOf(cluster).includesPlaceholder;
+  const parts = [
+    ['data', disk.dataBytes],
+    ['old-versions', disk.oldVersionBytes],
+    ['raft-log', disk.raftLogBytes],
+    ['placeholder', countsPlaceholder ? disk.placeholderBytes : 0],
+    ['other', disk.otherBytes],
+  ] as const;
+  return parts.flatMap(([name, bytes]) => (bytes > 0 ? { name, bytes } : []));
+}
 
 /** Measured other bytes are rounded to this fraction of the disk, so that similar machines stay in one group. */
 export const measuredFillStep = 0.01;

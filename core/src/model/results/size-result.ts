@@ -166,6 +166,8 @@ export interface DataUnit {
   readonly kind: SizeKind;
   /** The bytes of this kind for each byte of `workload.data`. */
   readonly factor: number;
+  /** The part of a measured size on disk that does not follow the data, such as TiKV's placeholder files. */
+  readonly fixedBytes?: number;
   readonly family: ByteFamily;
   /** The copies that the measured disk use includes. Only present if the rules ask for more than exist. */
   readonly measuredCopies?: number;

@@ -10,6 +10,7 @@
 
 import type { Words } from '../../base/messages/rendered';
 import type { Figures } from '../../engines/placement/trace';
+import type { BudgetPart } from './budget';
 import type { NextStep } from './next-step';
 import type { Warned } from './results';
 
@@ -125,6 +126,8 @@ export interface StoreWhy extends StoreName {
   readonly peers: number;
   /** What PD gives a TiKV store that is up. Absent for other stores, and after a failure. */
   readonly share?: StoreShare;
+  /** What fills the store's part of its disk today. Absent if the amount of data is unknown, and after a failure. */
+  readonly diskParts?: readonly { readonly name: BudgetPart['name']; readonly bytes: number }[];
   /** The reasons why the store cannot take peers, or an empty list if it can. The next three fields work the same way. */
   readonly takesPeers: readonly RefusalResult[];
   readonly takesLeaders: readonly RefusalResult[];

@@ -5,12 +5,13 @@ import { byteUnitOf, printBytes } from '../../base/units/print';
 import { dataMeasures, dataPerByteOf, shownPerStatedByte } from '../../input/formats/plan/other-sizes';
 import type { DataUnit } from '../results/size-result';
 import { sources } from './assumptions';
+import type { Demand } from './demand';
 import { familiesOf } from './families';
+import { partlyScaled } from './growing';
 import { copiesInStoredSize } from './measured/formulas';
-import type { Subject } from './subject';
 
-/** Returns the kind and the units of the size that the plan states. Data that PD has counted is logical. */
-export function dataUnitOf(subject: Subject): DataUnit {
+/** Returns the kind and the units of the size that the plan states. What PD has counted is shown as space on disk. */
+export function dataUnitOf({ subject, sheet }: Pick<Demand, 'subject' | 'sheet'>): DataUnit {
   const { cluster, plan, measured, workload, replicas } = subject;
   const copies = copiesInStoredSize(subject);
   const common = {
@@ -18,20 +19,37 @@ export function dataUnitOf(subject: Subject): DataUnit {
     ...(copies < replicas && { measuredCopies: copies }),
   };
   const data = workload.given.get('data');
-  const kind = measured.dataBytes === undefined ? plan?.workload.dataFrom : undefined;
+  const kind = data?.source !== sources.counted ? plan?.workload.dataFrom : undefined;
   if (kind !== undefined)
     return { kind, factor: shownPerStatedByte(kind, replicas) / dataPerByteOf(kind), ...common };
-  // The plan gives only `observed.storeUsed`, and the data is estimated from the measurements.
-  if (data?.source === sources.measured && data.value.mid > 0 && measured.usedBytes !== undefined)
-    return { kind: 'sizeOnDisk', factor: measured.usedBytes.value.mid / data.value.mid, ...common };
-  return { kind: 'data', factor: 1, ...common };
+  // A proposal keeps the `otherBytes` of a dump whose measurements it has moved into the plan.
+  const isMeasured =
+    data?.source === sources.measured || data?.source === sources.counted || cluster.otherBytes?.size;
+  const usedBytes = measured.usedBytes?.value.mid;
+  if (!isMeasured || !data?.value.mid || !usedBytes) return { kind: 'data', factor: 1, ...common };
+  const fixedBytes = usedBytes * partlyScaled(sheet, 'stored', 0);
+  return {
+    kind: 'sizeOnDisk',
+    factor: (usedBytes - fixedBytes) / data.value.mid,
+    ...(fixedBytes > 0 && { fixedBytes }),
+    ...common,
+  };
 }
 
 /** Prints logical bytes in the user's unit, such as `130 TB`, with at most `digits` significant digits. */
-export function printInDataUnit(dataBytes: number, { factor, family }: DataUnit, digits?: number): string {
-  const bytes = dataBytes * factor;
+export function printInDataUnit(
+  dataBytes: number,
+  { factor, fixedBytes = 0, family }: DataUnit,
+  digits?: number,
+): string {
+  const bytes = fixedBytes + dataBytes * factor;
   const { size } = byteUnitOf(bytes, family);
   return printBytes(size * Number((bytes / size).toPrecision(digits ?? 12)), family);
+}
+
+/** Prints a growth of logical bytes in the user's unit. */
+export function printGrowthInDataUnit(dataBytes: number, unit: DataUnit): string {
+  return printInDataUnit(dataBytes, { ...unit, fixedBytes: 0 });
 }
 
 /** Prints logical bytes in the user's unit, and names the kind of size: `130 TB on disk`. */
@@ -40,6 +58,6 @@ export function dataAmount(dataBytes: number, unit: DataUnit, digits?: number): 
 }
 
 /** Prints today's data in the user's unit, and names the kind of size. */
-export function statedAmount(subject: Subject): Message {
-  return dataAmount(subject.workload.given.get('data')?.value.mid ?? 0, dataUnitOf(subject));
+export function statedAmount(demand: Demand): Message {
+  return dataAmount(demand.subject.workload.given.get('data')?.value.mid ?? 0, dataUnitOf(demand));
 }

@@ -76,7 +76,11 @@ function isRough({ low, high }: Interval): boolean {
 function dataRange(most: Interval, unit: DataUnit): Message {
   const amount = dataAmount(most.mid, unit, 2);
   if (!isRough(most)) return amount;
-  const bytes = printBytesRange({ low: most.low * unit.factor, high: most.high * unit.factor }, unit.family);
+  const { factor, fixedBytes = 0, family } = unit;
+  const bytes = printBytesRange(
+    { low: fixedBytes + most.low * factor, high: fixedBytes + most.high * factor },
+    family,
+  );
   return { ...amount, args: { ...amount.args, bytes } };
 }
 

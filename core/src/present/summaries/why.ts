@@ -6,9 +6,10 @@
 import { formatIn, type Language, tr, trAs } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
 import { naturalByteFamily, printBytes, printShare } from '../../base/units/print';
+import { partNames } from '../../model/budgets/part-names';
 import { partName } from '../../model/results/names';
 import type { OverallWhy, RegionWhy, StoreWhy, WhyResult } from '../../model/results/why-result';
-import type { Summary, SummaryFigure, Table } from '../summary';
+import type { Summary, SummaryFigure, Table, Value } from '../summary';
 import { commandForSameCluster, leftColumn, markedValue, type SummaryOptions, summaryOf } from './parts';
 import { regionAmount, whySections } from './why-sections';
 
@@ -30,6 +31,7 @@ const messages = {
   yes: tr('yes'),
   no: tr('no'),
   store: tr('Store'),
+  disk: tr('On its disk: {parts}.'),
   peer: tr('Peer'),
   state: tr('State of the store'),
 };
@@ -59,7 +61,11 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
     figures:
       overall && !isUnseen ? regionFigures(overall, language) : store ? storeFigures(store, language) : [],
     ...(region && { table: peerTable(region, language) }),
-    notes: [...(store?.share?.cause ? [{ text: store.share.cause }] : []), { text: verdict.sentence }],
+    notes: [
+      ...(store?.share?.cause ? [{ text: store.share.cause }] : []),
+      { text: verdict.sentence },
+      ...(store ? diskNotes(store, language) : []),
+    ],
     next: isUnseen ? [collect] : next,
     isUrgent: true,
     sections: whySections(result, language),
@@ -85,6 +91,14 @@ function storeFacts({ address, id, state, capacityBytes, availableBytes }: Store
   const family = naturalByteFamily(capacityBytes);
   const disk = `${printBytes(capacityBytes - availableBytes, family)} / ${printBytes(capacityBytes, family)}`;
   return [address, `id ${id}`, state, ...(capacityBytes === 0 ? [] : [disk])];
+}
+
+/** Returns the sentence that says what fills a store's disk, if that is known. */
+function diskNotes({ diskParts = [], capacityBytes }: StoreWhy, language: Language): Value[] {
+  const format = formatIn(language);
+  const family = naturalByteFamily(capacityBytes);
+  const parts = diskParts.map(({ name, bytes }) => `${format(partNames[name])} ${printBytes(bytes, family)}`);
+  return parts.length === 0 ? [] : [{ text: format(messages.disk, { parts: joinList(parts, language) }) }];
 }
 
 /**

@@ -16,7 +16,7 @@ export const lowSpace: Rule = {
     const isUsageFromDump = sizing?.subject.measured.usedBytes?.isCounted === true;
     if (sizing === undefined || isUsageFromDump || dataFitsToday(sizing)) return;
     const { description, sheet, subject, maxDiskFill } = sizing;
-    const unit = dataUnitOf(subject);
+    const unit = dataUnitOf({ subject, sheet });
     const print = (bytes: number) => printInDataUnit(bytes, unit);
     const data = sheet.value('data');
     const maxData = usableBytes(description, sheet, maxDiskFill);

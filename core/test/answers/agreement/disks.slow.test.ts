@@ -1,8 +1,10 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { sum } from '#core/base/collections/sum';
+import { render } from '#core/base/messages/message';
 import { type Outcome, simulate, why } from '#core/index';
 import { storeDisks } from '#core/model/description/store-disks';
+import { dataAmount } from '#core/model/sizing/data-unit';
 import type { InputFile } from '#core/workspace/files';
 import { runs } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
@@ -23,15 +25,18 @@ function filesOf(perZone: number, plan: string): InputFile[] {
   ];
 }
 
-/** Adds a dump of disks of 2,000 GiB with equal Regions. Each row has the GiB of a store, and those of other files. */
-function withDump(files: readonly InputFile[], rows: readonly (readonly [number, number])[]): InputFile[] {
+/** Adds a dump with equal Regions. Each row has the GiB of a store, of other files, and of the disk (2,000 by default). */
+function withDump(
+  files: readonly InputFile[],
+  rows: readonly (readonly [number, number, number?])[],
+): InputFile[] {
   const stores = describedIn(files).stores.map(({ node, store }, at) => {
-    const [used = 0, other = 0] = rows[at % rows.length] ?? [];
+    const [used = 0, other = 0, size = 2000] = rows[at % rows.length] ?? [];
     return {
       store: { id: at + 1, address: node.id, state_name: 'Up', labels: store.labels },
       status: {
-        capacity: '2000GiB',
-        available: `${2000 - used - other}GiB`,
+        capacity: `${size}GiB`,
+        available: `${size - used - other}GiB`,
         used_size: `${used}GiB`,
         region_count: 3000,
         region_size: 700_000,
@@ -67,7 +72,12 @@ function fillsIn(files: readonly InputFile[]) {
     writes: ascending(simulated({ writes: true })),
     why: ascending(
       ids.map((store) => {
-        const { capacityBytes = 0, availableBytes = 0 } = resultOf(why(files, { store })).store ?? {};
+        const {
+          capacityBytes = 0,
+          availableBytes = 0,
+          diskParts = [],
+        } = resultOf(why(files, { store })).store ?? {};
+        assert.ok(Math.abs(sum(diskParts.map(({ bytes }) => bytes)) + availableBytes - capacityBytes) < gib);
         return capacityBytes - availableBytes;
       }),
     ),
@@ -80,9 +90,16 @@ describe('the account of a disk', () => {
   const drawn = fc.record({
     perZone: fc.integer({ min: 1, max: 2 }),
     used: fc.integer({ min: 25, max: 700 }),
-    rows: fc.array(fc.tuple(fc.integer({ min: 25, max: 1200 }), fc.constantFrom(0, 20, 150)), {
-      minLength: 1,
-    }),
+    rows: fc.array(
+      fc.tuple(
+        fc.integer({ min: 25, max: 1200 }),
+        fc.constantFrom(0, 20, 150),
+        fc.constantFrom(1500, 2000, 3000),
+      ),
+      {
+        minLength: 1,
+      },
+    ),
   });
   // The last column is the share of a disk by which `--writes` may differ. If the used space is not measured, it adds
   // the placeholder file of 1 %, which the other commands keep free instead.
@@ -147,11 +164,30 @@ describe('the account of a disk', () => {
   it('lets no failure and no later month empty a store that compresses worse', () => {
     const rows = [[1400, 0], ...Array<[number, number]>(11).fill([600, 0])] as const;
     const { curve, budgets } = resultOf(size(withDump(filesOf(4, ''), rows)));
-    assert.equal(curve?.points[0]?.use.mid, 0.7);
+    // It may take a third of a neighbour's 667 GiB, but PD stops at 80 %.
+    assert.equal(curve?.points[0]?.use.mid.toFixed(3), '0.800');
     const data = budgets.flatMap(({ parts }) =>
       parts.flatMap(({ name, bytes }) => (name === 'data' ? bytes.mid : [])),
     );
     assert.equal(Math.max(...data), (1400 - 20) * gib);
+  });
+
+  // 3 GiB a day before compression are 3 × 3 replicas × 0.444 = 4 GiB on disk, or 1,460 GiB a year.
+  for (const used of [30, 600])
+    it(`grows ${used} GiB on disk by the same bytes, with and without a dump`, () => {
+      const plan = `workload: { sizeOnDisk: ${3 * used} GiB, growth: 3 GiB/day }\n${disk}`;
+      const measured = filesOf(1, `${plan}\nobserved: { storeUsed: ${used} GiB }`);
+      for (const files of [filesOf(1, plan), measured, withDump(measured, [[used, 0]])]) {
+        const added = (resultOf(size(files)).storageGrowth - 1) * 3 * used;
+        assert.ok(Math.abs(added - 1460) < 15, String(added));
+      }
+    });
+
+  it('shows the data of a dump on disk, where the placeholder files do not grow', () => {
+    const { dataUnit } = resultOf(size(withDump(filesOf(1, ''), [[220, 0]])));
+    const shown = (times: number) =>
+      render(dataAmount(times * 700_000 * 2 ** 20, { ...dataUnit, family: 'binary' }), 'en');
+    assert.deepEqual([shown(1), shown(1.5)], ['660 GiB on disk', '960 GiB on disk']);
   });
 
   it('calls no disk too small because its store alone is over the limit', () => {

@@ -2,7 +2,7 @@
 
 import { type Message, message, tr, verbatim, type Wording } from '../../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../../base/units/print';
-import { dataAmount, dataUnitOf, printInDataUnit } from '../../../model/sizing/data-unit';
+import { dataAmount, dataUnitOf, printGrowthInDataUnit } from '../../../model/sizing/data-unit';
 import { familiesOf } from '../../../model/sizing/families';
 import { isMeasured } from '../needs';
 import type { FleetUse } from './fleet-use';
@@ -79,9 +79,14 @@ function fromData(row: FleetUse, month: number): Message | undefined {
   const data = sheet.value('data')?.mid;
   if (resource !== 'disk-space' || component !== 'tikv' || !data || isMeasured(demand, component, resource))
     return undefined;
-  const unit = dataUnitOf(subject);
+  const unit = dataUnitOf(demand);
   const factor = growing.data(month, 'mid');
-  const stated = withGrowth(row, dataAmount(data, unit), factor, printInDataUnit(data * (factor - 1), unit));
+  const stated = withGrowth(
+    row,
+    dataAmount(data, unit),
+    factor,
+    printGrowthInDataUnit(data * (factor - 1), unit),
+  );
   const onDisk = row.total / (data * factor * subject.replicas);
   const product = message(onDisk < 1 ? terms.copies : terms.overhead, {
     left:

@@ -63,7 +63,7 @@ export const holdingsOf = remembered((cluster: Description): Unrendered<Holding>
 /** Prints the space that TiKV's disks may fill, such as `7.1 TB`. It is empty if the disks stay unknown. */
 export function printMostData(cluster: Description): string {
   const room = roomOf(assumedHeadroomOf(cluster).equipped);
-  return room ? printMostBytes(room.usedBytes, dataUnitOf(cluster.demand.subject).family) : '';
+  return room ? printMostBytes(room.usedBytes, dataUnitOf(cluster.demand).family) : '';
 }
 
 /** Prints a limit on the QPS as a range, such as `8k to 35k QPS`, because the cost of a query is very uncertain. */
@@ -96,7 +96,7 @@ function dataWords(cluster: Description): HoldingWords | undefined {
   const room = limit && roomOf(equipped);
   if (limit === null || room === null) return store && askingWords('disk', store);
   if (limit.most.mid === 0) return exhaustedWords(limit);
-  const { family } = dataUnitOf(subject);
+  const { family } = dataUnitOf(cluster.demand);
   const args = { bytes: printMostData(cluster), fill: printShare(room.fill) };
   const [long, short] = [message(messages.holdsUpTo, args), message(messages.holds, args)];
   const words = {

@@ -47,12 +47,13 @@ export function diskPartsReader(
     if (component !== 'tikv' || !disk?.isMeasured || !usedBytes?.isCounted || !work) return room;
     const copiesIn = (bytes: number) => (work.copies * bytes) / usedBytes.value.mid;
     // In later months PD has balanced the stores. One that compresses worse keeps what it has, up to its limit.
-    const keptBytes = disk.compressesWorse
-      ? Math.min(disk.ownBytes, work.limit * disk.sizeBytes - disk.otherBytes)
-      : 0;
-    const kept = copiesIn(keptBytes) / demand.growing.stored(month, 'mid');
+    const growth = demand.growing.stored(month, 'mid');
+    const most = disk.compressesWorse ? copiesIn(work.limit * disk.sizeBytes - disk.otherBytes) / growth : 0;
+    const kept = Math.min(most, copiesIn(disk.ownBytes) / growth);
     const held = month === 0 ? copiesIn(disk.ownBytes) : Math.max(room.held, kept);
-    return { held, repair: Math.max(0, room.held + room.repair - held) };
+    // Its Region score is that of the others, so it also takes its part of a repair, up to the same limit.
+    const repaired = Math.max(room.held + room.repair, Math.min(most, held + room.repair));
+    return { held, repair: Math.max(0, repaired - held) };
   };
   return (instance) => {
     const component = componentOf(instance);
