@@ -17,7 +17,7 @@ import { busiestFirst } from '../../model/results/overload';
 import type { FailureResult, ShareRange } from '../../model/results/results';
 import type { Service } from '../../model/results/service';
 import { recoveryOf } from '../../model/results/state';
-import type { Copysets } from './copies/copysets';
+import type { Copysets, Counted } from './copies/copysets';
 import { convolve } from './copies/failed-copies';
 import { type Hit, hitOf } from './copies/hit';
 import { marginOfError, type RegionSample } from './copies/region-sample';
@@ -208,6 +208,44 @@ function meanVotersOn({ voterShares }: RegionSample, stores: readonly number[]):
   return stores.reduce((sum, store) => sum + (voterShares[store] ?? 0), 0);
 }
 
+/** Counts the Regions of a sample for as many of the equivalent failures as an estimate needs. */
+function sampleCountsOf(
+  model: SurvivalModel,
+  sample: RegionSample,
+  failed: FailedDomains,
+  equivalentFailures: readonly FailedDomains[],
+): Counted[] {
+  const stores = failed.flatMap((domain) => domain.stores);
+  const touchedRegions = meanVotersOn(sample, stores) * sample.count;
+  const failuresToCount = Math.max(
+    minFailuresToCount,
+    Math.ceil(regionsToCount / Math.max(1, touchedRegions)),
+  );
+  return equivalentFailures
+    .slice(0, failuresToCount)
+    .map((failure) => sample.copysets.count(worstCaseStores([...failure, model.alreadyFailed])));
+}
+
+function meanOf(counts: readonly Counted[], outcome: keyof Shares): number {
+  return roundShare(counts.reduce((sum, counted) => sum + counted[outcome], 0) / Math.max(1, counts.length));
+}
+
+/** Only counts the Regions of a dump or a sample, which is far cheaper than `damageOf`. Without either, all shares are 0. */
+export function countedSharesOf(
+  model: SurvivalModel,
+  failed: FailedDomains,
+  equivalentFailures: readonly FailedDomains[],
+): Shares {
+  if (model.copysets) return model.copysets.count(worstCaseStores([...failed, model.alreadyFailed]));
+  const sample = model.regionSample();
+  const counts = sample ? sampleCountsOf(model, sample, failed, equivalentFailures) : [];
+  return {
+    unavailable: meanOf(counts, 'unavailable'),
+    lost: meanOf(counts, 'lost'),
+    degraded: meanOf(counts, 'degraded'),
+  };
+}
+
 /** Computes the damage from a sample, averaged over equivalent failures. The range comes from each rule's own bounds. */
 function sampledDamage(
   model: SurvivalModel,
@@ -216,17 +254,8 @@ function sampledDamage(
   equivalentFailures: readonly FailedDomains[],
 ): RegionDamage {
   const { placed, cluster, tree } = model;
-  const stores = failed.flatMap((domain) => domain.stores);
-  const touchedRegions = meanVotersOn(sample, stores) * sample.count;
-  const failuresToCount = Math.max(
-    minFailuresToCount,
-    Math.ceil(regionsToCount / Math.max(1, touchedRegions)),
-  );
-  const counts = equivalentFailures
-    .slice(0, failuresToCount)
-    .map((failure) => sample.copysets.count(worstCaseStores([...failure, model.alreadyFailed])));
-  const meanShare = (outcome: keyof Shares) =>
-    roundShare(counts.reduce((sum, counted) => sum + counted[outcome], 0) / Math.max(1, counts.length));
+  const counts = sampleCountsOf(model, sample, failed, equivalentFailures);
+  const meanShare = (outcome: keyof Shares) => meanOf(counts, outcome);
   const { certain, worst } = failedStoresOf(model, failed);
   const minVisibleShare = minVisibleRegions / (sample.count * counts.length);
   const formulaShares =

@@ -85,6 +85,7 @@ export function addEveryPair(
  * domains by the part that holds them.
  */
 interface DomainSet {
+  readonly first: DomainPosition;
   readonly path: readonly number[];
   readonly byPart: Map<number, DomainPosition[]>;
   /**
@@ -122,6 +123,7 @@ function domainSetsOf(positions: readonly DomainPosition[]): DomainSet[] {
     const isLone = position.domain.possibleMembers.stores.length > 0;
     const key = `${position.key} ${position.unlocatedKey} ${isLone ? index : ''} ${path.join('/')}`;
     const domainSet = sets.get(key) ?? {
+      first: position,
       path,
       byPart: new Map<number, DomainPosition[]>(),
       hasUnlocatedStores: isLone,
@@ -179,6 +181,11 @@ function countAcross(
   classes: FailureClasses,
 ): void {
   let pairsApart = one.count * other.count;
+  // If all disks differ, each set has a single domain.
+  if (pairsApart === 1) {
+    classes.put(equivalence.pairKey(one.first, other.first), one.first, other.first, 1);
+    return;
+  }
   for (const [partDomains, otherDomains] of sharedParts(one, other)) {
     pairsApart -= partDomains.length * otherDomains.length;
     for (const a of partDomains)

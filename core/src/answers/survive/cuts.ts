@@ -10,6 +10,7 @@ import { type Damage, damageOf } from '../judge/damage';
 import type { SurvivalModel } from '../judge/model';
 import { type FailureClass, FailureClasses } from './classes';
 import type { JudgedClass } from './matrix';
+import { mergingPairs } from './merged-pairs';
 
 /**
  * Returns the cuts. A cut is one failure domain, or a pair, whose loss breaks a quorum or stops the service. The
@@ -19,6 +20,7 @@ import type { JudgedClass } from './matrix';
 export function* cutsOf(
   model: SurvivalModel,
   classesByLevel: ReadonlyMap<FailureLevel, readonly JudgedClass[]>,
+  listsAll: boolean,
 ): Generator<void, CutResult[]> {
   const levels = model.levels.filter(({ level }) => level !== 'store');
   const classes = levels.flatMap((level) => classesByLevel.get(level) ?? []);
@@ -37,7 +39,8 @@ export function* cutsOf(
   // The classes above are within one level. Now judge the pairs that span two levels.
   for (const [index, coarse] of levels.entries()) {
     for (const fine of levels.slice(index + 1)) {
-      for (const pair of crossPairs(model, coarse, fine, isCut)) {
+      const pairs = crossPairs(model, coarse, fine, isCut);
+      for (const pair of listsAll ? pairs : yield* mergingPairs(model, pairs, false)) {
         // The damage is averaged over several failures of the class (`alike`).
         const damage: Damage = damageOf(model, pair.example, pair.alike);
         if (damage.shares.unavailable > 0 || stopsService(damage.service)) {

@@ -7,7 +7,7 @@ import type { FailureEffect, FailureTable, LevelResult } from '../../model/resul
 import { breachesBeforeRepair } from '../conditions/breaches';
 import { afterLoss } from '../judge/after-loss';
 import { refusedRulePart, whyNotComputable } from '../judge/computable';
-import { damageOf, failureKeyOf } from '../judge/damage';
+import { damageOf } from '../judge/damage';
 import { survivalClasses } from '../judge/data-classes';
 import { type SurvivalModel, survivalModels } from '../judge/model';
 import { marksOf } from './marks';
@@ -43,11 +43,9 @@ function* judgingClass(model: SurvivalModel): Generator<void, LevelResult<Unrend
     const after = afterLoss([model], failed, equivalentFailures);
     return { range, service, overloaded, ...shares, ...marksOf(model.cluster, after, breachesBeforeRepair) };
   };
-  const options = { pairsOnlyMachines: true };
+  const options = { pairsOnlyMachines: true, ignoresRepair: true };
   const levels = [];
   for (const level of model.levels)
-    levels.push(
-      levelResult(level, yield* judgingLevel(level, model.equivalence, judge, options, failureKeyOf(model))),
-    );
+    levels.push(levelResult(level, yield* judgingLevel(level, model, judge, options)));
   return levels;
 }

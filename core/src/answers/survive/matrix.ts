@@ -13,9 +13,11 @@ import { bucketPath, hasBucket } from '../../model/results/bucket';
 import { overloadOf } from '../../model/results/overload';
 import type { FailureEffect, FailureResult, LevelResult, LoneResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
+import { failureKeyOf } from '../judge/damage';
 import type { Equivalence } from '../judge/equivalence';
 import type { SurvivalModel } from '../judge/model';
 import { addEveryPair, countPairs, type FailureClass, FailureClasses } from './classes';
+import { mergingPairs } from './merged-pairs';
 
 export interface MatrixOptions {
   /** True to list every failure, instead of one for each class of equivalent failures. */
@@ -45,22 +47,37 @@ export type Judge<Result = Judgement> = (
 
 /**
  * Judges the loss of each domain of a level, and of each pair of domains. Returns the classes, worst first. Yields
- * every few ms. `regionCountKeyOf`, if given, splits the classes further by how many Regions a failure affects.
+ * every few ms.
  */
 export function* judgingLevel<Result extends Effect>(
   { level, domains, ofPods }: FailureLevel,
-  equivalence: Equivalence,
+  model: SurvivalModel,
   judge: Judge<Result>,
-  { all: listsAll = false, pairsOnlyMachines }: MatrixOptions,
-  regionCountKeyOf?: RegionCountKeyOf,
+  {
+    all: listsAll = false,
+    pairsOnlyMachines,
+    ignoresRepair,
+  }: MatrixOptions & { readonly ignoresRepair?: boolean },
 ): Generator<void, JudgedClass<Result>[]> {
   const hasPairs = !pairsOnlyMachines || ofPods === true || level === 'machine' || isMachineLevel(level);
-  if (regionCountKeyOf !== undefined && domains.length <= maxCountedDomains) {
-    return yield* judgingClasses(
-      yield* countedClasses(domains, equivalence, regionCountKeyOf, listsAll, hasPairs),
-      judge,
-    );
-  }
+  const regionCountKeyOf = failureKeyOf(model);
+  const classes =
+    regionCountKeyOf !== undefined && domains.length <= maxCountedDomains
+      ? yield* countedClasses(domains, model.equivalence, regionCountKeyOf, listsAll, hasPairs)
+      : locatedClasses(domains, model.equivalence, listsAll, hasPairs);
+  return yield* judgingClasses(
+    listsAll ? classes : yield* mergingPairs(model, classes, !ignoresRepair),
+    judge,
+  );
+}
+
+/** Groups single failures and pairs into classes by their locations. */
+function locatedClasses(
+  domains: readonly FailureDomain[],
+  equivalence: Equivalence,
+  listsAll: boolean,
+  hasPairs: boolean,
+): FailureClass[] {
   // The positions of domains with equivalent locations have the same `key`.
   const positions = domains.map((domain) => equivalence.positionOf(domain));
   const singles = new FailureClasses(listsAll);
@@ -68,7 +85,7 @@ export function* judgingLevel<Result extends Effect>(
   const pairs = new FailureClasses(listsAll);
   if (listsAll) addEveryPair(positions, equivalence, pairs);
   else if (hasPairs) countPairs(positions, equivalence, pairs);
-  return yield* judgingClasses([...singles.all(), ...pairs.all()], judge);
+  return [...singles.all(), ...pairs.all()];
 }
 
 function* judgingClasses<Result extends Effect>(

@@ -205,10 +205,7 @@ function* answering(
   const classesByLevel = new Map<FailureLevel, JudgedClass[]>();
   for (const level of model.levels) {
     const judgeFailure = judgeOf([model]);
-    classesByLevel.set(
-      level,
-      yield* judgingLevel(level, model.equivalence, judgeFailure, options, countedKeyOf),
-    );
+    classesByLevel.set(level, yield* judgingLevel(level, model, judgeFailure, options));
     yield progressAfterLayout +
       ((progressAfterLevels - progressAfterLayout) * classesByLevel.size) / model.levels.length;
   }
@@ -217,7 +214,7 @@ function* answering(
   // these losses are judged on `allModels`.
   const alone =
     options.alone === true ? yield* judgingSingleLosses(model, judgeOf(allModels), countedKeyOf) : undefined;
-  const cuts = yield* cutsOf(model, classesByLevel);
+  const cuts = yield* cutsOf(model, classesByLevel, listsAll === true);
   return {
     levels,
     cuts: listsAll === true ? cuts : cuts.slice(0, top ?? defaultMaxCuts),

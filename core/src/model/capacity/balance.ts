@@ -19,7 +19,14 @@ export interface StoreWithBytes extends StoreOfGroup {
 }
 
 /** A store's score at several amounts of data. Values between two points are interpolated linearly. */
-type ScoreCurve = readonly { readonly bytes: number; readonly score: number }[];
+type ScoreCurve = readonly CurvePoint[];
+
+interface CurvePoint {
+  readonly bytes: number;
+  readonly score: number;
+  /** The bytes for each further unit of score, up to the next point. */
+  readonly slope: number;
+}
 
 /**
  * From one point of a curve to the next, the distance to PD's low-space threshold shrinks by this factor. The points
@@ -27,8 +34,9 @@ type ScoreCurve = readonly { readonly bytes: number; readonly score: number }[];
  */
 const distanceFactor = 0.85;
 const curvePointCount = 40;
-/** The number of steps in the search for the score that all stores share. */
-const bisectionSteps = 50;
+/** The search for the score that all stores share ends at this relative error, or after so many steps. */
+const precision = 1e-13;
+const maxSteps = 100;
 
 /**
  * Returns the bytes of each store once all scores are equal. PD moves copies only among stores that the placement
@@ -53,19 +61,41 @@ export function balancedBytes(stores: readonly StoreWithBytes[], lowSpaceRatio: 
       }),
     );
     const totalBytes = sum(storeSet.map(({ group, bytes }) => group.count * bytes));
-    // Bisect, on a logarithmic scale, for the score at which the stores together hold all their bytes.
-    let [low, high] = [1, 1e13];
-    for (let step = 0; step < bisectionSteps; step++) {
-      const score = Math.sqrt(low * high);
-      let heldBytes = 0;
-      for (const { count, curve } of disks) heldBytes += count * bytesAt(curve, score);
-      if (heldBytes < totalBytes) low = score;
-      else high = score;
-    }
+    const [first] = storeSet;
+    const guess =
+      scoreCurveOf(first, lowSpaceRatio).findLast(({ bytes }) => bytes <= first.bytes)?.score ?? 0;
+    const score = commonScore(disks, totalBytes, guess);
     for (const { members, curve } of disks)
-      for (const store of members) result.set(store, bytesAt(curve, high));
+      for (const store of members) result.set(store, bytesAt(pointBelow(curve, score), score));
   }
   return stores.map((store) => result.get(store) ?? store.bytes);
+}
+
+/**
+ * Returns the score at which these disks together hold `totalBytes`. The curves are straight between their points, so
+ * Newton's method ends in a few steps. A step that leaves the known bounds is replaced by a bisection.
+ */
+function commonScore(
+  disks: readonly { curve: ScoreCurve; count: number }[],
+  totalBytes: number,
+  guess: number,
+): number {
+  let [low, high, score] = [1, 1e13, guess];
+  for (let step = 0; step < maxSteps && high - low > high * precision; step++) {
+    if (!(score > low && score < high)) score = Math.sqrt(low * high);
+    let missingBytes = totalBytes;
+    let slope = 0;
+    for (const { count, curve } of disks) {
+      const point = pointBelow(curve, score);
+      missingBytes -= count * bytesAt(point, score);
+      slope += count * point.slope;
+    }
+    if (Math.abs(missingBytes) <= totalBytes * precision) return score;
+    if (missingBytes > 0) low = score;
+    else high = score;
+    score += missingBytes / slope;
+  }
+  return high;
 }
 
 /** The curves of recent disks. A growth chart balances the same few disks for each month and each failure. */
@@ -109,19 +139,29 @@ function scoreCurve(capacityBytes: number, freeBytes: number, lowSpaceRatio: num
         regionWeight: 1,
       };
       return { bytes, score: bytes === 0 ? 0 : regionScoreV2(space, lowSpaceRatio, 0) };
+    })
+    .map(({ bytes, score }, index, points) => {
+      const next = points[index + 1];
+      return {
+        bytes,
+        score,
+        slope: next && next.score > score ? (next.bytes - bytes) / (next.score - score) : 0,
+      };
     });
 }
 
-/** Returns the bytes at which a store has this score. */
-function bytesAt(curve: ScoreCurve, score: number): number {
+/** Returns the last point of a curve below a positive score. */
+function pointBelow(curve: ScoreCurve, score: number): CurvePoint {
   let next = 0;
   for (let end = curve.length; next < end; ) {
     const middle = (next + end) >> 1;
     if ((curve[middle]?.score ?? score) >= score) end = middle;
     else next = middle + 1;
   }
-  const from = next > 0 ? curve[next - 1] : undefined;
-  const to = curve[next];
-  if (from === undefined || to === undefined) return (to ?? from)?.bytes ?? 0;
-  return from.bytes + ((to.bytes - from.bytes) * (score - from.score)) / (to.score - from.score);
+  return curve[next - 1] ?? { bytes: 0, score: 0, slope: 0 };
+}
+
+/** Returns the bytes at which a store has this score, given the point of its curve below that. */
+function bytesAt(point: CurvePoint, score: number): number {
+  return point.bytes + point.slope * (score - point.score);
 }

@@ -1,13 +1,20 @@
 /**
  * Lists the single failures that a fleet must survive: the loss of one domain, machine or process. Of several
- * failures with the same effect, only one is listed.
+ * failures with the same effect, only one is listed. Of those that differ only in their disks, only the bounds are.
  */
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { domainNameOfProcess } from '../../input/cluster/location';
 import { isAssumedDomain } from './assumed-domains';
-import { type Fleet, type Group, type Process, pathOf, subgroupOf } from './fleet';
+import {
+  boundingLosses,
+  isWorthBounding,
+  lossKindOf,
+  tikvBytesOf,
+  type WeighedLoss,
+} from './bounding-losses';
+import { type Fleet, type Group, type Process, pathOf, processesOf, subgroupOf } from './fleet';
 import { domainPath, matchesLocation } from './tolerance';
 
 export interface SingleFailure {
@@ -24,7 +31,9 @@ export interface SingleFailure {
  * - `keys` are the label keys of the domains that may fail.
  * - `application` is the location of the application.
  */
-export function singleFailures({ groups, tolerance: { unit, keys, application } }: Fleet): SingleFailure[] {
+export function singleFailures(fleet: Fleet): SingleFailure[] {
+  const { groups, tolerance } = fleet;
+  const { unit, keys, application } = tolerance;
   if (unit === 'nothing') return [];
   const kindInDomain = kindsInDomain(groups);
   // Machines at the application's location are a kind of their own, because the queries arrive there.
@@ -44,7 +53,8 @@ export function singleFailures({ groups, tolerance: { unit, keys, application } 
     );
     return { domain: pathOf(location), survivors: groups.filter((group) => !lost.includes(group)) };
   });
-  const unitFailures = firstOfEachKind(groups, kindOf).flatMap((group) => failuresOn(groups, group, unit));
+  const unitLosses = firstOfEachKind(groups, kindOf).flatMap((group) => lossesOn(group, unit));
+  const unitFailures = withoutBounded(fleet, unitLosses).map((loss) => failureOf(groups, loss));
   return [...domainFailures, ...finerFailures(groups, keys, kindOf), ...unitFailures];
 }
 
@@ -84,34 +94,55 @@ function finerFailures(
   }));
 }
 
-/**
- * Returns the failures on the first machine of a group. If `unit` is `process`, each process fails alone. Otherwise the
- * whole machine fails.
- */
-function failuresOn(groups: readonly Group[], group: Group, unit: 'process' | 'machine'): SingleFailure[] {
-  const otherMachines = [
-    ...groups.filter((other) => other !== group),
-    ...subgroupOf(group, 1, group.count - 1),
-  ];
-  const nodes = group.machines[0] ?? [];
-  const failureOf = (lost: Process): SingleFailure => {
-    const node = nodes[lost.index];
-    const remainingProcesses = group.processes.filter((other) => other !== lost);
-    return {
-      domain: node ? domainNameOfProcess(node.role, node.id, node.name) : '',
-      survivors: [...otherMachines, ...subgroupOf(group, 0, 1, remainingProcesses)],
-    };
-  };
-  if (unit === 'process') return group.processes.map(failureOf);
+/** The loss of the first machine of a group, or of only one process on it. */
+interface UnitLoss extends WeighedLoss {
+  readonly parts: readonly [Group];
+  readonly only: Process | undefined;
+}
+
+/** Returns the losses on a group. If `unit` is `process`, each process fails alone. Otherwise the whole machine fails. */
+function lossesOn(group: Group, unit: 'process' | 'machine'): UnitLoss[] {
+  const lossOf = (only?: Process): UnitLoss => ({
+    parts: [group],
+    only,
+    bytes: tikvBytesOf(only ? [only] : group.processes),
+  });
+  if (unit === 'process') return group.processes.map(lossOf);
   // On a machine with several stores, each kind of store also fails alone. That can need more disk space than losing
   // the machine, because the store's copies may all have to move to the other stores of the same machine.
   const stores = group.processes.filter(({ component }) => component === 'tikv');
   const distinctStores =
     stores.length > 1 ? firstOfEachKind(stores, ({ diskWeight, rules }) => `${diskWeight} ${rules}`) : [];
-  return [
-    { domain: nodes[0] ? `machine=${nodes[0].machineName}` : '', survivors: otherMachines },
-    ...distinctStores.map(failureOf),
+  return [lossOf(), ...distinctStores.map(lossOf)];
+}
+
+/** Leaves out the losses that cannot be the worst. The first of each kind stays, because it is named if all are equal. */
+function withoutBounded(fleet: Fleet, losses: readonly UnitLoss[]): readonly UnitLoss[] {
+  if (!isWorthBounding(losses)) return losses;
+  const kinds = groupBy(losses, ({ parts: [group], only }) =>
+    lossKindOf(fleet, group, only ? [only] : group.processes, processesOf(group, 'tikv').length),
+  );
+  const kept = new Set(
+    [...kinds.values()].flatMap((kind) =>
+      isWorthBounding(kind) ? [kind[0], ...boundingLosses(kind)] : kind,
+    ),
+  );
+  return losses.filter((loss) => kept.has(loss));
+}
+
+function failureOf(groups: readonly Group[], { parts: [group], only }: UnitLoss): SingleFailure {
+  const otherMachines = [
+    ...groups.filter((other) => other !== group),
+    ...subgroupOf(group, 1, group.count - 1),
   ];
+  const node = group.machines[0]?.[only?.index ?? 0];
+  if (only === undefined)
+    return { domain: node ? `machine=${node.machineName}` : '', survivors: otherMachines };
+  const remainingProcesses = group.processes.filter((other) => other !== only);
+  return {
+    domain: node ? domainNameOfProcess(node.role, node.id, node.name) : '',
+    survivors: [...otherMachines, ...subgroupOf(group, 0, 1, remainingProcesses)],
+  };
 }
 
 function firstOfEachKind<Item>(items: readonly Item[], kindOf: (item: Item) => string): Item[] {

@@ -1,5 +1,6 @@
 /** Models where PD puts the copies: while every disk still has room, and when the disks are nearly full. */
 
+import { cached } from '../../base/collections/maps';
 import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { balancedBytes } from './balance';
 import type { CopyRule } from './copy-rules';
@@ -51,15 +52,16 @@ export function placedCopies(
   const proportional = proportionalCopies(groups, rules);
   if (maxSkewOf(proportional) === 1) return proportional;
   const key = `${scoreInputs.copyBytes} ${scoreInputs.lowSpaceRatio}`;
-  const latest = latestBalance(proportional, key);
-  latest.placed ??= balancedCopies(proportional, rules, scoreInputs);
-  return latest.placed;
+  const recent = recentBalances(proportional);
+  if (recent.size > maxRecentBalances) recent.clear();
+  return cached(recent, key, () => balancedCopies(proportional, rules, scoreInputs));
 }
 
-/** Keeps the latest result for some stores, because each loss asks again where the copies were before it. */
-const latestBalance = remembered(
-  (_: readonly StoreWithCopies[]): { placed?: readonly StoreWithCopies[] } => ({}),
+/** Keeps recent results for some stores, because several searches ask about today and about the horizon. */
+const recentBalances = remembered(
+  (_: readonly StoreWithCopies[]) => new Map<string, readonly StoreWithCopies[]>(),
 );
+const maxRecentBalances = 8;
 
 function balancedCopies(
   proportional: readonly StoreWithCopies[],

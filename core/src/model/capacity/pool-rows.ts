@@ -1,6 +1,6 @@
 /** Lays out the pools of a situation as rows, with the capacity that each process has on them. No load is needed for that. */
 
-import { append, cached } from '../../base/collections/maps';
+import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
@@ -18,25 +18,22 @@ export interface PoolInUse {
 }
 
 /** The cache is bounded, because a search for node counts tries thousands of situations. The futures need only a few. */
-const rowsCache = new Map<Situation, ReadonlyMap<Resource, readonly PoolInUse[]>>();
+const rowsCache = new Map<Situation, Map<Resource, readonly PoolInUse[]>>();
 const maxCachedSituations = 128;
-const noRows: readonly PoolInUse[] = [];
 
 /** Returns the rows of one resource. */
 export function rowsOf(situation: Situation, resource: Resource): readonly PoolInUse[] {
   if (rowsCache.size > maxCachedSituations) rowsCache.clear();
-  return cached(rowsCache, situation, rowsByResource).get(resource) ?? noRows;
+  const byResource = cached(rowsCache, situation, () => new Map<Resource, readonly PoolInUse[]>());
+  return cached(byResource, resource, () => layOutRows(situation, resource));
 }
 
-function rowsByResource(situation: Situation): Map<Resource, PoolInUse[]> {
-  const rows = new Map<Resource, PoolInUse[]>();
+function layOutRows(situation: Situation, resource: Resource): PoolInUse[] {
+  const rows: PoolInUse[] = [];
   for (const { group, shares } of situation)
     for (const pool of group.pools)
-      append(rows, pool.resource, {
-        group,
-        pool,
-        users: filterShares(shares, ({ index }) => pool.users.includes(index)),
-      });
+      if (pool.resource === resource)
+        rows.push({ group, pool, users: filterShares(shares, ({ index }) => pool.users.includes(index)) });
   return rows;
 }
 

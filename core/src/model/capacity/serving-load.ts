@@ -5,6 +5,7 @@
  * - A *hard limit* is a resource, such as the CPU, that delays requests when it runs out.
  */
 
+import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { isCompanion } from '../../base/facts/hardware';
 import type { Role } from '../../base/facts/roles';
@@ -110,22 +111,33 @@ export function loadAfter(
   possiblyLost: ReadonlySet<Node>,
 ): LoadAfter {
   const overfull = overfullDisks(cluster);
-  const usagesWithout = (isLost: (node: Node) => boolean) =>
-    usagesWithAllNodes(cluster).some(isHardLimit)
-      ? servingLoad(
-          cluster,
-          cluster.nodes.filter((node) => !isLost(node)),
-        ).filter(isHardLimit)
-      : [];
   const worstCaseUsages =
-    possiblyLost.size === 0 ? [] : usagesWithout((node) => lost.has(node) || possiblyLost.has(node));
+    possiblyLost.size === 0 ? [] : hardUsagesWithout(cluster, new Set([...lost, ...possiblyLost]));
   return {
-    busy: busiestFirst([...overfull, ...usagesWithout((node) => lost.has(node))].flatMap(overloadsByScope)),
+    busy: busiestFirst([...overfull, ...hardUsagesWithout(cluster, lost)].flatMap(overloadsByScope)),
     possiblyOverloadedRoles: [
       ...new Set(worstCaseUsages.flatMap(({ use, component }) => (use > 1 ? roleOf(component) : []))),
     ].filter((role) => [...possiblyLost].some((node) => node.role === role)),
   };
 }
+
+/** Returns the use of the hard limits without the `lost` nodes. */
+export function hardUsagesWithout(cluster: Description, lost: ReadonlySet<Node>): readonly Usage[] {
+  if (!usagesWithAllNodes(cluster).some(isHardLimit)) return [];
+  const key = [...lost]
+    .map(({ role, id }) => `${role} ${id}`)
+    .sort()
+    .join();
+  return cached(usageCache(cluster), key, () =>
+    servingLoad(
+      cluster,
+      cluster.nodes.filter((node) => !lost.has(node)),
+    ).filter(isHardLimit),
+  );
+}
+
+/** A host, its machine and its store are often the same loss, and both the table and the verdict ask about it. */
+const usageCache = remembered((_: Description) => new Map<string, readonly Usage[]>());
 
 /**
  * Returns the disks that cannot hold the planned data even with all nodes up. Empty with a dump, because measured

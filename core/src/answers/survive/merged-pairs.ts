@@ -1,0 +1,211 @@
+/**
+ * Merges pairs of failures that differ only in the sizes of the lost disks, so that only the worst is judged in full.
+ * Pairs are merged only if the losses that bound them show that no mark depends on those sizes.
+ */
+
+import { cached, groupBy } from '../../base/collections/maps';
+import { remembered, rememberedPair } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
+import {
+  boundingLosses,
+  isWorthBounding,
+  lossKindOf,
+  tikvBytesOf,
+  type WeighedLoss,
+} from '../../model/capacity/bounding-losses';
+import { fleetWithOtherBytes } from '../../model/capacity/other-bytes';
+import { roomAfter } from '../../model/capacity/room-after';
+import { hardUsagesWithout } from '../../model/capacity/serving-load';
+import type { Description } from '../../model/description/describe';
+import { type FailureDomain, memberRoles } from '../../model/description/failures/levels';
+import { fullestMeasured, fullStores } from '../../model/description/store-disks';
+import { busyShare } from '../../model/results/overload';
+import { countedSharesOf, nodesLost } from '../judge/damage';
+import type { SurvivalModel } from '../judge/model';
+import type { FailureClass } from './classes';
+
+interface Pair extends WeighedLoss {
+  readonly failures: FailureClass;
+  readonly parts: readonly Side[];
+}
+
+/** One domain of a pair. */
+interface Side {
+  readonly bytes: number;
+  /** Returns the kind of its loss, if so many stores fail in all. */
+  readonly kindWith: (lostStores: number) => string;
+  /** A key that is equal for domains whose loss has the same effect on quorums, and on where a repair can go. */
+  readonly place: string;
+  readonly machine: string | undefined;
+}
+
+/** A load counts as clear of a threshold by this share of the capacity. It does not rise strictly with the lost space. */
+const loadMargin = 0.01;
+
+/**
+ * Returns fewer classes with the same total count. The example of a merged class takes the most data offline. Without
+ * `judgesRepair`, the room on the disks is ignored. Yields every few milliseconds.
+ */
+export function* mergingPairs(
+  model: SurvivalModel,
+  classes: readonly FailureClass[],
+  judgesRepair: boolean,
+): Generator<void, readonly FailureClass[]> {
+  if (!hasManySizes(model.cluster)) return classes;
+  const pairs = classes.flatMap((failures): Pair | [] => {
+    const parts = failures.example.map((domain) => sideOf(model, domain));
+    return parts.length === 2 ? { failures, parts, bytes: sum(parts.map(({ bytes }) => bytes)) } : [];
+  });
+  const counts = new Map(classes.map((failures) => [failures, failures.count]));
+  const open: Pair[][] = [...groupBy(pairs, (pair) => kindOf(model, pair)).values()];
+  for (let kind = open.pop(); kind !== undefined; kind = open.pop()) {
+    yield;
+    if (!isWorthBounding(kind)) continue;
+    const bounds = boundsOf(kind);
+    if (!haveOneState(model, bounds, judgesRepair)) {
+      // A limit lies among these pairs, but it may lie beside the lighter or the heavier half.
+      const middle = kind.map(({ bytes }) => bytes).sort((a, b) => a - b)[kind.length >> 1] ?? 0;
+      const halves = groupBy(kind, ({ bytes }) => bytes < middle);
+      if (halves.size > 1) open.push(...halves.values());
+      continue;
+    }
+    for (const [worst, ...others] of yield* groupingByOutage(model, kind)) {
+      // The bounds keep their rows, because they have the highest load and the fullest disks.
+      const merged = others.filter((pair) => !bounds.includes(pair));
+      for (const { failures } of merged) counts.delete(failures);
+      counts.set(worst.failures, sum([worst, ...merged].map(({ failures }) => failures.count)));
+    }
+  }
+  return [...counts].map(([failures, count]) => ({ ...failures, count }));
+}
+
+const hasManySizes = remembered((cluster: Description) =>
+  isWorthBounding(
+    fleetWithOtherBytes(cluster)
+      .groups.map(({ processes }) => ({ bytes: tikvBytesOf(processes) }))
+      .filter(({ bytes }) => bytes > 0),
+  ),
+);
+
+function kindOf({ down, leaving }: SurvivalModel, { failures, parts }: Pair): string {
+  const lostStores = sum(failures.example.map(({ stores }) => stores.length)) + down.size + leaving.size;
+  const kinds = parts.map((side) => side.kindWith(lostStores)).sort();
+  return `${kinds.join('|')} ${parts[0]?.machine === parts[1]?.machine}`;
+}
+
+/** Adds the pairs with the heaviest and the lightest side of each kind, because each zone may repair its own loss. */
+function boundsOf(pairs: readonly Pair[]): Pair[] {
+  const sorted = pairs.toSorted((a, b) => b.bytes - a.bytes);
+  const sides = groupBy(new Set(pairs.flatMap(({ parts }) => parts)), (side) => side.kindWith(0));
+  const extremes = [...sides.values()].flatMap((kind) => {
+    const [heaviest] = kind.sort((a, b) => b.bytes - a.bytes);
+    const lightest = kind.at(-1) ?? heaviest;
+    return [
+      sorted.find(({ parts }) => parts.includes(heaviest)) ?? [],
+      sorted.findLast(({ parts }) => parts.includes(lightest)) ?? [],
+    ].flat();
+  });
+  return [...new Set([...boundingLosses(sorted), ...extremes])];
+}
+
+/** Returns true if these pairs all leave the load and the disks clearly on the same side of each limit. */
+function haveOneState(model: SurvivalModel, pairs: readonly Pair[], judgesRepair: boolean): boolean {
+  const losses = pairs.map(({ failures }) => nodesLost(model, failures.example));
+  const usages = losses.flatMap(({ lost, perhaps }) =>
+    [lost, new Set([...lost, ...perhaps])].flatMap((nodes, isWorstCase) =>
+      hardUsagesWithout(model.cluster, nodes).map(({ component, resource, use }) => ({
+        key: `${isWorstCase} ${component} ${resource}`,
+        use,
+      })),
+    ),
+  );
+  const hasOneLoad = [...groupBy(usages, ({ key }) => key).values()].every((ofResource) => {
+    const uses = ofResource.map(({ use }) => use);
+    const [low, high] = [Math.min(...uses), Math.max(...uses)];
+    return (
+      low === high || [busyShare, 1].every((limit) => high + loadMargin < limit || low - loadMargin > limit)
+    );
+  });
+  if (!hasOneLoad || !judgesRepair) return hasOneLoad;
+  // Between these two states, PD's checkers or a sample decide, and their results do not follow the lost space.
+  const rooms = losses.map(({ lost }) => roomAfter(model, lost, 'tikv'));
+  return (
+    ['ample', 'short'].some((state) => rooms.every((room) => (room?.state ?? 'ample') === state)) &&
+    new Set(rooms.map((room) => (room?.meanFill ?? 0) >= busyShare)).size === 1
+  );
+}
+
+/** Groups the pairs by their places and by whether they take or destroy data. The worst of each group comes first. */
+function* groupingByOutage(
+  model: SurvivalModel,
+  pairs: readonly Pair[],
+): Generator<void, Iterable<[Pair, ...Pair[]]>> {
+  const counted = [];
+  for (const pair of pairs) {
+    counted.push({ pair, ...countedSharesOf(model, pair.failures.example, pair.failures.alike) });
+    if (counted.length % 64 === 0) yield;
+  }
+  counted.sort((a, b) => b.lost - a.lost || b.unavailable - a.unavailable || b.degraded - a.degraded);
+  const groups = groupBy(
+    counted,
+    ({ pair, lost, unavailable, degraded }) =>
+      `${pair.parts.map(({ place }) => place).sort()} ${lost > 0} ${unavailable > 0} ${degraded > 0}`,
+  );
+  return [...groups.values()].map(([worst, ...others]) => [
+    worst.pair,
+    // A pair that destroys less data but takes more offline keeps its own row.
+    ...others.flatMap(({ pair, unavailable }) => (unavailable <= worst.unavailable ? pair : [])),
+  ]);
+}
+
+/** Returns the group, the machine and the process of each node. */
+const processesByNode = remembered(
+  (cluster: Description) =>
+    new Map(
+      fleetWithOtherBytes(cluster).groups.flatMap((group) =>
+        group.machines.flatMap((machine) =>
+          group.processes.map((one) => [machine[one.index], { group, machine, one }] as const),
+        ),
+      ),
+    ),
+);
+
+const sideOf = rememberedPair((model: SurvivalModel, domain: FailureDomain): Side => {
+  const { cluster, byRole, equivalence } = model;
+  const nodes = memberRoles.flatMap((role) => domain[role].flatMap((index) => byRole[role][index] ?? []));
+  const processes = nodes.flatMap((node) => processesByNode(cluster).get(node) ?? []);
+  const [machine, otherMachine] = groupBy(processes, (one) => one.machine).values();
+  const lost = processes.map(({ one }) => one);
+  const absent = nodesLost(model, []);
+  const isOrdinary =
+    model.tree.exact &&
+    model.tornMachines.length === 0 &&
+    otherMachine === undefined &&
+    processes.length === nodes.length &&
+    domain.possibleMembers.stores.length === 0 &&
+    !domain.stores.some((store) => model.leaving.has(store)) &&
+    !nodes.some(
+      (node) => absent.lost.has(node) || absent.perhaps.has(node) || fullStores(cluster).includes(node),
+    ) &&
+    // The loss of a disk that is too full also ends its warning.
+    (fullestMeasured(cluster, 'tikv', (node) => nodes.includes(node))?.use ?? 0) <=
+      cluster.view.config.schedule.lowSpaceRatio;
+  const bytes = tikvBytesOf(lost);
+  if (machine === undefined || !isOrdinary)
+    return { bytes, kindWith: () => domain.path, place: domain.path, machine: nodes[0]?.machine };
+  const [{ group }] = machine;
+  const { unlocatedKey } = equivalence.positionOf(domain);
+  const kinds = new Map<number, string>();
+  const isCut = countedSharesOf(model, [domain], [[domain]]).unavailable > 0;
+  return {
+    bytes,
+    kindWith: (lostStores) =>
+      cached(
+        kinds,
+        lostStores,
+        () => `${lossKindOf(fleetWithOtherBytes(cluster), group, lost, lostStores)} ${unlocatedKey}`,
+      ),
+    machine: nodes[0]?.machine,
+    place: `${lost.map(({ labels }) => [...labels.values()])} ${isCut}`,
+  };
+});
