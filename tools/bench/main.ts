@@ -1,7 +1,7 @@
 /**
  * `npm run bench [-- word…]`: figures, never assertions. With words, only the measurements whose name has one
  * of them. The cases that other servers were measured with are taken from `$CASES`, where they are at hand.
- * With `BASE=folder`, `start`, `check` and `key` also measure that built checkout and print the ratios.
+ * With `BASE=folder`, `start`, `check`, `key` and `disks` also measure that built checkout and print the ratios.
  */
 
 import { measureAssist } from './assist';
@@ -29,6 +29,7 @@ import { measureLenses } from './sizing';
 import { measureSliders } from './sliders';
 import { measureSteady } from './steady';
 import { measureMatrix, measurePolicies, measureYear } from './survival';
+import { measureUnequalDisks } from './unequal-disks';
 import { measureWrites } from './writes';
 
 interface Measurement {
@@ -60,6 +61,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'folder', run: measureFolder },
     { name: 'policies', run: async () => measurePolicies() },
     { name: 'matrix', run: async () => measureMatrix() },
+    { name: 'disks', run: () => compareBuilds(async (build) => measureUnequalDisks(build)) },
     { name: 'year', run: async () => measureYear() },
     { name: 'steady', run: async () => measureSteady() },
     { name: 'lenses', run: async () => measureLenses() },

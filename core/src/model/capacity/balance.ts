@@ -4,19 +4,11 @@
  */
 
 import { cached, groupBy } from '../../base/collections/maps';
-import { rememberedPair } from '../../base/collections/remembered';
+import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { lowSpaceFloorBytes, regionScoreV2 } from '../../engines/placement/score/region-v2';
 import { diskOf, foreignBytesOf } from './fleet';
-import type { StoreOfGroup } from './spread';
-
-/**
- * One store of a group of equal machines. Each machine of the group has such a store. `bytes` is what the store would
- * hold if the data were divided in proportion to the disk sizes.
- */
-export interface StoreWithBytes extends StoreOfGroup {
-  readonly bytes: number;
-}
+import type { StoreOfGroup, StoreWithCopies } from './spread';
 
 /** A store's score at several amounts of data. Values between two points are interpolated linearly. */
 type ScoreCurve = readonly CurvePoint[];
@@ -37,39 +29,60 @@ const curvePointCount = 40;
 /** The search for the score that all stores share ends at this relative error, or after so many steps. */
 const precision = 1e-13;
 const maxSteps = 100;
+/** Ratios are compared in steps of this relative size, which hides rounding errors. */
+const sameRatio = 1e-4;
 
 /**
- * Returns the bytes of each store once all scores are equal. PD moves copies only among stores that the placement
- * rules treat alike, so each such set is balanced separately. Stores are in one set if they have the same rules, and
- * the same ratio of `bytes` to disk size (`diskWeight`).
+ * Returns the bytes of each store once all scores are equal. `stores` hold their copies in proportion to the disk sizes.
+ * PD moves copies only among stores that the placement rules treat alike, so each such set is balanced separately.
  */
-export function balancedBytes(stores: readonly StoreWithBytes[], lowSpaceRatio: number): number[] {
-  if (curveCache.size > maxCachedCurves) curveCache.clear();
-  const result = new Map<StoreWithBytes, number>();
-  const storeSets = groupBy(
-    stores,
-    ({ process: store, bytes }) => `${store.rules} ${(bytes / store.diskWeight).toPrecision(4)}`,
-  );
-  for (const storeSet of storeSets.values()) {
-    if (new Set(storeSet.map(({ process: store }) => store.diskWeight)).size === 1) continue;
-    // Equal disks share one curve.
-    const disks = [...groupBy(storeSet, (store) => scoreCurveOf(store, lowSpaceRatio))].map(
-      ([curve, members]) => ({
-        curve,
-        members,
-        count: sum(members.map(({ group }) => group.count)),
-      }),
-    );
-    const totalBytes = sum(storeSet.map(({ group, bytes }) => group.count * bytes));
-    const [first] = storeSet;
-    const guess =
-      scoreCurveOf(first, lowSpaceRatio).findLast(({ bytes }) => bytes <= first.bytes)?.score ?? 0;
-    const score = commonScore(disks, totalBytes, guess);
-    for (const { members, curve } of disks)
-      for (const store of members) result.set(store, bytesAt(pointBelow(curve, score), score));
+export function balancedBytes(
+  stores: readonly StoreWithCopies[],
+  copyBytes: number,
+  lowSpaceRatio: number,
+): number[] {
+  const bytes = stores.map(({ held }) => held * copyBytes);
+  for (const { disks, copies, first } of setsOf(stores, String(lowSpaceRatio))) {
+    const guess = first.curve.findLast((point) => point.bytes <= first.held * copyBytes)?.score ?? 0;
+    const score = commonScore(disks, copies * copyBytes, guess);
+    for (const { indexes, curve } of disks) {
+      const heldBytes = bytesAt(pointBelow(curve, score), score);
+      for (const index of indexes) bytes[index] = heldBytes;
+    }
   }
-  return stores.map((store) => result.get(store) ?? store.bytes);
+  return bytes;
 }
+
+/**
+ * Returns the sets that have unequal disks. They are the same for any amount of data. Stores are in one set if they have
+ * the same rules, and the same ratio of copies to disk size (`diskWeight`).
+ */
+const setsOf = remembered((stores: readonly StoreWithCopies[], lowSpaceRatio: string) => {
+  if (curveCache.size > maxCachedCurves) curveCache.clear();
+  const ratio = Number(lowSpaceRatio);
+  const tikv = stores.flatMap((store, index) =>
+    store.process.component === 'tikv'
+      ? { store, index, held: store.held, count: store.group.count, curve: scoreCurveOf(store, ratio) }
+      : [],
+  );
+  const sets = groupBy(
+    tikv,
+    ({ store: { process: one }, held }) =>
+      `${one.rules} ${Math.round(Math.log(held / one.diskWeight) / sameRatio)}`,
+  );
+  return [...sets.values()]
+    .filter((set) => set.some(({ store }) => store.process.diskWeight !== set[0].store.process.diskWeight))
+    .map((set) => ({
+      first: set[0],
+      copies: sum(set.map(({ count, held }) => count * held)),
+      // Equal disks share one curve.
+      disks: [...groupBy(set, ({ curve }) => curve)].map(([curve, equal]) => ({
+        curve,
+        indexes: equal.map(({ index }) => index),
+        count: sum(equal.map(({ count }) => count)),
+      })),
+    }));
+});
 
 /**
  * Returns the score at which these disks together hold `totalBytes`. The curves are straight between their points, so

@@ -5,7 +5,6 @@
 
 import { cached, groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { sum } from '../../base/collections/sum';
 import { isExclusiveLabel } from '../../engines/placement/label-constraint';
 import type { StoreLabel } from '../../engines/placement/model/store';
 import { labelValueIn } from '../../engines/placement/store/label';
@@ -267,7 +266,10 @@ export function foreignBytesOf(group: Group, store: Process): number {
 }
 
 export function nodeCount(groups: readonly Group[], component: Component): number {
-  return sum(groups.map((group) => group.count * processesOf(group, component).length));
+  let total = 0;
+  for (const { count, processes } of groups)
+    for (const one of processes) if (one.component === component) total += count;
+  return total;
 }
 
 /** Returns how many stores on each machine of a group match any rule of `ruleSet`. `rules` are all rules of the fleet. */

@@ -22,10 +22,11 @@ import { displacesVoters } from './displaced-voters';
 import { singleFailures } from './failures';
 import { type Fleet, type Group, nodeCount, storesMatching } from './fleet';
 import { leastNodes } from './least-nodes';
-import { maxSkewOf, placedCopies, proportionalCopies, type StoreWithCopies } from './placed-copies';
+import { maxSkewOf, placedCopies, proportionalCopies } from './placed-copies';
 import { sampledCopies } from './sampled-copies';
 import { type Share, type Situation, situationOf } from './shares';
-import { isBeyond, type Load, loadsOf, type Usage, usagesBeyond, usagesOf } from './usage';
+import type { StoreWithCopies } from './spread';
+import { isBeyond, type Load, loadsOf, staysWithinLimits, type Usage, usagesBeyond, usagesOf } from './usage';
 
 /**
  * A usage that exceeds its limit, with the failure that causes it. `judgedUsages` also uses this type for
@@ -290,10 +291,7 @@ function hasRoomInAnyBalance(
 ): boolean {
   const proportional = proportionalCopies(serving, rules);
   const skew = maxSkewOf(proportional);
-  return (
-    skew > 1 &&
-    usagesOf(withRoomFor(proportional, situation), diskLoads).every(({ use, limit }) => use * skew < limit)
-  );
+  return skew > 1 && staysWithinLimits(withRoomFor(proportional, situation), diskLoads, skew);
 }
 
 /** Sets the `room` of each store, from which the use of its disk is computed, to the copies that it holds. */

@@ -6,15 +6,7 @@ import { balancedBytes } from './balance';
 import type { CopyRule } from './copy-rules';
 import type { Group } from './fleet';
 import { storesIn, totalCopiesOf } from './shares';
-import { type StoreOfGroup, spreadCopies } from './spread';
-
-/**
- * One store, repeated on every machine of a group of equal machines. `held` is its data, as a fraction of one full
- * copy.
- */
-export interface StoreWithCopies extends StoreOfGroup {
-  readonly held: number;
-}
+import { type StoreOfGroup, type StoreWithCopies, spreadCopies } from './spread';
 
 /** What PD's region score depends on, apart from the disks. */
 export interface ScoreInputs {
@@ -68,20 +60,13 @@ function balancedCopies(
   rules: readonly CopyRule[],
   scoreInputs: ScoreInputs,
 ): StoreWithCopies[] {
-  const tikvStores = proportional.filter(({ process: storeProcess }) => storeProcess.component === 'tikv');
   // PD's score does not fill unequal disks in proportion to their size. Compute the bytes at which the scores are
   // equal, and divide the copies again with these bytes as the weights.
-  const bytes = balancedBytes(
-    tikvStores.map((store) => ({ bytes: store.held * scoreInputs.copyBytes, ...store })),
-    scoreInputs.lowSpaceRatio,
+  const bytes = balancedBytes(proportional, scoreInputs.copyBytes, scoreInputs.lowSpaceRatio);
+  const weights = proportional.map(({ process: store }, index) =>
+    store.component === 'tikv' ? Math.max(1, bytes[index] ?? 0) : store.diskWeight,
   );
-  const weights = new Map(tikvStores.map((store, index) => [store, Math.max(1, bytes[index] ?? 0)]));
-  const weighted = proportional.map((store) => {
-    const { group, process: storeProcess } = store;
-    return { group, process: { ...storeProcess, diskWeight: weights.get(store) ?? storeProcess.diskWeight } };
-  });
-  const balanced = divideByWeight(weighted, rules, false);
-  return proportional.map((store, index) => ({ ...store, held: balanced[index]?.held ?? 0 }));
+  return divideByWeight(proportional, rules, false, weights);
 }
 
 /**
@@ -100,8 +85,9 @@ function divideByWeight(
   stores: readonly StoreOfGroup[],
   rules: readonly CopyRule[],
   isCrowded: boolean,
+  weights?: readonly number[],
 ): StoreWithCopies[] {
-  const holdings = spreadCopies(stores, rules, { byDisk: true, isCrowded });
+  const holdings = spreadCopies(stores, rules, { byDisk: true, isCrowded, weights });
   return stores.map(({ group, process: storeProcess }, index) => ({
     group,
     process: storeProcess,

@@ -18,9 +18,9 @@ import type { Outlook } from '../sizing/work';
 import { writableShare } from './disk-fill';
 import { diskOf, foreignBytesOf, groupsWith } from './fleet';
 import { fleetWithOtherBytes } from './other-bytes';
-import { crowdedCopies, placedCopies, type StoreWithCopies } from './placed-copies';
+import { crowdedCopies, placedCopies } from './placed-copies';
 import { sampledCopies, staysBelowInAnySample } from './sampled-copies';
-import type { StoreOfGroup } from './spread';
+import type { StoreOfGroup, StoreWithCopies } from './spread';
 import { isBeyond } from './usage';
 
 type StoreComponent = 'tikv' | 'tiflash';

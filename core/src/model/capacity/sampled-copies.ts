@@ -11,8 +11,8 @@ import { sampledBytes } from '../../engines/placement/settle/sample';
 import { balancedBytes } from './balance';
 import type { CopyRule } from './copy-rules';
 import { diskOf, foreignBytesOf, uniqueLabelValue } from './fleet';
-import { maxSkewOf, placedCopies, type ScoreInputs, type StoreWithCopies } from './placed-copies';
-import type { StoreOfGroup } from './spread';
+import { maxSkewOf, placedCopies, type ScoreInputs } from './placed-copies';
+import type { StoreOfGroup, StoreWithCopies } from './spread';
 
 /** The mean number of sampled copies on a store. One copy is then less than 1 % of what the store holds. */
 const copiesPerStore = 128;
@@ -109,9 +109,9 @@ function levelledCopies(
     const proportional = domain.map(({ group, process: store }) => ({
       group,
       process: store,
-      bytes: (copyBytes * store.diskWeight) / weight,
+      held: store.diskWeight / weight,
     }));
-    const bytes = balancedBytes(proportional, lowSpaceRatio);
+    const bytes = balancedBytes(proportional, copyBytes, lowSpaceRatio);
     return domain.map((store, index) => [store, (bytes[index] ?? 0) / copyBytes] as const);
   });
 }

@@ -16,12 +16,22 @@ export interface StoreOfGroup {
   readonly process: Process;
 }
 
+/**
+ * One store, repeated on every machine of a group of equal machines. `held` is its data, as a fraction of one full
+ * copy.
+ */
+export interface StoreWithCopies extends StoreOfGroup {
+  readonly held: number;
+}
+
 /** What one store holds, by rule. */
 export type Holding = Map<CopyRule, number>;
 
 export interface SpreadOptions {
   /** True to divide in proportion to the disks, as PD does for full stores. False for equal amounts, as for empty stores. */
   readonly byDisk: boolean;
+  /** The weight of each store, in place of its disk. */
+  readonly weights?: readonly number[] | undefined;
   /** True if space is short, so that PD gives up all isolation except `isolation-level`. */
   readonly isCrowded: boolean;
   /** True to put at most one copy of a Region on a machine, for each rule that has enough machines. */
@@ -66,10 +76,10 @@ export function spreadCopies(
   options: SpreadOptions,
 ): Holding[] {
   const leaves = stores.map(
-    ({ group, process: store }): Leaf => ({
+    ({ group, process: store }, index): Leaf => ({
       group,
       process: store,
-      weight: options.byDisk ? store.diskWeight : 1,
+      weight: options.weights?.[index] ?? (options.byDisk ? store.diskWeight : 1),
       holding: new Map(),
       held: 0,
       room: 1,
@@ -185,6 +195,12 @@ function distribute({ children, leaf }: Branch, copies: number, rule: CopyRule, 
   if (leaf !== undefined) {
     leaf.holding.set(rule, copies * rule.share);
     leaf.held += copies * rule.share;
+    return;
+  }
+  // Most machines have a single store, which takes all of their copies.
+  const only = children.length === 1 ? children[0] : undefined;
+  if (only?.leaf !== undefined && only.count === 1) {
+    distribute(only, Math.min(copies, only.room), rule, isCrowded);
     return;
   }
   // The bounds of each child are interpolated between those for the whole numbers below and above `copies`.

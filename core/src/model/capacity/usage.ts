@@ -123,6 +123,11 @@ export function usagesBeyond(situation: Situation, loads: readonly Load[]): Usag
     .map(usageOf);
 }
 
+/** Returns true if every load stays below its limit even at `factor` times its use. */
+export function staysWithinLimits(situation: Situation, loads: readonly Load[], factor: number): boolean {
+  return peaksOf(situation, loads).every(({ use, dividedLoad }) => use * factor < dividedLoad.work.limit);
+}
+
 export function isBeyond(use: number, limit: number): boolean {
   return use > limit + 1e-9;
 }
@@ -370,15 +375,17 @@ function scopeOf(
   if (isSharedMachine) return `machine=${node.machineName}`;
   if (busiest.length === rows.length) return roleOf(component);
   const busy = new Set(busiest.flatMap((row) => row.users));
-  let lessBusyRows = rows.filter((row) =>
-    row.users.some((share) => share.component === component && !busy.has(share)),
-  );
-  if (lessBusyRows.length === 0) return roleOf(component);
+  const isLessBusy = (row: PoolInUse) =>
+    row.users.some((share) => share.component === component && !busy.has(share));
+  if (!rows.some(isLessBusy)) return roleOf(component);
   // Go from the widest level to the finest, until the busiest node's domain contains no less busy node.
-  const location = [...group.location];
-  for (const [depth, [key, value]] of location.entries()) {
-    lessBusyRows = lessBusyRows.filter((row) => row.group.location.get(key) === value);
-    if (lessBusyRows.length === 0 && !isAssumedDomain(value)) return pathOf(location.slice(0, depth + 1));
+  const domain: (readonly [string, string])[] = [];
+  const isInDomain = (row: PoolInUse) =>
+    domain.every((label) => row.group.location.get(label[0]) === label[1]);
+  for (const label of group.location) {
+    domain.push(label);
+    if (!isAssumedDomain(label[1]) && !rows.some((row) => isInDomain(row) && isLessBusy(row)))
+      return pathOf(domain);
   }
   return node.id;
 }

@@ -12,10 +12,10 @@ const template = tr('After that, {share} of the Regions have two copies on one m
 
 /** Returns true if a Region has several voters on one machine. A learner beside a voter does not endanger the quorum. */
 export function sharesMachine({ storeById }: Description, { peers }: Region): boolean {
-  const machines = peers.flatMap(({ storeId, role }) =>
-    role === 'learner' ? [] : [storeById.get(storeId)?.node.machine],
-  );
-  return new Set(machines).size < machines.length;
+  const machines: (string | undefined)[] = [];
+  for (const { storeId, role } of peers)
+    if (role !== 'learner') machines.push(storeById.get(storeId)?.node.machine);
+  return machines.some((machine, index) => machines.indexOf(machine) < index);
 }
 
 /**

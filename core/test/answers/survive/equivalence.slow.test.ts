@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { failureKeyOf } from '#core/answers/judge/damage';
 import { type SurvivalModel, survivalModels } from '#core/answers/judge/model';
 import { addEveryPair, countPairs, FailureClasses } from '#core/answers/survive/classes';
 import { type Judgement, judgingLevel } from '#core/answers/survive/matrix';
@@ -84,9 +83,7 @@ describe('equivalent failures', () => {
           level.domains.forEach((one, index) => {
             expected.push([one], ...level.domains.slice(index + 1).map((other) => [one, other]));
           });
-          const classes = toEnd(
-            judgingLevel(level, model.equivalence, judgeOne, { all: true }, failureKeyOf(model)),
-          );
+          const classes = toEnd(judgingLevel(level, model, judgeOne, { all: true }));
           assert.equal(
             classes.reduce((sum, { count }) => sum + count, 0),
             expected.length,
@@ -144,7 +141,7 @@ describe('equivalent failures', () => {
     ].join('\n');
     const model = survivalModels(describedBy(text)).main;
     const counts = model.levels.map((level) =>
-      toEnd(judgingLevel(level, model.equivalence, (failed) => judgeOf([model])(failed, [failed]), {})).map(
+      toEnd(judgingLevel(level, model, (failed) => judgeOf([model])(failed, [failed]), {})).map(
         ({ example, count }) => `${example.length} × ${count}`,
       ),
     );
