@@ -38,4 +38,6 @@ function reportCrash(error: unknown): void {
 process.on('uncaughtException', reportCrash);
 process.on('unhandledRejection', reportCrash);
 
-run(argv, terminal).then(raiseExitCode, reportCrash);
+run(argv, terminal)
+  .finally(() => terminal.ticker?.setPaused(true))
+  .then(raiseExitCode, reportCrash);

@@ -3,7 +3,7 @@ import type { Terminal } from './terminal';
 /** The time after which the first progress line is printed. */
 const firstLineDelayMs = 5000;
 
-/** Reports the progress of a long task on standard error. It prints plain lines at doubling intervals. */
+/** Reports the progress of a long task on standard error. Without a ticker, as in a log, it prints lines at doubling intervals. */
 export class Progress {
   private readonly startMs: number;
   /** The time since the start at which the next line is due. */
@@ -12,7 +12,7 @@ export class Progress {
 
   constructor(
     private readonly label: string,
-    private readonly terminal: Pick<Terminal, 'err' | 'nowMs'>,
+    private readonly terminal: Pick<Terminal, 'err' | 'nowMs' | 'ticker'>,
   ) {
     this.startMs = terminal.nowMs();
   }
@@ -25,8 +25,9 @@ export class Progress {
     const fraction =
       newFraction === undefined ? this.fractionDone : Math.max(newFraction, this.fractionDone ?? 0);
     this.fractionDone = fraction;
+    this.terminal.ticker?.report(fraction ?? 0);
     const spentMs = this.terminal.nowMs() - this.startMs;
-    if (spentMs < this.nextLineMs) return;
+    if (this.terminal.ticker || spentMs < this.nextLineMs) return;
     this.nextLineMs = spentMs * 2;
     const progressText =
       fraction === undefined ? `${Math.round(spentMs / 1000)} s …` : `${Math.floor(fraction * 100)} %`;

@@ -65,6 +65,7 @@ async function runCommand(command: Command, argv: readonly string[], terminal: T
   const call = { paths, flags, language, style: outputStyle, terminal, reportSkippedInput };
   const harm = await harmOfOutputs(command.flags, call);
   if (harm !== undefined) return refuse(harm);
+  if (command.name !== 'lsp') terminal.ticker?.start(command.name);
   const result = await command.run(call);
   for (const message of skippedInputs) printError(render(message, language), terminal);
   return skippedInputs.length > 0 && !isRefusal(result) ? exitCode.unusable : result;

@@ -3,6 +3,7 @@ import { errorCodeOrMessage } from '../files/read-text';
 import { today } from '../today';
 import { Meanwhile } from './meanwhile';
 import { printable } from './text/colour';
+import { Ticker } from './ticker';
 
 /** A command's view of the process: its environment, streams and clock. Tests supply their own implementation. */
 export interface Terminal {
@@ -18,6 +19,8 @@ export interface Terminal {
   readonly err: (text: string) => void;
   /** Shows lines until the next output replaces them. Absent if the terminal cannot erase a line. */
   readonly showMeanwhile?: ((...lines: string[]) => void) | undefined;
+  /** Shows the progress in place. Absent unless standard error is a terminal that can erase it. */
+  readonly ticker?: Pick<Ticker, 'start' | 'report' | 'setPaused'> | undefined;
   /** Prints the text of a file. The text is unchanged unless standard output is a terminal. */
   readonly printFileText: (text: string) => void;
   /** Opens standard input. */
@@ -30,9 +33,13 @@ export interface Terminal {
 
 /** Returns the terminal of this process. `onWriteError` is called once if a write to standard output fails. */
 export function processTerminal(onWriteError: (error: unknown) => void): Terminal {
-  const writeStdout = createWriter(process.stdout, onWriteError);
   // Ignore a failed write to standard error, because there is nowhere to report it.
-  const writeStderr = createWriter(process.stderr, () => undefined);
+  const stderr = createWriter(process.stderr, () => undefined);
+  const ticker = process.stderr.isTTY && process.env.TERM !== 'dumb' ? new Ticker(stderr) : undefined;
+  const besideTicker = (write: (text: string) => void) =>
+    ticker ? (text: string) => ticker.hiddenDuring(() => write(text)) : write;
+  const writeStdout = besideTicker(createWriter(process.stdout, onWriteError));
+  const writeStderr = besideTicker(stderr);
   const interactive = process.stdout.isTTY === true;
   const meanwhile = new Meanwhile(writeStdout, () => process.stdout.rows);
   const printTo = (write: (text: string) => void) => (text: string) => {
@@ -49,7 +56,13 @@ export function processTerminal(onWriteError: (error: unknown) => void): Termina
     showMeanwhile:
       interactive && process.env.TERM !== 'dumb' ? (...lines) => meanwhile.show(lines) : undefined,
     printFileText: (text) => writeStdout(interactive ? printable(text.replaceAll('\r\n', '\n')) : text),
-    stdin: () => process.stdin,
+    ticker,
+    async *stdin() {
+      // Waiting for input is no work.
+      ticker?.setPaused(true);
+      yield* process.stdin;
+      ticker?.setPaused(false);
+    },
     today,
     nowMs: () => performance.now(),
   };
