@@ -102,7 +102,7 @@ export function* pendingOrder(
   const isShort = lacksCapacity(outcome);
   const start = deployed?.isFromDumps ? whole.today : today;
   const hasUpgrades = boughtIn(whole).upgrades.length > 0;
-  const effect = effectOf(
+  const { listPurchases, ...effect } = effectOf(
     { ...whole, today: start },
     before.result,
     after,
@@ -117,6 +117,7 @@ export function* pendingOrder(
       remains: [],
       drawback: isShort ? message(messages.staysShort, { reason: outcome.headline }) : '',
       ...effect,
+      purchases: listPurchases(),
       ...(isShort && { until: '' }),
     },
     options.language,

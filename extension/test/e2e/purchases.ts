@@ -77,7 +77,10 @@ export async function purchases(workbench: Workbench, editor: Editor, tally: Tal
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   const button = (name: string) => workbench.webview().getByRole('button', { name, exact: true });
   const copiedRequest = async () => {
-    await workbench.clickUntil(button('Copy the purchase request'), button('Copied'));
+    const notice = page.locator('.notification-toast', { hasText: 'is on the clipboard' });
+    await workbench.clickUntil(button('Copy the purchase request'), notice);
+    await notice.hover();
+    await notice.getByRole('button', { name: /Clear Notification/ }).click();
     return page.evaluate(() => navigator.clipboard.readText());
   };
 

@@ -67,6 +67,7 @@ export function editorHost(session: Session, changePanels: ChangePanels): Action
     showChangePlan: (params, state) =>
       showChangePlan(session, changePanels, params, state ? undefined : latestEdit),
     savePage,
+    copy: (text) => env.clipboard.writeText(text),
     show: (message) => void window.showInformationMessage(message),
   };
 }

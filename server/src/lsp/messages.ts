@@ -100,6 +100,7 @@ export const jobTexts = {
   whatIf: tr('the what-if'),
   remedies: tr('the remedies'),
   designTab: tr('the proposal'),
+  purchaseRequestText: tr('the proposal'),
   savedComparison: tr('the proposal'),
   proposalChanges: tr('the proposal'),
   editForm: tr('the proposal'),

@@ -28,7 +28,14 @@ export type ReportAction =
   | SampleAction
   | WhatIfAction
   | AlternativeAction
+  | PurchaseRequestAction
   | SaveReportAction;
+
+/** The action that writes the purchase request for a kind of remedy. The default is the first remedy. */
+export interface PurchaseRequestAction {
+  readonly kind: 'purchase-request';
+  readonly remedy?: string | undefined;
+}
 
 /** The action that returns the report as a page to save. */
 interface SaveReportAction {
@@ -96,7 +103,10 @@ export type ReportActionAnswer =
   | ActionEdit
   | { readonly page: SavedPage }
   | { readonly rollout: Rollout }
-  | { readonly message: string };
+  | {
+      readonly message: string /** A text for the clipboard. The message then says that it is there. */;
+      readonly copy?: string;
+    };
 
 export interface ActionEdit {
   /** A `WorkspaceEdit`, to be applied as one step. */

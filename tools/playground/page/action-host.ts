@@ -35,6 +35,7 @@ export function actionHost(
       return 'done';
     },
     show: showNotice,
+    copy: (text) => navigator.clipboard.writeText(text),
     savePage: async ({ name, html }) => {
       const href = URL.createObjectURL(new Blob([html], { type: 'text/html' }));
       Object.assign(document.createElement('a'), { href, download: name }).click();

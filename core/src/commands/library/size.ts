@@ -33,6 +33,7 @@ export function plainSize(result: SizeResult, options: SizeOptions | undefined):
       needs: result.needs.map((need) => ({
         ...withFields(need, skipsFutures ? { safeCount: need.count.mid } : {}),
       })),
+      remedies: result.remedies.map((remedy) => ({ ...remedy })),
       ...(skipsFutures && { lasts: null }),
       ...(skipsFigures && { figures: mainFiguresOf(result) }),
     }),

@@ -14,7 +14,7 @@ import { hasGrowth } from '../../model/capacity/limit/deciding';
 import { describeCluster } from '../../model/description/describe';
 import { markOf } from '../../model/results/outcome';
 import { addedCost } from '../../model/results/proposal/added-cost';
-import type { Remedy } from '../../model/results/remedy';
+import type { Purchase, Remedy } from '../../model/results/remedy';
 import type { QuickSizeResult } from '../../model/results/size-result';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
 import { capacityOf, type ProspectOptions } from './prospects';
@@ -32,7 +32,8 @@ export interface RemedyOptions extends ProspectOptions {
 
 /**
  * Returns the figures of a remedy. `before` and `after` are the answers of `size` for today and for the proposal.
- * `withoutNodes` has the remedy's other changes. Each new node is due when that cluster needs it.
+ * `withoutNodes` has the remedy's other changes. Each new node is due when that cluster needs it. Those dates
+ * are slow to find, so the purchases are listed on demand.
  */
 export function effectOf(
   proposal: Proposal,
@@ -40,7 +41,9 @@ export function effectOf(
   after: QuickSizeResult,
   { language, horizon = defaultHorizon, today }: RemedyOptions,
   withoutNodes: OpenedCluster | undefined,
-): Unrendered<Omit<Remedy, 'kind' | 'title' | 'changes' | 'drawback' | 'remains'>> {
+): Unrendered<Omit<Remedy, 'kind' | 'title' | 'changes' | 'drawback' | 'remains' | 'purchases'>> & {
+  readonly listPurchases: () => Unrendered<Purchase>[];
+} {
   const from = describeCluster(proposal.today.cluster, proposal.today.plan);
   const to = describeCluster(proposal.cluster, proposal.plan);
   // A price that the plan states for a role says nothing about other hardware.
@@ -67,14 +70,15 @@ export function effectOf(
             ? message(messages.until, { when })
             : when,
     status: isUnknown || lacksCapacity(after.outcome) ? 'unknown' : 'ok',
-    purchases: purchasesOf(
-      proposal,
-      { today: before.needs, proposed: after.needs },
-      once(() =>
-        withoutNodes ? scheduleOf(describeCluster(withoutNodes.cluster, withoutNodes.plan), horizon) : [],
+    listPurchases: () =>
+      purchasesOf(
+        proposal,
+        { today: before.needs, proposed: after.needs },
+        once(() =>
+          withoutNodes ? scheduleOf(describeCluster(withoutNodes.cluster, withoutNodes.plan), horizon) : [],
+        ),
+        today,
       ),
-      today,
-    ),
     reasons: [...loadReasons(from, to, horizon, today), ...budgetReasons(from, to, horizon, today)],
   };
 }

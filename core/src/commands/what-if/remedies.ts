@@ -10,10 +10,11 @@ import { isLackOfCapacity, isShortage, lacksCapacity, noCountTrouble } from '../
 import { trialSize } from '../../answers/size/quick-size';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { relievesDisk } from '../../answers/size/verdict/disks';
+import { lazyFields, withFields } from '../../base/collections/lazy-fields';
 import { groupBy } from '../../base/collections/maps';
 import { localized, type Message, message, render, tr } from '../../base/messages/message';
 import { listOf, paragraph } from '../../base/messages/punctuation';
-import { rendered, type Unrendered } from '../../base/messages/rendered';
+import { rendered } from '../../base/messages/rendered';
 import type { Steps } from '../../base/steps';
 import { clusterErrors } from '../../check/analyse';
 import { fasterDisksStep } from '../../generate/what-if/faster-disks';
@@ -181,7 +182,7 @@ class RemedySearch {
       drawback: remedy.drawback,
       other: other?.remedy.title.replace(/^[A-Z]/, (first) => first.toLowerCase()) ?? '',
     });
-    return { proposal, remedy: { ...remedy, drawback: render(drawback, this.options.language) } };
+    return { proposal, remedy: withFields(remedy, { drawback: render(drawback, this.options.language) }) };
   }
 
   private completed(kind: RemedyKind, attempt: Attempt): TriedRemedy | undefined {
@@ -297,11 +298,7 @@ class RemedySearch {
       remains.every(({ what }) => what !== 'nodes' && what !== 'repair');
     if (!helps || conditions.some(isWorseNow) || errorCount(proposal) > errorCount(this.start))
       return undefined;
-    const remedy = {
-      ...this.remedyOf(kind, attempt, withoutNodes.proposal, after),
-      remains: remains.map(({ reason = '' }) => reason),
-    };
-    return { proposal, remedy: rendered<Remedy>(remedy, this.options.language) };
+    return { proposal, remedy: this.remedyOf(kind, attempt, withoutNodes.proposal, after) };
   }
 
   private remedyOf(
@@ -309,10 +306,11 @@ class RemedySearch {
     { proposal, steps }: Attempt,
     withoutNodes: Proposal,
     after: QuickSizeResult,
-  ): Unrendered<Omit<Remedy, 'remains'>> {
-    const { purchases, ...effect } = effectOf(proposal, this.before, after, this.options, withoutNodes);
+  ): Remedy {
+    const { language } = this.options;
+    const { listPurchases, ...effect } = effectOf(proposal, this.before, after, this.options, withoutNodes);
     const settings = steps.flatMap((step) => step.settings ?? []);
-    return {
+    const remedy = {
       kind,
       title: titleOf(steps.map(({ title }) => title)),
       changes: steps.flatMap(({ changes }) => changes),
@@ -323,8 +321,12 @@ class RemedySearch {
           .filter(({ addsNodes }) => !addsNodes || kind === 'nodes')
           .flatMap(({ drawback }) => drawback ?? []),
       ),
-      purchases,
+      remains: after.outcome.conditions.filter(isLackOfCapacity).map(({ reason = '' }) => reason),
     };
+    return withFields(
+      rendered<Omit<Remedy, 'purchases'>>(remedy, language),
+      lazyFields({ purchases: () => rendered<Remedy['purchases']>(listPurchases(), language) }),
+    );
   }
 
   /** Returns the attempt with the first of the steps that leaves least to do, or unchanged if no step helps. */

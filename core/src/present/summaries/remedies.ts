@@ -21,11 +21,8 @@ const messages = {
 };
 
 /** Returns the added cost of a remedy, such as `+480 USD a month`. A one-time price is named apart from a monthly one. */
-export function remedyCost(
-  { costPerMonth, costOnce, purchases }: Remedy,
-  currency: string,
-  language: Language,
-): string {
+export function remedyCost(remedy: Remedy, currency: string, language: Language): string {
+  const { costPerMonth, costOnce } = remedy;
   const format = formatIn(language);
   const amounts = (
     [
@@ -37,7 +34,7 @@ export function remedyCost(
   );
   return (
     joinList(amounts, language) ||
-    format(costPerMonth === null && purchases.length > 0 ? messages.unpriced : messages.free)
+    format(costPerMonth === null && remedy.purchases.length > 0 ? messages.unpriced : messages.free)
   );
 }
 

@@ -13,7 +13,7 @@ import { survival } from './survival';
 import { takeDowns } from './take-downs';
 import { tree } from './tree';
 import { verdict } from './verdict';
-import { remedies, savings, whatIf } from './what-if';
+import { purchaseRequestText, remedies, savings, whatIf } from './what-if';
 
 /**
  * The background jobs: all tasks of the language server that may take more than 50 ms. They run on the worker thread
@@ -39,6 +39,7 @@ export const jobs = {
   tree,
   whatIf,
   remedies,
+  purchaseRequestText,
   designTab,
   // A page that is being saved has a job of its own, so that no answer of the tab replaces it.
   savedComparison: designTab,

@@ -1,14 +1,15 @@
 import { lacksCapacity } from '#core/answers';
-import { render, withFields } from '#core/base';
+import { type Language, render, withFields } from '#core/base';
 import type { Analysis } from '#core/check';
 import { pendingOrder, sizeDescribed, WhatIf, withTriedRemedies } from '#core/commands';
 import { type Wanted, whatIfKeys } from '#core/generate';
 import { type Cluster, clusterId } from '#core/input';
-import type { Remedy, Saving, SizeResult } from '#core/model';
+import type { Remedy, RemedyKind, Saving, SizeResult } from '#core/model';
 import { proposalOf } from '#core/workspace';
 import type { WhatIfStage } from '../../protocol/what-if';
 import { remediesPart } from '../../report/capacity/remedies';
 import { barsPart, editsPart, whatIfParts } from '../../report/capacity/what-if';
+import { purchaseRequest } from '../../report/purchase-request';
 import { type DeployedFiles, deployedVersionOf } from './change';
 import { clustersOfDocument } from './document-clusters';
 import type { JobParams } from './job-params';
@@ -39,7 +40,7 @@ interface Trial {
   readonly inputs: readonly unknown[];
   readonly trial: WhatIf;
   readonly cluster: Cluster;
-  /** The whole answer of `size` on the files, once a purchase request has needed it. */
+  /** The whole answer of `size` on the files, once the remedies have needed it. */
   size?: SizeResult | undefined;
 }
 
@@ -70,13 +71,7 @@ export function* whatIf(
   // The remedies are those of the files, so they stay on the page while other values are tried.
   if (stage !== undefined || wanted.edits !== undefined || whatIfKeys.some((key) => key in wanted))
     return partsOf(result);
-  const deployed = bought && deployedVersionOf(path, bought);
-  const pending = cluster.fragment
-    ? undefined
-    : yield* pendingOrder(proposalOf(analysis, cluster), deployed, wanted.remedy, {
-        language,
-        today: analysis.today,
-      });
+  const pending = yield* pendingOrderOf(analysis, cluster, { path, language, bought, remedy: wanted.remedy });
   const filesSize = comparison.ok ? comparison.result.before.size : null;
   if (filesSize === null || !lacksCapacity(filesSize.outcome)) {
     const saving = yield* trial.saving();
@@ -88,19 +83,54 @@ export function* whatIf(
           });
     return partsOf(withSaving) + remediesPart(undefined, view, undefined, pending, saving).text;
   }
-  const found = yield* trial.remedying();
-  if (cached.size === undefined) {
-    const size = sizeDescribed(cluster, analysis.plans.get(cluster), language, {
-      today: analysis.today,
-    });
-    cached.size = withTriedRemedies(size, found, language);
-  }
+  const size = yield* sizeWithRemedies(analysis, cached, language);
   // Until a remedy is chosen, the headline is that of `size`, which names the first remedy.
   const shown =
     typeof result === 'string' || result.isChanged || result.before.size.outcome.decidedBy !== 'nodes'
       ? result
-      : { ...result, verdict: { ...result.verdict, headline: cached.size.outcome.headline } };
-  return partsOf(shown) + remediesPart(cached.size, view, wanted.remedy, pending).text;
+      : { ...result, verdict: { ...result.verdict, headline: size.outcome.headline } };
+  return partsOf(shown) + remediesPart(size, view, wanted.remedy, pending).text;
+}
+
+type OrderParams = Pick<WhatIfJobParams, 'path' | 'language' | 'bought'> & {
+  readonly remedy: RemedyKind | undefined;
+};
+
+function* pendingOrderOf(
+  analysis: Analysis,
+  cluster: Cluster,
+  { path, language, bought, remedy }: OrderParams,
+) {
+  if (cluster.fragment) return undefined;
+  const deployed = bought && deployedVersionOf(path, bought);
+  return yield* pendingOrder(proposalOf(analysis, cluster), deployed, remedy, {
+    language,
+    today: analysis.today,
+  });
+}
+
+function* sizeWithRemedies({ plans, today }: Analysis, cached: Trial, language: Language) {
+  const { trial, cluster } = cached;
+  const found = yield* trial.remedying();
+  cached.size ??= withTriedRemedies(
+    sizeDescribed(cluster, plans.get(cluster), language, { today }),
+    found,
+    language,
+  );
+  return cached.size;
+}
+
+/** Returns the purchase request in Markdown, or undefined if the files lack the cluster. */
+export function* purchaseRequestText(
+  analysis: Analysis,
+  params: ClusterParams & OrderParams,
+): Generator<unknown, string | undefined> {
+  const { language, remedy } = params;
+  const cached = trialOf(analysis, params);
+  if (cached === undefined) return undefined;
+  const pending = yield* pendingOrderOf(analysis, cached.cluster, params);
+  const size = pending?.size ?? (yield* sizeWithRemedies(analysis, cached, language));
+  return purchaseRequest(size, language, pending?.remedy ?? remedy);
 }
 
 /** Returns the remedies for a cluster's shortage of capacity. */

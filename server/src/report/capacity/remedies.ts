@@ -7,6 +7,7 @@ import { type RemedyKind, type SizeResult, statusMarks } from '#core/model';
 import { arePriced, remedyCost, remedyNote, shortageSections } from '#core/present';
 import { copyButton } from '../command';
 import type { View } from '../links';
+import { actionButton } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { copyRequestLabel, purchaseRequest } from '../purchase-request';
 import { reasonBlocks } from '../summary';
@@ -44,15 +45,17 @@ export function remediesPart(
 ): Markup {
   const { id, language } = view;
   const short = size && (lacksCapacity(size.outcome) || size.costsQuorum) ? size : undefined;
-  const request = pending
-    ? purchaseRequest(pending.size, language, pending.remedy)
-    : short && purchaseRequest(short, language, chosen);
   const remedy = short?.remedies.find(({ kind }) => kind === chosen);
   const items = pending?.remedy.purchases.map(({ item, count }) => html`<li>${count} × ${item}</li>`);
   const order = items && html`<p>${translate(pendingLabel, language)}</p><ul class="items">${items}</ul>`;
-  const copy =
-    request &&
-    html`<p class="acts">${copyButton(request, translate(copyRequestLabel, language), language)}</p>`;
+  const requested = pending?.size ?? short;
+  const copyLabel = translate(copyRequestLabel, language);
+  // The request is slow to write, so an editor asks for it at the click. A saved page must contain it.
+  const button =
+    requested &&
+    (actionButton({ kind: 'purchase-request', remedy: chosen }, copyLabel, view) ??
+      copyButton(purchaseRequest(requested, language, pending?.remedy ?? chosen), copyLabel, language));
+  const copy = button && html`<p class="acts">${button}</p>`;
   return html`<div id="${id}-remedies" data-part="remedies">${short && [remedyList(short, view, chosen), reasonBlocks(shortageSections(short.needs, language, remedy), view)]}${saving ? savingCard(saving, view) : undefined}${order}${copy}</div>`;
 }
 

@@ -19,6 +19,7 @@ import { planFileOf } from '../new-plan';
 import { nextPlanStep, writablePlan } from '../plan-questions';
 import { alternativeAction } from './alternatives';
 import { saveReportAction } from './keep';
+import { purchaseRequestAction } from './purchase-request';
 import { sampleAction } from './sample';
 import { type ActionTarget, editAnswer, pageOutdatedText } from './target';
 import { rolloutOf, whatIfAction } from './what-if';
@@ -62,6 +63,8 @@ export function reportAction(
     case 'rename-alternative':
     case 'delete-alternative':
       return alternativeAction(target, action);
+    case 'purchase-request':
+      return purchaseRequestAction(target, action);
     case 'report':
       return saveReportAction(target);
     default:
