@@ -13,11 +13,13 @@ const eraseAfterCursor = '\u001b[K';
 const program = `
 const { writeSync } = require('node:fs');
 const { shared, label } = require('node:worker_threads').workerData;
-let seconds = 0;
+let quarters = Math.round(4 * process.uptime());
 setInterval(() => {
   if (Atomics.compareExchange(shared, ${slots.lock}, 0, 1) !== 0) return;
   try {
-    if (shared[${slots.isPaused}] || ++seconds < ${firstTickSeconds}) return;
+    if (shared[${slots.isPaused}]) return;
+    const seconds = Math.floor(++quarters / 4);
+    if (seconds < ${firstTickSeconds}) return;
     const percent = shared[${slots.percent}];
     const text = '  ' + label + ': ' + (percent > 0 ? percent + ' %, ' : '') + seconds + ' s';
     writeSync(2, '\\x1b7\\x1b[?7l' + text + '\\x1b[K\\x1b[?7h\\x1b8');
@@ -26,7 +28,7 @@ setInterval(() => {
     Atomics.store(shared, ${slots.lock}, 0);
     Atomics.notify(shared, ${slots.lock});
   }
-}, 1000);`;
+}, 250);`;
 
 /** Shows in a terminal how long a command has been working. It needs a thread, because calculations block the main one. */
 export class Ticker {

@@ -6,7 +6,7 @@
 import { type FailureDomain, type FailureLevel, memberRoles } from '../../model/description/failures/levels';
 import type { CutResult } from '../../model/results/results';
 import { stopsService } from '../../model/results/service';
-import { type Damage, damageOf } from '../judge/damage';
+import { lossDamageOf } from '../judge/damage';
 import type { SurvivalModel } from '../judge/model';
 import { type FailureClass, FailureClasses } from './classes';
 import type { JudgedClass } from './matrix';
@@ -40,9 +40,9 @@ export function* cutsOf(
   for (const [index, coarse] of levels.entries()) {
     for (const fine of levels.slice(index + 1)) {
       const pairs = crossPairs(model, coarse, fine, isCut);
-      for (const pair of listsAll ? pairs : yield* mergingPairs(model, pairs, false)) {
+      for (const pair of listsAll ? pairs : yield* mergingPairs(model, pairs, 'outage')) {
         // The damage is averaged over several failures of the class (`alike`).
-        const damage: Damage = damageOf(model, pair.example, pair.alike);
+        const damage = lossDamageOf(model, pair.example, pair.alike);
         if (damage.shares.unavailable > 0 || stopsService(damage.service)) {
           results.push(cutResult(pair, damage.shares, damage.service));
         }

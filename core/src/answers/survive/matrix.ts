@@ -66,7 +66,7 @@ export function* judgingLevel<Result extends Effect>(
       ? yield* countedClasses(domains, model.equivalence, regionCountKeyOf, listsAll, hasPairs)
       : locatedClasses(domains, model.equivalence, listsAll, hasPairs);
   return yield* judgingClasses(
-    listsAll ? classes : yield* mergingPairs(model, classes, !ignoresRepair),
+    listsAll ? classes : yield* mergingPairs(model, classes, ignoresRepair ? 'load' : 'repair'),
     judge,
   );
 }

@@ -43,13 +43,13 @@ interface Side {
 const loadMargin = 0.01;
 
 /**
- * Returns fewer classes with the same total count. The example of a merged class takes the most data offline. Without
- * `judgesRepair`, the room on the disks is ignored. Yields every few milliseconds.
+ * Returns fewer classes with the same total count. The example of a merged class takes the most data offline. `reach`
+ * says what the caller judges: only the outage, the load too, or also the repair. Yields every few milliseconds.
  */
 export function* mergingPairs(
   model: SurvivalModel,
   classes: readonly FailureClass[],
-  judgesRepair: boolean,
+  reach: 'outage' | 'load' | 'repair',
 ): Generator<void, readonly FailureClass[]> {
   if (!hasManySizes(model.cluster)) return classes;
   const pairs = classes.flatMap((failures): Pair | [] => {
@@ -61,8 +61,8 @@ export function* mergingPairs(
   for (let kind = open.pop(); kind !== undefined; kind = open.pop()) {
     yield;
     if (!isWorthBounding(kind)) continue;
-    const bounds = boundsOf(kind);
-    if (!haveOneState(model, bounds, judgesRepair)) {
+    const bounds = reach === 'outage' ? [] : boundsOf(kind);
+    if (!haveOneState(model, bounds, reach === 'repair')) {
       // A limit lies among these pairs, but it may lie beside the lighter or the heavier half.
       const middle = kind.map(({ bytes }) => bytes).sort((a, b) => a - b)[kind.length >> 1] ?? 0;
       const halves = groupBy(kind, ({ bytes }) => bytes < middle);
