@@ -9,7 +9,7 @@
 import { toEnd } from './base/steps';
 import { check as checkFiles } from './check/check';
 import { change as planChange } from './commands/change';
-import { comparing } from './commands/compare/compare';
+import { comparing, plainComparison } from './commands/compare/compare';
 import { call } from './commands/library/call';
 import { linkFiles } from './commands/library/link-files';
 import { withOneEntryPerSource } from './commands/library/origins';
@@ -154,6 +154,6 @@ export function compare(
       comparing(linkFiles(today), others.map(linkFiles), validOptions),
       validOptions.onStep,
     );
-    return compared.ok ? { ok: true, result: compared.result.result } : compared;
+    return compared.ok ? { ok: true, result: plainComparison(compared.result.result) } : compared;
   });
 }

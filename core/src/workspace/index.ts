@@ -22,6 +22,7 @@ export {
 } from './neighbours';
 export { resolvePath, sameFolder } from './paths';
 export { planPath } from './plans';
+export type { OpenedCluster } from './proposal/proposal';
 export { differenceIn, type Proposal, proposalOf } from './proposal/proposal';
 export { type Renaming, renamingOf } from './rename/rename';
 export { nearestSetting, type SettingsByPath, settingsAmong } from './settings';
@@ -29,4 +30,4 @@ export { unanswerable } from './unanswerable';
 export { templateRefusal } from './unfilled';
 export { unreadParts } from './unread';
 export { blockingUnreadFile, unreadFiles, unreadHeadline } from './unread-files';
-export { type AnalysedFile, analyseFile } from './workspace';
+export { type AnalysedFile, analyseFile, openWorkspace } from './workspace';

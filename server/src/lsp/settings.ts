@@ -2,7 +2,7 @@ import type { RemoteWorkspace } from 'vscode-languageserver';
 import { languages } from '#core/base';
 import { type Settings, settingsSection } from '../protocol/requests';
 
-export const defaultSettings: Settings = { language: 'auto', codeLens: { enabled: true } };
+export const defaultSettings: Settings = { language: 'auto', codeLens: { enabled: true }, editHints: true };
 
 /**
  * A cache of each document's settings. Requests use the defaults until the client's settings arrive. If those differ
@@ -44,6 +44,7 @@ export function readSettings(rawSettings: unknown): Settings {
     codeLens: {
       enabled: typeof lensesEnabled === 'boolean' ? lensesEnabled : defaultSettings.codeLens.enabled,
     },
+    editHints: propertyOf(rawSettings, 'editHints') !== false,
   };
 }
 

@@ -379,4 +379,6 @@ export interface Settings {
   /** `auto`, `en`, or the name of a translation, such as `zh-cn`. */
   readonly language: string;
   readonly codeLens: { readonly enabled: boolean };
+  /** True to show the effect of the last edit on its line. */
+  readonly editHints: boolean;
 }

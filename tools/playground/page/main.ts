@@ -200,7 +200,7 @@ design.addEventListener('click', () => {
 async function start(): Promise<void> {
   speak();
   const server = startServer(dataOf('server'), {
-    settings: () => ({ language, codeLens: { enabled: false } }),
+    settings: () => ({ language, codeLens: { enabled: false }, editHints: false }),
     listFolder: ({ uri }) => ({ names: editors.namesIn(uri) }),
   });
   samples = JSON.parse(await unpack(dataOf('samples-data')));

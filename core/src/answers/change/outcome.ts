@@ -10,6 +10,7 @@ import { type Check, trouble, verdictOf } from '../../model/results/verdict';
 import { assumedFacts, roomAssumptions, scaleInAssumptions } from '../conditions/assumptions';
 import { abbreviatedList } from '../conditions/name-lists';
 import { unclassifiedKeys } from './classes/refusals';
+import { lostRoom } from './lost-room';
 import { unknownVolumes } from './moving-pods/risks';
 import { apiAssumptions } from './procedures/api-version';
 import { getsSmallerDisks } from './replacement/room';
@@ -28,6 +29,7 @@ const messages = {
   unclassified: tr('{verdict}, if {keys} can change like this: that is unknown'),
   unclassifiedShort: tr('It is unknown how {keys} can change'),
   room: tr('{verdict}, if the data fits: the disk usage is unknown'),
+  lessRoom: tr('{verdict}, if the data fits in {room} (was {before})'),
 };
 
 /**
@@ -82,6 +84,10 @@ export function changeOutcome(
   const warningIf = (isTrue: boolean) =>
     isTrue ? trouble('warning', ...headlines, serviceHeadline) : undefined;
   const isRoomUnknown = removesTikv && !knowsFill({ cluster: today });
+  const lost = steps.length > 0 ? lostRoom(sides) : undefined;
+  const roomHeadlines = lost
+    ? [summary, count].map((verdict) => message(messages.lessRoom, { verdict, ...lost }))
+    : [message(messages.room, { verdict: summary })];
   // The changed keys for which the catalogue of settings does not say whether the change is safe.
   const unclassified = unclassifiedKeys(difference);
   const unclassifiedHeadlines = [messages.unclassified, messages.unclassifiedShort].map((template) =>
@@ -104,7 +110,7 @@ export function changeOutcome(
     },
     {
       what: 'room',
-      trouble: isRoomUnknown ? trouble('unknown', message(messages.room, { verdict: summary })) : undefined,
+      trouble: lost || isRoomUnknown ? trouble('unknown', ...roomHeadlines) : undefined,
       rests: removesTikv ? roomAssumptions(today) : [],
     },
     { what: 'rollback', trouble: warningIf(irreversibleStep !== undefined || notedStepIndex >= 0) },

@@ -253,7 +253,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
       const { data, qps } = headroomOf(described);
       return { data: data && { ...data, fill: roomOf(described)?.fill ?? 0 }, qps };
     },
-    holds: () => rendered<SizeResult['holds']>(holdsOf(described), language),
+    holds: () => rendered<SizeResult['holds']>({ ...holdsOf(described) }, language),
     memorySizes: () => memorySizesOf(described, orders, horizon),
     figures,
   });

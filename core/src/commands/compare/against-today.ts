@@ -9,12 +9,13 @@ import type { ComparedOption } from '../../model/results/proposal/compare-result
 import { widestLevel } from '../../model/sizing/round-trips';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { differencesOf } from './differences';
+import { differingKeys } from './one-goal';
 import type { OptionFigures } from './option';
 
 const messages = {
   workload: tr('{name} has another workload than today ({keys}), so its figures are for a different load.'),
   distances: tr(
-    'Today’s files do not say how far apart the machines are. So today’s latency is not compared.',
+    'Today’s files do not say how far apart the machines are. Today’s latency rests on assumed distances, so the difference is no gain or drawback.',
   ),
   farCommits: tr('While a near zone is down, commits may have to wait for the far city.'),
 };
@@ -44,7 +45,9 @@ export function againstToday(
   const hidesDistances =
     today.figures.writeMs !== null &&
     (showsWiderDistances(before, after) || statesAssumedTrip(before, after));
-  const keys = otherWorkloadKeys(today.opened, option.opened);
+  const keys = differingKeys(today.opened.plan?.workload, option.opened.plan?.workload).filter(
+    (key) => key !== 'dataFrom',
+  );
   return {
     added: machinesOnlyIn(after, before),
     removed: machinesOnlyIn(before, after),
@@ -94,19 +97,4 @@ function statesAssumedTrip(before: Description, after: Description): boolean {
 
 function hasFarMinority({ demand: { subject } }: Description): boolean {
   return subject.commitsInOneRegion && widestLevel(subject) === 'region';
-}
-
-/** Returns the keys of the load whose values differ. The spelling and the position of a value do not count. */
-function otherWorkloadKeys(today: OpenedCluster, option: OpenedCluster): string[] {
-  const valuesOf = ({ plan }: OpenedCluster) =>
-    new Map(
-      Object.entries(plan?.workload ?? {}).flatMap(([key, value]) => {
-        const text = JSON.stringify(value, (_, inner) => (inner?.block ? undefined : (inner?.mid ?? inner)));
-        return [undefined, '[]', '{}'].includes(text) ? [] : [[key, text] as const];
-      }),
-    );
-  const [before, after] = [valuesOf(today), valuesOf(option)];
-  return [...new Set([...before.keys(), ...after.keys()])].filter(
-    (key) => key !== 'dataFrom' && before.get(key) !== after.get(key),
-  );
 }

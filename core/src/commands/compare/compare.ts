@@ -3,7 +3,7 @@
  * version of that cluster is a proposal for it, and a different cluster stands on its own.
  */
 
-import { type Language, render } from '../../base/messages/message';
+import { formatIn, type Language, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { Preview, type Steps } from '../../base/steps';
@@ -23,8 +23,13 @@ import { isDump, openToday } from '../open-proposal';
 import type { ProspectOptions } from '../what-if/prospects';
 import { againstToday, likeToday } from './against-today';
 import { compareHeadline } from './headline';
+import { hasOtherGoal, onlyDemandsOf, withGoalOf } from './one-goal';
 import { type Depth, figuresOf, unreadFigures } from './option';
 import { editedVersion, notesOf, otherVersion, type Version, withEdits } from './versions';
+
+const oneGoal = tr(
+  '{name} has other objectives than today. All versions of the cluster are judged by those.',
+);
 
 export interface CompareCommandOptions extends AnswerOptions<CompareResult>, ProspectOptions {
   /** The names of today's cluster and of the other options. The default is the path of each topology. */
@@ -79,6 +84,14 @@ export function* comparing(
   return { ok: true, result: yield* comparingVersions(name, today, versions, options, 'change') };
 }
 
+/** Computes the figures of `holds` that no table reads, for the library, which returns plain data. */
+export function plainComparison(result: CompareResult): CompareResult {
+  return {
+    ...result,
+    options: result.options.map((one) => (one.holds ? { ...one, holds: { ...one.holds } } : one)),
+  };
+}
+
 /** Returns today's files with the values of the flags in their plan. */
 function filesWithFlags(
   files: readonly InputFile[],
@@ -106,24 +119,36 @@ export function* comparingVersions(
   depth: Depth | 'change',
 ): Steps<Comparison> {
   const { language } = options;
+  const demandsOf = ({ proposal }: Version) => (proposal.ok ? onlyDemandsOf(proposal.result) : undefined);
+  // An option that changes only the demands is there to show their effect, so it neither sets the goal nor takes it.
+  const goalSetter = versions.findLast(
+    (one) =>
+      today.ok && one.proposal.ok && hasOtherGoal(today.result, one.proposal.result) && !demandsOf(one),
+  );
+  const judged = (opened: Result<OpenedCluster>, model = goalSetter?.opened): Result<OpenedCluster> =>
+    opened.ok && model?.ok ? { ok: true, result: withGoalOf(model.result, opened.result) } : opened;
   function* figures(opened: Result<OpenedCluster>) {
     return opened.ok
       ? yield* figuresOf(opened.result, options, depth === 'change' ? 'figures' : depth)
       : unreadFigures(opened.problem, language);
   }
-  const first: ComparedOption = { name, ...(yield* figures(today)), ...likeToday, change: null };
+  const first: ComparedOption = { name, ...(yield* figures(judged(today))), ...likeToday, change: null };
   const compared = [first];
   for (const version of versions) {
-    const { opened, proposal, edits } = version;
+    const { proposal, edits } = version;
+    const differsOnlyIn = demandsOf(version);
+    const opened = differsOnlyIn || !proposal.ok ? version.opened : judged(version.opened);
     const own = yield* figures(opened);
-    const { notes, ...differences } =
-      today.ok && opened.ok
+    const { notes: limits, ...differences } =
+      today.ok && opened.ok && differsOnlyIn !== 'objectives'
         ? againstToday(
-            { opened: today.result, figures: first },
+            { opened: today.result, figures: yield* figures(judged(today, opened)) },
             { name: version.name, opened: opened.result, figures: own },
             language,
           )
         : { ...likeToday, notes: [] };
+    const notes =
+      version === goalSetter ? [formatIn(language)(oneGoal, { name: version.name }), ...limits] : limits;
     const option = {
       name: version.name,
       ...(edits && { edits }),
@@ -131,6 +156,7 @@ export function* comparingVersions(
       ...(version.caveats?.length && { caveats: version.caveats.map((one) => render(one, language)) }),
       ...own,
       ...differences,
+      ...(differsOnlyIn && { differsOnlyIn }),
       change: null,
     };
     const planned = proposal.ok ? yield* changeOf(proposal.result, language, depth === 'change') : proposal;

@@ -1,11 +1,21 @@
 /** Weighs the figures of an option against today's, and lists its gains and its drawbacks. */
 
-import { type Arguments, formatIn, type Language, type Template, tr } from '../../base/messages/message';
+import {
+  type Arguments,
+  formatIn,
+  type Language,
+  message,
+  type Template,
+  tr,
+  trAs,
+} from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
 import { maxLimitSearchMonths } from '../../model/capacity/limit/deciding';
 import { levelWord } from '../../model/results/names';
+import { statusMarks } from '../../model/results/outcome';
 import type { ComparedOption, OptionDifference } from '../../model/results/proposal/compare-result';
-import { componentNames } from '../../model/sizing/components';
+import { notableShare, roomFigure, roomText } from '../../model/results/proposal/room-text';
+import { componentNames, roleOf } from '../../model/sizing/components';
 import type { OptionFigures } from './option';
 
 /** Each text continues a sentence that begins with the option's name. A lens takes the short form. */
@@ -14,6 +24,9 @@ const messages = {
   gainsPair: tr('also survives any two {level}s'),
   losesLevel: tr('no longer survives the loss of one {level}'),
   losesPair: tr('no longer survives the loss of two {level}s'),
+  probably: trAs('difference', 'probably {difference}'),
+  except: tr('{difference} (▲ {warning})'),
+  holds: tr('holds {room} instead of {before}'),
   gainsComponent: tr('also has {component}'),
   losesComponent: tr('has no {component} left'),
   endsShortage: { ...tr('ends the shortage of capacity'), short: tr('enough capacity') },
@@ -31,7 +44,7 @@ const messages = {
 };
 
 /** Smaller differences are within the error of the estimates. */
-const least = { share: 0.1, months: 3 };
+const least = { share: notableShare, months: 3 };
 
 interface Weighed {
   readonly what: OptionDifference['what'];
@@ -42,7 +55,7 @@ interface Weighed {
   readonly ratio?: number;
 }
 
-/** Returns both lists. Survival comes first in each, then a component, and then the largest ratio. */
+/** Returns both lists. Survival comes first in each, then a shortage, then a component, and then the largest ratio. */
 export function differencesOf(
   today: OptionFigures,
   option: OptionFigures,
@@ -50,14 +63,19 @@ export function differencesOf(
 ): Pick<ComparedOption, 'gains' | 'drawbacks'> {
   if ([today, option].some(({ problem, isPending }) => problem !== undefined || isPending))
     return { gains: [], drawbacks: [] };
+  const lasting = lastingDifference(today, option, option.outcome.status === 'ok');
+  const hasDates =
+    [today, option].every(({ until }) => until !== '') && (today.untilMonth ?? option.untilMonth) !== null;
   const figures = [
-    lastingDifference(today, option, option.outcome.status === 'ok') ?? throughput(today, option),
+    ...(lasting ? [lasting] : [hasDates ? undefined : room(today, option), throughput(today, option)]),
+    componentsOnlyIn(option, today, true),
+    componentsOnlyIn(today, option, false),
     latency(today, option),
     cost(today, option),
   ];
   const all = [
-    ...onlyIn(option, today, true),
-    ...onlyIn(today, option, false),
+    ...survivedOnlyBy(option, today, true),
+    ...survivedOnlyBy(today, option, false),
     ...figures.flatMap((one) => one ?? []).sort((a, b) => (b.ratio ?? 0) - (a.ratio ?? 0)),
   ];
   const listOf = (areGains: boolean) =>
@@ -67,54 +85,67 @@ export function differencesOf(
   return { gains: listOf(true), drawbacks: listOf(false) };
 }
 
-/** Returns the losses that only `one` survives, the widest first, and then the components that only `one` has. */
-function onlyIn(one: OptionFigures, other: OptionFigures, isGain: boolean): Weighed[] {
-  const [single, pair, component] = isGain
-    ? [messages.gainsLevel, messages.gainsPair, messages.gainsComponent]
-    : [messages.losesLevel, messages.losesPair, messages.losesComponent];
-  // TiFlash on S3 takes the place of coupled TiFlash, so no component is lost with that change.
-  const has = (name: string) =>
-    other.nodes.some((node) =>
-      isGain ? node.component === name : node.component.split('-')[0] === name.split('-')[0],
-    );
-  return [
-    ...survivedOnlyBy(one, other).map(
-      ({ level, count }): Weighed => ({
-        what: 'survival',
-        isGain,
-        template: count === 1 ? single : pair,
-        args: { level: levelWord(level) },
-      }),
-    ),
-    ...one.nodes
-      .filter((node) => !has(node.component))
-      .map(
-        (node): Weighed => ({
-          what: 'component',
-          isGain,
-          template: component,
-          args: { component: componentNames[node.component] },
-        }),
-      ),
-  ];
+/** Returns the components that only `one` has. */
+function componentsOnlyIn(one: OptionFigures, other: OptionFigures, isGain: boolean): Weighed[] {
+  return one.nodes.flatMap(({ component }): Weighed | [] => {
+    // TiFlash on S3 takes the place of coupled TiFlash. Nothing is lost with that change, and it is the least of the gains.
+    const relatives = other.nodes.filter((node) => roleOf(node.component) === roleOf(component));
+    if (relatives.some((node) => !isGain || node.component === component)) return [];
+    return {
+      what: 'component',
+      isGain,
+      template: isGain ? messages.gainsComponent : messages.losesComponent,
+      args: { component: componentNames[component] },
+      ratio: relatives.length > 0 ? 1 : Number.MAX_SAFE_INTEGER,
+    };
+  });
 }
 
-function survivedOnlyBy(one: OptionFigures, other: OptionFigures): OptionFigures['losses'] {
-  const statusInOther = ({ level, count }: OptionFigures['losses'][number]) =>
-    other.losses.find((loss) => loss.level === level && loss.count === count)?.status;
+type Loss = OptionFigures['losses'][number];
+
+/** Returns the losses that only `one` survives, the widest first. */
+function survivedOnlyBy(one: OptionFigures, other: OptionFigures, isGain: boolean): Weighed[] {
+  const inOther = ({ level, count }: Loss) =>
+    other.losses.find((loss) => loss.level === level && loss.count === count);
   // The losses of one domain are listed from the finest level to the widest.
   return one.losses
     .filter((loss, index) => {
-      if (loss.status !== 'ok' && loss.status !== 'warning') return false;
-      if (statusInOther(loss) !== undefined) return statusInOther(loss) === 'failed';
+      if (!['ok', 'warning'].includes(loss.likely ?? loss.status)) return false;
+      const same = inOther(loss);
+      // To state a location that was only guessed is no gain.
+      if (same?.likely === 'failed') return !isGain || loss.likely !== undefined;
+      if (same !== undefined) return same.status === 'failed';
       // A cluster that lacks a level is in one domain of it, unless that level lies inside one that it may survive.
       const isInside = one.losses
         .slice(index + 1)
-        .some((wider) => wider.count === 1 && (statusInOther(wider) ?? 'failed') !== 'failed');
+        .some((wider) => wider.count === 1 && (inOther(wider)?.status ?? 'failed') !== 'failed');
       return !isInside && !['store', 'machine', 'Pod'].includes(loss.level);
     })
     .reverse()
-    .sort((a, b) => a.count - b.count);
+    .sort((a, b) => a.count - b.count)
+    .map((loss) => ({
+      what: 'survival',
+      isGain,
+      ...survivalWords(loss, isGain ? loss : inOther(loss), isGain),
+    }));
+}
+
+/** Words a gained or lost survival. `inOption` is the option's own row, whose doubt or warning is named. */
+function survivalWords(
+  { level, count }: Loss,
+  inOption: Loss | undefined,
+  isGain: boolean,
+): Pick<Weighed, 'template' | 'args'> {
+  const [single, pair] = isGain
+    ? [messages.gainsLevel, messages.gainsPair]
+    : [messages.losesLevel, messages.losesPair];
+  const difference = message(count === 1 ? single : pair, { level: levelWord(level) });
+  if (inOption?.likely) return message(messages.probably, { difference });
+  if (inOption?.status !== 'warning') return difference;
+  return message(messages.except, {
+    difference,
+    warning: inOption.effect.replace(statusMarks.warning, '').trim(),
+  });
 }
 
 type Dated = Pick<OptionFigures, 'untilMonth' | 'until'>;
@@ -152,6 +183,26 @@ function movement(before: number | null | undefined, after: number | null | unde
   return share < least.share
     ? undefined
     : { rises: after > before, ratio, args: { share: printShare(Math.round(100 * share) / 100) } };
+}
+
+/** Weighs the most data that the nodes hold. */
+function room(today: OptionFigures, option: OptionFigures): Weighed | undefined {
+  if (!today.holds?.data || !option.holds?.data) return undefined;
+  // A cluster may hold nothing at all, which `movement` would take for an unknown figure.
+  const moved = movement(today.holds.data.mid || 1, option.holds.data.mid || 1);
+  if (moved === undefined) return undefined;
+  // Another compression changes the data, but not its space.
+  const spaceRatio = (option.holds.usedBytes || 1) / (today.holds.usedBytes || 1);
+  const showsOnDisk = (moved.rises ? spaceRatio : 1 / spaceRatio) > Math.sqrt(moved.ratio);
+  const unit = {
+    family: today.byteFamily ?? 'decimal',
+    inMysql: today.replicas !== option.replicas || !showsOnDisk,
+  };
+  const args = { room: roomText(option.holds, unit), before: roomFigure(today.holds, unit) };
+  // The same disks can seem to differ if the two plans state their data in different measures.
+  if (unit.inMysql && !movement(today.holds.innodbSize?.mid || 1, option.holds.innodbSize?.mid || 1))
+    return undefined;
+  return { what: 'capacity', isGain: moved.rises, ratio: moved.ratio, template: messages.holds, args };
 }
 
 function throughput(today: OptionFigures, option: OptionFigures): Weighed | undefined {

@@ -30,6 +30,8 @@ const messages = {
   noWay: tr('has no safe way from today'),
   nodes: tr('{name} has {nodes}'),
   counted: tr('{count} {component} instead of {before}'),
+  objectives: tr('{name} differs only in its objectives'),
+  workload: tr('{name} differs only in its workload'),
   same: tr('{name} has as many nodes as today, and survives the same'),
 };
 
@@ -73,6 +75,7 @@ function statusOf({ outcome: { status }, change, drawbacks }: ComparedOption): H
 function mainDifference(today: ComparedOption, last: ComparedOption): readonly [Template, Arguments] {
   if (last.problem !== undefined) return [messages.unread, {}];
   if (today.problem !== undefined) return [messages.own, {}];
+  if (last.differsOnlyIn !== undefined) return [messages[last.differsOnlyIn], {}];
   const { status } = last.outcome;
   const losesLevel = last.survives.some(
     (one) =>

@@ -1,10 +1,11 @@
 /** Collects the figures of one option of `compare`. It asks the other commands, and calculates nothing itself. */
 
-import { survivalWanted } from '../../answers/judge/losses';
+import { modelsToJudge, survivalWanted } from '../../answers/judge/losses';
 import { timingCrash } from '../../answers/simulate/crash-times';
 import { judgingEffects } from '../../answers/survive/effects';
 import { safetyQuestion } from '../../answers/survive/question';
 import { answeringSafetyWithReasons } from '../../answers/survive/survive';
+import { judgingYear } from '../../answers/survive/year/year';
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { type Language, type Message, message, render, tr } from '../../base/messages/message';
@@ -27,7 +28,7 @@ import { knowsLoad } from '../../model/sizing/demand';
 import { worstLosses } from '../../present/summaries/survive';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { unreadParts } from '../../workspace/unread';
-import { type ProspectOptions, type Prospects, prospectsOf } from '../what-if/prospects';
+import { capacityOf, type ProspectOptions, type Prospects, prospectsOf } from '../what-if/prospects';
 
 const unreadable = tr('The files cannot be read');
 
@@ -95,6 +96,17 @@ function* survivalFigures(
   };
 }
 
+/** Returns only what a cluster survives, holds and costs. That is quick enough to follow each edit. */
+export function* quickFiguresOf(opened: OpenedCluster, options: ProspectOptions): Steps<OptionFigures> {
+  const { isPending: _, ...survival } = yield* figuresOf(opened, options, 'survival');
+  yield;
+  const { holds, byteFamily, costPerMonth, currency } = capacityOf(
+    describeCluster(opened.cluster, opened.plan),
+    options,
+  );
+  return { ...survival, holds, byteFamily, costPerMonth, currency };
+}
+
 /** Returns the record behind the figures of an option. */
 export function* optionProspects(opened: OpenedCluster, options: ProspectOptions): Steps<Prospects> {
   const known = knownOf(opened, keyOf(options));
@@ -106,13 +118,25 @@ function* laterFigures(opened: OpenedCluster, options: ProspectOptions) {
   const { workspace, cluster, plan } = opened;
   const { language, today } = options;
   const described = describeCluster(cluster, plan);
-  const { overall, size, writeMs, readMs, mostQps, untilMonth, until, costPerMonth, currency } =
-    yield* optionProspects(opened, options);
+  const {
+    overall,
+    size,
+    writeMs,
+    readMs,
+    mostQps,
+    untilMonth,
+    until,
+    costPerMonth,
+    currency,
+    holds,
+    byteFamily,
+  } = yield* optionProspects(opened, options);
   const { topic: _, ...outcome } = overall;
   // Without a workload, too few nodes are a matter of survival, and not of capacity.
   const hasLoad = size.needs.some(
     ({ component }) => component !== 'pd' && knowsLoad(described.demand, component),
   );
+  const yearlyOutageMs = (yield* judgingYear(modelsToJudge(described, 'sample')))?.outageMs ?? undefined;
   const warnings = unreadParts(cluster, workspace).map((part) => render(part, language));
   return {
     outcome,
@@ -121,6 +145,9 @@ function* laterFigures(opened: OpenedCluster, options: ProspectOptions) {
     writeMs,
     readMs,
     mostQps,
+    holds,
+    byteFamily,
+    ...(yearlyOutageMs !== undefined && { yearlyOutageMs }),
     ...(hasLoad && size.unread === undefined && { untilMonth, until }),
     costPerMonth,
     currency,

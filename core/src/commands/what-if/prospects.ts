@@ -5,6 +5,7 @@
  */
 
 import { headroomOf } from '../../answers/size/headroom';
+import { holdsOf } from '../../answers/size/holds/holds';
 import { noSpareStore } from '../../answers/size/listed';
 import { monthlyPrice, oneTimePrice } from '../../answers/size/prices/bill';
 import { quickSize, quickSizing } from '../../answers/size/quick-size';
@@ -12,6 +13,7 @@ import { latenciesOf } from '../../answers/size/size';
 import { lazyFields, withFields } from '../../base/collections/lazy-fields';
 import { once } from '../../base/collections/remembered';
 import { type Language, render } from '../../base/messages/message';
+import { rendered } from '../../base/messages/rendered';
 import type { Steps } from '../../base/steps';
 import { errorsFirst, withErrors } from '../../check/errors-first';
 import { currencyOf } from '../../input/formats/plan/plan';
@@ -20,7 +22,8 @@ import type { AnswerOutcome } from '../../model/results/outcome';
 import type { Priced } from '../../model/results/proposal/added-cost';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import type { OverallVerdict } from '../../model/results/report';
-import type { QuickSizeResult } from '../../model/results/size-result';
+import type { Holds, QuickSizeResult } from '../../model/results/size-result';
+import { dataUnitOf } from '../../model/sizing/data-unit';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { judgingParts, overallVerdict } from '../overall';
 import { type Lasting, lastingOf } from './lasting';
@@ -37,7 +40,8 @@ export interface Prospects extends Capacity {
 /** The part of the prospects that needs no workspace and no simulation. */
 export interface Capacity
   extends Priced,
-    Pick<ComparedOption, 'untilMonth' | 'until' | 'writeMs' | 'readMs' | 'mostQps'> {
+    Pick<ComparedOption, 'untilMonth' | 'until' | 'writeMs' | 'readMs' | 'mostQps'>,
+    Required<Pick<ComparedOption, 'holds' | 'byteFamily'>> {
   /** The result of the `size` command, without its slow parts. */
   readonly size: QuickSizeResult;
   readonly lasting: Lasting;
@@ -102,6 +106,14 @@ export function capacityOf(
     writeMs: () => latencies()[0] ?? null,
     readMs: () => latencies()[1] ?? null,
     mostQps: () => capacity.writeMs && (headroomOf(described).qps?.most.mid ?? null),
+    holds: () => {
+      const holds = holdsOf(described);
+      return withFields(
+        holds,
+        lazyFields({ limit: () => rendered<Holds['limit']>(holds.limit, options.language) }),
+      );
+    },
+    byteFamily: () => dataUnitOf(described.demand).family,
     costPerMonth: () => monthlyPrice(described, options.horizon) ?? null,
     costOnce: () => oneTimePrice(described) ?? 0,
     currency: () => currencyOf(described.demand.subject.plan),

@@ -10,6 +10,7 @@ import { levelWord } from '../../model/results/names';
 import { statusMarks } from '../../model/results/outcome';
 import { addedCost } from '../../model/results/proposal/added-cost';
 import type { ComparedOption, CompareResult } from '../../model/results/proposal/compare-result';
+import { assumesDisks, roomText } from '../../model/results/proposal/room-text';
 import type { Component } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
 import { type Cell, type Summary, type Table, toValue, type Value } from '../summary';
@@ -26,7 +27,11 @@ const messages = {
   read: tr('A read takes (p99)'),
   mostQps: tr('Highest QPS'),
   write: tr('A write takes (p99)'),
-  notCompared: tr('not compared'),
+  assumed: tr('{time} (assumed distances)'),
+  room: tr('Room for data'),
+  assumedDisks: tr('{room} (assumed disks)'),
+  outage: tr('Outage in a year'),
+  fatal: tr('fails without {names}'),
   equalRow: tr('1 more row is equal'),
   equalRows: tr('{count} more rows are equal'),
   unfold: tr('{rows}. --all shows the whole table.'),
@@ -90,7 +95,11 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
     const ms = option[key]?.mid;
     if (ms === undefined) return undefined;
     const isTooLow = option === options[0] && options.some(({ revealsDistances }) => revealsDistances);
-    return isTooLow ? format(messages.notCompared) : time(ms);
+    return isTooLow ? format(messages.assumed, { time: time(ms) }) : time(ms);
+  };
+  const roomUnit = {
+    family: options[0]?.byteFamily ?? 'decimal',
+    inMysql: new Set(options.flatMap(({ replicas }) => replicas ?? [])).size > 1,
   };
   const rows = [
     ...row(messages.machineCount, ({ machines, added, removed }) =>
@@ -109,8 +118,10 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
       .flatMap(({ level, count }) =>
         row(format(count === 1 ? messages.one : messages.two, { level: levelWord(level) }), (option) => {
           const loss = option.losses.find((one) => rowLevel(one.level) === level && one.count === count);
-          const byDomain = loss?.domains?.map(({ name, status }) => `${statusMarks[status]} ${name}`);
-          return loss && { text: byDomain?.join('  ') ?? loss.effect, status: loss.status };
+          const fatal = loss?.domains?.flatMap(({ name, status }) => (status === 'failed' ? name : []));
+          if (fatal?.length)
+            return markedValue('failed', format(messages.fatal, { names: fatal.join(' / ') }));
+          return loss && { text: loss.effect, status: loss.status };
         }),
       ),
     ...row(
@@ -123,11 +134,17 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
           ? time(downtimeMs.mid)
           : undefined,
     ),
+    ...row(messages.outage, ({ yearlyOutageMs: ms }) => (ms === undefined ? undefined : time(ms))),
     ...row(messages.write, latency('writeMs')),
     ...row(messages.read, latency('readMs')),
     ...row(messages.mostQps, ({ mostQps }) =>
       mostQps === null ? undefined : printNumber(Number(mostQps.toPrecision(2))),
     ),
+    ...row(messages.room, ({ holds }) => {
+      if (!holds?.data) return undefined;
+      const room = roomText(holds, roomUnit);
+      return assumesDisks(holds) ? format(messages.assumedDisks, { room }) : render(room, language);
+    }),
     ...row(messages.until, ({ untilMonth, until }) =>
       untilMonth === 0 ? { text: format(messages.shortNow), status: 'failed' } : until || undefined,
     ),

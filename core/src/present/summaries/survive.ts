@@ -150,7 +150,11 @@ export function worstLosses(result: FailureTable, language: Language): ComparedO
     // A level that is named after a label such as `host` is the same row as the machines of another cluster.
     const name = isMachineLevel(level.name) ? 'machine' : level.name;
     const domains = count === 1 && status === 'failed' ? markedDomains(level, language) : [];
-    return { level: name, count, status, effect: text, ...(domains.length > 0 && { domains }) };
+    const likely =
+      status === 'unknown' &&
+      example.likely &&
+      ({ likely: example.likely[0]?.status === 'failed' ? 'failed' : 'ok' } as const);
+    return { level: name, count, status, effect: text, ...likely, ...(domains.length > 0 && { domains }) };
   };
   return [
     ...levels.flatMap((level) => loss(level, 1)),

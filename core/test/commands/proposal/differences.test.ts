@@ -10,13 +10,20 @@ import type { ComparedOption } from '#core/model/results/proposal/compare-result
 import { compareSummary } from '#core/present/summaries/compare';
 import { toValue } from '#core/present/summary';
 
-/** Reads losses such as `machine ✓, zone ?, 2 machine ✕`. */
+/** Reads losses such as `machine ✓, zone ?, 2 machine ✕`. `✓?` and `✕?` are probable, and `▲` is a warning. */
 const lossesOf = (text: string): OptionFigures['losses'] =>
   text.split(', ').map((one) => ({
     level: one.split(' ').at(-2) ?? '',
     count: one.startsWith('2') ? 2 : 1,
-    status: one.endsWith('✓') ? 'ok' : one.endsWith('?') ? 'unknown' : 'failed',
-    effect: '',
+    status: one.endsWith('✓')
+      ? 'ok'
+      : one.endsWith('?')
+        ? 'unknown'
+        : one.endsWith('▲')
+          ? 'warning'
+          : 'failed',
+    effect: one.endsWith('▲') ? '▲ TiFlash stops' : '',
+    ...(/[✓✕]\?$/.test(one) && { likely: one.endsWith('✓?') ? 'ok' : 'failed' }),
   }));
 
 const { problem: _, ...empty } = unreadFigures(message(verbatim('')), 'en');
@@ -35,6 +42,14 @@ describe('the gains and drawbacks of an option', () => {
     ['machine ✓, zone ?', 'machine ✓, zone ✓'],
     ['machine ✓, zone ✓', 'machine ✓, zone ✓, region ✕'],
     ['Pod ✓', 'machine ✓'],
+    ['zone ✕', 'zone ?'],
+    ['zone ✕', 'zone ✕?'],
+    ['zone ✓?', 'zone ✓'],
+    ['zone ✕?', 'zone ✓'],
+    ['zone ✕', 'zone ✓?', 'probably also survives any one zone'],
+    ['zone ✓?', 'zone ✕', 'no longer survives the loss of one zone'],
+    ['zone ✓?', 'zone ✕?', 'probably no longer survives the loss of one zone'],
+    ['zone ✕', 'zone ▲', 'also survives any one zone (▲ TiFlash stops)'],
     ['machine ✓, zone ✕', 'machine ✓, rack ✓, zone ✕', 'also survives any one rack'],
     [
       'machine ✓, 2 machine ✕',
@@ -122,8 +137,9 @@ describe('a comparison on a screen', () => {
     [{}, { costPerMonth: 1001 }, 'Cost a month|1,000 USD|1,001 USD'],
     [{ losses: lossesOf('machine ✓, rack ?, zone ✕') }, {}, 'One rack fails||', 'One zone fails||'],
     [{ untilMonth: 0 }, {}, 'Capacity lasts until|too little today|too little today'],
+    [{ yearlyOutageMs: 300_000 }, { yearlyOutageMs: 600_000 }, 'Outage in a year|5 min|10 min'],
     [{ errors: 2 }, {}, 'Errors in the files|2|2'],
-    [{}, { revealsDistances: true }, 'A write takes (p99)|not compared|10 ms'],
+    [{}, { revealsDistances: true }, 'A write takes (p99)|10 ms (assumed distances)|10 ms'],
     [warned, {}, '▲ Today, B: Add 3 TiKV'],
     [{}, warned],
   ];

@@ -24,6 +24,7 @@ import {
 } from '#core/workspace';
 import type { Deployed } from '../../protocol/requests';
 import { messages } from '../messages';
+import { type LastEdit, lastEditAfter } from './last-edit';
 import type { RelatedFile } from './related-files';
 
 /** The analysis of one version of a document, with caches of the results derived from it. */
@@ -97,6 +98,7 @@ export class OpenDocument {
   beforeApply: readonly InputFile[] | undefined;
   /** The time of the last edit. Opening the document does not count as an edit. */
   editedAtMs = Number.NEGATIVE_INFINITY;
+  lastEdit: LastEdit | undefined;
   private text: TextDocument;
   private latestRevision = ++revisionCounter;
   private readingCache: CachedReading | undefined;
@@ -106,10 +108,10 @@ export class OpenDocument {
     readonly path: string,
     languageId: string,
     version: number,
-    text: string,
+    readonly openedText: string,
     readonly openedAtMs: number,
   ) {
-    this.text = TextDocument.create(uri, languageId, version, text);
+    this.text = TextDocument.create(uri, languageId, version, openedText);
   }
 
   /** Returns a copy of the document with another path. */
@@ -260,6 +262,8 @@ export class OpenDocument {
   /** Applies the editor's changes to the text. */
   apply(changes: TextDocumentContentChangeEvent[], version: number, nowMs: number): void {
     this.editedAtMs = nowMs;
+    const lastChange = changes.at(-1);
+    if (lastChange !== undefined) this.lastEdit = lastEditAfter(this.lastEdit, this.getText(), lastChange);
     this.text = TextDocument.update(this.text, changes, version);
     this.latestRevision = ++revisionCounter;
   }

@@ -3,14 +3,19 @@ import { shareHints } from '#core/editor';
 import { isIn } from '#core/input';
 import { toRange, touches } from '../convert';
 import { languageOf, type Session } from '../session';
+import { editHintOf } from './edit-hint';
 
-/** Answers `textDocument/inlayHint`. Each memory or disk setting shows its share of the machine or Pod. */
-export function inlayHints(session: Session, { textDocument, range }: InlayHintParams): InlayHint[] {
+/** Answers `textDocument/inlayHint`. Each memory or disk setting shows its share of the machine or Pod, and the last edit its effect. */
+export async function inlayHints(
+  session: Session,
+  { textDocument, range }: InlayHintParams,
+): Promise<InlayHint[]> {
   const document = session.documents.get(textDocument.uri);
   if (document === undefined) return [];
-  const { clusters, analysis, lines } = session.documents.read(document);
+  const reading = session.documents.read(document);
+  const { clusters, analysis, lines } = reading;
   const language = languageOf(session, document.uri);
-  return clusters
+  const shares = clusters
     .flatMap((cluster) => shareHints(cluster, analysis.plans.get(cluster), language))
     .flatMap(({ at, label }) => {
       const hintRange = isIn(at, document.path) ? toRange(at, lines) : undefined;
@@ -18,4 +23,10 @@ export function inlayHints(session: Session, { textDocument, range }: InlayHintP
         ? [{ position: hintRange.end, label, paddingLeft: true }]
         : [];
     });
+  const { revision } = document;
+  const effect = await editHintOf(session, document, reading);
+  if (document.revision !== revision) return [];
+  return effect && touches({ start: effect.position, end: effect.position }, range)
+    ? [...shares, effect]
+    : shares;
 }

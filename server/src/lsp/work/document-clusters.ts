@@ -2,6 +2,9 @@ import type { Analysis } from '#core/check';
 import { type Cluster, isDescribedIn } from '#core/input';
 
 /** Returns the clusters that a document describes or, for a plan, the clusters that it belongs to. */
-export function clustersOfDocument({ clusters, plans }: Analysis, path: string): readonly Cluster[] {
+export function clustersOfDocument(
+  { clusters, plans }: Pick<Analysis, 'clusters' | 'plans'>,
+  path: string,
+): readonly Cluster[] {
   return clusters.filter((cluster) => isDescribedIn(cluster, path) || plans.get(cluster)?.path === path);
 }

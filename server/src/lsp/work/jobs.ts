@@ -2,6 +2,7 @@ import { acceptedOrders } from './accepted-orders';
 import { change, difference } from './change';
 import { costs, design } from './design';
 import { designTab, editProblems } from './design-tab';
+import { editHint } from './edit-hint';
 import { failure } from './failure';
 import { holdings } from './holdings';
 import { lossVerdict } from './loss-verdict';
@@ -31,6 +32,7 @@ export const jobs = {
   plan,
   change,
   difference,
+  editHint,
   design,
   costs,
   acceptedOrders,

@@ -1,5 +1,6 @@
 /** Finds the most data and QPS that the nodes take, on assumed hardware where the files state none. */
 
+import { lazyFields, withFields } from '../../../base/collections/lazy-fields';
 import { remembered } from '../../../base/collections/remembered';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { Description } from '../../../model/description/describe';
@@ -7,8 +8,9 @@ import type { Headroom, Holds } from '../../../model/results/size-result';
 import { unreadForCounts } from '../../conditions/unread';
 import { dataLimitsOf, headroomOf } from '../headroom';
 import { type AssumedValue, assumedCpu, assumedDisks, withAssumed } from './assumed-hardware';
+import type { FoundLimit } from './limit-search';
 import { limitSentence } from './limit-sentence';
-import { inMysql, roomOf, usedBytesAt } from './room';
+import { inMysql, type Room, roomOf, usedBytesAt } from './room';
 
 export interface AssumedHeadroom extends Headroom {
   readonly assumed: readonly AssumedValue[];
@@ -24,25 +26,39 @@ export const assumedHeadroomOf = remembered((cluster: Description): AssumedHeadr
   const servesQueries = subject.shapes.tidb.count > 0 || subject.isTikvAlone;
   const assumed = [...assumedDisks(subject, 'tikv'), ...(servesQueries ? assumedCpu(subject) : [])];
   const equipped = withAssumed(cluster, assumed);
-  const { data, qps } = headroomOf(equipped);
-  return { data, qps: servesQueries ? qps : null, assumed, equipped };
+  const headroom = headroomOf(equipped);
+  return withFields(
+    { assumed, equipped },
+    lazyFields<Headroom>({ data: () => headroom.data, qps: () => (servesQueries ? headroom.qps : null) }),
+  );
 });
 
-/** Returns the key `holds` of the answer of `size`. */
+/** Returns the key `holds` of the answers of `size` and `compare`. Each search runs when its first figure is read. */
 export function holdsOf(cluster: Description): Unrendered<Holds> {
-  const { data, qps, assumed, equipped } = assumedHeadroomOf(cluster);
-  const room = data && roomOf(equipped);
-  const withoutRepair = data && dataLimitsOf(equipped).withoutRepair();
-  return {
-    data: data?.most ?? null,
-    usedBytes: room?.usedBytes ?? null,
-    fill: room?.fill ?? null,
-    usedBytesWithoutRepair: withoutRepair && usedBytesAt(equipped, withoutRepair),
-    innodbSize: room && inMysql(room.found),
-    innodbSizeWithoutRepair: withoutRepair && inMysql(withoutRepair),
-    diskBytes: room?.diskBytes ?? null,
-    limit: room && limitSentence(equipped, room),
-    qps: qps?.most ?? null,
-    assumed: assumed.map(({ path, value }) => ({ key: path.join('.'), value })),
-  };
+  const headroom = assumedHeadroomOf(cluster);
+  const { assumed, equipped } = headroom;
+  const ofRoom =
+    <Figure>(read: (room: Room) => Figure) =>
+    () => {
+      const room = headroom.data && roomOf(equipped);
+      return room && read(room);
+    };
+  const withoutRepair =
+    <Figure>(read: (found: FoundLimit) => Figure) =>
+    () => {
+      const found = dataLimitsOf(equipped).withoutRepair();
+      return found && read(found);
+    };
+  return lazyFields<Unrendered<Holds>>({
+    data: () => headroom.data?.most ?? null,
+    usedBytes: ofRoom(({ usedBytes }) => usedBytes),
+    fill: ofRoom(({ fill }) => fill),
+    usedBytesWithoutRepair: withoutRepair((found) => usedBytesAt(equipped, found)),
+    innodbSize: ofRoom(({ found }) => inMysql(found)),
+    innodbSizeWithoutRepair: withoutRepair(inMysql),
+    diskBytes: ofRoom(({ diskBytes }) => diskBytes),
+    limit: ofRoom((room) => limitSentence(equipped, room)),
+    qps: () => headroom.qps?.most ?? null,
+    assumed: () => assumed.map(({ path, value }) => ({ key: path.join('.'), value })),
+  });
 }

@@ -64,8 +64,11 @@ function levelsOf(locationLabels: readonly string[], byRole: NodesByRole): reado
   const labelLevels = levelKeys(locationLabels, byRole)
     .map((keys) => ({ level: keys.at(-1) ?? '', domains: labelDomains(keys, byRole), isMachine: false }))
     .filter(({ domains }) => domains.length > 0);
-  // The finest label level whose domains are exactly the machines, if there is one.
-  const machineLabelLevel = [...labelLevels]
+  // The finest label level whose domains are exactly the machines, if there is one. A level above `host` does not
+  // count, because answers take a level of that name for the machines.
+  const hostIndex = labelLevels.findIndex(({ level }) => isMachineLevel(level));
+  const machineLabelLevel = labelLevels
+    .slice(Math.max(0, hostIndex))
     .reverse()
     .find(({ level, domains }) => areMachines(domains, byRole) && !mayHaveUnlocatedNodes(level, domains));
   const plannedKeys = plannedKeysOf(allNodesOf(byRole));

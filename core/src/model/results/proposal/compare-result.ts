@@ -1,8 +1,9 @@
-/** Defines the JSON of the `compare` command. Each figure equals that of another command for the same files. */
+/** Defines the JSON of the `compare` command. Each figure equals that of another command for the same files and objectives. */
 
 import type { Interval } from '../../../base/units/quantity';
 import type { Headline, OutcomeStatus } from '../outcome';
 import type { Component } from '../resource';
+import type { DataUnit, Holds } from '../size-result';
 
 export interface CompareResult {
   readonly schema: 'regionwise/compare/1';
@@ -46,7 +47,7 @@ export interface ComparedOption {
   /** The numbers of machines that today lacks, and that only today has. */
   readonly added: number;
   readonly removed: number;
-  /** Survival comes first in both lists, then a component, and then the largest ratio. */
+  /** Survival comes first in both lists, then a shortage, then a component, and then the largest ratio. */
   readonly gains: readonly OptionDifference[];
   readonly drawbacks: readonly OptionDifference[];
   /** `byZone` leaves out the nodes whose zone no file gives. */
@@ -66,6 +67,8 @@ export interface ComparedOption {
     readonly count: 1 | 2;
     readonly status: OutcomeStatus;
     readonly effect: string;
+    /** For an unknown effect: what it is if each machine without a zone is in the zone of its subnet. */
+    readonly likely?: 'ok' | 'failed';
     /** The mark of each domain, if the level has only a few and some of them may fail while others may not. */
     readonly domains?: readonly { readonly name: string; readonly status: OutcomeStatus }[];
     /** True for the loss that the plan must survive, which `downtimeMs` is about. */
@@ -80,6 +83,14 @@ export interface ComparedOption {
   readonly revealsDistances?: true;
   /** The middle estimate of the highest QPS. Null without a known QPS and known cores. */
   readonly mostQps: number | null;
+  /** What the nodes hold and serve, as in `size`. Absent if the option has no figures. */
+  readonly holds?: Holds;
+  /** The units in which texts print the sizes of this option. */
+  readonly byteFamily?: DataUnit['family'];
+  /** The expected outage of a year, as in `survive`. Absent unless the plan gives the rates of failures. */
+  readonly yearlyOutageMs?: number;
+  /** Set if the option is today's cluster, and only this section of its plan differs. `workload` may include the objectives. */
+  readonly differsOnlyIn?: 'objectives' | 'workload';
   /** The first month with too little capacity; 0 is today. Null if it is unknown, or beyond eight years. */
   readonly untilMonth: number | null;
   /** That month in words, such as `March 2028` or `over 8 years`. Empty if it is today or unknown. */

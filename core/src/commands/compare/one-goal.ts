@@ -1,0 +1,61 @@
+/** Lets all versions of a comparison be judged by the same objectives. A harder goal would otherwise look like a drawback. */
+
+import { phrasesOf } from '../../answers/change/difference/phrases';
+import { cached } from '../../base/collections/maps';
+import { remembered } from '../../base/collections/remembered';
+import { parseFile } from '../../base/text/parse';
+import type { Plan } from '../../input/formats/plan/plan';
+import { readPlan } from '../../input/formats/plan/read';
+import type { ComparedOption } from '../../model/results/proposal/compare-result';
+import { planPath, withFullLevel } from '../../workspace/plans';
+import { differenceIn, type OpenedCluster, type Proposal } from '../../workspace/proposal/proposal';
+
+/** Returns a text that is equal for equal values of a plan. The spelling and the position of a value do not count. */
+function valueKey(value: unknown): string {
+  const text = JSON.stringify(value, (_, inner) =>
+    inner?.block ? undefined : inner instanceof Map ? [...inner] : (inner?.mid ?? inner),
+  );
+  return [undefined, '[]', '{}'].includes(text) ? '' : text;
+}
+
+/** Returns the keys whose values differ in two plans, or in one section of each. */
+export function differingKeys(before: object = {}, after: object = {}): string[] {
+  return [...new Set([...Object.keys(before), ...Object.keys(after)])].filter(
+    (key) => valueKey(Reflect.get(before, key)) !== valueKey(Reflect.get(after, key)),
+  );
+}
+
+const planOf = remembered(
+  ({ cluster, plan }: OpenedCluster): Plan => plan ?? readPlan(parseFile(planPath(cluster.path), '')).plan,
+);
+
+/** A level counts by its name alone, because the labels above it belong to the cluster. */
+function goalOf(opened: OpenedCluster): object {
+  const { survive, ...others } = planOf(opened).objectives;
+  return { ...others, survive: survive?.value };
+}
+
+export function hasOtherGoal(one: OpenedCluster, other: OpenedCluster): boolean {
+  return differingKeys(goalOf(one), goalOf(other)).length > 0;
+}
+
+/** Keeps the versions of a cluster by their goal, so that an editor works out today's figures once for all edits. */
+const versionsByGoal = remembered((_: OpenedCluster) => new Map<string, OpenedCluster>());
+
+/** Returns a cluster with the objectives of `model`. Its files, and so its findings, stay its own. */
+export function withGoalOf(model: OpenedCluster, opened: OpenedCluster): OpenedCluster {
+  if (!hasOtherGoal(opened, model)) return opened;
+  return cached(versionsByGoal(opened), valueKey(goalOf(model)), () => ({
+    ...opened,
+    plan: withFullLevel({ ...planOf(opened), objectives: planOf(model).objectives }, opened.cluster),
+  }));
+}
+
+/** Returns the section in which a proposal differs, if it is today's cluster with other demands. */
+export const onlyDemandsOf = remembered((proposal: Proposal): ComparedOption['differsOnlyIn'] => {
+  const sections = differingKeys(planOf(proposal.today), planOf(proposal)).filter((key) => key !== 'path');
+  const isOfDemands =
+    sections.length > 0 && sections.every((key) => key === 'objectives' || key === 'workload');
+  if (!isOfDemands || phrasesOf(differenceIn(proposal)).length > 0) return undefined;
+  return sections.includes('workload') ? 'workload' : 'objectives';
+});

@@ -1,0 +1,68 @@
+/** The background job behind the hint on the last edited line. */
+
+import type { Analysis } from '#core/check';
+import { type EditEffect, editEffect } from '#core/commands';
+import { clusterId } from '#core/input';
+import { type InputFile, type OpenedCluster, openWorkspace, unanswerable } from '#core/workspace';
+import { fileHasSyntaxError } from '../documents/document';
+import { clustersOfDocument } from './document-clusters';
+import type { JobParams } from './job-params';
+
+export interface EditHintParams extends JobParams {
+  /** The files other than the document. They are the same on both sides, so the hint is about the document alone. */
+  readonly others: readonly InputFile[];
+  /** The document with the text that it is compared with. */
+  readonly baseline: InputFile;
+  /** The document's text before the user began to edit the line, and its current text. */
+  readonly earlierText: string;
+  readonly text: string;
+}
+
+/** The effect on each cluster, by its id. */
+type Effects = ReadonlyMap<string, EditEffect | undefined>;
+
+/** The clusters of the latest baseline, and the effects of the last two texts. Each keystroke needs them again. */
+let latest:
+  | { readonly key: string; readonly clusters: readonly OpenedCluster[]; known: ReadonlyMap<string, Effects> }
+  | undefined;
+
+/** Returns the effect of the text against its baseline. Returns null if there is none, or if the earlier text had it too. */
+export function* editHint(
+  _: Analysis,
+  { earlierText, text, ...sides }: EditHintParams,
+): Generator<unknown, EditEffect | null> {
+  const { path, language, others, baseline } = sides;
+  const key = JSON.stringify(sides);
+  if (latest?.key !== key)
+    latest = { key, clusters: clustersIn([baseline, ...others], path), known: new Map() };
+  const cache = latest;
+  // Dumps describe the baseline. If the cluster has drifted from it, even an unchanged text has an effect.
+  const withoutDumps = others.filter(({ state: isDump }) => !isDump);
+  function* effectsOf(ownText: string): Generator<unknown, Effects> {
+    const effects = new Map<string, EditEffect | undefined>();
+    if (ownText === baseline.text && withoutDumps.length === others.length) return effects;
+    yield;
+    for (const edited of clustersIn([{ ...baseline, text: ownText }, ...withoutDumps], path)) {
+      const id = clusterId(edited.cluster);
+      const today = cache.clusters.find(({ cluster }) => clusterId(cluster) === id);
+      effects.set(id, today && (yield* editEffect(today, edited, language)));
+    }
+    return effects;
+  }
+  const earlier = cache.known.get(earlierText) ?? (yield* effectsOf(earlierText));
+  const now = cache.known.get(text) ?? (yield* effectsOf(text));
+  cache.known = new Map([
+    [earlierText, earlier],
+    [text, now],
+  ]);
+  return [...now].find(([id, effect]) => effect && effect.label !== earlier.get(id)?.label)?.[1] ?? null;
+}
+
+/** Returns the whole clusters of a document. The files are parsed anew, because a keystroke changes the worker's own trees. */
+function clustersIn(files: readonly InputFile[], path: string): OpenedCluster[] {
+  const workspace = openWorkspace(files, {});
+  if (workspace.files.some((file) => file.path === path && fileHasSyntaxError(file))) return [];
+  return clustersOfDocument(workspace, path)
+    .filter((cluster) => !cluster.fragment && unanswerable(cluster, workspace) === undefined)
+    .map((cluster) => ({ workspace, cluster, plan: workspace.plans.get(cluster) }));
+}
