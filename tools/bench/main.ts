@@ -11,6 +11,7 @@ import { measureChange } from './change';
 import { measureCheck } from './check';
 import { measureClicks } from './clicks';
 import { measureDesign } from './design';
+import { measureEditHint } from './edit-hint';
 import { measureExactness } from './exactness';
 import { type Figure, print } from './figures';
 import { caseFiles, ownFiles } from './files';
@@ -57,6 +58,7 @@ async function main(words: readonly string[]): Promise<void> {
     ...files.map((set) => ({ name: `assist ${set.name}`, run: () => measureAssist(set) })),
     { name: 'bare', run: () => measureBareLenses(ownFiles) },
     { name: 'rival key open', run: () => measureRival(ownFiles) },
+    { name: 'hint', run: measureEditHint },
     { name: 'busy', run: measureBusy },
     { name: 'folder', run: measureFolder },
     { name: 'policies', run: async () => measurePolicies() },

@@ -23,7 +23,7 @@ import { isDump, openToday } from '../open-proposal';
 import type { ProspectOptions } from '../what-if/prospects';
 import { againstToday, likeToday } from './against-today';
 import { compareHeadline } from './headline';
-import { hasOtherGoal, onlyDemandsOf, withGoalOf } from './one-goal';
+import { hasOtherGoal, onlyDemandsOf, underBothGoals, withGoalOf } from './one-goal';
 import { type Depth, figuresOf, unreadFigures } from './option';
 import { editedVersion, notesOf, otherVersion, type Version, withEdits } from './versions';
 
@@ -149,13 +149,24 @@ export function* comparingVersions(
         : { ...likeToday, notes: [] };
     const notes =
       version === goalSetter ? [formatIn(language)(oneGoal, { name: version.name }), ...limits] : limits;
+    const { caveats: ofGoal, ...lists } =
+      today.ok && opened.ok
+        ? yield* underBothGoals(
+            differences,
+            [today.result, opened.result],
+            (result) => figures({ ok: true, result }),
+            language,
+          )
+        : { caveats: [] };
+    const caveats = [...ofGoal, ...(version.caveats ?? []).map((one) => render(one, language))];
     const option = {
       name: version.name,
       ...(edits && { edits }),
       ...((edits || notes.length > 0) && { notes: [...notesOf(version, language), ...notes] }),
-      ...(version.caveats?.length && { caveats: version.caveats.map((one) => render(one, language)) }),
+      ...(caveats.length > 0 && { caveats }),
       ...own,
       ...differences,
+      ...lists,
       ...(differsOnlyIn && { differsOnlyIn }),
       change: null,
     };

@@ -13,7 +13,7 @@ import { assumesDisks } from '../../model/results/proposal/room-text';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { proposalFor } from '../open-proposal';
 import { differencesOf } from './differences';
-import { withGoalOf } from './one-goal';
+import { underBothGoals, withGoalOf } from './one-goal';
 import { type OptionFigures, quickFiguresOf } from './option';
 
 const messages = {
@@ -47,7 +47,12 @@ export function* editEffect(
   const option = proposal.ok ? proposal.result : edited;
   const before = yield* quickFiguresOf(withGoalOf(option, today), { language });
   const after = yield* quickFiguresOf(option, { language });
-  const { gains, drawbacks } = differencesOf(before, after, language);
+  const { gains, drawbacks } = yield* underBothGoals(
+    differencesOf(before, after, language),
+    [today, option],
+    (opened) => quickFiguresOf(opened, { language }),
+    language,
+  );
   const [gain, drawback] = [gains, drawbacks].map((list) => list.find(({ what }) => what !== 'component'));
   const noMore: OptionDifference | false = drawback?.what !== 'capacity' &&
     addsNoRoom(before, after) && { what: 'capacity', text: formatIn(language)(messages.noMore) };

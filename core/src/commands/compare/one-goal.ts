@@ -3,12 +3,25 @@
 import { phrasesOf } from '../../answers/change/difference/phrases';
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
+import { formatIn, type Language, tr } from '../../base/messages/message';
+import type { Steps } from '../../base/steps';
 import { parseFile } from '../../base/text/parse';
 import type { Plan } from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
-import type { ComparedOption } from '../../model/results/proposal/compare-result';
+import type { ComparedOption, OptionDifference } from '../../model/results/proposal/compare-result';
 import { planPath, withFullLevel } from '../../workspace/plans';
-import { differenceIn, type OpenedCluster, type Proposal } from '../../workspace/proposal/proposal';
+import {
+  differenceIn,
+  type OpenedCluster,
+  type Proposal,
+  withCluster,
+} from '../../workspace/proposal/proposal';
+import { differencesOf } from './differences';
+import type { OptionFigures } from './option';
+
+const onlyWithNewGoal = tr(
+  'Under the new objectives, it {difference}. Under today’s objectives, it does not.',
+);
 
 /** Returns a text that is equal for equal values of a plan. The spelling and the position of a value do not count. */
 function valueKey(value: unknown): string {
@@ -45,10 +58,42 @@ const versionsByGoal = remembered((_: OpenedCluster) => new Map<string, OpenedCl
 /** Returns a cluster with the objectives of `model`. Its files, and so its findings, stay its own. */
 export function withGoalOf(model: OpenedCluster, opened: OpenedCluster): OpenedCluster {
   if (!hasOtherGoal(opened, model)) return opened;
-  return cached(versionsByGoal(opened), valueKey(goalOf(model)), () => ({
-    ...opened,
-    plan: withFullLevel({ ...planOf(opened), objectives: planOf(model).objectives }, opened.cluster),
-  }));
+  return cached(versionsByGoal(opened), valueKey(goalOf(model)), () => {
+    // A description is cached by its cluster, so each goal needs a copy.
+    const cluster = { ...opened.cluster };
+    return {
+      cluster,
+      workspace: withCluster(opened.workspace, opened.cluster, { cluster, plan: opened.plan }),
+      plan: withFullLevel({ ...planOf(opened), objectives: planOf(model).objectives }, cluster),
+    };
+  });
+}
+
+type Differences = Pick<ComparedOption, 'gains' | 'drawbacks'>;
+
+/**
+ * Takes the differences in capacity that vanish under today's objectives out of the lists. They come from the new goal,
+ * so each becomes a caveat that says so. `found` are the differences under the option's objectives.
+ */
+export function* underBothGoals(
+  found: Differences,
+  [today, option]: readonly [OpenedCluster, OpenedCluster],
+  figuresOf: (opened: OpenedCluster) => Steps<OptionFigures>,
+  language: Language,
+): Steps<Differences & { readonly caveats: readonly string[] }> {
+  const isCapacity = ({ what }: OptionDifference) => what === 'capacity';
+  const all = [...found.gains, ...found.drawbacks];
+  const old =
+    all.some(isCapacity) && hasOtherGoal(today, option)
+      ? differencesOf(yield* figuresOf(today), yield* figuresOf(withGoalOf(today, option)), language)
+      : found;
+  const kept = (list: keyof Differences) =>
+    found[list].filter((one) => !isCapacity(one) || old[list].some(isCapacity));
+  const [gains, drawbacks] = [kept('gains'), kept('drawbacks')];
+  const caveats = all
+    .filter((one) => !gains.includes(one) && !drawbacks.includes(one))
+    .map(({ text }) => formatIn(language)(onlyWithNewGoal, { difference: text }));
+  return { gains, drawbacks, caveats };
 }
 
 /** Returns the section in which a proposal differs, if it is today's cluster with other demands. */

@@ -209,7 +209,11 @@ export function reopened(
 }
 
 /** Returns the workspace with a cluster and its plan in the place of `old`. */
-function withCluster(workspace: Workspace, old: Cluster, { cluster, plan }: PlannedCluster): Workspace {
+export function withCluster(
+  workspace: Workspace,
+  old: Cluster,
+  { cluster, plan }: PlannedCluster,
+): Workspace {
   const { clusters, plans } = workspace;
   return {
     ...workspace,
