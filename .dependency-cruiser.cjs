@@ -23,6 +23,7 @@ const layers = [
   'workspace',
   'simulator',
   'answers',
+  'edits',
   'rules',
   'check',
   'present',

@@ -3,7 +3,7 @@
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
-import { setReplication } from '../../rules/set-replication';
+import { setReplication } from '../../edits/set-replication';
 import { type Proposal, proposalBetween } from '../../workspace/proposal/proposal';
 import {
   copiesIn,

@@ -1,12 +1,12 @@
 /** Adds and removes the machines of an edit. */
 
-import { addMachines } from '../../answers/size/add-nodes';
 import { growingSteps } from '../../answers/size/choice/resizing';
 import { machineMaker, type NewMachine } from '../../answers/size/new-machines';
 import type { Site } from '../../answers/size/sites';
 import { cached, groupBy } from '../../base/collections/maps';
 import { tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
+import { addMachines } from '../../edits/add-nodes';
 import type { Instance } from '../../input/cluster/cluster';
 import { isAssumedDomain } from '../../model/capacity/assumed-domains';
 import { asLikely } from '../../model/description/failures/failed-domain';

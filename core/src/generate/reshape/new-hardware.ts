@@ -1,6 +1,5 @@
 /** Gives new machines their hardware in the plan, and scales the settings that their processes have copied. */
 
-import { recordMeasuredCaches, recordMeasuredOn, scaleObserved } from '../../answers/size/observed';
 import { followsHardware } from '../../answers/size/prices/bill';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
@@ -10,6 +9,7 @@ import { replaceScalar, setPath } from '../../base/text/edit/edit';
 import type { Edit } from '../../base/text/tree/node';
 import { asMap, asScalar, asSequence } from '../../base/text/tree/walk';
 import { parseQuantity } from '../../base/units/parse-quantity';
+import { recordMeasuredCaches, recordMeasuredOn, scaleObserved } from '../../edits/observed';
 import { mountOf } from '../../input/cluster/apply-plan';
 import { type Cluster, type Instance, isStore, isTiKV, type Role } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';

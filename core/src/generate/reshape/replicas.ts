@@ -1,9 +1,9 @@
 /** The edit `replicas N`: PD keeps N copies of each Region. */
 
-import { recordMeasuredOn } from '../../answers/size/observed';
 import { type Message, message, tr } from '../../base/messages/message';
 import type { Result } from '../../base/result';
-import { setReplication } from '../../rules/set-replication';
+import { recordMeasuredOn } from '../../edits/observed';
+import { setReplication } from '../../edits/set-replication';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { hasOwnRules } from './leader-rules';
 import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';

@@ -3,7 +3,7 @@
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { quickErrorsOf } from '../../check/analyse';
-import { loweredIsolation } from '../../rules/labels/lower-isolation';
+import { loweredIsolation } from '../../edits/lower-isolation';
 import { type Proposal, reopened } from '../../workspace/proposal/proposal';
 import { withFormerNode } from '../../workspace/proposal/same-cluster';
 import { unanswerable } from '../../workspace/unanswerable';

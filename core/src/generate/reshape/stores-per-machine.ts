@@ -3,8 +3,6 @@
  * divide its cache and its read threads. Source: TiDB documentation, hybrid-deployment-topology.
  */
 
-import { withoutOfflineMark } from '../../answers/size/add-nodes';
-import { recordMeasuredOn } from '../../answers/size/observed';
 import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { advisedShapes } from '../../base/facts/hardware';
@@ -16,6 +14,8 @@ import { stringText } from '../../base/text/edit/render';
 import type { MapNode } from '../../base/text/tree/node';
 import { asMap, entries, find, textAt } from '../../base/text/tree/walk';
 import { printHardwareBytes } from '../../base/units/print';
+import { withoutOfflineMark } from '../../edits/add-nodes';
+import { recordMeasuredOn } from '../../edits/observed';
 import { mountOf } from '../../input/cluster/apply-plan';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';

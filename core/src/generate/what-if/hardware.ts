@@ -4,10 +4,10 @@
  * scaled in proportion.
  */
 
-import { recordMeasuredCaches, scaleObserved } from '../../answers/size/observed';
 import { followsHardware } from '../../answers/size/prices/bill';
 import { type Message, message, type Template, tr, verbatim } from '../../base/messages/message';
 import { printBytes } from '../../base/units/print';
+import { recordMeasuredCaches, scaleObserved } from '../../edits/observed';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { describeCluster } from '../../model/description/describe';
 import type { Proposal } from '../../workspace/proposal/proposal';

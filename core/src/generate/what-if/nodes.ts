@@ -1,10 +1,8 @@
 /** Defines the control for the number of nodes of a component. New nodes go where the `size` command would put them. */
 
-import { addNodes, isStoreComponent, scalePodSet } from '../../answers/size/add-nodes';
 import { growingSteps, nodesToRemove, shrinkingSteps } from '../../answers/size/choice/resizing';
 import { type NewMachine, newMachinesOf, type Ordered } from '../../answers/size/new-machines';
 import { newNodesOf } from '../../answers/size/new-nodes';
-import { recordMeasuredOn } from '../../answers/size/observed';
 import { type Counts, sitesOf } from '../../answers/size/sites';
 import { maxTriedNodes, ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { groupBy } from '../../base/collections/maps';
@@ -16,6 +14,8 @@ import { flowText } from '../../base/text/edit/render';
 import type { Edit } from '../../base/text/tree/node';
 import { asMap, asSequence, find, resolve } from '../../base/text/tree/walk';
 import { printShare } from '../../base/units/print';
+import { addNodes, isStoreComponent, scalePodSet } from '../../edits/add-nodes';
+import { recordMeasuredOn } from '../../edits/observed';
 import { type Instance, isTiKV } from '../../input/cluster/cluster';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
 import { describeCluster } from '../../model/description/describe';

@@ -3,7 +3,6 @@
  * files. The steps are only candidates: `commands/what-if/remedies.ts` applies them and judges the result.
  */
 
-import { recordMeasuredOn } from '../../answers/size/observed';
 import type { Order } from '../../answers/size/order';
 import { groupBy } from '../../base/collections/maps';
 import type { SizedRole } from '../../base/facts/hardware';
@@ -15,6 +14,8 @@ import { replaceScalar } from '../../base/text/edit/edit';
 import { parseKubernetesQuantity } from '../../base/units/bytes';
 import { printNumber, printShare } from '../../base/units/print';
 import { trialOf } from '../../check/trial';
+import { recordMeasuredOn } from '../../edits/observed';
+import { setReplication } from '../../edits/set-replication';
 import { describeCluster } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 import type { Remedy } from '../../model/results/remedy';
@@ -23,7 +24,6 @@ import { preferencesClause } from '../../rules/policies/isolation-lost';
 import { dividedMemory } from '../../rules/resources/memory/divide-memory';
 import { memoryShortages } from '../../rules/resources/memory/shortages';
 import { processLimitKey, textOf, writeSizes } from '../../rules/resources/memory/write-sizes';
-import { setReplication } from '../../rules/set-replication';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import type { ControlEdits } from './control-definition';
 import { controlFor } from './control-for';

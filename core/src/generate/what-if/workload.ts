@@ -3,10 +3,10 @@
  * example, twice the data doubles `observed.storeUsed`.
  */
 
-import { hitRateFactor, type ScaledKey, scaleObserved } from '../../answers/size/observed';
 import { filled, type Message, message, tr, trAs, verbatim } from '../../base/messages/message';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { type Interval, isExact } from '../../base/units/quantity';
+import { hitRateFactor, type ScaledKey, scaleObserved } from '../../edits/observed';
 import { dataMeasures, dataPerByteOf } from '../../input/formats/plan/other-sizes';
 import { describeCluster } from '../../model/description/describe';
 import { sources } from '../../model/sizing/assumptions';

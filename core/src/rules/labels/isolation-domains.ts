@@ -1,4 +1,5 @@
 import { tr } from '../../base/messages/message';
+import { loweredIsolation } from '../../edits/lower-isolation';
 import { labelValue } from '../../engines/placement/store/label';
 import type { Cluster } from '../../input/cluster/cluster';
 import { describeCluster } from '../../model/description/describe';
@@ -7,7 +8,6 @@ import { domainName, domainPlace } from '../locations';
 import { choiceFix, related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 import { isolationIndex, placedByLabels, usesDrAutoSync } from './levels';
-import { loweredIsolation } from './lower-isolation';
 
 export const isolationDomains: Rule = {
   code: 'labels/isolation-domains',

@@ -1,7 +1,7 @@
 import { nearest } from '../../base/findings/nearest';
 import { tr } from '../../base/messages/message';
 import { asScalar } from '../../base/text/tree/walk';
-import { replaceWord } from '../label-edits';
+import { replaceWord } from '../../edits/label-edits';
 import { listed, related, safeFix } from '../messages';
 import type { Rule } from '../rule';
 

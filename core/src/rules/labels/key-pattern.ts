@@ -3,8 +3,8 @@ import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
 import type { Place } from '../../base/text/tree/node';
 import { isTemplate } from '../../base/text/yaml/templates';
+import { keyPlace, replaceWord } from '../../edits/label-edits';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { keyPlace, replaceWord } from '../label-edits';
 import { related, relatedForFirstFew, safeFix } from '../messages';
 import type { Rule } from '../rule';
 

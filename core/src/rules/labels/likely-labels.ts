@@ -1,9 +1,9 @@
 /** Builds fixes for a store that lacks location labels and has no other store on its machine to copy them from. */
 import { tr } from '../../base/messages/message';
+import { addLabels } from '../../edits/label-edits';
 import type { Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { subnetOf } from '../../input/cluster/subnets';
-import { addLabels } from '../label-edits';
 import { type Level, labelOf } from '../locations';
 import { choiceFix } from '../messages';
 import type { Fix } from '../rule';

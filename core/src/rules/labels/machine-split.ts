@@ -1,7 +1,7 @@
 import { tr } from '../../base/messages/message';
+import { setLabelValue } from '../../edits/label-edits';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
-import { setLabelValue } from '../label-edits';
 import { byMachine, type Level, labelOf } from '../locations';
 import { choiceFix, related } from '../messages';
 import type { Rule, Violation } from '../rule';

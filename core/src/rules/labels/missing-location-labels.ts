@@ -1,8 +1,8 @@
 import { tr } from '../../base/messages/message';
+import { keyPlace, setLocationLabels } from '../../edits/label-edits';
 import type { Cluster, Instance, Label } from '../../input/cluster/cluster';
 import { rankOf } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
-import { keyPlace, setLocationLabels } from '../label-edits';
 import { labelOf } from '../locations';
 import { choiceFix, listed, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';

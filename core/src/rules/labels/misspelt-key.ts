@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
+import { keyPlace, renameLabelKey } from '../../edits/label-edits';
 import type { Instance, Label } from '../../input/cluster/cluster';
-import { keyPlace, renameLabelKey } from '../label-edits';
 import type { Level } from '../locations';
 import { related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';

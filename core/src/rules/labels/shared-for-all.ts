@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
+import { keyPlace } from '../../edits/label-edits';
 import { isMachineLevel } from '../../input/cluster/level-names';
-import { keyPlace } from '../label-edits';
 import type { LocatedStore } from '../locations';
 import { listed, related } from '../messages';
 import type { Rule } from '../rule';

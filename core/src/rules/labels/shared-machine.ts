@@ -1,10 +1,10 @@
 import type { Edit } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
+import { addLabels, appendLevel, setLocationLabels } from '../../edits/label-edits';
 import { hostLabelOf } from '../../input/cluster/address';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RuleContext } from '../context';
-import { addLabels, appendLevel, setLocationLabels } from '../label-edits';
 import { byMachine, type Domain, labelOf } from '../locations';
 import { choiceFix, related, relatedForFirstFew } from '../messages';
 import type { Rule, Violation } from '../rule';

@@ -1,7 +1,7 @@
 import { editDistance } from '../../base/collections/nearest-words';
 import { tr } from '../../base/messages/message';
+import { replaceWord } from '../../edits/label-edits';
 import { standardLabels } from '../k8s/node-labels';
-import { replaceWord } from '../label-edits';
 import { choiceFix } from '../messages';
 import type { Rule } from '../rule';
 import { onKubernetes } from '../settings';

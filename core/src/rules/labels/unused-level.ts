@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
+import { replaceWord } from '../../edits/label-edits';
 import type { Instance } from '../../input/cluster/cluster';
-import { replaceWord } from '../label-edits';
 import type { Level, Locations } from '../locations';
 import { related, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';

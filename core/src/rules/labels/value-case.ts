@@ -1,9 +1,9 @@
 import { append, groupBy } from '../../base/collections/maps';
 import { rememberedEach } from '../../base/collections/remembered';
 import { tr } from '../../base/messages/message';
+import { setLabelValue } from '../../edits/label-edits';
 import type { Instance, Label } from '../../input/cluster/cluster';
 import type { RuleContext } from '../context';
-import { setLabelValue } from '../label-edits';
 import { labelOf } from '../locations';
 import { related, relatedForFirstFew, safeFix } from '../messages';
 import type { Rule, Violation } from '../rule';

@@ -1,6 +1,6 @@
 import { tr } from '../../base/messages/message';
+import { setLabelValue } from '../../edits/label-edits';
 import { labelSlipsOf } from '../../input/cluster/slips/find';
-import { setLabelValue } from '../label-edits';
 import { choiceFix, related } from '../messages';
 import type { Rule } from '../rule';
 

@@ -1,8 +1,8 @@
 /** Reports a machine for which the plan and an instance's own labels give different locations. */
 
 import { tr } from '../../base/messages/message';
+import { replaceWord } from '../../edits/label-edits';
 import { statedLabels } from '../../input/formats/operator/domains';
-import { replaceWord } from '../label-edits';
 import { choiceFix, related } from '../messages';
 import type { Rule } from '../rule';
 

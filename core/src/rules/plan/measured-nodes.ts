@@ -1,8 +1,8 @@
 /** Reports a measurement that is a mean over nodes, if the plan does not say over how many. */
 
-import { recordMeasuredOn } from '../../answers/size/observed';
 import { tr } from '../../base/messages/message';
 import { find } from '../../base/text/tree/walk';
+import { recordMeasuredOn } from '../../edits/observed';
 import { measuredRoles, measuresRole } from '../../input/formats/plan/plan';
 import { describeCluster } from '../../model/description/describe';
 import { countedRoles } from '../../model/sizing/measured/measured-on';

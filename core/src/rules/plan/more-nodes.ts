@@ -1,10 +1,10 @@
 /** Builds the fix that adds the nodes that the `size` command asks for. */
 
-import { addNodes } from '../../answers/size/add-nodes';
 import type { Order } from '../../answers/size/order';
 import { sum } from '../../base/collections/sum';
 import type { Fix } from '../../base/findings/finding';
 import { message, tr } from '../../base/messages/message';
+import { addNodes } from '../../edits/add-nodes';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Description } from '../../model/description/describe';
 import { componentNames, roleOf } from '../../model/sizing/components';

@@ -1,7 +1,7 @@
 import { atLeast, parseVersion } from '../../base/facts/versions';
 import { tr } from '../../base/messages/message';
+import { replaceWord } from '../../edits/label-edits';
 import type { RunningStore } from '../../input/cluster/running';
-import { replaceWord } from '../label-edits';
 import { choiceFix, related } from '../messages';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';

@@ -3,8 +3,8 @@
 import type { Fix } from '../../base/findings/finding';
 import { tr } from '../../base/messages/message';
 import { removeBranch } from '../../base/text/edit/remove-branch';
+import { addLabels, keyPlace } from '../../edits/label-edits';
 import type { Instance, Label } from '../../input/cluster/cluster';
-import { addLabels, keyPlace } from '../label-edits';
 import { related, relatedForFirstFew, safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { isTiUP } from '../settings';

@@ -1,6 +1,6 @@
 import { nearest } from '../../base/findings/nearest';
 import { tr } from '../../base/messages/message';
-import { replaceWord } from '../label-edits';
+import { replaceWord } from '../../edits/label-edits';
 import { safeFix } from '../messages';
 import type { Rule } from '../rule';
 import { scalarSetting } from '../settings';

@@ -7,12 +7,12 @@ import { tr } from '../../base/messages/message';
 import { replaceScalar } from '../../base/text/edit/edit';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asMap, asScalar, mapAt } from '../../base/text/tree/walk';
+import { setShared } from '../../edits/set-shared';
 import type { Cluster } from '../../input/cluster/cluster';
 import { findPath } from '../../input/formats/keys';
 import type { RuleContext } from '../context';
 import { choiceFix, related, safeFix } from '../messages';
 import type { Fix, Rule, Violation } from '../rule';
-import { setShared } from '../set-shared';
 import { isTiUP, scalarSetting, sectionKey, settingOf } from '../settings';
 import { tiflashNodes } from './disaggregation';
 

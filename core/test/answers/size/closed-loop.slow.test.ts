@@ -2,7 +2,6 @@
 
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { addNodes } from '#core/answers/size/add-nodes';
 import type { Order } from '#core/answers/size/order';
 import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { safetyQuestion } from '#core/answers/survive/question';
@@ -11,6 +10,7 @@ import { groupBy } from '#core/base/collections/maps';
 import { rendered } from '#core/base/messages/rendered';
 import { toEnd } from '#core/base/steps';
 import { applyEdits } from '#core/base/text/edit/edit';
+import { addNodes } from '#core/edits/add-nodes';
 import { check, type InputFile, simulate } from '#core/index';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity, needsNodes } from '#core/model/capacity/judge';

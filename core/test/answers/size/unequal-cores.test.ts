@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
-import { addNodes } from '#core/answers/size/add-nodes';
 import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { applyEdits } from '#core/base/text/edit/edit';
+import { addNodes } from '#core/edits/add-nodes';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgedUsages } from '#core/model/capacity/judge';
 import { servingLoad } from '#core/model/capacity/serving-load';

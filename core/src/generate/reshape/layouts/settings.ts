@@ -3,11 +3,11 @@
 import { message, tr } from '../../../base/messages/message';
 import { removePair, setPath } from '../../../base/text/edit/edit';
 import { asMap, asScalar } from '../../../base/text/tree/walk';
+import { setAllShared } from '../../../edits/set-shared';
 import { type Instance, isTiKV } from '../../../input/cluster/cluster';
 import { sharedConfig } from '../../../input/config/component-maps';
 import { configEntries, findPath } from '../../../input/formats/keys';
 import { raisedTimeoutPlace } from '../../../rules/pd/far-member';
-import { setAllShared } from '../../../rules/set-shared';
 import { settingOf } from '../../../rules/settings';
 import type { Proposal } from '../../../workspace/proposal/proposal';
 import { farStoreSettings, type NamedLayout } from '../../new/named-layouts';

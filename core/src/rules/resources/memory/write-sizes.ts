@@ -5,11 +5,11 @@ import type { Edit } from '../../../base/findings/finding';
 import { insertKey, replaceScalar, setPath } from '../../../base/text/edit/edit';
 import { setTomlValue } from '../../../base/text/edit/toml-edit';
 import { asMap, asScalar, find } from '../../../base/text/tree/walk';
+import { setAllShared } from '../../../edits/set-shared';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { sharedConfig } from '../../../input/config/component-maps';
 import { findPath } from '../../../input/formats/keys';
 import { tomlSourceScalarOf } from '../../../input/formats/operator/config/config';
-import { setAllShared } from '../../set-shared';
 import { isTiUP } from '../../settings';
 
 /** A new size for a setting. `key` is a key of the instance's configuration, or `processLimitKey`. */

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { addNodes } from '#core/answers/size/add-nodes';
 import { ordersOf } from '#core/answers/size/verdict/accepted-orders';
 import { applyEdits } from '#core/base/text/edit/edit';
 import { analyse } from '#core/check/analyse';
+import { addNodes } from '#core/edits/add-nodes';
 import { describeCluster } from '#core/model/description/describe';
 import type { InputFile } from '#core/workspace/files';
 import { openWorkspace } from '#core/workspace/workspace';
-import { edited } from '../../check/harm';
-import { storesIn } from '../../examples/topology';
+import { edited } from '../check/harm';
+import { storesIn } from '../examples/topology';
 
 const each = (text: (n: number) => string, between = ', ') => [1, 2, 3].map(text).join(between);
 const store = (n: number, port: number) =>

@@ -1,10 +1,10 @@
 /** Lowers an `isolation-level` that has fewer failure domains than there are replicas. The fix and the edits share it. */
 
-import type { Edit } from '../../base/findings/finding';
-import { isMachineLevel } from '../../input/cluster/level-names';
-import type { Description } from '../../model/description/describe';
-import { nodesByDomain } from '../../model/description/failures/levels';
-import { setReplication } from '../set-replication';
+import type { Edit } from '../base/findings/finding';
+import { isMachineLevel } from '../input/cluster/level-names';
+import type { Description } from '../model/description/describe';
+import { nodesByDomain } from '../model/description/failures/levels';
+import { setReplication } from './set-replication';
 
 /** Returns the number of TiKV's failure domains on a level. Pods of unknown Nodes count as one machine each. */
 function domainCount({ nodes, levels }: Description, index: number): number {

@@ -1,16 +1,16 @@
 /** Builds the edits that keep a plan's measurements (`observed`) true when the cluster or its workload changes. */
 
-import { replaceScalar, setPath } from '../../base/text/edit/edit';
-import type { Edit, YamlNode } from '../../base/text/tree/node';
-import { asMap, asSequence, find, mapAt, resolve } from '../../base/text/tree/walk';
-import { numberPattern } from '../../base/units/exact';
-import { parseQuantity } from '../../base/units/parse-quantity';
-import { type MeasuredRole, measuredRoles, measuresRole, type Observed } from '../../input/formats/plan/plan';
-import type { Description } from '../../model/description/describe';
-import { coresOf } from '../../model/sizing/core-pools';
-import { measurableNodes } from '../../model/sizing/measured/measured-on';
-import { withData } from '../../model/sizing/scaled';
-import { fillSheet } from '../../model/sizing/sheet';
+import { replaceScalar, setPath } from '../base/text/edit/edit';
+import type { Edit, YamlNode } from '../base/text/tree/node';
+import { asMap, asSequence, find, mapAt, resolve } from '../base/text/tree/walk';
+import { numberPattern } from '../base/units/exact';
+import { parseQuantity } from '../base/units/parse-quantity';
+import { type MeasuredRole, measuredRoles, measuresRole, type Observed } from '../input/formats/plan/plan';
+import type { Description } from '../model/description/describe';
+import { coresOf } from '../model/sizing/core-pools';
+import { measurableNodes } from '../model/sizing/measured/measured-on';
+import { withData } from '../model/sizing/scaled';
+import { fillSheet } from '../model/sizing/sheet';
 
 /** The measurements that follow the amount of data or the QPS. */
 export type ScaledKey = keyof Pick<Observed, 'storeUsed' | 'regions' | 'ingest' | 'cacheHitRate'>;

@@ -3,21 +3,21 @@
  * instance: its template, which is stored in the field `like`.
  */
 
-import { groupBy } from '../../base/collections/maps';
-import { copyInFlow, copyLines, type Replace } from '../../base/text/edit/copy-yaml';
-import { appendYaml, setPath } from '../../base/text/edit/edit';
-import { flowText, stringText } from '../../base/text/edit/render';
-import type { Edit, MapNode, YamlNode } from '../../base/text/tree/node';
-import { asMap, entries, find } from '../../base/text/tree/walk';
-import { undeployedStores } from '../../input/cluster/as-running';
-import type { Cluster, Instance } from '../../input/cluster/cluster';
-import type { PodSet } from '../../input/cluster/pod-set';
-import { sectionOfRole } from '../../input/schemas/tiup/topology';
-import type { Description } from '../../model/description/describe';
-import type { Component } from '../../model/results/size-result';
-import { instancesOf, roleOf } from '../../model/sizing/components';
-import type { Addressing } from '../../workspace/proposal/proposal';
-import { type NewMachine, type NewProcess, newMachinesOf, type Ordered } from './new-machines';
+import { type NewMachine, type NewProcess, newMachinesOf, type Ordered } from '../answers/size/new-machines';
+import { groupBy } from '../base/collections/maps';
+import { copyInFlow, copyLines, type Replace } from '../base/text/edit/copy-yaml';
+import { appendYaml, setPath } from '../base/text/edit/edit';
+import { flowText, stringText } from '../base/text/edit/render';
+import type { Edit, MapNode, YamlNode } from '../base/text/tree/node';
+import { asMap, entries, find } from '../base/text/tree/walk';
+import { undeployedStores } from '../input/cluster/as-running';
+import type { Cluster, Instance } from '../input/cluster/cluster';
+import type { PodSet } from '../input/cluster/pod-set';
+import { sectionOfRole } from '../input/schemas/tiup/topology';
+import type { Description } from '../model/description/describe';
+import type { Component } from '../model/results/size-result';
+import { instancesOf, roleOf } from '../model/sizing/components';
+import type { Addressing } from '../workspace/proposal/proposal';
 import { recordMeasuredOn } from './observed';
 
 /**
