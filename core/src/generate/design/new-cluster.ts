@@ -34,7 +34,7 @@ import type { Hardware } from './catalogue';
 import { type Role, roles } from './catalogue';
 import { candidateFiles } from './files';
 import { leadersOf } from './leaders';
-import { type Proposal, Proposer } from './proposer';
+import { type CostedCandidate, Proposer } from './proposer';
 import { withWriteNodes } from './seed-cluster';
 import { nodesPerMachineOf } from './sharing';
 import { hasPrices, isForTests, survivedLevelOf, type Wish } from './wish';
@@ -128,7 +128,7 @@ export function newClusterProblem(wish: Wish): Message | undefined {
 /** Searches for the cheapest new cluster. `replicaCounts` lists the numbers of replicas to try. */
 export function* designNewCluster(wish: Wish, replicaCounts: readonly number[] = [3, 5]): Steps<Attempt> {
   // `last` is the proposer's latest result. Only a proposal has a `cost`.
-  const contenders: { readonly proposer: Proposer; last: Proposal | Rejection }[] = [];
+  const contenders: { readonly proposer: Proposer; last: CostedCandidate | Rejection }[] = [];
   for (const arrangement of arrangementsOf(wish, replicaCounts)) {
     const proposer = new Proposer(wish, withWriteNodes(wish, arrangement));
     contenders.push({ proposer, last: yield* proposer.propose() });
@@ -170,7 +170,12 @@ export function* designNewCluster(wish: Wish, replicaCounts: readonly number[] =
 }
 
 /** Tells the proposer which machine types or counts were refused. Returns false if no other type or count would help. */
-function applyRefusal(wish: Wish, proposer: Proposer, { candidate }: Proposal, refused: Refused): boolean {
+function applyRefusal(
+  wish: Wish,
+  proposer: Proposer,
+  { candidate }: CostedCandidate,
+  refused: Refused,
+): boolean {
   const { nodes, domains, isPdShared } = candidate;
   // `role`, if set, needs a different machine type. `short` lists the components that have too few nodes.
   const { role, memoryBytes, needsStores, short = [], reason } = refused;
@@ -214,7 +219,7 @@ function podNote({ nodes }: Candidate): Message {
 }
 
 /** Returns the design for an accepted proposal, with notes on what it ignores or assumes. */
-function toFoundDesign(wish: Wish, { candidate }: Proposal, accepted: Accepted): FoundDesign {
+function toFoundDesign(wish: Wish, { candidate }: CostedCandidate, accepted: Accepted): FoundDesign {
   const { domains, replicas, tiflash } = candidate;
   const hasAnalytics = wish.plan.workload.analytics.length > 0;
   const hasPods = wish.options.platform === 'kubernetes';

@@ -36,7 +36,7 @@ const messages = {
   stock: tr('Too few machines are available for {role}'),
 };
 
-export interface Proposal {
+export interface CostedCandidate {
   readonly candidate: Candidate;
   /** The cost in the last month of the horizon, including traffic, S3 and backups. */
   readonly cost: number;
@@ -72,7 +72,7 @@ export class Proposer {
   }
 
   /** Returns the cheapest candidate that is not known to fail, or the reason why there is none. */
-  *propose(): Steps<Proposal | Rejection> {
+  *propose(): Steps<CostedCandidate | Rejection> {
     const { wish, what } = this;
     const atFullLimit = yield* this.cheapest(0);
     if (atFullLimit === undefined) return yield* this.whyNoCandidate();

@@ -19,7 +19,7 @@ import { withCaveat } from './caveats';
 import { fillingSites } from './layouts/fill';
 import { farByTimeouts, withTikvSettings } from './layouts/settings';
 import { type SiteLevels, siteLevelsOf, withSiteLevels } from './layouts/site-levels';
-import { type Site, sitesOf, zonesOf } from './layouts/sites';
+import { type LayoutSite, sitesOf, zonesOf } from './layouts/sites';
 import { contradictsRules, hasOwnRules, leaderPlacesOf, placingLeaders } from './leader-rules';
 import { withHostLevel } from './levels';
 import { isIn, nodesIn, placeLevelsOf } from './locations';
@@ -108,7 +108,7 @@ function rearranging(named: NamedLayout, farName: string | undefined): Step {
 function namingLostSite(
   proposal: Proposal,
   named: NamedLayout,
-  sites: readonly Site[],
+  sites: readonly LayoutSite[],
   levels: SiteLevels,
 ): Proposal {
   const zones = zonesOf(proposal, levels);

@@ -28,7 +28,7 @@ import {
 } from './mirrored-settings';
 import { addConfiguringStep, changeRules, rulesDraft, rulesStep } from './placement-steps';
 import { addLabelDeletions, relabel } from './relabel';
-import { extraRulesOf, placesText, rulesNotIn, type Site, sitesOf, withFences } from './rule-stages';
+import { extraRulesOf, placesText, type RuleSite, rulesNotIn, sitesOf, withFences } from './rule-stages';
 import { addScaleInSteps, redeploy } from './scale-in';
 import { addScaleOutSteps } from './scale-out';
 import { isUp } from './waves';
@@ -134,7 +134,11 @@ function canBeStaged(
 }
 
 /** Returns the sites of the rules that consist of some of these instances. */
-function sitesAmong({ stores }: Description, rules: readonly Rule[], instances: readonly Instance[]): Site[] {
+function sitesAmong(
+  { stores }: Description,
+  rules: readonly Rule[],
+  instances: readonly Instance[],
+): RuleSite[] {
   const ids = new Set(instances.map(({ id }) => id));
   const [moving = [], others = []] = [true, false].map((moves) =>
     stores.flatMap(({ node, store }) => (node.role === 'tikv' && ids.has(node.id) === moves ? store : [])),
@@ -146,7 +150,7 @@ function sitesAmong({ stores }: Description, rules: readonly Rule[], instances: 
 function addStage(
   runbook: Runbook,
   kind: StepKind,
-  sites: readonly Site[],
+  sites: readonly RuleSite[],
   rules: readonly Rule[],
   waits: boolean,
 ): void {

@@ -9,7 +9,7 @@ import type { LabelConstraint, Rule } from '../../../engines/placement/model/rul
 import type { Store } from '../../../engines/placement/model/store';
 import { ruleKey } from '../../actions/pd-rules';
 
-export interface Site {
+export interface RuleSite {
   readonly rule: Rule;
   readonly fence: LabelConstraint;
   readonly stores: readonly Store[];
@@ -24,8 +24,12 @@ const mayUse = ({ labelConstraints }: Rule, stores: readonly Store[]) =>
   stores.some((store) => matchesConstraints(store, labelConstraints));
 
 /** Returns the sites of `rules` that have some of the `moving` stores, and none of the `others`. */
-export function sitesOf(rules: readonly Rule[], moving: readonly Store[], others: readonly Store[]): Site[] {
-  return rules.flatMap((rule): Site[] => {
+export function sitesOf(
+  rules: readonly Rule[],
+  moving: readonly Store[],
+  others: readonly Store[],
+): RuleSite[] {
+  return rules.flatMap((rule): RuleSite[] => {
     const place = rule.labelConstraints.find(
       (one) => one.op === 'in' && !others.some((store) => matchesConstraint(store, one)),
     );
@@ -36,7 +40,7 @@ export function sitesOf(rules: readonly Rule[], moving: readonly Store[], others
 }
 
 /** Returns the rules, each with the fences of the sites that it could use. */
-export function withFences(rules: readonly Rule[], sites: readonly Site[]): Rule[] {
+export function withFences(rules: readonly Rule[], sites: readonly RuleSite[]): Rule[] {
   return rules.map((rule) => ({
     ...rule,
     labelConstraints: [
@@ -47,7 +51,7 @@ export function withFences(rules: readonly Rule[], sites: readonly Site[]): Rule
 }
 
 /** Returns the rules of the sites whose copies come on top of `others`, the rules at the other end of the change. */
-export function extraRulesOf(sites: readonly Site[], others: readonly Rule[]): Rule[] {
+export function extraRulesOf(sites: readonly RuleSite[], others: readonly Rule[]): Rule[] {
   return rulesNotIn(
     sites.flatMap(({ rule }) => (rule.role === 'leader' ? [] : rule)),
     others,
@@ -55,6 +59,6 @@ export function extraRulesOf(sites: readonly Site[], others: readonly Rule[]): R
 }
 
 /** Returns a text such as `region=west`. */
-export function placesText(sites: readonly Site[]): string {
+export function placesText(sites: readonly RuleSite[]): string {
   return sites.map(({ fence }) => `${fence.key}=${fence.values.join(',')}`).join(', ');
 }

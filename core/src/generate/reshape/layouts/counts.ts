@@ -5,14 +5,14 @@ import type { Node } from '../../../model/description/nodes';
 import { evenShare } from '../../new/layout';
 import { defaultCopies } from '../../new/wishes';
 import { machinesOf, nodesIn } from '../locations';
-import type { Site } from './sites';
+import type { LayoutSite } from './sites';
 
 /** The roles that a layout counts. TiKV comes first, because its machines are the hardest to replace. */
 export const countedRoles = ['tikv', 'pd', 'tidb'] as const;
 export type CountedRole = (typeof countedRoles)[number];
 
 /** A site with the nodes that are known to be there. */
-export interface SettledSite extends Site {
+export interface SettledSite extends LayoutSite {
   readonly nodes: readonly Node[];
 }
 

@@ -16,7 +16,7 @@ import {
   vacancies,
   wantedCounts,
 } from './counts';
-import type { Site } from './sites';
+import type { LayoutSite } from './sites';
 
 /** A machine to add. It copies `nodes`, which share one machine today. */
 interface Copy {
@@ -27,7 +27,7 @@ interface Copy {
 const isCounted = ({ role }: Node) => countedRoles.some((one) => one === role);
 
 /** Returns the step that gives each site its TiKV, PD and TiDB, and empties all other known places. */
-export function fillingSites(sites: readonly Site[], oldCopies: number, copies: number): Step {
+export function fillingSites(sites: readonly LayoutSite[], oldCopies: number, copies: number): Step {
   return (proposal) => {
     const cluster = described(proposal);
     const census = censusOf(cluster, sites);
@@ -57,7 +57,7 @@ export function fillingSites(sites: readonly Site[], oldCopies: number, copies: 
 }
 
 /** Sorts the nodes into the sites. The labels of one process locate its whole machine. */
-function censusOf({ nodes }: Description, sites: readonly Site[]): Census {
+function censusOf({ nodes }: Description, sites: readonly LayoutSite[]): Census {
   const levels = [...new Set(sites.flatMap(({ place }) => Object.keys(place)))];
   const groups = groupBy(machinesOf(nodes), (machine) => {
     const known: Record<string, string> = {};

@@ -10,7 +10,7 @@ import { type Location, locationOf, newDomainName, nodesIn, storesOf } from '../
 import { described } from '../steps';
 import type { SiteLevels } from './site-levels';
 
-export interface Site {
+export interface LayoutSite {
   readonly place: Location;
   /** The site's share of the copies and of PD, as in the table of layouts. */
   readonly share: number;
@@ -63,7 +63,7 @@ export function sitesOf(
   layout: NamedLayout,
   levels: SiteLevels,
   far: string | undefined,
-): Site[] {
+): LayoutSite[] {
   const { region: regionKey, zone: zoneKey = '' } = levels;
   const zones = zonesOf(proposal, levels);
   const freeRegions = exampleRegions.filter((name) => zones.every(({ region }) => !isSame(region, name)));
