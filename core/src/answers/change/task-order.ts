@@ -6,6 +6,7 @@
 import { groupBy } from '../../base/collections/maps';
 import type { Steps } from '../../base/steps';
 import type { Instance, Role } from '../../input/cluster/cluster';
+import { isStore } from '../../input/cluster/cluster';
 import type { Difference } from '../../model/difference/difference';
 import { isPersistedByPd, type SettingChange } from '../../model/difference/settings';
 import { isObsoleteKey, onlyDropping } from './difference/old-keys';
@@ -20,7 +21,7 @@ import { addPdSettingsStep, recordPdSettings } from './phases/pd-settings';
 import { placementPhase } from './phases/placement';
 import { replicationMode } from './phases/replication-mode';
 import { addScaleInSteps } from './phases/scale-in';
-import { addScaleOutSteps, isStore } from './phases/scale-out';
+import { addScaleOutSteps } from './phases/scale-out';
 import { addServerSettingsStep, addSharedFieldSteps } from './phases/server-settings';
 import { tiflashPhase } from './phases/tiflash';
 import { tlsPhase } from './phases/tls';

@@ -1,8 +1,7 @@
 /** Estimates how much of a Kubernetes Node's CPU and memory a Pod can request. */
 
+import { gib } from '../units/factors';
 import type { NodeShape } from './hardware';
-
-const gib = 1024 ** 3;
 
 /**
  * Kubernetes reserves a Node's memory in tiers: 25 % of the first 4 GiB, 20 % of the next 4 GiB, and so on. Source: GKE

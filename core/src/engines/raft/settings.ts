@@ -1,3 +1,4 @@
+import { mib } from '../../base/units/factors';
 import type { Observer } from './events';
 
 /**
@@ -92,8 +93,6 @@ export const etcdSettings: Settings = {
   maxApplyUnpersisted: 0,
   observer: undefined,
 };
-
-const mib = 1024 ** 2;
 
 /**
  * The settings of raft-rs in TiKV. A tick is `raft-base-tick-interval`, 1 s. Source: tikv/tikv

@@ -2,12 +2,11 @@
 
 import { tiflashSpeed, tikvMibps, type Volume, volumeCost } from '../../answers/size/prices/aws-prices';
 import { awsInstances, gp3, hoursPerMonth, localDisks } from '../../base/facts/aws';
+import { gib, mib } from '../../base/units/factors';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 import { tidbGigabytes } from './catalogue';
 
 type InstanceName = keyof typeof awsInstances;
-
-const [mib, gib] = [1024 ** 2, 1024 ** 3];
 
 /** Returns the production machines. Each meets the minimum in TiDB's documentation, and a store has at most 4 TB. */
 export function awsCatalogue(): CatalogueMachine[] {

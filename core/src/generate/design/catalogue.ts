@@ -3,6 +3,7 @@
 import { hoursPerMonth } from '../../base/facts/aws';
 import { advisedShapes, companionRoles, testShapes } from '../../base/facts/hardware';
 import { tr } from '../../base/messages/message';
+import { gib } from '../../base/units/factors';
 import type { CatalogueMachine } from '../../input/formats/plan/plan';
 
 export const roles = ['tikv', 'tidb', 'pd', 'tiflash', ...companionRoles] as const;
@@ -12,8 +13,6 @@ export type Hardware = Pick<
   CatalogueMachine,
   'cpuCores' | 'memoryBytes' | 'diskBytes' | 'diskIops' | 'diskBytesPerSecond'
 >;
-
-const gib = 1024 ** 3;
 
 export const relativeCostsNote = tr(
   'Costs are relative, not prices. For prices, use --catalogue aws or list your machines in a plan.',

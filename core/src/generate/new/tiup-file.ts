@@ -8,6 +8,7 @@ import type { SizedRole } from '../../base/facts/hardware';
 import type { Role } from '../../base/facts/roles';
 import type { Arguments, Language } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
+import { mib } from '../../base/units/factors';
 import { defaultCacheShare } from '../../model/sizing/memory/cache-bytes';
 import { gracefulSeconds, type Layout, type Machine, mustEnableRules } from './layout';
 import { explanationLines, survivalCommentKeys } from './messages';
@@ -153,8 +154,6 @@ export function locationLabelsText({ region, zone, rack }: Machine): string {
   if (rack !== undefined) return `rack: ${rack}`;
   return `${region === undefined ? '' : `region: ${stringText(region)}, `}zone: ${stringText(zone)}`;
 }
-
-const mib = 1024 ** 2;
 
 export const readThreadsKey = 'readpool.unified.max-thread-count';
 

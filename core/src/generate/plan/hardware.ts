@@ -12,6 +12,7 @@ import { asMap, asSequence, find, textAt } from '../../base/text/tree/walk';
 import { naturalByteFamily, printBytes } from '../../base/units/print';
 import { mountOf } from '../../input/cluster/apply-plan';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
+import { isStore } from '../../input/cluster/cluster';
 import { dataDirOf, likelyMounts } from '../../input/cluster/data-dir';
 import type { Sourced } from '../../input/cluster/source';
 import { type PlanEntry, planNodeAt } from '../../input/formats/plan/entries';
@@ -85,7 +86,7 @@ function hardwareByComponent({ instances }: Cluster) {
     const owned: Instance[][] = machinesByComponent.get(component) ?? [];
     // Always ask for the disks of stores. For PD, TiCDC and monitoring, ask only if a machine belongs to the
     // component.
-    const keepsData = isStore(role) || (owned.length > 0 && role !== 'tidb' && role !== 'tiproxy');
+    const keepsData = isStore({ role }) || (owned.length > 0 && role !== 'tidb' && role !== 'tiproxy');
     const diskUsers = keepsData ? instances.filter((one) => one.role === role) : [];
     const name: string = component.name;
     return {
@@ -163,7 +164,7 @@ export function hardwareFields({ cluster, plan }: PlannedCluster): FieldDefiniti
       const areAllEqual = new Set(values).size === 1;
       const hint = isFixed ? messages.fixed : areAllEqual ? undefined : messages.differ;
       const suggested = areAllEqual || isFixed ? [...new Set(values)].join(', ') : '';
-      const isRare = !isStore(role) && role !== 'tidb';
+      const isRare = !isStore({ role }) && role !== 'tidb';
       return textField(question, { suggested, isFixed, isRare, ...(hint && { hint }), ...overrides });
     };
     const isStatedOutsidePlan = (value: Sourced<number> | undefined) =>
@@ -184,8 +185,8 @@ export function hardwareFields({ cluster, plan }: PlannedCluster): FieldDefiniti
     const machineAppearance = { title: verbatim(name), example: '16c 64G' };
     const diskAppearance = {
       title: machines.length > 0 ? messages.withDisk : filled(messages.diskAlone, { name }),
-      ...(isStore(role) && { after: isShared ? messages.shared : messages.each }),
-      example: isStore(role) ? '2 TB' : '200 GB',
+      ...(isStore({ role }) && { after: isShared ? messages.shared : messages.each }),
+      example: isStore({ role }) ? '2 TB' : '200 GB',
       isJoined: machines.length > 0,
     };
     return [
@@ -218,10 +219,6 @@ function shapeText(processes: readonly Instance[]): string {
   return [cores && `${cores}c`, sizeText(memory).replace(' GiB', 'G')].filter(Boolean).join(' ');
 }
 
-function isStore(role: string): boolean {
-  return role === 'tikv' || role === 'tiflash';
-}
-
 /**
  * Guesses the disk layout of machines with several stores. Returns the stores' separate mount points in `paths`, or
  * sets `isShared` if the stores seem to use one disk.
@@ -237,7 +234,9 @@ function diskQuestion(
   plan: Plan | undefined,
 ): PlanQuestion {
   const { paths, isShared } = disksOf(diskUsers);
-  const sizes = isStore(role) ? ['500 GB', '1 TB', '2 TB', '4 TB'] : ['100 GB', '200 GB', '500 GB', '1 TB'];
+  const sizes = isStore({ role })
+    ? ['500 GB', '1 TB', '2 TB', '4 TB']
+    : ['100 GB', '200 GB', '500 GB', '1 TB'];
   const title = isShared ? messages.sharedDisk : messages.disk;
   const withoutSize = diskUsers.filter(({ resources }) => resources.diskBytes === undefined);
   // In the plan, `hosts.MACHINE` overrides `hardware.ROLE`. So if a machine already has a size under `hosts`, the
@@ -251,10 +250,10 @@ function diskQuestion(
     id: `${id}.disk`,
     title: filled(paths.length > 0 ? messages.disks : title, { name, paths: paths.join(', ') }),
     choices: [...sizes.map((size) => choice(size)), unknownChoice()],
-    suggested: isStore(role) ? '2 TB' : unknownAnswer,
+    suggested: isStore({ role }) ? '2 TB' : unknownAnswer,
     hint: messages.diskHint,
     isOpen: withoutSize.length > 0,
-    isOptional: !isStore(role),
+    isOptional: !isStore({ role }),
     entries: (answer) =>
       acceptWithEntries(
         ...[...storesByHost].flatMap(([host, stores]) =>

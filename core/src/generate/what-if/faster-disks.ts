@@ -3,6 +3,7 @@
 import { highestPricedSpeed } from '../../answers/size/prices/aws-prices';
 import { message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
+import { mib } from '../../base/units/factors';
 import { printNumber } from '../../base/units/print';
 import { isTiKV } from '../../input/cluster/cluster';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
@@ -17,8 +18,6 @@ const messages = {
     'A cloud volume gets faster in place. A local disk has to be replaced, and its store rebuilt.',
   ),
 };
-
-const mib = 1024 ** 2;
 
 /** The speeds that are offered, from cloud volumes up to local NVMe disks. Bandwidths are in MiB/s. */
 const kinds = [

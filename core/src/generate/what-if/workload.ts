@@ -4,6 +4,7 @@
  */
 
 import { filled, type Message, message, tr, trAs, verbatim } from '../../base/messages/message';
+import { daySeconds } from '../../base/units/factors';
 import { printBytes, printNumber, printShare } from '../../base/units/print';
 import { type Interval, isExact } from '../../base/units/quantity';
 import { hitRateFactor, type ScaledKey, scaleObserved } from '../../edits/observed';
@@ -37,8 +38,6 @@ const messages = {
   ),
   growthNeedsData: tr('Growth counts only once the data is known.'),
 };
-
-const secondsOfDay = 86_400;
 
 /**
  * Returns the control for the data. Its values are logical bytes, but it shows and writes the kind of size that the
@@ -150,7 +149,7 @@ export function growthControl({ cluster, plan }: Proposal): ControlDefinition {
   const byteRate = growth?.value.dimension === 'byteRate' ? growth.value : undefined;
   const firstYearShare = growth && data ? dataAfter(data, 12, growth, 'mid') / data - 1 : undefined;
   const printDaily = (rate: number) =>
-    printBytes(rate * secondsOfDay * dataUnitOf(demand).factor, byteRate?.family);
+    printBytes(rate * daySeconds * dataUnitOf(demand).factor, byteRate?.family);
   const shareRange = rangeText(growth?.value, (share) => printShare(share, 'exact'));
   return {
     key: 'growth',

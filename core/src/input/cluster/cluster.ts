@@ -298,6 +298,6 @@ export function isTiKV(instance: Instance): boolean {
 }
 
 /** Returns whether an instance is a TiKV or a TiFlash. */
-export function isStore({ role }: Instance): boolean {
+export function isStore({ role }: { readonly role: string }): boolean {
   return role === 'tikv' || role === 'tiflash';
 }

@@ -1,11 +1,10 @@
 import { defaultMergeBytes } from '../../base/facts/region-size';
 import { booleanOf } from '../../base/text/tree/scalar';
 import { asScalar } from '../../base/text/tree/walk';
+import { mib } from '../../base/units/factors';
 import type { Cluster } from '../cluster/cluster';
 import { findPath } from '../formats/keys';
 import { componentMaps } from './component-maps';
-
-const mib = 1024 ** 2;
 
 /** Returns the size in bytes up to which PD merges Regions of different tables, or undefined if that is disabled. */
 export function mergeBytes(cluster: Cluster): number | undefined {

@@ -63,7 +63,7 @@ export function situationOf(
     group,
     shares: group.processes.map((machineProcess) => {
       // A process that is not a store gets an index past the end, so all its shares are 0.
-      const storeIndex = isStore(machineProcess) ? nextStoreIndex++ : servingStores.length;
+      const storeIndex = mayHoldCopies(machineProcess) ? nextStoreIndex++ : servingStores.length;
       return {
         component: machineProcess.component,
         index: machineProcess.index,
@@ -78,7 +78,7 @@ export function situationOf(
 }
 
 /** Returns true for a TiKV, and for any other process on which a placement rule may put copies. */
-function isStore({ component, rules }: Process): boolean {
+function mayHoldCopies({ component, rules }: Process): boolean {
   return component === 'tikv' || rules.length > 0;
 }
 
@@ -87,7 +87,7 @@ export function storesIn(groups: readonly Group[]): StoreOfGroup[] {
   const stores: StoreOfGroup[] = [];
   for (const group of groups)
     for (const machineProcess of group.processes)
-      if (isStore(machineProcess)) stores.push({ group, process: machineProcess });
+      if (mayHoldCopies(machineProcess)) stores.push({ group, process: machineProcess });
   return stores;
 }
 

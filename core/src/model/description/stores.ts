@@ -6,6 +6,7 @@
 import { groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message } from '../../base/messages/message';
+import { mib } from '../../base/units/factors';
 import { printBytes } from '../../base/units/print';
 import { blankStore, type NodeState, type Store, type StoreLabel } from '../../engines/placement/model/store';
 import { engineKey, engineRoleKey, strictMismatches } from '../../engines/placement/store/label';
@@ -68,7 +69,6 @@ export interface StoreInputs {
  * positive time.
  */
 const defaultNowMs = 1_000_000_000;
-const mib = 1024 ** 2;
 
 /** Returns true for TiKV and TiFlash, except Compute Nodes, which hold no Regions and are not stores in PD. */
 export function holdsRegions({ role, tiflashMode }: Pick<Instance, 'role' | 'tiflashMode'>): boolean {

@@ -4,11 +4,9 @@ import type { Severity } from '../../base/findings/finding';
 import { type Template, tr } from '../../base/messages/message';
 import { asScalar } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
+import { gib, mib } from '../../base/units/factors';
 import type { Rule } from '../rule';
 import { findSetting } from '../settings';
-
-const mib = 1024 ** 2;
-const gib = 1024 * mib;
 
 /** The thresholds for the Region size, the largest first. */
 const thresholds: readonly {

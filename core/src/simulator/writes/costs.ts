@@ -4,6 +4,7 @@
  */
 
 import { cached } from '../../base/collections/maps';
+import { gib } from '../../base/units/factors';
 import type { Sheet } from '../../engines/formula/sheet';
 import { regionCeiling } from '../../model/capacity/limit/hot-region';
 import { physicalSheetOf } from '../../model/description/data';
@@ -12,8 +13,6 @@ import { storedSizeOf } from '../../model/description/store-disks';
 import { storageInputs } from '../../model/sizing/storage-inputs';
 import { typicalStoreSettings } from '../../model/sizing/typical-settings';
 import { StoreFiles } from './store-files';
-
-const gib = 1024 ** 3;
 
 /** RocksDB's levels are recomputed each time that a store has grown by this factor. */
 const levelStep = 1.25;

@@ -1,5 +1,6 @@
 /** Runs PD's merge checker on the Regions that have become small. */
 
+import { mib } from '../../base/units/factors';
 import { checkMerge, maxMergeKeys } from '../../engines/placement/checker/merge-checker';
 import { defaultPeersPerMinute, storeLimitCost } from '../../engines/placement/controller/store-limit';
 import type { Description } from '../../model/description/describe';
@@ -7,8 +8,6 @@ import { mergedSizeFactor } from '../../model/sizing/tables/regions';
 import type { World } from '../pd/world';
 import { randomKeys } from './parts';
 import type { Piece, Pieces } from './pieces';
-
-const mib = 1024 ** 2;
 
 /**
  * The merges per second for each unit of `merge-schedule-limit`. With the default limit of 8, this gives the slowest

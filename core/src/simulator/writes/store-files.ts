@@ -4,9 +4,8 @@
  */
 
 import { sum } from '../../base/collections/sum';
+import { mib } from '../../base/units/factors';
 import type { InstanceSettings } from '../../input/config/instance-settings';
-
-const mib = 1024 ** 2;
 
 /** All sizes are in bytes. Written bytes are counted for one copy, before compression. */
 export class StoreFiles {

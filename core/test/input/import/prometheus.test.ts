@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
+import { daySeconds } from '#core/base/units/factors';
 import { chooseCluster } from '#core/input/import/prometheus/clusters';
 import { measureData } from '#core/input/import/prometheus/data';
 import { readShare } from '#core/input/import/prometheus/load';
@@ -11,7 +12,7 @@ import {
   type Series,
   type TimeSample,
 } from '#core/input/import/prometheus/query';
-import { daySeconds, Survey } from '#core/input/import/prometheus/survey';
+import { Survey } from '#core/input/import/prometheus/survey';
 
 function surveyWith(
   work: (survey: Survey) => QuerySteps<unknown>,

@@ -6,6 +6,7 @@
 import { atLeast } from '../../../base/facts/versions';
 import { message, tr } from '../../../base/messages/message';
 import type { Instance } from '../../../input/cluster/cluster';
+import { isStore } from '../../../input/cluster/cluster';
 import type { Description } from '../../../model/description/describe';
 import type { Node } from '../../../model/description/nodes';
 import type { Action } from '../../actions/action';
@@ -16,7 +17,7 @@ import { countedNodes } from '../difference/phrases';
 import { allHealthy, type Runbook, type StepKind } from '../runbook';
 import { awaitStores, begunConditions, isScaledIn } from './begun-scale-in';
 import { addDrainStep, isReplacement } from './drain';
-import { addScaleOutSteps, isStore } from './scale-out';
+import { addScaleOutSteps } from './scale-out';
 import { isUp, wavesOf } from './waves';
 
 const removeServersStep: StepKind = {

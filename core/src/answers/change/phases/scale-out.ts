@@ -4,7 +4,8 @@
  */
 
 import { message, tr } from '../../../base/messages/message';
-import type { Instance, Role } from '../../../input/cluster/cluster';
+import type { Instance } from '../../../input/cluster/cluster';
+import { isStore } from '../../../input/cluster/cluster';
 import { replacedPods } from '../../../model/difference/pod-moves';
 import { scaleOutEndsWithError } from '../../actions/dead-nodes';
 import { countedNodes } from '../difference/phrases';
@@ -51,10 +52,6 @@ const messages = {
     'The Nodes have room for the Pods, no scale-in is running, and no volume claim of an earlier Pod with the same name is left.',
   ),
 };
-
-export function isStore({ role }: { readonly role: Role }): boolean {
-  return role === 'tikv' || role === 'tiflash';
-}
 
 /** Adds a step that scales out instances of one role. With `waitsForData`, the step lasts until PD has filled the new stores. */
 export function addScaleOutSteps(runbook: Runbook, wanted: readonly Instance[], waitsForData = true): void {

@@ -53,10 +53,6 @@ export interface ClusterTrouble extends ClusterAccess {
   readonly obstacles: readonly TroubleObstacle[];
 }
 
-export function isStore({ role }: NodeName): boolean {
-  return role === 'tikv' || role === 'tiflash';
-}
-
 export interface TroubledStore {
   /** The store as `ADDR:PORT`, or as its Pod on Kubernetes. */
   readonly address: string;

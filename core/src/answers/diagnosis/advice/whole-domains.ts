@@ -2,13 +2,14 @@
 
 import { message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
+import { isStore } from '../../../input/cluster/cluster';
 import { isMachineLevel } from '../../../input/cluster/level-names';
 import { asLikely, type FailedDomain } from '../../../model/description/failures/failed-domain';
 import { builtInDomainKinds } from '../../../model/description/failures/failure-domain';
 import { partName } from '../../../model/results/names';
 import { bringBack, idsOf } from '../../actions/processes';
 import type { Advice } from './advice';
-import { type ClusterTrouble, forgottenStores, isStore } from './trouble';
+import { type ClusterTrouble, forgottenStores } from './trouble';
 
 const messages = {
   start: tr('Bring back {domains}.'),

@@ -6,6 +6,7 @@
 import { sum } from '../../../base/collections/sum';
 import { awsInstances, gp3, hoursPerMonth } from '../../../base/facts/aws';
 import { advisedShapes, sizedRoles } from '../../../base/facts/hardware';
+import { gib } from '../../../base/units/factors';
 import type { Instance } from '../../../input/cluster/cluster';
 
 export interface Volume {
@@ -14,8 +15,6 @@ export interface Volume {
   /** The bandwidth in MiB/s. */
   readonly mibps: number;
 }
-
-const bytesPerGib = 1024 ** 3;
 
 /**
  * The advised speeds of volumes are from the guide "Deploy TiDB on AWS EKS": 400 MiB/s and 4,000 IOPS for TiKV, and
@@ -36,7 +35,7 @@ export const highestPricedSpeed = { iops: 16_000, mibps: 1000 };
 /** Returns the cost of a volume in USD a month. AWS sells whole GiB. */
 export function volumeCost({ gigabytes, iops, mibps }: Volume): number {
   return (
-    Math.ceil((gigabytes * 1e9) / bytesPerGib) * gp3.perGib +
+    Math.ceil((gigabytes * 1e9) / gib) * gp3.perGib +
     (iops - gp3.freeIops) * gp3.perIops +
     (mibps - gp3.freeMibps) * gp3.perMibps
   );
@@ -71,7 +70,7 @@ export function awsOfferFor(
 ): AwsOffer {
   let cheapest = { name: '', hourly: Number.POSITIVE_INFINITY };
   for (const [name, type] of typesWithoutDisks) {
-    const count = Math.ceil(Math.max(1, cores / type.cores, memoryBytes / (type.memoryGib * bytesPerGib)));
+    const count = Math.ceil(Math.max(1, cores / type.cores, memoryBytes / (type.memoryGib * gib)));
     if (count * type.hourly < cheapest.hourly && (count === 1 || largestTypes.includes(name)))
       cheapest = { name: count > 1 ? `${count} × ${name}` : name, hourly: count * type.hourly };
   }

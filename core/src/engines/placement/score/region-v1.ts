@@ -1,7 +1,7 @@
+import { mib } from '../../../base/units/factors';
 import type { Store } from '../model/store';
 import { minWeight } from './leader';
 
-const mib = 1024 ** 2;
 const maxScore = 1024 ** 3;
 
 /**

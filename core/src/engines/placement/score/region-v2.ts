@@ -1,6 +1,5 @@
+import { gib } from '../../../base/units/factors';
 import { naturalLog } from '../natural-log';
-
-const gib = 1024 ** 3;
 
 /** The inputs of the score. PD keeps the size of Regions in MiB, and the other sizes in bytes. */
 export interface StoreSpace {

@@ -2,11 +2,10 @@
  * Tracks how full every store is while the copies of a sample are placed. The measure is a score, which is higher for
  * a fuller store.
  */
+import { mib } from '../../../base/units/factors';
 import type { Config } from '../model/config';
 import type { Store } from '../model/store';
 import { regionScore } from '../score/region';
-
-const mib = 1024 ** 2;
 
 interface Scorer {
   /** Returns the score of a store after it has received `copies` copies of the sample. */

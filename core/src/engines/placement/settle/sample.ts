@@ -4,7 +4,9 @@
  * stores share a Region. All classes of data are placed together, because PD balances the stores by all that they hold.
  * A sampled Region is stored as a "row", with a "slot" for the store of each copy.
  */
+
 import { toEnd } from '../../../base/steps';
+import { mib } from '../../../base/units/factors';
 import { specialUseFilter } from '../filter/simple';
 import { passesFilters } from '../filter/store-filter';
 import { storeStateFilter } from '../filter/store-state';
@@ -60,7 +62,6 @@ export interface Sample {
   readonly stuckShare: number;
 }
 
-const mib = 1024 ** 2;
 /** The number of rows that are placed between two yields. */
 const rowsPerYield = 1024;
 

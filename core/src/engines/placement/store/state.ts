@@ -2,12 +2,11 @@
  * Derives whether a store is up, disconnected, full or slow, from its heartbeats and its `nodeState`, which is PD's
  * name for the stage of a store's life. Source: tikv/pd pkg/core/store.go.
  */
+import { gib } from '../../../base/units/factors';
 import type { NodeState, Store } from '../model/store';
 
 /** A store without a heartbeat for longer than this is disconnected, and PD does not schedule to it. */
 export const disconnectedAfterMs = 20_000;
-
-const gib = 1024 ** 3;
 
 /** A store or a cluster with fewer Regions than this counts as new. */
 export const initialRegionCount = 100;

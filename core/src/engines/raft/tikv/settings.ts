@@ -1,5 +1,6 @@
 import { defaultRegionBytes } from '../../../base/facts/region-size';
 import { atLeast } from '../../../base/facts/versions';
+import { mib } from '../../../base/units/factors';
 import { type Settings, tikvSettings } from '../settings';
 
 /** TiKV's `raftstore.*` settings for Raft groups. Times are in ms, sizes in bytes, and a tick lasts `baseTickMs`. */
@@ -34,7 +35,6 @@ export interface RaftstoreSettings {
 
 const second = 1000;
 const minute = 60 * second;
-const mib = 1024 ** 2;
 
 /** Settings outside `raftstore` from which TiKV derives defaults. */
 export interface RaftstoreContext {

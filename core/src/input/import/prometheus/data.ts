@@ -3,11 +3,12 @@
  * receives its series. The `survey` builds the selectors and collects the results.
  */
 
+import { daySeconds } from '../../../base/units/factors';
 import { printBytes, printDuration } from '../../../base/units/print';
 import { dataPerByteOf, shownPerStatedByte } from '../../formats/plan/other-sizes';
 import { messages } from './messages';
 import { lastValue, type QuerySteps, type TimeSample } from './query';
-import { dateOf, daySeconds, type Survey } from './survey';
+import { dateOf, type Survey } from './survey';
 
 /** The number of steps into which a query of the history is divided. */
 const maxSteps = 240;

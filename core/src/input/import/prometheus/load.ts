@@ -5,11 +5,12 @@
 
 import { sum } from '../../../base/collections/sum';
 import { roleName } from '../../../base/facts/roles';
+import { daySeconds } from '../../../base/units/factors';
 import { printDuration, printNumber, printShare } from '../../../base/units/print';
 import { coresMetric, type Machines } from './machines';
 import { messages } from './messages';
 import { lastValue, type QuerySteps, type TimeSample, valuesBy } from './query';
-import { dateOf, daySeconds, type Survey, timeOf } from './survey';
+import { dateOf, type Survey, timeOf } from './survey';
 
 const statementsMetric = 'tidb_executor_statement_total';
 /** The seconds between two samples, which is also the window of each rate. */

@@ -5,12 +5,13 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
+import { daySeconds } from '../../../base/units/factors';
 import { printBytes } from '../../../base/units/print';
 import { meansByRole } from '../../formats/plan/plan';
 import type { ImportedNode } from '../inventory';
 import { messages } from './messages';
 import { type QuerySteps, valuesBy } from './query';
-import { daySeconds, type Survey } from './survey';
+import type { Survey } from './survey';
 
 const measuredRoles = ['tidb', 'tikv'] as const;
 export type MeasuredRole = (typeof measuredRoles)[number];

@@ -5,6 +5,7 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import { message } from '../../../base/messages/message';
+import { daySeconds } from '../../../base/units/factors';
 import type { ImportResult, Inventory } from '../inventory';
 import { chooseCluster } from './clusters';
 import { measureData } from './data';
@@ -13,7 +14,7 @@ import { addMeasuredNodes, coresMetric, measureMachines, tidbNodes } from './mac
 import { measureMemory } from './memory';
 import { messages } from './messages';
 import { lastValue, type QuerySteps, valuesBy } from './query';
-import { daySeconds, Survey } from './survey';
+import { Survey } from './survey';
 
 export interface MeasureOptions {
   /** The name of the cluster, which is needed if Prometheus monitors several. */

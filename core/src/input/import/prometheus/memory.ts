@@ -1,11 +1,12 @@
 /** Measures the resident memory of each role. Each `yield` sends a query to Prometheus and receives its series. */
 
+import { daySeconds } from '../../../base/units/factors';
 import { printBytes } from '../../../base/units/print';
 import { type MemoryRole, memoryRoles } from '../../formats/plan/plan';
 import { coresMetric } from './machines';
 import { messages } from './messages';
 import { lastValue, type QuerySteps } from './query';
-import { daySeconds, type Survey } from './survey';
+import type { Survey } from './survey';
 
 /**
  * For each role, a metric that no other role exports. These roles all report their memory under one metric name, so a

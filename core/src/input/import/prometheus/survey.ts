@@ -5,8 +5,6 @@ import type { Measurement } from '../inventory';
 import { messages } from './messages';
 import { selector } from './query';
 
-export const daySeconds = 86_400;
-
 export class Survey {
   readonly measured: Measurement[] = [];
   readonly warnings: Message[] = [];

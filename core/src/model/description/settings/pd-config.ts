@@ -9,6 +9,7 @@ import { booleanOf } from '../../../base/text/tree/scalar';
 import { asMap, asScalar, entries, itemsAt, textAt } from '../../../base/text/tree/walk';
 import { parseReadableSize } from '../../../base/units/bytes';
 import { parseGoDuration } from '../../../base/units/duration';
+import { mib } from '../../../base/units/factors';
 import { type Config, defaultConfig, type RegionLimits } from '../../../engines/placement/model/config';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { componentMaps } from '../../../input/config/component-maps';
@@ -155,8 +156,6 @@ function labelPropertyOf(maps: readonly MapNode[]): Config['labelProperty'] {
     entries(section).map(({ key }) => [key.text, itemsAt(section, key.text).map(asMap).map(labelOf)]),
   );
 }
-
-const mib = 1024 ** 2;
 
 /**
  * Returns the Region limits, which PD reads from TiKV. A Region's maximum size and maximum number of keys default to

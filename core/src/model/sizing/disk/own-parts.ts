@@ -4,6 +4,7 @@ import { cached } from '../../../base/collections/maps';
 import { tr, verbatim } from '../../../base/messages/message';
 import { asMap, asScalar, find } from '../../../base/text/tree/walk';
 import { parseReadableSize } from '../../../base/units/bytes';
+import { daySeconds } from '../../../base/units/factors';
 import { exactly } from '../../../base/units/quantity';
 import type { Sheet } from '../../../engines/formula/sheet';
 import type { Instance } from '../../../input/cluster/cluster';
@@ -18,7 +19,6 @@ import { type DiskPart, type Factor, formulaPart, grownPart } from './part';
 
 const cacheCapacityKey = 'storage.remote.cache.capacity';
 const retentionSizeKey = 'storage_retention_size';
-const daySeconds = 86_400;
 
 /**
  * Returns a function that lists an instance's disk parts in `month`. Do not call it for TiKV, or for TiFlash without

@@ -2,6 +2,7 @@
 
 import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
+import { mib } from '../../../base/units/factors';
 import { exactly, type Interval } from '../../../base/units/quantity';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { peerRoles, type RunningRegions, type RunningStore } from '../../../input/cluster/running';
@@ -31,8 +32,6 @@ export interface Measured {
   /** The factor by which the data was scaled after the hit rate had been measured. */
   readonly dataFactor?: number;
 }
-
-const mib = 1024 ** 2;
 
 /** Returns the measurements of TiKV. They are scaled to `copies`, the mean number of copies that a Region has now. */
 export function measuredOf(

@@ -5,6 +5,7 @@ import type { Edit } from '../../../base/findings/finding';
 import { insertKey, replaceScalar, setPath } from '../../../base/text/edit/edit';
 import { setTomlValue } from '../../../base/text/edit/toml-edit';
 import { asMap, asScalar, find } from '../../../base/text/tree/walk';
+import { gib, mib } from '../../../base/units/factors';
 import { setAllShared } from '../../../edits/set-shared';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { sharedConfig } from '../../../input/config/component-maps';
@@ -98,8 +99,6 @@ function writeToInstance(cluster: Cluster, sizes: Sizes): readonly Edit[] {
     return isTiUP(cluster) ? insertKey(map, path, value) : setPath(map, path.split('.'), value);
   });
 }
-
-const [mib, gib] = [2 ** 20, 2 ** 30];
 
 /**
  * Rounds a size down, and formats it for the program that reads it: `16G` for systemd, `16GiB` for TiKV, and bytes

@@ -2,6 +2,7 @@
 
 import { message, type Template, tr } from '../../../../base/messages/message';
 import { paragraph } from '../../../../base/messages/punctuation';
+import { isStore } from '../../../../input/cluster/cluster';
 import type { Command } from '../../../actions/action';
 import { kubectl } from '../../../actions/kubectl';
 import { deleteStore } from '../../../actions/pd-scheduling';
@@ -13,7 +14,7 @@ import {
 } from '../../../actions/pod-replacement';
 import { idsOf, type NodeName } from '../../../actions/processes';
 import type { Advice, Adviser } from '../advice';
-import { failedStores, isStore } from '../trouble';
+import { failedStores } from '../trouble';
 
 const messages = {
   follow: tr(

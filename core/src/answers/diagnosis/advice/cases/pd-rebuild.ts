@@ -5,6 +5,7 @@
 
 import { atLeast } from '../../../../base/facts/versions';
 import { message, tr } from '../../../../base/messages/message';
+import { isStore } from '../../../../input/cluster/cluster';
 import { dropNodes, recreatePodsEmpty } from '../../../actions/dead-nodes';
 import {
   forceNewCluster,
@@ -15,7 +16,7 @@ import {
 } from '../../../actions/pd-recover';
 import { idsOf, type NodeName, startNodes, stopNodes } from '../../../actions/processes';
 import { type Advice, type AdviceContext, type Adviser, actionIfAny } from '../advice';
-import { type ClusterTrouble, isStore } from '../trouble';
+import type { ClusterTrouble } from '../trouble';
 
 const messages = {
   fromSurvivor: tr(

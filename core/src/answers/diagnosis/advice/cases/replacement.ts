@@ -1,12 +1,13 @@
 /** Builds the advice for replacing dead nodes of a TiUP cluster that still has all its quorums. */
 
 import { message, type Template, tr } from '../../../../base/messages/message';
+import { isStore } from '../../../../input/cluster/cluster';
 import { addNodes, drainStores, dropNodes } from '../../../actions/dead-nodes';
 import { deleteStore } from '../../../actions/pd-scheduling';
 import { idsOf } from '../../../actions/processes';
 import { prune } from '../../../actions/tiup';
 import { type Advice, type Adviser, actionIfAny } from '../advice';
-import { failedStores, isStore, type TroubledStore } from '../trouble';
+import { failedStores, type TroubledStore } from '../trouble';
 import { addsStore } from './room';
 
 const messages = {

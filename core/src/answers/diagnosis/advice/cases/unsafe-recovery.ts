@@ -6,6 +6,7 @@
 import { atLeast } from '../../../../base/facts/versions';
 import { type Message, message, type Template, tr } from '../../../../base/messages/message';
 import { onlineRecoverySince } from '../../../../engines/raft/tikv/unsafe-recovery';
+import { isStore } from '../../../../input/cluster/cluster';
 import type { Command } from '../../../actions/action';
 import { mysqlCommand } from '../../../actions/mysql';
 import type { StoreName } from '../../../actions/pd-ctl';
@@ -18,7 +19,7 @@ import {
   showStoreIds,
 } from '../../../actions/unsafe-recovery';
 import { type Advice, type AdviceContext, type Adviser, actionIfAny } from '../advice';
-import { type ClusterTrouble, isStore, silentStores } from '../trouble';
+import { type ClusterTrouble, silentStores } from '../trouble';
 import { liveTidbServers } from './pd-rebuild';
 
 const messages = {

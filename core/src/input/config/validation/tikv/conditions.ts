@@ -1,4 +1,3 @@
-/** Holds the conditions and helpers that many of TiKV's start-up checks share. */
 import { atLeast } from '../../../../base/facts/versions';
 import { message, tr } from '../../../../base/messages/message';
 import { configKey } from '../../../schemas/config/catalogue';
@@ -14,8 +13,6 @@ import {
 } from '../check';
 import { flagOf, numberOf, settingTextOf } from '../in-force';
 import { coresTerm, formulaTerm, type Term } from '../terms';
-
-export const [kib, mib, gib] = [2 ** 10, 2 ** 20, 2 ** 30];
 
 export function isOn(key: string): ConfigCondition {
   return { keys: [key], holds: (values) => flagOf(values, key) === true };

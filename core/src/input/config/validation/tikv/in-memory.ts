@@ -2,7 +2,9 @@
  * Models TiKV's start-up checks of the in-memory engine. Source: tikv/tikv, components/in_memory_engine/src/config.rs,
  * validate.
  */
+
 import { tr } from '../../../../base/messages/message';
+import { gib, mib } from '../../../../base/units/factors';
 import {
   type ConfigCheck,
   type ConfigCondition,
@@ -13,7 +15,7 @@ import {
 } from '../check';
 import { numberOf } from '../in-force';
 import { formulaTerm, settingTerm } from '../terms';
-import { catalogueBoundsCheck, gib, incompatibleSettings, isOff, isOn, mib, since } from './conditions';
+import { catalogueBoundsCheck, incompatibleSettings, isOff, isOn, since } from './conditions';
 import { blockCache } from './memory';
 import { splitSize } from './regions';
 

@@ -2,13 +2,15 @@
  * Models TiKV's start-up checks of the block cache, the write buffers and `memory-usage-limit`. Source: tikv/tikv,
  * src/config/mod.rs, TikvConfig::validate.
  */
+
 import { sum } from '../../../../base/collections/sum';
 import { atLeast } from '../../../../base/facts/versions';
 import { type Message, message, tr } from '../../../../base/messages/message';
+import { gib, mib } from '../../../../base/units/factors';
 import { type ConfigCheck, type ConfigRefusal, must, when } from '../check';
 import { type EffectiveConfig, numberOf } from '../in-force';
 import { printAmount, type Term } from '../terms';
-import { gib, isPartitioned, mib, since } from './conditions';
+import { isPartitioned, since } from './conditions';
 
 const limitKey = 'memory-usage-limit';
 const cacheKey = 'storage.block-cache.capacity';

@@ -3,10 +3,11 @@
  * holds, and `when` makes checks depend on a condition. Source: tikv/tikv, src/config/mod.rs, ReadPoolConfig, and
  * src/storage/config.rs.
  */
+import { mib } from '../../../../base/units/factors';
 import { type ConfigCheck, type ConfigCondition, must, when } from '../check';
 import { type EffectiveConfig, flagOf, statedKeys } from '../in-force';
 import { constantTerm, coresTerm, formulaTerm, settingTerm } from '../terms';
-import { boundCheck, catalogueBoundsCheck, mib, since } from './conditions';
+import { boundCheck, catalogueBoundsCheck, since } from './conditions';
 
 const storagePool = 'readpool.storage.';
 const coprocessorPool = 'readpool.coprocessor.';

@@ -2,6 +2,7 @@
  * Models TiKV's start-up checks of Raft's timers, log and pools. A *term* here is not Raft's term, but one side of a
  * comparison: a setting, a constant or a formula. Source: tikv/tikv, components/raftstore/src/store/config.rs.
  */
+import { kib } from '../../../../base/units/factors';
 import { type ConfigCheck, must, when } from '../check';
 import { constantTerm, formulaTerm, settingTerm } from '../terms';
 import {
@@ -10,7 +11,6 @@ import {
   fromRelease,
   isPartitioned,
   isStated,
-  kib,
   onlyAtRealStart,
   since,
   tenPerCore,

@@ -6,19 +6,11 @@
 
 import { defaultRegionBytes } from '../../../../base/facts/region-size';
 import { tr } from '../../../../base/messages/message';
+import { gib, mib } from '../../../../base/units/factors';
 import { type ConfigCheck, type ConfigCondition, must, when } from '../check';
 import { numberOf } from '../in-force';
 import { constantTerm, formulaTerm, settingTerm, type Term } from '../terms';
-import {
-  catalogueBoundsCheck,
-  chooseTerm,
-  fromRelease,
-  gib,
-  isOn,
-  isPartitioned,
-  mib,
-  since,
-} from './conditions';
+import { catalogueBoundsCheck, chooseTerm, fromRelease, isOn, isPartitioned, since } from './conditions';
 
 /**
  * Returns the term of a key that moved from the section `raftstore` to `coprocessor`. The new key overrides the old
