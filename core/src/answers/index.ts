@@ -3,9 +3,9 @@
  * have a folder here.
  */
 
+export { abbreviatedList } from '../base/messages/name-lists';
 export { shellWord } from './actions/shell';
 export { type Phrase, phrasesOf } from './change/difference/phrases';
-export { abbreviatedList } from './conditions/name-lists';
 export { isAboutAbsentNodes } from './judge/outage-first';
 export { judgingObjectives, type NamedObjectiveJudgement } from './objectives/objectives';
 export { lossOutcome } from './simulate/outcome';

@@ -7,12 +7,12 @@
 import { type ChangeRequest, planningChange } from '../answers/change/plan';
 import type { Phase, RefusalKind } from '../answers/change/runbook';
 import type { Side, Sides } from '../answers/change/sides';
-import { abbreviatedList } from '../answers/conditions/name-lists';
 import { withUnread } from '../answers/conditions/unread';
 import { groupBy } from '../base/collections/maps';
 import { atLeast, newestLts, parseVersion } from '../base/facts/versions';
 import { withoutSecrets } from '../base/findings/without-secrets';
 import { type Language, type Message, message, render, tr } from '../base/messages/message';
+import { abbreviatedList } from '../base/messages/name-lists';
 import { rendered } from '../base/messages/rendered';
 import type { Result } from '../base/result';
 import { toEnd } from '../base/steps';

@@ -1,6 +1,7 @@
 /** Builds the conditions and the headline of the verdict of `change`. */
 
 import { type Message, message, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import type { Unrendered } from '../../base/messages/rendered';
 import { isTiKV } from '../../input/cluster/cluster';
 import { knowsFill } from '../../model/description/fill';
@@ -8,7 +9,6 @@ import type { AnswerOutcome } from '../../model/results/outcome';
 import { type ChangeStep, interrupts } from '../../model/results/proposal/change-result';
 import { type Check, trouble, verdictOf } from '../../model/results/verdict';
 import { assumedFacts, roomAssumptions, scaleInAssumptions } from '../conditions/assumptions';
-import { abbreviatedList } from '../conditions/name-lists';
 import { unclassifiedKeys } from './classes/refusals';
 import { lostRoom } from './lost-room';
 import { unknownVolumes } from './moving-pods/risks';

@@ -11,6 +11,7 @@ import {
   tr,
   type Wording,
 } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import type { Place } from '../../base/text/tree/node';
 import type { Instance } from '../../input/cluster/cluster';
 import type { Description } from '../../model/description/describe';
@@ -20,7 +21,6 @@ import type { Difference } from '../../model/difference/difference';
 import type { Operation, Script } from '../../simulator/simulation/script/script';
 import type { Action, ClusterAccess, ClusterState, Command, Loss } from '../actions/action';
 import { mysqlAsWritten } from '../actions/mysql';
-import { abbreviatedList } from '../conditions/name-lists';
 import { type CommandTarget, commandTargetOf } from '../diagnosis/advice/command-target';
 import type { Deployer } from './deployer';
 import type { TemporaryFlaw } from './judge/flaw';

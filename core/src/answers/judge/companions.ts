@@ -1,11 +1,11 @@
 /** Describes the effect of a loss on TiCDC and monitoring. They hold no Regions, so they never change a verdict's mark. */
 
 import { message, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import type { Unrendered } from '../../base/messages/rendered';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import type { Node } from '../../model/description/nodes';
 import type { CompanionLoss } from '../../model/results/results';
-import { abbreviatedList } from '../conditions/name-lists';
 
 const noneLeftMessages = {
   ticdc: tr('The changefeeds stop, because no TiCDC is left.'),

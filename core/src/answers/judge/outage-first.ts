@@ -2,6 +2,7 @@
 
 import { unhashed } from '../../base/findings/fingerprint';
 import { type Message, message, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printShare } from '../../base/units/print';
@@ -11,7 +12,6 @@ import type { NextStep } from '../../model/results/next-step';
 import { type Headline, headlineOf, nowCondition } from '../../model/results/outcome';
 import type { Warned } from '../../model/results/results';
 import { trouble, withCheck } from '../../model/results/verdict';
-import { abbreviatedList } from '../conditions/name-lists';
 import { nextStepsFrom } from '../diagnosis/advice/reached';
 import { type OutageNow, outageNow } from './outage-now';
 

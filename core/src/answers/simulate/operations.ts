@@ -9,6 +9,7 @@ import {
   tr,
   type Wording,
 } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printBytes, printDuration, printNumber } from '../../base/units/print';
 import type { ScenarioOperation } from '../../input/formats/scenario/scenario';
@@ -16,7 +17,6 @@ import type { OperationResult } from '../../model/results/operation-result';
 import type { Limit } from '../../simulator/pd/pace';
 import type { Progress } from '../../simulator/simulation/stage';
 import { assumedData, timeAssuming } from '../conditions/assumed-data';
-import { abbreviatedList } from '../conditions/name-lists';
 import type { Ending } from './ending';
 import { recoveryReasons } from './recovery';
 

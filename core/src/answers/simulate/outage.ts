@@ -4,6 +4,7 @@
  */
 
 import { localized, type Message, message, type Template, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
 import { printDuration, printShare } from '../../base/units/print';
@@ -16,7 +17,6 @@ import { type OutageResult, worstLasting } from '../../model/results/simulation/
 import { hasMajority } from '../../simulator/pd/outage';
 import type { SharePoint } from '../../simulator/simulation/shares';
 import type { Period } from '../../simulator/simulation/stage';
-import { abbreviatedList } from '../conditions/name-lists';
 import type { Ending } from './ending';
 
 /** The headlines by cause, for an outage that never ends (`lasting`) and for one that does (`ending`). */

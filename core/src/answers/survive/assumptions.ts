@@ -1,12 +1,12 @@
 /** Lists what the `survive` command assumes about the cluster's state, labels and locations. */
 
 import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { labelValueIn } from '../../engines/placement/store/label';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
 import { unlistedLabels } from '../../model/description/failures/levels';
 import { domainOf } from '../../model/description/nodes';
 import { assumptionTexts } from '../../model/sizing/assumptions';
-import { abbreviatedList } from '../conditions/name-lists';
 import type { RulePart } from '../judge/copies/rule-parts';
 import { canRefill, type SurvivalModel, type SurvivalModels } from '../judge/model';
 import { placementAssumptions } from './placement-assumptions';

@@ -2,8 +2,8 @@
 
 import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { printShare } from '../../base/units/print';
-import { abbreviatedList } from '../conditions/name-lists';
 import { marginOfError } from '../judge/copies/region-sample';
 import type { RulePart } from '../judge/copies/rule-parts';
 import type { SurvivalModel } from '../judge/model';

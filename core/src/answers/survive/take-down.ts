@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { formatIn, type Language, type Message, message, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { rendered, type Words } from '../../base/messages/rendered';
 import { podsWithAssumedZone } from '../../input/formats/operator/domains';
 import { absentNodes } from '../../model/description/absent-nodes';
@@ -15,7 +16,6 @@ import { statusMarks } from '../../model/results/outcome';
 import { type Check, trouble, verdictOf } from '../../model/results/verdict';
 import type { AfterLoss, Breach } from '../conditions/breaches';
 import { lossChecks } from '../conditions/loss-checks';
-import { abbreviatedList } from '../conditions/name-lists';
 import { wideDomains } from '../diagnosis/advice/whole-domains';
 import { afterLoss, type Models } from '../judge/after-loss';
 import { companionLosses } from '../judge/companions';

@@ -2,11 +2,11 @@
 
 import type { Role } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import type { Node } from '../../model/description/nodes';
 import { levelWord } from '../../model/results/names';
-import { abbreviatedList } from '../conditions/name-lists';
 
 const messages = {
   levelUnknown: tr('the {level} of {names} is unknown. Add labels to the hosts in the plan'),

@@ -2,8 +2,8 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { placedNotes } from '../../generate/reshape/place';
-import { abbreviatedList } from '../../generate/what-if/nodes';
 import { standInsOf } from '../../input/cluster/stand-ins';
 import { guessedOnlyToday } from '../../input/cluster/subnets';
 import { componentNames, componentOf } from '../../model/sizing/components';

@@ -3,11 +3,11 @@
 import { sum } from '../../base/collections/sum';
 import { compressedShare } from '../../base/facts/compression';
 import { type Message, message, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { printBytes } from '../../base/units/print';
 import { exactly, type Interval } from '../../base/units/quantity';
 import { dataMeasures } from '../../input/formats/plan/other-sizes';
 import type { ImportedTable } from '../../input/import/inventory';
-import { abbreviatedList } from '../../input/import/schema/schema';
 import { scaled, sumIntervals, times } from '../../model/sizing/intervals';
 import { indexEntryBytes, indexPayloadBytes } from '../../model/sizing/tables/bytes';
 

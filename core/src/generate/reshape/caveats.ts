@@ -2,13 +2,13 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { strayMachines } from '../../input/cluster/subnets';
 import { describeCluster } from '../../model/description/describe';
 import { domainOf, type Node } from '../../model/description/nodes';
 import { componentNames } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { writtenAt } from '../plan/field';
-import { abbreviatedList } from '../what-if/nodes';
 import { leaderPlacesOf } from './leader-rules';
 import { locationOf, machinesOf, storesOf, zoneLevelOf } from './locations';
 import { described } from './steps';

@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { type Message, message, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { type Result, refused } from '../../base/result';
 import { isMachineLevel, isWithinZone, levelNamed, rankOf } from '../../input/cluster/level-names';
 import { type Description, describeCluster } from '../../model/description/describe';
@@ -11,7 +12,6 @@ import { plannedKeysOf } from '../../model/description/planned-places';
 import { componentOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { isValidLabelValue, refuseName } from '../plan/zones';
-import { abbreviatedList } from '../what-if/nodes';
 import { addingLevel, labelling, withHostLevel } from './levels';
 import { isIn, type Location, locationOf, machinesOf, storesOf } from './locations';
 import { nodesNamed } from './named-machines';

@@ -1,7 +1,7 @@
 /** The edit `rename OLD NEW`: another name for a stand-in or for a label's value. OLD may also be `KEY=VALUE`. */
 
-import { abbreviatedList } from '../../answers/conditions/name-lists';
 import { tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { type Result, refused } from '../../base/result';
 import { levelNamed } from '../../input/cluster/level-names';
 import { isStandIn, standInsOf } from '../../input/cluster/stand-ins';

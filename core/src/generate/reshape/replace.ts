@@ -2,13 +2,13 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { message, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { type Result, refused } from '../../base/result';
 import { isMachineLevel, isWithinZone, rankOf } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import { componentOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
-import { abbreviatedList } from '../what-if/nodes';
 import { type Location, locationOf, machinesOf, placeLevelsOf, storesOf } from './locations';
 import { adding, removing, type WantedMachine } from './machines';
 import { nodesNamed, withCohosted } from './named-machines';

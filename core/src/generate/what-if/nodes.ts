@@ -7,7 +7,7 @@ import { type Counts, sitesOf } from '../../answers/size/sites';
 import { maxTriedNodes, ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { groupBy } from '../../base/collections/maps';
 import { once } from '../../base/collections/remembered';
-import { type Message, message, tr, verbatim } from '../../base/messages/message';
+import { message, tr, verbatim } from '../../base/messages/message';
 import { refused } from '../../base/result';
 import { removeEntries } from '../../base/text/edit/remove-entries';
 import { flowText } from '../../base/text/edit/render';
@@ -39,7 +39,6 @@ const messages = {
     'The plan has measured {share} of the CPUs of {name}. That load does not fit on {count} of these nodes.',
   ),
   scheduled: tr('The plan’s computeNodes give the number for each hour of the day. Change them there.'),
-  more: tr('{names} and {count} more'),
 };
 
 /** Returns the control, or undefined if the cluster does not have the component. */
@@ -152,16 +151,6 @@ function editsToRemove(proposal: Proposal, counts: Counts): ControlEdits | undef
   const ids = nodesToRemove(describeCluster(proposal.cluster, proposal.plan), counts).map(({ id }) => id);
   const edits = removeNodes(proposal, new Set(ids));
   return edits && { edits };
-}
-
-const maxListedNames = 6;
-
-/** Lists the first few names, and counts the rest. */
-export function abbreviatedList(items: readonly string[]): Message | string {
-  const names = items.slice(0, maxListedNames).join(', ');
-  return items.length > maxListedNames
-    ? message(messages.more, { names, count: items.length - maxListedNames })
-    : names;
 }
 
 /**

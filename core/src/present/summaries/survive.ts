@@ -6,9 +6,9 @@
  * - `bad` is the number of those that overload or interrupt the service.
  */
 
-import { abbreviatedList } from '../../answers/conditions/name-lists';
 import { groupBy } from '../../base/collections/maps';
 import { formatIn, type Language, type Template, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { levelSummary, type WorstFailure } from '../../model/results/level-summary';
 import { levelName, partName } from '../../model/results/names';

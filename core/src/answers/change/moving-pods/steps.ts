@@ -6,6 +6,7 @@
 
 import { roleName } from '../../../base/facts/roles';
 import { message, type Template, tr } from '../../../base/messages/message';
+import { abbreviatedList } from '../../../base/messages/name-lists';
 import type { Node } from '../../../model/description/nodes';
 import { withFigures } from '../../../model/description/with-stores';
 import { mergePatch, objectKey } from '../../../model/difference/kubectl-objects';
@@ -21,7 +22,6 @@ import {
   showVolumes,
   waitUntilGone,
 } from '../../actions/kubectl';
-import { abbreviatedList } from '../../conditions/name-lists';
 import { prerequisites } from '../classes/prerequisites';
 import { patchOf } from '../kubectl';
 import { scaleInOperations, storePodsStepOf } from '../phases/scale-in';

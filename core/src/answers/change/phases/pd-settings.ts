@@ -1,6 +1,7 @@
 /** Changes PD's scheduling and replication settings with pd-ctl. PD reads them from its file only at its first start. */
 
 import { tr } from '../../../base/messages/message';
+import { abbreviatedList } from '../../../base/messages/name-lists';
 import { coveredValue } from '../../../base/secrets/in-tree';
 import { withSetting } from '../../../model/description/settings/with-setting';
 import type { Difference } from '../../../model/difference/difference';
@@ -12,7 +13,6 @@ import {
 } from '../../../model/difference/settings';
 import type { Action } from '../../actions/action';
 import { setPdSetting } from '../../actions/pd-settings';
-import { abbreviatedList } from '../../conditions/name-lists';
 import type { RefusalKind, Runbook, StepKind } from '../runbook';
 
 export const setInPdStep: StepKind = {

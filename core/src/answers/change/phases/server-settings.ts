@@ -5,6 +5,7 @@
 
 import { roleName } from '../../../base/facts/roles';
 import { message, tr } from '../../../base/messages/message';
+import { abbreviatedList } from '../../../base/messages/name-lists';
 import { holdsSecret } from '../../../base/secrets/in-tree';
 import { asMap } from '../../../base/text/tree/walk';
 import type { Instance, Role } from '../../../input/cluster/cluster';
@@ -18,7 +19,6 @@ import { deployedAs } from '../../../model/difference/tiup-fields';
 import type { Action, Command } from '../../actions/action';
 import { hostPort } from '../../actions/shell';
 import { setOnline } from '../../actions/sql';
-import { abbreviatedList } from '../../conditions/name-lists';
 import { prerequisites } from '../classes/prerequisites';
 import { expiredMetrics } from '../classes/retention';
 import type { Edits } from '../deployer';

@@ -1,13 +1,13 @@
 /** Checks the machines on which an old TiKV runs beside its successor: they share the memory, and may share no folder. */
 
 import { message, tr } from '../../../base/messages/message';
+import { abbreviatedList } from '../../../base/messages/name-lists';
 import { printBytes } from '../../../base/units/print';
 import { type Instance, isTiKV } from '../../../input/cluster/cluster';
 import { defaultCacheShare } from '../../../model/sizing/memory/cache-bytes';
 import { idleMemoryBudgets, worstExcesses } from '../../../model/sizing/memory/machines';
 import type { ClusterState } from '../../actions/action';
 import { withTopologyEdits } from '../../actions/tiup';
-import { abbreviatedList } from '../../conditions/name-lists';
 import { type Checker, storedText } from '../judge/files';
 import type { RefusalKind, Runbook } from '../runbook';
 

@@ -1,10 +1,10 @@
 /** Builds the parts of the `change` command's answer that describe the rollback. */
 
 import { message, tr, verbatim, withoutRepeats } from '../../../base/messages/message';
+import { abbreviatedList } from '../../../base/messages/name-lists';
 import { paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { ChangeResult, ChangeStep } from '../../../model/results/proposal/change-result';
-import { abbreviatedList } from '../../conditions/name-lists';
 import type { Runbook, StepRollback } from '../runbook';
 import { printedCommands } from '../step-result';
 

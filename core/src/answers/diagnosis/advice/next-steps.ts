@@ -1,12 +1,12 @@
 /** Combines the advice for all kinds of trouble into one ordered list of next steps. */
 
 import { message, render, tr } from '../../../base/messages/message';
+import { abbreviatedList } from '../../../base/messages/name-lists';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { NextStep } from '../../../model/results/next-step';
 import { type ClusterAccess, type Command, commandLines } from '../../actions/action';
 import { withAnswers } from '../../actions/questions';
 import { setupLines } from '../../actions/setup';
-import { abbreviatedList } from '../../conditions/name-lists';
 import type { Advice, AdviceContext, Adviser } from './advice';
 import {
   adviseRestartingPdMembers,

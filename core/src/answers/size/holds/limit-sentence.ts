@@ -3,12 +3,12 @@
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import { type Message, message, tr } from '../../../base/messages/message';
+import { abbreviatedList } from '../../../base/messages/name-lists';
 import { printHardwareBytes } from '../../../base/units/print';
 import { isAssumedDomain } from '../../../model/capacity/assumed-domains';
 import type { Disks } from '../../../model/capacity/limit/tikv-disks';
 import type { Description } from '../../../model/description/describe';
 import { levelName, partLevel, partName } from '../../../model/results/names';
-import { abbreviatedList } from '../../conditions/name-lists';
 import { namesOf } from './arithmetic';
 import type { Room } from './room';
 

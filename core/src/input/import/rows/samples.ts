@@ -2,10 +2,11 @@
 
 import { cached, groupBy } from '../../../base/collections/maps';
 import { type Message, message, render, tr } from '../../../base/messages/message';
+import { abbreviatedList } from '../../../base/messages/name-lists';
 import type { Result } from '../../../base/result';
 import { type Catalogue, type Entry, isSystemSchema } from '../schema/catalogue';
 import { fileName } from '../schema/order';
-import { abbreviatedList, type Schema, splitTableName } from '../schema/schema';
+import { type Schema, splitTableName } from '../schema/schema';
 import { textOf } from './bytes';
 import type { SplitFile } from './excerpts';
 import { measureTable, minSample, type TableExcerpt } from './measure';

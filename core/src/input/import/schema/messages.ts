@@ -38,5 +38,4 @@ export const messages = {
     '{path} drops tables, so their sizes are left out: {names}. If the sizes are newer, name their file last.',
   ),
   downMigrationsSkipped: tr('Files that undo a migration are left out: {names}.'),
-  andMore: tr('{names} and {count} more'),
 };

@@ -5,6 +5,7 @@
  */
 
 import { type Message, message } from '../../../base/messages/message';
+import { abbreviatedList } from '../../../base/messages/name-lists';
 import type { SqlTableName } from '../../cluster/tiflash-statements';
 import { sqlTableName } from '../../cluster/tiflash-statements';
 import type { ImportedTable, Inventory } from '../inventory';
@@ -38,8 +39,6 @@ export interface Schema {
 
 /** Only this many failed statements get a warning each. */
 const maxListedStatements = 20;
-/** The maximum number of names in one warning. */
-const maxListedNames = 5;
 
 /**
  * Returns the schema of all files. If two files define one table, the first wins. ALTER, RENAME and DROP apply to the
@@ -202,12 +201,4 @@ function policiesOf({ name, definition, sizes, sizesFirst }: Entry): PolicyAssig
       partition.policy === undefined ? [] : { name, partition: partition.name, policy: partition.policy },
     ),
   ];
-}
-
-/** Returns the first few names, and how many more there are. */
-export function abbreviatedList(allNames: readonly string[]): Message | string {
-  const names = allNames.slice(0, maxListedNames).join(', ');
-  return allNames.length > maxListedNames
-    ? message(messages.andMore, { names, count: allNames.length - maxListedNames })
-    : names;
 }

@@ -1,7 +1,7 @@
-/** Lists the names of nodes in a sentence. */
+/** Lists names in a sentence. */
 
-import { type Message, message, trAs } from '../../base/messages/message';
-import { joined, listOf } from '../../base/messages/punctuation';
+import { type Message, message, trAs } from './message';
+import { joined, listOf } from './punctuation';
 
 /**
  * The end of a shortened list. `{count}` is the number of omitted names. A translation may show the total, `{all}`,
