@@ -5,39 +5,41 @@ import { groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
-import { replaceScalar, setPath } from '../../base/text/edit/edit';
-import type { Edit } from '../../base/text/tree/node';
-import { asMap, asScalar, asSequence } from '../../base/text/tree/walk';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import { recordMeasuredCaches, recordMeasuredOn, scaleObserved } from '../../edits/observed';
 import { mountOf } from '../../input/cluster/apply-plan';
-import { type Cluster, type Instance, isStore, isTiKV, type Role } from '../../input/cluster/cluster';
+import { type Cluster, type Instance, isStore, isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
-import { amountIn } from '../../input/config/instance-settings';
-import { findPath } from '../../input/formats/keys';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { measuredRoles } from '../../input/formats/plan/plan';
 import { machineOf } from '../../model/sizing/components';
 import { defaultCacheShare } from '../../model/sizing/memory/cache-bytes';
-import { cacheKey, limitKeys } from '../../rules/resources/memory/settings';
-import { type NewSize, processLimitKey, writeSizes } from '../../rules/resources/memory/write-sizes';
-import { scalarSetting, settingOf } from '../../rules/settings';
+import { cacheKey } from '../../rules/resources/memory/settings';
+import { type NewSize, writeSizes } from '../../rules/resources/memory/write-sizes';
+import { scalarSetting } from '../../rules/settings';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { readThreadsKey, readThreadsOf } from '../new/tiup-file';
-import { limitOf, settingKeys } from '../what-if/limits';
+import {
+  eachScaled,
+  type HardwareResource,
+  limitOf,
+  scaledLimit,
+  scaledNotes,
+  scaledSettings,
+  statedAmount,
+  tikvMemoryKeys,
+} from '../what-if/limits';
 import { diskYaml, plannedSize } from '../what-if/planned-sizes';
 import { sizeYaml } from '../what-if/sizes';
 import { changed, described, inTurn, type Step } from './steps';
 
 export const hardwareKeys = ['cpu', 'memory', 'disk'] as const;
-type Resource = (typeof hardwareKeys)[number];
 
 /** The cores, and the bytes of the memory and of each data disk. What is left out stays as on the old machine. */
-export type NewHardware = Readonly<Partial<Record<Resource, number>>>;
+export type NewHardware = Readonly<Partial<Record<HardwareResource, number>>>;
 
 const messages = {
   figure: tr('No machine has “{text}”. Write one figure, as in `{example}`.'),
-  scaled: tr('These settings follow the new hardware: {keys}.'),
   unknown: tr(
     'The plan has no {resource} for the old machines. Check that the settings of the new ones fit.',
   ),
@@ -53,8 +55,8 @@ const figures = {
 } as const;
 
 /** Reads the typed figures of a machine. */
-export function readHardware(texts: Partial<Record<Resource, string>>): Result<NewHardware> {
-  const hardware: Partial<Record<Resource, number>> = {};
+export function readHardware(texts: Partial<Record<HardwareResource, string>>): Result<NewHardware> {
+  const hardware: Partial<Record<HardwareResource, number>> = {};
   for (const key of hardwareKeys) {
     const [text, { example, least, most }] = [texts[key], figures[key]];
     if (text === undefined) continue;
@@ -72,12 +74,12 @@ export function readHardware(texts: Partial<Record<Resource, string>>): Result<N
 }
 
 /** Returns a figure as the plan spells it. */
-export function hardwareText(resource: Resource, amount: number): string {
+export function hardwareText(resource: HardwareResource, amount: number): string {
   return resource === 'cpu' ? String(amount) : sizeYaml(amount);
 }
 
 /** Returns the step that keeps a measured share of the cores or the disks true when these change. */
-export function keepingMeasurements(changes: Partial<Record<Resource, unknown>>): Step {
+export function keepingMeasurements(changes: Partial<Record<HardwareResource, unknown>>): Step {
   return (proposal) => {
     const cluster = described(proposal);
     const isShareOfDisk = proposal.plan?.observed.storeUsed?.value.dimension === 'share';
@@ -90,32 +92,6 @@ export function keepingMeasurements(changes: Partial<Record<Resource, unknown>>)
   };
 }
 
-/** The sizes of TiKV's read pools. */
-export const readPoolKeys = [
-  readThreadsKey,
-  'readpool.unified.min-thread-count',
-  ...['storage', 'coprocessor'].flatMap((pool) =>
-    ['high', 'normal', 'low'].map((priority) => `readpool.${pool}.${priority}-concurrency`),
-  ),
-];
-
-/** The settings that are chosen for the size of a machine. */
-const scaledKeys: Readonly<Record<Resource, Partial<Record<Role, readonly (string | undefined)[]>>>> = {
-  cpu: {
-    tikv: [
-      ...readPoolKeys,
-      'server.grpc-concurrency',
-      'storage.scheduler-worker-pool-size',
-      'raftstore.store-pool-size',
-      'raftstore.apply-pool-size',
-    ],
-    tidb: ['performance.max-procs'],
-    tiflash: ['profiles.default.max_threads'],
-  },
-  memory: { tikv: settingKeys.memory, tidb: [limitKeys.tidb], tiflash: [limitKeys.tiflash] },
-  disk: { tikv: settingKeys.disk, tiflash: ['storage.remote.cache.capacity'] },
-};
-
 type Machine = readonly [Instance, ...Instance[]];
 
 /**
@@ -127,7 +103,7 @@ export function equipping(isNew: (instance: Instance) => boolean, hardware: NewH
     ...groupBy(cluster.instances.filter(isNew), machineOf).values(),
   ];
   const changing =
-    (resource: Resource, amount: number): Step =>
+    (resource: HardwareResource, amount: number): Step =>
     (start) => {
       const factors = new Map(
         machinesIn(start).map((machine) => [
@@ -135,18 +111,13 @@ export function equipping(isNew: (instance: Instance) => boolean, hardware: NewH
           factorOf(start.cluster, machine, resource, amount),
         ]),
       );
-      const eachScaled = <Item>({ cluster }: Proposal, make: Scale<Item>) =>
-        cluster.instances.flatMap((instance) => {
-          const factor = factors.get(machineOf(instance)) ?? 1;
-          return factor === 1 ? [] : make(cluster, instance, resource, factor);
-        });
+      const machineFactor = (instance: Instance) => factors.get(machineOf(instance));
       const sizes = [
-        ...eachScaled(start, scaledSettings),
+        ...eachScaled(start.cluster, start.cluster.instances, resource, machineFactor, scaledSettings),
         ...(resource === 'memory'
           ? machinesIn(start).flatMap((machine) => dividedCaches(start.cluster, machine, amount))
           : []),
       ];
-      const keys = [...new Set(sizes.map(({ key }) => key))].join(', ');
       const instances = machinesIn(start).flat();
       const isGuessed = instances.some(
         (one) =>
@@ -157,7 +128,7 @@ export function equipping(isNew: (instance: Instance) => boolean, hardware: NewH
         Boolean(start.plan?.prices.nodes.size) &&
         machinesIn(start).some(([{ role }]) => !followsHardware(start.plan, role));
       const notes = [
-        ...(keys === '' ? [] : [message(messages.scaled, { keys })]),
+        ...scaledNotes(sizes),
         ...(isGuessed ? [message(messages.unknown, { resource })] : []),
         ...(hasOldPrice ? [message(messages.price)] : []),
       ];
@@ -165,7 +136,7 @@ export function equipping(isNew: (instance: Instance) => boolean, hardware: NewH
         (one) => changed(one, { edits: writeSizes(one.cluster, sizes), notes }),
         (one) =>
           changed(one, {
-            edits: eachScaled(one, scaledLimit),
+            edits: eachScaled(one.cluster, one.cluster.instances, resource, machineFactor, scaledLimit),
             entries: machinesIn(one).map((machine) => planEntry(one, machine, resource, amount)),
           }),
       )(start);
@@ -176,19 +147,15 @@ export function equipping(isNew: (instance: Instance) => boolean, hardware: NewH
 }
 
 /** Returns the cores or the bytes that the plan gives the machine of an instance. */
-export function plannedAmount(instance: Instance, resource: Resource): number | undefined {
+export function plannedAmount(instance: Instance, resource: HardwareResource): number | undefined {
   return resource === 'cpu' ? instance.resources.machineCores?.value : plannedSize(instance, resource);
-}
-
-function statedAmount(cluster: Cluster, instance: Instance, key: string): number {
-  return amountIn(scalarSetting(cluster, instance, key)?.text) ?? 0;
 }
 
 /**
  * Returns the ratio of the new hardware to the old. If the old is unknown, the ratio gives the stores TiKV's default
  * share of the machine, or half of it beside TiDB or TiFlash.
  */
-function factorOf(cluster: Cluster, machine: Machine, resource: Resource, amount: number): number {
+function factorOf(cluster: Cluster, machine: Machine, resource: HardwareResource, amount: number): number {
   const old = plannedAmount(machine.find(isStore) ?? machine[0], resource);
   if (old !== undefined) return amount / old;
   const defaults = {
@@ -201,7 +168,7 @@ function factorOf(cluster: Cluster, machine: Machine, resource: Resource, amount
   return stated === 0 ? 1 : (whole * storesShare(machine, resource)) / stated;
 }
 
-function storesShare(machine: Machine, resource: Resource): number {
+function storesShare(machine: Machine, resource: HardwareResource): number {
   const isShared = machine.some(({ role }) => role === 'tiflash' || (role === 'tidb' && resource !== 'disk'));
   return isShared ? 0.5 : 1;
 }
@@ -210,60 +177,17 @@ function storesShare(machine: Machine, resource: Resource): number {
 function dividedCaches(cluster: Cluster, machine: Machine, memoryBytes: number): NewSize[] {
   const stores = machine.filter(isTiKV);
   const isLimited = (store: Instance) =>
-    limitOf(cluster, store, 'memory') || settingKeys.memory.some((key) => scalarSetting(cluster, store, key));
+    limitOf(cluster, store, 'memory') || tikvMemoryKeys.some((key) => scalarSetting(cluster, store, key));
   if (stores.length < 2 || stores.some(isLimited)) return [];
   const bytes = (defaultCacheShare() * memoryBytes * storesShare(machine, 'memory')) / stores.length;
   return stores.map((instance) => ({ instance, key: cacheKey, bytes }));
 }
 
-type Scale<Item> = (
-  cluster: Cluster,
-  instance: Instance,
-  resource: Resource,
-  factor: number,
-) => readonly Item[];
-
-const scaledSettings: Scale<NewSize> = (cluster, instance, resource, factor) =>
-  (scaledKeys[resource][instance.role] ?? []).flatMap((key = '') => {
-    const amount = statedAmount(cluster, instance, key);
-    // Zero means no limit, and a fraction is a share of the machine already.
-    if (amount < 1) return [];
-    return {
-      instance,
-      key,
-      bytes: amount * factor,
-      ...(resource === 'cpu' && { count: Math.max(1, Math.floor(amount * factor + 1e-9)) }),
-    };
-  });
-
-/** Returns the edits that scale a limit of `resource_control`, or the capacities of TiFlash's folders. */
-const scaledLimit: Scale<Edit> = (cluster, instance, resource, factor) => {
-  const map = asMap(instance.node);
-  if (map === undefined) return [];
-  if (resource === 'memory') {
-    const bytes = limitOf(cluster, instance, resource);
-    return bytes ? writeSizes(cluster, [{ instance, key: processLimitKey, bytes: bytes * factor }]) : [];
-  }
-  if (resource === 'cpu') {
-    const key = 'resource_control.cpu_quota';
-    const quota = findPath(map, key) ?? findPath(asMap(cluster.root), `global.${key}`);
-    const percent = Number.parseFloat(asScalar(quota?.value)?.text ?? '');
-    return percent > 0 ? setPath(map, key.split('.'), `${Math.round(percent * factor)}%`) : [];
-  }
-  const key = 'storage.main.capacity';
-  const items =
-    asSequence(settingOf(cluster, instance, key)?.value)?.items.flatMap((item) => asScalar(item) ?? []) ?? [];
-  const scaled = ({ text }: (typeof items)[number]) => Math.floor((amountIn(text) ?? 0) * factor);
-  return items.length === 0 || findPath(asMap(instance.config), key)
-    ? items.flatMap((item) => replaceScalar(item, scaled(item)))
-    : setPath(map, ['config', key], items.map(scaled));
-};
-
 /** Returns a machine's entry under `hosts`. Of listed disks, those with data get the size, and all keep their paths and speeds. */
 export function planEntry(
   { plan }: Proposal,
   machine: Machine,
-  resource: Resource,
+  resource: HardwareResource,
   amount: number,
 ): PlanEntry {
   const [address, yaml] = [machineOf(machine[0]), hardwareText(resource, amount)];

@@ -29,10 +29,10 @@ import { type NewSize, processLimitKey, writeSizes } from '../../rules/resources
 import { scalarSetting } from '../../rules/settings';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { readThreadsKey, readThreadsOf } from '../new/tiup-file';
+import { readPoolKeys } from '../what-if/limits';
 import { diskYaml } from '../what-if/planned-sizes';
 import { withHostLevel } from './levels';
 import { removing } from './machines';
-import { readPoolKeys } from './new-hardware';
 import { changed, described, inTurn, type Step, unusualStyle, withNotes } from './steps';
 
 const messages = {

@@ -1,9 +1,10 @@
-/** Reads and scales the limits on a TiKV's memory and disk in a topology or a manifest. */
+/** Reads and scales the limits and the settings that depend on a machine's hardware, in a topology or a manifest. */
 
+import type { Role } from '../../base/facts/roles';
 import { type Message, message, tr } from '../../base/messages/message';
-import { replaceScalar } from '../../base/text/edit/edit';
+import { replaceScalar, setPath } from '../../base/text/edit/edit';
 import type { Edit, ScalarNode } from '../../base/text/tree/node';
-import { asMap, asScalar, find } from '../../base/text/tree/walk';
+import { asMap, asScalar, asSequence, find } from '../../base/text/tree/walk';
 import { parseKubernetesQuantity, parseSystemdSize } from '../../base/units/bytes';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import type { PodSet } from '../../input/cluster/pod-set';
@@ -11,17 +12,46 @@ import { amountIn, instanceSettings } from '../../input/config/instance-settings
 import { findPath } from '../../input/formats/keys';
 import { componentDisk, dataVolume, groupDisk, quantityOf } from '../../input/formats/operator/resources';
 import { cacheKeys } from '../../model/sizing/memory/cache-bytes';
+import { limitKeys } from '../../rules/resources/memory/settings';
 import { type NewSize, processLimitKey, writeSizes } from '../../rules/resources/memory/write-sizes';
+import { scalarSetting, settingOf } from '../../rules/settings';
+import { readThreadsKey } from '../new/tiup-file';
 import type { SizedResource } from './planned-sizes';
 import { kubernetesSize } from './sizes';
 
-const scaledSettingsNote = tr('These settings of TiKV are scaled along: {keys}.');
+const scaledNote = tr('These settings follow the new hardware: {keys}.');
 
-/** The settings that are scaled with the hardware. Unscaled, they would waste new hardware or ask for more than exists. */
-export const settingKeys: Readonly<Record<SizedResource, readonly string[]>> = {
-  disk: ['raftstore.capacity'],
-  memory: [...cacheKeys, 'memory-usage-limit'],
-};
+export type HardwareResource = SizedResource | 'cpu';
+
+/** The settings that limit the memory of a TiKV. */
+export const tikvMemoryKeys = [...cacheKeys, 'memory-usage-limit'];
+
+/** The sizes of TiKV's read pools. */
+export const readPoolKeys = [
+  readThreadsKey,
+  'readpool.unified.min-thread-count',
+  ...['storage', 'coprocessor'].flatMap((pool) =>
+    ['high', 'normal', 'low'].map((priority) => `readpool.${pool}.${priority}-concurrency`),
+  ),
+];
+
+/** The settings that are chosen for the size of a machine. Unscaled, they would waste it or ask for more than it has. */
+const scaledKeys: Readonly<Record<HardwareResource, Partial<Record<Role, readonly (string | undefined)[]>>>> =
+  {
+    cpu: {
+      tikv: [
+        ...readPoolKeys,
+        'server.grpc-concurrency',
+        'storage.scheduler-worker-pool-size',
+        'raftstore.store-pool-size',
+        'raftstore.apply-pool-size',
+      ],
+      tidb: ['performance.max-procs'],
+      tiflash: ['profiles.default.max_threads'],
+    },
+    memory: { tikv: tikvMemoryKeys, tidb: [limitKeys.tidb], tiflash: [limitKeys.tiflash] },
+    disk: { tikv: ['raftstore.capacity'], tiflash: ['storage.remote.cache.capacity'] },
+  };
 
 /**
  * Returns a store's memory or disk limit in bytes. On Kubernetes it comes from the Pod. With TiUP it is `memory_limit`
@@ -48,40 +78,88 @@ export function scaleLimits(
   resource: SizedResource,
   factors: ReadonlyMap<Instance, number>,
 ): { edits: Edit[]; notes: Message[] } {
-  const settingsOf = instanceSettings(cluster, 'tikv');
-  const changedFactors = [...factors].filter(([, factor]) => factor !== 1);
-  const scaledSizes = (
-    keys: readonly string[],
-    bytesOf: (store: Instance, key: string) => number | undefined,
-  ) =>
-    changedFactors.flatMap(([instance, factor]) =>
-      keys.flatMap((key): NewSize[] => {
-        const bytes = bytesOf(instance, key);
-        return bytes ? [{ instance, key, bytes: bytes * factor }] : [];
-      }),
-    );
-  const settings = scaledSizes(settingKeys[resource], (store, key) =>
-    amountIn(settingsOf(store).stated(key)),
-  );
-  const usesMemoryLimit = resource === 'memory' && cluster.kubernetes === undefined;
-  const limits = scaledSizes(usesMemoryLimit ? [processLimitKey] : [], (store) =>
-    limitOf(cluster, store, resource),
-  );
-  const podEdits = changedFactors.flatMap(([store, factor]) => {
-    const podSet = podSetOf(cluster, store);
-    return podSet === undefined
-      ? []
-      : podSizes(podSet, resource).flatMap((size) => scaleQuantity(size, factor));
-  });
-  const keys = [...new Set([...limits, ...settings].map(({ key }) => key))].join(', ');
+  const factorOf = (store: Instance) => factors.get(store);
+  const stores = [...factors.keys()];
+  const settings = eachScaled(cluster, stores, resource, factorOf, scaledSettings);
+  const limits = eachScaled(cluster, stores, resource, factorOf, scaledLimit);
+  const hasProcessLimit = limits.length > 0 && cluster.kubernetes === undefined;
   return {
-    edits: [
-      ...podEdits,
-      ...[settings, limits].flatMap((sizes) => writeSizes(cluster, sizes).map(withOriginalQuoting)),
-    ],
-    notes: keys === '' ? [] : [message(scaledSettingsNote, { keys })],
+    edits: [...writeSizes(cluster, settings), ...limits].map(withOriginalQuoting),
+    notes: scaledNotes([...(hasProcessLimit ? [{ key: processLimitKey }] : []), ...settings]),
   };
 }
+
+/** Returns what `scale` gives for each of the instances whose hardware changes. */
+export function eachScaled<Item>(
+  cluster: Cluster,
+  instances: readonly Instance[],
+  resource: HardwareResource,
+  factorOf: (instance: Instance) => number | undefined,
+  scale: Scale<Item>,
+): Item[] {
+  return instances.flatMap((instance) => {
+    const factor = factorOf(instance) ?? 1;
+    return factor === 1 ? [] : scale(cluster, instance, resource, factor);
+  });
+}
+
+/** Returns a note that names the scaled settings, if there are any. */
+export function scaledNotes(sizes: readonly Pick<NewSize, 'key'>[]): Message[] {
+  const keys = [...new Set(sizes.map(({ key }) => key))].join(', ');
+  return keys === '' ? [] : [message(scaledNote, { keys })];
+}
+
+export function statedAmount(cluster: Cluster, instance: Instance, key: string): number {
+  return amountIn(scalarSetting(cluster, instance, key)?.text) ?? 0;
+}
+
+type Scale<Item> = (
+  cluster: Cluster,
+  instance: Instance,
+  resource: HardwareResource,
+  factor: number,
+) => readonly Item[];
+
+export const scaledSettings: Scale<NewSize> = (cluster, instance, resource, factor) =>
+  (scaledKeys[resource][instance.role] ?? []).flatMap((key = '') => {
+    const amount = statedAmount(cluster, instance, key);
+    // Zero means no limit, and a fraction is a share of the machine already.
+    if (amount < 1) return [];
+    return {
+      instance,
+      key,
+      bytes: amount * factor,
+      ...(resource === 'cpu' && { count: Math.max(1, Math.floor(amount * factor + 1e-9)) }),
+    };
+  });
+
+/** Returns the edits that scale a Pod's size, a limit of `resource_control`, or the capacities of TiFlash's folders. */
+export const scaledLimit: Scale<Edit> = (cluster, instance, resource, factor) => {
+  const podSet = podSetOf(cluster, instance);
+  if (podSet !== undefined)
+    return resource === 'cpu'
+      ? []
+      : podSizes(podSet, resource).flatMap((size) => scaleQuantity(size, factor));
+  const map = asMap(instance.node);
+  if (map === undefined) return [];
+  if (resource === 'memory') {
+    const bytes = limitOf(cluster, instance, resource);
+    return bytes ? writeSizes(cluster, [{ instance, key: processLimitKey, bytes: bytes * factor }]) : [];
+  }
+  if (resource === 'cpu') {
+    const key = 'resource_control.cpu_quota';
+    const quota = findPath(map, key) ?? findPath(asMap(cluster.root), `global.${key}`);
+    const percent = Number.parseFloat(asScalar(quota?.value)?.text ?? '');
+    return percent > 0 ? setPath(map, key.split('.'), `${Math.round(percent * factor)}%`) : [];
+  }
+  const key = 'storage.main.capacity';
+  const items =
+    asSequence(settingOf(cluster, instance, key)?.value)?.items.flatMap((item) => asScalar(item) ?? []) ?? [];
+  const scaled = ({ text }: (typeof items)[number]) => Math.floor((amountIn(text) ?? 0) * factor);
+  return items.length === 0 || findPath(asMap(instance.config), key)
+    ? items.flatMap((item) => replaceScalar(item, scaled(item)))
+    : setPath(map, ['config', key], items.map(scaled));
+};
 
 /** Removes the quotes from a new size if the old size had none. */
 function withOriginalQuoting({ at, newText }: Edit): Edit {
