@@ -4,6 +4,7 @@ import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { setReplication } from '../../edits/set-replication';
+import type { SiteLevels } from '../../input/cluster/distance-labels';
 import { type Proposal, proposalBetween } from '../../workspace/proposal/proposal';
 import {
   copiesIn,
@@ -18,7 +19,7 @@ import { orderEdits } from '../what-if/nodes';
 import { withCaveat } from './caveats';
 import { fillingSites } from './layouts/fill';
 import { farByTimeouts, withTikvSettings } from './layouts/settings';
-import { type SiteLevels, siteLevelsOf, withSiteLevels } from './layouts/site-levels';
+import { siteLevelsOf, withSiteLevels } from './layouts/site-levels';
 import { type LayoutSite, sitesOf, zonesOf } from './layouts/sites';
 import { contradictsRules, hasOwnRules, leaderPlacesOf, placingLeaders } from './leader-rules';
 import { withHostLevel } from './levels';

@@ -1,26 +1,35 @@
-/** Decides which location labels name the cities and the zones. The latency, the picture and its forms all ask here. */
+/** Decides which location labels name the cities and the zones. The latency, the picture, the layouts and the headlines all ask here. */
 
 import { remembered } from '../../base/collections/remembered';
 import { type Cluster, isTiKV } from './cluster';
 import { isZoneLevel, levelNamed } from './level-names';
 import { instanceLocations } from './location';
 
+/** A cluster's own names of the level of its cities and of the level of its zones. */
+export type SiteLevels = Readonly<Record<'region' | 'zone', string | undefined>>;
+
 /**
- * Returns the labels that `network.region` and `network.zone` are about. TiUP's template for two cities has `[zone, dc]`,
- * so a level with two values is that of the cities if it stands above a level with more zones.
+ * Returns the levels of the cities and of the zones. TiUP's template for two cities has `[zone, dc]`, so a level with at
+ * most two values is that of the cities if it stands above a level with more zones. A layout that is about to make
+ * several cities (`plannedCities`) also takes such an upper level for them, unless it has too many values.
  */
-export const distanceLabelsOf = remembered(
-  (cluster: Cluster): Readonly<Record<'region' | 'zone', string | undefined>> => {
-    const levels = cluster.replication.locationLabels.value;
-    const [upper = '', lower = ''] = levels;
-    const region = levelNamed(levels, 'region');
-    const hasTwoCities =
-      region === undefined &&
-      isZoneLevel(lower) &&
-      storeValueCount(cluster, upper) === 2 &&
-      storeValueCount(cluster, lower) > 2;
-    return hasTwoCities ? { region: upper, zone: lower } : { region, zone: levels.find(isZoneLevel) };
-  },
+export function siteLevelsAmong(
+  levels: readonly string[],
+  valueCountOf: (level: string) => number,
+  plannedCities = 1,
+): SiteLevels {
+  const [upper = '', lower = ''] = levels;
+  const byName = { region: levelNamed(levels, 'region'), zone: levels.find(isZoneLevel) };
+  if (byName.region !== undefined || !isZoneLevel(lower)) return byName;
+  const upperCount = valueCountOf(upper);
+  const hasCities = upperCount <= 2 && valueCountOf(lower) > Math.max(1, upperCount);
+  const getsCities = plannedCities > 1 && upperCount <= plannedCities;
+  return hasCities || getsCities ? { region: upper, zone: lower } : byName;
+}
+
+/** Returns the labels that `network.region` and `network.zone` are about. */
+export const distanceLabelsOf = remembered((cluster: Cluster) =>
+  siteLevelsAmong(cluster.replication.locationLabels.value, (level) => storeValueCount(cluster, level)),
 );
 
 /** Returns how many different values TiKV's stores have for a location label. */

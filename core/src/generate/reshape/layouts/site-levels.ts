@@ -1,7 +1,8 @@
 /** Finds the location labels that a layout uses as regions and as zones, and adds those that are missing. */
 
 import { message, tr } from '../../../base/messages/message';
-import { isZoneLevel, levelNamed } from '../../../input/cluster/level-names';
+import { type SiteLevels, siteLevelsAmong } from '../../../input/cluster/distance-labels';
+import { levelNamed } from '../../../input/cluster/level-names';
 import type { Description } from '../../../model/description/describe';
 import { domainOf, type Node } from '../../../model/description/nodes';
 import { exampleRegions, type NamedLayout } from '../../new/named-layouts';
@@ -24,31 +25,14 @@ const messages = {
   ),
 };
 
-/** The cluster's own names of the two levels. */
-export interface SiteLevels {
-  readonly region: string | undefined;
-  readonly zone: string | undefined;
-}
-
 /** Returns the number of values that TiKV's stores have on a level. */
 export function valueCount(cluster: Description, level: string): number {
   return new Set(storesOf(cluster).flatMap((store) => domainOf(store, level)?.toLowerCase() ?? [])).size;
 }
 
-/**
- * Returns the levels of a layout. A level above the zones, as in `[zone, dc]`, is that of the cities, unless it has more
- * values than the layout has regions.
- */
+/** Returns the levels on which a layout makes its cities and its zones. */
 export function siteLevelsOf(cluster: Description, { regions }: NamedLayout): SiteLevels {
-  const levels = placeLevelsOf(cluster);
-  const region = levelNamed(levels, 'region');
-  const [upper = '', lower = ''] = levels;
-  const hasCities =
-    region === undefined && isZoneLevel(lower) && valueCount(cluster, upper) <= regions.length;
-  // Where both levels have one value, three zones are made on the upper one.
-  return hasCities && (regions.length > 1 || valueCount(cluster, lower) > 1)
-    ? { region: upper, zone: lower }
-    : { region, zone: levels.find(isZoneLevel) };
+  return siteLevelsAmong(placeLevelsOf(cluster), (level) => valueCount(cluster, level), regions.length);
 }
 
 /** Returns the key under which labels or the plan give the stores a level, whether or not PD knows of it. */

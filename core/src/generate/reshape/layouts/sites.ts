@@ -2,13 +2,13 @@
 
 import { groupBy } from '../../../base/collections/maps';
 import type { StoreLabel } from '../../../engines/placement/model/store';
+import type { SiteLevels } from '../../../input/cluster/distance-labels';
 import { domainOf, type Node } from '../../../model/description/nodes';
 import type { Proposal } from '../../../workspace/proposal/proposal';
 import { exampleRegions, type NamedLayout } from '../../new/named-layouts';
 import { leaderPlacesOf } from '../leader-rules';
 import { type Location, locationOf, newDomainName, nodesIn, storesOf } from '../locations';
 import { described } from '../steps';
-import type { SiteLevels } from './site-levels';
 
 export interface LayoutSite {
   readonly place: Location;
