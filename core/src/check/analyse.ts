@@ -36,6 +36,7 @@ import {
 } from '../workspace/workspace';
 import { crossClusterFindings } from './cross-cluster';
 import { withHabitsJoined } from './habits';
+import { followsFromIndentation } from './misaligned';
 import { joinedFindings } from './proposals';
 import { scenarioFindings } from './scenarios';
 import { serverConfigFindings } from './server-configs';
@@ -202,9 +203,10 @@ function reportedByFile(
     if (file.companion) continue;
     const lineIndex = lines.get(file.path);
     const dependsOnUnknownValue = dependsOnTemplate(file);
+    const isFollowUp = followsFromIndentation(file.parsed);
     const isSuppliedByBase = suppliedByBasePredicate(file, workspace);
     const applicable = distinctAndSorted(byPath.get(file.path) ?? []).filter(
-      (finding) => !dependsOnUnknownValue(finding) && !isSuppliedByBase(finding),
+      (finding) => !dependsOnUnknownValue(finding) && !isSuppliedByBase(finding) && !isFollowUp(finding),
     );
     const isSilencedByComment =
       lineIndex === undefined ? () => false : readSuppressions(file.parsed, lineIndex);

@@ -77,6 +77,7 @@ export const yamlFixes: Readonly<Partial<Record<SyntaxReason, Template>>> = {
   'unclosed-bracket': tr('Close it at the end of the line'),
   'missing-colon': tr('Add the colon'),
   'missing-space': tr('Add the space'),
+  indentation: tr('Align it with its neighbours'),
   fence: tr('Remove it'),
   'reserved-character': tr('Put it in quotes'),
   escape: tr('Write two backslashes'),

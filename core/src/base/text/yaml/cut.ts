@@ -68,6 +68,8 @@ function itemStarts(text: string, from: number, to: number): readonly number[] |
     const indent = indentOf(text, lineOffset, end);
     const firstCharacter = text[lineOffset + indent];
     const isBlankOrComment = lineOffset + indent >= end || firstCharacter === '\r' || firstCharacter === '#';
+    // A stray space before the next section must not make that section a part of this list's last item.
+    if (indent === 1 && matches(sectionStartWithoutValue, text, lineOffset + 1)) return undefined;
     if (!isBlankOrComment && (dashColumn < 0 || indent <= dashColumn)) {
       const isItem = firstCharacter === '-' && isBlank(text.charCodeAt(lineOffset + indent + 1));
       if (!isItem || (dashColumn >= 0 && indent !== dashColumn)) return undefined;

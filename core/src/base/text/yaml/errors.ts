@@ -115,7 +115,7 @@ function faultRange(
   ];
 }
 
-function wordEnd(text: string, from: number): number {
+export function wordEnd(text: string, from: number): number {
   const wordLength = /^[^\s#,\]}]+/.exec(restOfLine(text, from))?.[0].length ?? 1;
   return Math.min(from + wordLength, text.length);
 }

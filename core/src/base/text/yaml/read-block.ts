@@ -6,15 +6,18 @@
 
 import { limits } from '../tree/limits';
 import type { Block, SyntaxProblem } from '../tree/node';
+import { quotable } from '../tree/quotable';
 import { visible } from '../tree/visible';
 import { type Attempt, attempt } from './attempt';
 import { controlCharacters } from './control-characters';
 import { type BlockContent, convertDocument } from './convert';
 import { tooDeepAt } from './depth';
+import { wordEnd } from './errors';
 import { Lexical, lexicalClassesOf, lineEnd, lineStart } from './lexical';
 import { findLookalikes } from './lookalikes';
 import { recover, tabRepairs } from './recover';
 import { editOf, mergeRepairs, type Repair } from './repair';
+import { straySpaceRepairs } from './stray-spaces';
 import { findTemplates } from './templates';
 
 /**
@@ -34,7 +37,11 @@ export function readBlock(block: Block, repairsErrors: boolean): BlockContent {
   const problems: SyntaxProblem[] = [...controlCharacters(block)];
   const firstAttempt = attempt(text, templates);
   const withCharactersRepaired = repairsErrors
-    ? repairLookalikes(block, repairTabs(block, firstAttempt, problems), problems)
+    ? repairStraySpaces(
+        block,
+        repairLookalikes(block, repairTabs(block, firstAttempt, problems), problems),
+        problems,
+      )
     : firstAttempt;
   const recovered = recover(block, withCharactersRepaired, repairsErrors ? limits.repairs : 0);
 
@@ -104,6 +111,21 @@ function repairTabs(block: Block, before: Attempt, problems: SyntaxProblem[]): A
   }
   problems.push(...bestRepairs.slice(0, limits.problems).map((repair) => tabProblem(block, repair)));
   return best;
+}
+
+/** Aligns the lines that are one column out of place if that reduces the errors, and adds a problem for each. */
+function repairStraySpaces(block: Block, before: Attempt, problems: SyntaxProblem[]): Attempt {
+  // Columns cannot be compared in a text with tabs, wide spaces or templates.
+  if (before.faults.length === 0 || before.repairs.length > 0) return before;
+  const repairs = straySpaceRepairs(block.text);
+  const after = repairs.length === 0 ? before : attempt(block.text, repairs);
+  if (after.faults.length >= before.faults.length) return before;
+  for (const repair of repairs) {
+    const at = { block, from: repair.to, to: wordEnd(block.text, repair.to) };
+    const args = { reason: 'indentation', found: quotable(block.text.slice(at.from, at.to)) };
+    problems.push({ code: 'yaml/syntax', at, args, repair: [editOf(block, repair)] });
+  }
+  return after;
 }
 
 /** Returns whether a repair would indent its line no deeper than the `key:` on the line before. */
