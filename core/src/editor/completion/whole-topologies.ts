@@ -3,7 +3,7 @@
 import { type Language, type Template, tr, translate } from '../../base/messages/message';
 import { starterTopology } from '../../generate/new/files';
 import type { StarterRequirements } from '../../generate/new/wishes';
-import { looksLikeNewTopology } from '../context/context-at';
+import { hasTopologyFileName } from '../context/context-at';
 import { cursorAt } from '../cursor/find';
 import { type Completion, completionOf, escapeSnippet, snippetOffer } from './offer';
 
@@ -70,7 +70,7 @@ export function starterTopologyCompletions(
 
 /** Returns true if a file is named like a topology and holds only comments. */
 export function isEmptyTopologyFile(path: string, text: string): boolean {
-  return looksLikeNewTopology(path, text) && hasOnlyComments(text);
+  return hasTopologyFileName(path) && hasOnlyComments(text);
 }
 
 export function hasOnlyComments(text: string): boolean {

@@ -39,13 +39,26 @@ export function clusterAt(
 }
 
 /**
- * Returns true if a file without a cluster looks like the start of one: it is a TiDB Operator object, or it is named
- * like a topology and has only TiUP's sections as top-level keys.
+ * Returns true if a file without a cluster looks like the start of one: it is a TiDB Operator object, or it has only
+ * TiUP's sections as top-level keys. Unless it is named like a topology, it must also be empty or begin a typical section.
  */
 export function looksLikeNewTopology(path: string, text: string): boolean {
   if (isOperatorObject(objectTypeAt(text, 0))) return true;
-  if (!hasTopologyFileName(path)) return false;
-  return [...text.matchAll(/^["']?([\w./-]+)["']?[ \t]*:/gm)].every(([, key = '']) => sectionNames.has(key));
+  for (const [, key = ''] of text.matchAll(/^["']?([\w./-]+)["']?[ \t]*:/gm))
+    if (!sectionNames.has(key)) return false;
+  const lines = text.match(/^(?!---) *[^\s#].*/gm) ?? [];
+  return hasTopologyFileName(path) || lines.length === 0 || lines.some(beginsTypicalSection);
+}
+
+/**
+ * Returns true for a line such as `pd_s` or `server_configs:`. An editor asks at the first letter and then only filters,
+ * so one letter is enough for the sections with which a topology usually begins. `global:` is common in other formats.
+ */
+function beginsTypicalSection(line: string): boolean {
+  const typed = line.trimEnd();
+  return typed.includes('_')
+    ? [...sectionNames].some((name) => `${name}:`.startsWith(typed))
+    : ['global', 'pd', 'tidb', 'tikv', 'tiflash'].some((name) => name.startsWith(typed));
 }
 
 export function hasTopologyFileName(path: string): boolean {

@@ -49,7 +49,7 @@ export function starterFiles(wishes: StarterRequirements, name: string, language
 
 /** Returns only the topology, with volumes of a default size. This is fast, because no disk is sized. */
 export function starterTopology(wishes: StarterRequirements, name: string, language: Language): string {
-  const [topology] = filesFor(wishes, name, undefined, language);
+  const [topology] = filesFor(wishes, name, undefined, language, { ...layOut(wishes), labelsPd: true });
   return topology.text;
 }
 
@@ -58,8 +58,8 @@ function filesFor(
   name: string,
   diskBytes: number | undefined,
   language: Language,
+  layout = layOut(wishes),
 ): [InputFile, InputFile] {
-  const layout = layOut(wishes);
   const planLines = planLinesOf(layout, wishes, diskBytes, language);
   const inputs = {
     platform: wishes.platform,

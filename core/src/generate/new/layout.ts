@@ -31,6 +31,8 @@ export interface Layout {
    * three zones: one zone would hold a majority of the copies, so zone labels would give a false sense of safety.
    */
   readonly hasZones: boolean;
+  /** True if PD states its zone in the topology, because no plan file is written that could. */
+  readonly labelsPd?: boolean;
   /** True if TiDB reads from the replica in its own zone. */
   readonly readsClose?: boolean;
   /** True if TiKV shares machines with TiDB. */

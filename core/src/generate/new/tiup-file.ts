@@ -35,6 +35,8 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
     );
   const labelsLine = (machine: Machine, host: string) =>
     `      server.labels: { ${hasZones || machine.rack ? `${locationLabelsText(machine)}, ` : ''}host: ${host} }`;
+  const zoneLines = (machine: Machine) =>
+    hasZones ? ['    config:', `      labels: { ${locationLabelsText(machine)} }`] : [];
   // Returns TiDB's memory limit if the machine also runs TiKV or PD. Otherwise returns a falsy value.
   const tidbMemoryLimit = ({ tikv, pd }: Machine) =>
     tikv ? '24G' : pd && tidbMemoryBytes !== undefined && `${Math.floor(tidbMemoryBytes / mib)}M`;
@@ -92,12 +94,12 @@ export function tiupFile(layout: Layout, purpose: Purpose, name: string, languag
       : []),
     '',
     ...(layout.stores < defaultCopies ? [] : commentLines('members', 0)),
-    ...section('pd'),
+    ...section('pd', (machine) => (layout.labelsPd && !machine.tikv ? zoneLines(machine) : [])),
     '',
     ...commentLines(layout.stores < defaultCopies ? 'oneTidb' : hasProxy ? 'behindProxy' : 'tidb', 0),
     ...(tidbMemoryBytes === undefined ? [] : commentLines('besidePd', 0)),
     ...section('tidb', (machine) => [
-      ...(hasZones ? ['    config:', `      labels: { ${locationLabelsText(machine)} }`] : []),
+      ...zoneLines(machine),
       ...(tidbMemoryLimit(machine)
         ? ['    resource_control:', `      memory_limit: ${tidbMemoryLimit(machine)}`]
         : []),
