@@ -9,6 +9,7 @@ import type { Order } from '../../answers/size/order';
 import { outOfReach } from '../../answers/size/out-of-reach';
 import { judgeOrders } from '../../answers/size/size';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
+import { unknownLocation } from '../../answers/survive/unknown-location';
 import type { Finding } from '../../base/findings/finding';
 import { localized, type Message, message, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
@@ -17,6 +18,8 @@ import { printDuration } from '../../base/units/print';
 import { analyse } from '../../check/analyse';
 import { memoryBudgetsOf } from '../../model/budgets/memory/loaded';
 import { type Description, describeCluster } from '../../model/description/describe';
+import { memberRoles } from '../../model/description/failures/levels';
+import { nodesByRole } from '../../model/description/failures/nodes-by-role';
 import type { SizeResult } from '../../model/results/size-result';
 import { roleOf } from '../../model/sizing/components';
 import { chooseCluster } from '../../workspace/choose-cluster';
@@ -41,6 +44,7 @@ export interface Refused extends Pick<Rejection, 'cause' | 'reason'> {
 
 const messages = {
   finding: tr('`check` reports {code}: {problem}'),
+  but: tr('{headline}, but {why}'),
   late: tr('{late}. It usually takes {usual}'),
   slow: tr('Its p99 is about {got}, and the goal is {wanted}'),
 };
@@ -170,7 +174,15 @@ function* checkSurvival(cluster: Description): Steps<Refused | undefined> {
     judgingObjectives(cluster, 0, { only: ['survive'], depth: 'sample' }),
   );
   const isMissed = judged?.status === 'missed' || judged?.missing === 'places';
-  return isMissed ? { cause: 'other', reason: judged.message } : undefined;
+  if (!isMissed) return undefined;
+  // A likely answer does not say what is missing, so the reason names the nodes whose zones are only guessed.
+  const guessed = memberRoles
+    .flatMap((role) => nodesByRole(cluster.nodes)[role])
+    .filter(({ likelyDomains }) => likelyDomains);
+  if (judged.likelyHolds === undefined || guessed.length === 0)
+    return { cause: 'other', reason: judged.message };
+  const why = unknownLocation(cluster, guessed);
+  return { cause: 'other', reason: message(messages.but, { headline: judged.message, why }) };
 }
 
 /** Returns a refusal if the cluster misses `objectives.rto`. A recovery that is too late is simulated for its usual time. */

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { render } from '#core/base/messages/message';
-import { ask, type Options } from './wishes';
+import { threeZones } from '../../three-zones';
+import { ask, designed, type Options } from './wishes';
 
 const workload = 'workload: { data: 1 TB }\n';
 const machine = (rest: string) => `  - { cpu: 8, memory: 32 GiB, disk: 1 TB, ${rest} }\n`;
@@ -46,4 +47,13 @@ describe('design refuses what it cannot use, at its line', () => {
       assert.match(answer.ok ? 'no problem' : render(answer.problem, 'en'), problem);
     });
   }
+});
+
+describe('design --from', () => {
+  it('names the nodes whose zones no file gives', () => {
+    const plan =
+      'workload: { data: 100 GB }\nobjectives: { survive: zone }\nhardware: { tikv: { disk: 2 TB } }';
+    const { result } = designed(plan, { from: threeZones('').slice(0, 1) });
+    assert.match(JSON.stringify(result), /any one zone, but the zone of [^"]*10\.0\.1\.1[^"]* is unknown/);
+  });
 });
