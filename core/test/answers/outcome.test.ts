@@ -10,7 +10,7 @@ import { filesOf } from '../model/capacity/clusters';
 const rows: Readonly<Record<string, string>> = {
   'three-zones': '✓ Survives the loss of any one zone',
   isolation: '? Probably survives the loss of any one zone',
-  'pd-majority': '✕ Losing one zone can stop the cluster',
+  'pd-majority': '✕ Losing zone z1 can stop the cluster',
 };
 
 describe('the headline of a cluster', () => {

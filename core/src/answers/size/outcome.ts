@@ -51,6 +51,8 @@ import { holdsHeadlines, needsHeadlines } from './verdict/partial-headlines';
 
 const messages = {
   guessed: { ...tr('{headline} (assumed)'), short: tr('{headline} (assumed)') },
+  but: tr('{headline}, but {why}'),
+  databaseFits: tr('The database probably has enough nodes'),
   larger: tr('PD needs larger machines, with {cores} cores'),
   limited: {
     ...tr('More nodes do not help: {scope} is limited by {resource}'),
@@ -89,8 +91,31 @@ const messages = {
   probablyToday: tr('The nodes are probably enough for today’s workload'),
 };
 
-/** Returns the verdict from the conditions of `sizeChecks`. */
+/** Returns the verdict from the conditions of `sizeChecks`. Its headline is about the database before it is about monitoring. */
 export function sizeOutcome(
+  cluster: Description,
+  checks: readonly Check[],
+  needs: readonly Order[],
+  horizon: number,
+): Unrendered<AnswerOutcome> {
+  const monitoring = checks.find(({ trouble }) => trouble?.isAboutMonitoring);
+  const database = databaseOutcome(
+    cluster,
+    checks.filter((check) => check !== monitoring),
+    needs,
+    horizon,
+  );
+  if (monitoring === undefined) return database;
+  const outcome = withCheck(database, monitoring);
+  const why = monitoring.trouble?.headlines.at(-1);
+  if (database.status !== 'ok' || why === undefined) return outcome;
+  const headlines = [database.headline, message(messages.databaseFits)].map((headline) =>
+    message(messages.but, { headline, why }),
+  );
+  return { ...outcome, headline: headlineOf(outcome.status, ...headlines).headline };
+}
+
+function databaseOutcome(
   cluster: Description,
   checks: readonly Check[],
   needs: readonly Order[],

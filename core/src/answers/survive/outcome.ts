@@ -19,14 +19,11 @@ import { arePodsApart } from '../../model/description/pods-apart';
 import { levelName, levelWord } from '../../model/results/names';
 import type { AnswerOutcome } from '../../model/results/outcome';
 import type { Safety } from '../../model/results/safety';
-import { stopsService } from '../../model/results/service';
 import { type Check, type Trouble, trouble, verdictOf } from '../../model/results/verdict';
-import { scopeName } from '../../model/sizing/components';
 import { locationAssumption } from '../conditions/assumptions';
 import type { AfterLoss, Breach } from '../conditions/breaches';
 import { lossChecks } from '../conditions/loss-checks';
 import type { Models } from '../judge/after-loss';
-import { overloadToday } from '../judge/after-loss';
 import {
   judgingLevels,
   judgingRepairs,
@@ -36,32 +33,17 @@ import {
   levelsFrom,
   survivalWanted,
 } from '../judge/losses';
+import { harmHeadlines } from './harm-headlines';
 
 const messages = {
   survives: { ...tr('Survives the loss of any one {level}'), short: tr('Survives any one {level}') },
   aDomain: tr('Survives the loss of a {level}'),
-  outage: { ...tr('Losing one {level} can stop the cluster'), short: tr('{level} loss stops service') },
-  partial: {
-    ...tr('Losing one {level} can take {share} of the data offline'),
-    short: tr('{level} loss risks {share} of data'),
-  },
   isDown: tr('1 {role} is down'),
   areDown: tr('{count} {role} are down'),
   oneMoreLevel: tr('{down}. Losing one more {level} would {harm}'),
   oneMore: { ...tr('{down}. One more would {harm}'), short: tr('{down}, lose no more') },
   takeOffline: tr('take {share} of the data offline'),
   stop: tr('stop the cluster'),
-  loss: {
-    ...tr('Losing one {level} can destroy {share} of the data'),
-    short: tr('{level} loss destroys data'),
-  },
-  unwritable: {
-    ...tr('Losing one {level} can stop writes, because a disk is full'),
-    short: tr('{level} loss stops writes'),
-  },
-  noProxy: { ...tr('Losing one {level} can take every TiProxy'), short: tr('{level} loss stops service') },
-  overload: { ...tr('Losing one {level} can overload {scope}'), short: tr('{level} loss overloads {scope}') },
-  overloaded: { ...tr('{scope} is overloaded even without a failure'), short: tr('{scope} is overloaded') },
   unsafe: { ...tr('Does not survive the loss of one {level}'), short: tr('Cannot lose one {level}') },
   unknown: {
     ...tr('Cannot tell whether it survives the loss of one {level}'),
@@ -136,7 +118,8 @@ export function* surviveOutcome(
 export function levelChecks(cluster: Description, levels: readonly LossLevel[]): Check[] {
   return lossChecks(
     cluster,
-    levels.flatMap(({ level: failureLevel, losses }, depth) => {
+    levels.flatMap((lossLevel, depth) => {
+      const { level: failureLevel, losses } = lossLevel;
       const level = lossName(cluster, failureLevel);
       const survivesHeadlines = [message(messages.survives, { level }), message(messages.aDomain, { level })];
       return losses.map(({ after }) => ({
@@ -147,7 +130,8 @@ export function levelChecks(cluster: Description, levels: readonly LossLevel[]):
         breaks: (breach: Breach) =>
           breach.status === 'unknown'
             ? doubtHeadlines(cluster, breach, losses, after, level)
-            : (alreadyDownHeadlines(cluster, breach, level) ?? [harmHeadline(cluster, breach, after, level)]),
+            : (alreadyDownHeadlines(cluster, breach, level) ??
+              harmHeadlines(cluster, breach, after, lossLevel, level)),
       }));
     }),
   );
@@ -173,36 +157,6 @@ function alreadyDownHeadlines(
   return [messages.oneMoreLevel, messages.oneMore].map((template) =>
     message(template, { down, level, harm: harmText }),
   );
-}
-
-/** Returns the headline for a breach that is certain. */
-function harmHeadline(
-  cluster: Description,
-  { cause, amount }: Breach,
-  { service, load }: AfterLoss,
-  level: string,
-): Message {
-  const args = { level, share: printShare(amount) };
-  switch (cause) {
-    case 'data-lost':
-      return message(messages.loss, args);
-    case 'offline':
-      return message(amount >= 1 || stopsService(service) ? messages.outage : messages.partial, args);
-    case 'unwritable':
-      return message(messages.unwritable, args);
-    case 'no-tiproxy':
-      return message(messages.noProxy, args);
-    case 'overload': {
-      const [worst] = load.busy;
-      const presentOverload = overloadToday(cluster);
-      return message(presentOverload ? messages.overloaded : messages.overload, {
-        level,
-        scope: scopeName((presentOverload ?? worst)?.scope ?? ''),
-      });
-    }
-    default:
-      return message(messages.outage, args);
-  }
 }
 
 /** Returns the headlines for an uncertain breach. They say what the survival depends on. */

@@ -39,6 +39,8 @@ export interface Trouble {
    * that guess.
    */
   readonly likelyHolds?: boolean;
+  /** True for a warning that leaves the database unharmed, so that a headline speaks of the database first. */
+  readonly isAboutMonitoring?: boolean;
 }
 
 /**

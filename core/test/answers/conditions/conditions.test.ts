@@ -24,8 +24,15 @@ const rows: readonly (readonly [
     '✓ Survives the loss of any one zone',
     '',
   ],
-  ['two PD in a zone', { pd: [1, 1, 2] }, [], '✕ Losing one zone can stop the cluster', 'pd failed'],
-  ['all TiDB in a zone', { tidb: [1, 1] }, [], '✕ Losing one zone can stop the cluster', 'tidb failed'],
+  ['two PD in a zone', { pd: [1, 1, 2] }, [], '✕ Losing zone z1 can stop the cluster', 'pd failed'],
+  ['all TiDB in a zone', { tidb: [1, 1] }, [], '✕ Losing zone z1 can stop the cluster', 'tidb failed'],
+  [
+    'two PD in each of two zones',
+    { pd: [1, 1, 2, 2] },
+    [],
+    '✕ Losing zone z1 or zone z2 can stop the cluster',
+    'pd failed',
+  ],
   ['busy TiDB', { tidbCpu: 70 }, [], '✕ Losing one host can overload TiDB', 'load failed'],
   [
     'PD without zones',

@@ -164,7 +164,7 @@ cannot rebuild the rest, so 2 of 3 copies remain.',
     ]);
     assert.equal(
       result.verdict,
-      'Losing one zone can stop the cluster. It repairs itself after the loss of any one host. It does not survive the loss of zone z1: PD has no majority.',
+      'Losing zone z1 can stop the cluster. It repairs itself after the loss of any one host. It does not survive the loss of zone z1: PD has no majority.',
     );
     assert.deepEqual(result.cuts[0]?.domains, ['zone=z1']);
     assert.ok(result.cuts.slice(1).every(({ domains }) => !domains.includes('zone=z1')));

@@ -28,6 +28,8 @@ const messages = {
     ...tr('Other files take {other} of the {total} on the disk of {scope}'),
     short: tr('Other files fill a disk'),
   },
+  metrics: { ...tr('Prometheus needs a disk of {size}'), short: tr('Prometheus disk low') },
+  metricsAt: tr('The disk of Prometheus at {scope} is too small: {total}, needs {size}'),
   small: {
     ...tr('The disk of {scope} is too small: {total}, needs {size}'),
     short: tr('A disk is too small: {total}, needs {size}'),
@@ -133,13 +135,14 @@ function smallDiskTrouble(
     spaceBudgetsOf(cluster, month).filter(
       ({ status, components }) => status === 'failed' && !relievesDisk(orderedComponents, components),
     );
-  const [first] = fullDisksInMonth(horizon);
+  const fullDisks = fullDisksInMonth(horizon);
+  const first = fullDisks.find((disk) => !holdsOnlyMetrics(disk)) ?? fullDisks[0];
   if (first === undefined) return undefined;
   const failingToday = fullDisksInMonth(0).find((budget) => budgetMark(budget) === 'failed');
   // Prefer a disk that fails today. `scope` names where the disk is, and `leastBytes` is the smallest size that is
   // enough.
-  const { scope, totalBytes, leastBytes, parts } =
-    fullDisksInMonth(horizon).find((budget) => budget.scope === failingToday?.scope) ?? first;
+  const disk = fullDisks.find((budget) => budget.scope === failingToday?.scope) ?? first;
+  const { scope, totalBytes, leastBytes, parts } = disk;
   // Print both sizes in the units, binary or decimal, in which the disk's size is a round number.
   const family = naturalByteFamily(totalBytes ?? 0);
   const otherBytes = parts.find(({ name }) => name === 'other')?.bytes.mid ?? 0;
@@ -149,11 +152,20 @@ function smallDiskTrouble(
     total: printBytes(totalBytes ?? 0, family),
     size: printBytes(leastBytes, family),
   };
+  const amount = leastBytes / (totalBytes || 1);
+  if (holdsOnlyMetrics(disk)) {
+    const headlines = [messages.metricsAt, messages.metrics].map((template) => message(template, args));
+    return { ...trouble('warning', ...headlines), amount, isAboutMonitoring: true };
+  }
   const diskTrouble = trouble(
     failingToday === undefined ? 'warning' : 'failed',
     message(2 * otherBytes > (totalBytes ?? 0) ? messages.others : messages.small, args),
   );
-  return { ...diskTrouble, amount: leastBytes / (totalBytes || 1) };
+  return { ...diskTrouble, amount };
+}
+
+function holdsOnlyMetrics({ components }: { readonly components: readonly Component[] }): boolean {
+  return components.length > 0 && components.every((component) => component === 'monitoring');
 }
 
 /**

@@ -1,0 +1,130 @@
+/** Words the harm that a loss is certain to do. If only some cities, zones or racks are fatal, the headline names them. */
+
+import { type Message, message, tr } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
+import { printShare } from '../../base/units/print';
+import { distanceLabelsOf } from '../../input/cluster/distance-labels';
+import { isMachineLevel, isZoneLevel } from '../../input/cluster/level-names';
+import type { Description } from '../../model/description/describe';
+import { partName } from '../../model/results/names';
+import { stopsService } from '../../model/results/service';
+import { scopeName } from '../../model/sizing/components';
+import { type AfterLoss, type Breach, breachesBeforeRepair } from '../conditions/breaches';
+import { overloadToday } from '../judge/after-loss';
+import type { LossLevel } from '../judge/losses';
+
+/** The headlines about any one domain of a level. */
+const general = {
+  outage: { ...tr('Losing one {level} can stop the cluster'), short: tr('{level} loss stops service') },
+  partial: {
+    ...tr('Losing one {level} can take {share} of the data offline'),
+    short: tr('{level} loss risks {share} of data'),
+  },
+  loss: {
+    ...tr('Losing one {level} can destroy {share} of the data'),
+    short: tr('{level} loss destroys data'),
+  },
+  unwritable: {
+    ...tr('Losing one {level} can stop writes, because a disk is full'),
+    short: tr('{level} loss stops writes'),
+  },
+  noProxy: { ...tr('Losing one {level} can take every TiProxy'), short: tr('{level} loss stops service') },
+  overload: { ...tr('Losing one {level} can overload {scope}'), short: tr('{level} loss overloads {scope}') },
+};
+
+/** The same headlines about certain domains. `{places}` is like `zone z1`, and `{names}` is like `z1`. */
+const named: typeof general = {
+  outage: { ...tr('Losing {places} can stop the cluster'), short: tr('Losing {names} stops service') },
+  partial: {
+    ...tr('Losing {places} can take {share} of the data offline'),
+    short: tr('Losing {names} risks {share} of data'),
+  },
+  loss: {
+    ...tr('Losing {places} can destroy {share} of the data'),
+    short: tr('Losing {names} destroys data'),
+  },
+  unwritable: {
+    ...tr('Losing {places} can stop writes, because a disk is full'),
+    short: tr('Losing {names} stops writes'),
+  },
+  noProxy: { ...tr('Losing {places} can take every TiProxy'), short: tr('Losing {names} stops service') },
+  overload: { ...tr('Losing {places} can overload {scope}'), short: tr('Losing {names} overloads {scope}') },
+};
+
+const messages = {
+  overloaded: { ...tr('{scope} is overloaded even without a failure'), short: tr('{scope} is overloaded') },
+  city: tr('the city {name}'),
+};
+
+/** The most domains that a headline names. */
+const maxNamedDomains = 2;
+
+/** The most characters of a name for which a lens has room. */
+const maxShortNameLength = 10;
+
+/** Returns the headlines for a breach that is certain, the most exact first. `level` is the word for one domain. */
+export function harmHeadlines(
+  cluster: Description,
+  breach: Breach,
+  after: AfterLoss,
+  lossLevel: LossLevel,
+  level: string,
+): Message[] {
+  const harm = harmOf(breach, after);
+  const presentOverload = harm === 'overload' && overloadToday(cluster);
+  if (presentOverload) return [message(messages.overloaded, { scope: scopeName(presentOverload.scope) })];
+  const args = {
+    level,
+    share: printShare(breach.amount),
+    ...(harm === 'overload' && { scope: scopeName(after.load.busy[0]?.scope ?? '') }),
+  };
+  const paths = fatalPaths(cluster, breach, lossLevel);
+  if (paths.length === 0 || paths.length > maxNamedDomains) return [message(general[harm], args)];
+  const key = lossLevel.level.level;
+  // A label such as `zone` would mislead where its values are cities.
+  const isCity = isZoneLevel(key) && key === distanceLabelsOf(cluster.source.cluster).region;
+  const namesOf = (withLevel: boolean) =>
+    paths.map((path) => partName(path, { withLevel, among: cluster.nodes }));
+  const names = namesOf(false);
+  const places = isCity ? names.map((name) => message(messages.city, { name })) : namesOf(true);
+  const { short } = (names.join(' or ').length <= maxShortNameLength ? named : general)[harm];
+  return [named, general].map((templates) =>
+    message(
+      { ...templates[harm], short },
+      { places: listOf(places, 'or'), names: listOf(names, 'or'), ...args },
+    ),
+  );
+}
+
+function harmOf({ cause, amount }: Breach, { service }: AfterLoss): keyof typeof general {
+  switch (cause) {
+    case 'data-lost':
+      return 'loss';
+    case 'offline':
+      return amount >= 1 || stopsService(service) ? 'outage' : 'partial';
+    case 'no-tiproxy':
+      return 'noProxy';
+    case 'unwritable':
+    case 'overload':
+      return cause;
+    default:
+      return 'outage';
+  }
+}
+
+/**
+ * Returns the domains whose loss does the harm of `breach`. Returns none for machines, whose addresses are too long for
+ * a headline, and none if every loss of the level fails, because a name would suggest that the others are safe.
+ */
+function fatalPaths(cluster: Description, breach: Breach, { level, losses }: LossLevel): string[] {
+  if (level.isMachine || isMachineLevel(level.level) || level.level === 'store' || cluster.hasUnnamedZones)
+    return [];
+  const judged = losses.map(({ domains, after }) => ({
+    domains,
+    failures: breachesBeforeRepair(cluster, after).filter(({ status }) => status === 'failed'),
+  }));
+  if (judged.every(({ failures }) => failures.length > 0)) return [];
+  return judged
+    .filter(({ failures }) => failures.some(({ cause }) => cause === breach.cause))
+    .flatMap(({ domains }) => domains.map(({ path }) => path));
+}
