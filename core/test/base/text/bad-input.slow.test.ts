@@ -179,13 +179,13 @@ const cases: readonly Case[] = [
     name: 'a deeper line below a value',
     text: 'a: 1\n b: 2\nc: 3\n',
     tree: '{a: "1", b: "2", c: "3"}',
-    problems: ['yaml/syntax indentation "b:"'],
+    problems: ['yaml/syntax indentation "b:" => ""'],
   },
   {
     name: 'an odd indentation',
     text: 'a:\n  - b: 1\n   c: 2\n  - d: 3\ne: 1\n',
     tree: '{a: [{b: "1", c: "2"}, {d: "3"}], e: "1"}',
-    problems: ['yaml/syntax indentation "c:"'],
+    problems: ['yaml/syntax indentation "c:" => "    "'],
   },
   {
     name: 'characters that no value may begin with',

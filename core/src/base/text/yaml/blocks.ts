@@ -11,7 +11,7 @@ import type { Block, MapNode, Pair, ScalarNode, YamlNode } from '../tree/node';
 import type { BlockContent } from './convert';
 import { type Cut, cutDocument } from './cut';
 import { readLean } from './lean';
-import { readBlock } from './read-block';
+import { indentationProblem, readBlock } from './read-block';
 
 /** A block of a file with its parsed content. An edit elsewhere in the file only changes the block's start. */
 export interface ReadBlock {
@@ -76,7 +76,9 @@ export function readDocument(
     const cachedBlock = cache.take(kind, text, start, end);
     return (
       cachedBlock ??
-      readPart(kind, { path, text: cache.detach(text, start, end), start }, cache.repairsErrors)
+      withStraySpace(
+        readPart(kind, { path, text: cache.detach(text, start, end), start }, cache.repairsErrors),
+      )
     );
   };
   const cuts = cutDocument(text, from, to);
@@ -105,6 +107,15 @@ function readPart(kind: ReadBlock['kind'], block: Block, repairsErrors: boolean)
   const content = readBlock(block, repairsErrors);
   const isUnparsedSection = kind === 'section' && content.root === undefined;
   return { kind, block, content: isUnparsedSection ? { ...content, root: keyOnlyMap(block) } : content };
+}
+
+/** Adds the problem of a section that begins with a stray space. By itself, such a block may be valid YAML. */
+function withStraySpace(part: ReadBlock): ReadBlock {
+  const { kind, block, content } = part;
+  if (kind !== 'section' || !block.text.startsWith(' ') || content.problems.some(({ at }) => at.from === 1))
+    return part;
+  const problem = indentationProblem(block, { from: 0, to: 1, text: '' });
+  return { ...part, content: { ...content, problems: [problem, ...content.problems] } };
 }
 
 /** Returns only the key of a section that cannot be parsed, so that the section does not appear to be missing. */

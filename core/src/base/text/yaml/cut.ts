@@ -25,6 +25,9 @@ const beforeWord = /\n[A-Za-z_]/g;
 /** Matches the first line of a section if nothing but a comment follows the colon. */
 const sectionStartWithoutValue = /[A-Za-z_][\w./-]*: *(?:#[^\n]*)?(?:\r?\n|$)/y;
 
+/** Matches the first line of a list item that is a map. */
+const mapItemStart = / *- +[\w.-]+:\s/y;
+
 /**
  * Cuts a document into top-level sections. A section that holds a list is cut further, into its items. No value can
  * span a cut, because the continuation of a quote, a bracket or a block scalar must be indented deeper. Returns
@@ -46,20 +49,28 @@ export function cutDocument(text: string, from: number, to: number): readonly Cu
 
 /** Adds the cuts of one section: its head and items if it is a list with dashes, or else the whole section. */
 function cutSection(text: string, from: number, to: number, cuts: Cut[]): void {
-  const items = itemStarts(text, from, to);
-  const first = items?.[0];
-  if (items === undefined || first === undefined) {
+  const { starts: items = [], end = to } = itemStarts(text, from, to) ?? {};
+  const [first] = items;
+  if (first === undefined) {
     cuts.push({ kind: 'section', from, to });
     return;
   }
   cuts.push({ kind: 'head', from, to: first });
   for (const [index, start] of items.entries()) {
-    cuts.push({ kind: 'item', from: start, to: items[index + 1] ?? to });
+    cuts.push({ kind: 'item', from: start, to: items[index + 1] ?? end });
   }
+  if (end < to) cuts.push({ kind: 'section', from: end, to });
 }
 
-/** Returns the offsets at which a section's items begin, or undefined if the section is not an evenly indented list. */
-function itemStarts(text: string, from: number, to: number): readonly number[] | undefined {
+/**
+ * Returns the offsets at which a section's items begin, or undefined if the section is not an evenly indented list. The
+ * list ends before `to` if the next section begins with a stray space.
+ */
+function itemStarts(
+  text: string,
+  from: number,
+  to: number,
+): { readonly starts: readonly number[]; readonly end: number } | undefined {
   if (!matches(sectionStartWithoutValue, text, from)) return undefined;
   const starts: number[] = [];
   let dashColumn = -1;
@@ -68,8 +79,11 @@ function itemStarts(text: string, from: number, to: number): readonly number[] |
     const indent = indentOf(text, lineOffset, end);
     const firstCharacter = text[lineOffset + indent];
     const isBlankOrComment = lineOffset + indent >= end || firstCharacter === '\r' || firstCharacter === '#';
-    // A stray space before the next section must not make that section a part of this list's last item.
-    if (indent === 1 && matches(sectionStartWithoutValue, text, lineOffset + 1)) return undefined;
+    const isNextSection =
+      indent === 1 &&
+      matches(sectionStartWithoutValue, text, lineOffset + 1) &&
+      matches(mapItemStart, text, starts.at(-1) ?? from);
+    if (isNextSection) return { starts, end: lineOffset };
     if (!isBlankOrComment && (dashColumn < 0 || indent <= dashColumn)) {
       const isItem = firstCharacter === '-' && isBlank(text.charCodeAt(lineOffset + indent + 1));
       if (!isItem || (dashColumn >= 0 && indent !== dashColumn)) return undefined;
@@ -78,7 +92,7 @@ function itemStarts(text: string, from: number, to: number): readonly number[] |
     }
     lineOffset = end + 1;
   }
-  return starts;
+  return { starts, end: to };
 }
 
 function matches(pattern: RegExp, text: string, at: number): boolean {

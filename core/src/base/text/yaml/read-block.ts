@@ -120,12 +120,15 @@ function repairStraySpaces(block: Block, before: Attempt, problems: SyntaxProble
   const repairs = straySpaceRepairs(block.text);
   const after = repairs.length === 0 ? before : attempt(block.text, repairs);
   if (after.faults.length >= before.faults.length) return before;
-  for (const repair of repairs) {
-    const at = { block, from: repair.to, to: wordEnd(block.text, repair.to) };
-    const args = { reason: 'indentation', found: quotable(block.text.slice(at.from, at.to)) };
-    problems.push({ code: 'yaml/syntax', at, args, repair: [editOf(block, repair)] });
-  }
+  problems.push(...repairs.map((repair) => indentationProblem(block, repair)));
   return after;
+}
+
+/** Returns the problem of a line whose indentation `repair` replaces. */
+export function indentationProblem(block: Block, repair: Repair): SyntaxProblem {
+  const at = { block, from: repair.to, to: wordEnd(block.text, repair.to) };
+  const args = { reason: 'indentation', found: quotable(block.text.slice(at.from, at.to)) };
+  return { code: 'yaml/syntax', at, args, repair: [editOf(block, repair)] };
 }
 
 /** Returns whether a repair would indent its line no deeper than the `key:` on the line before. */
