@@ -14,14 +14,12 @@ import {
   type WeighedLoss,
 } from '../../model/capacity/bounding-losses';
 import { fleetWithOtherBytes } from '../../model/capacity/other-bytes';
-import { roomAfter } from '../../model/capacity/room-after';
-import { hardUsagesWithout } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
 import { type FailureDomain, memberRoles } from '../../model/description/failures/levels';
 import { fullestMeasured, fullStores } from '../../model/description/store-disks';
-import { busyShare } from '../../model/results/overload';
 import { countedSharesOf, nodesLost } from '../judge/damage';
 import type { SurvivalModel } from '../judge/model';
+import { haveOneState } from '../judge/one-state';
 import type { FailureClass } from './classes';
 
 interface Pair extends WeighedLoss {
@@ -38,9 +36,6 @@ interface Side {
   readonly place: string;
   readonly machine: string | undefined;
 }
-
-/** A load counts as clear of a threshold by this share of the capacity. It does not rise strictly with the lost space. */
-const loadMargin = 0.01;
 
 /**
  * Returns fewer classes with the same total count. The example of a merged class takes the most data offline. `reach`
@@ -62,7 +57,13 @@ export function* mergingPairs(
     yield;
     if (!isWorthBounding(kind)) continue;
     const bounds = reach === 'outage' ? [] : boundsOf(kind);
-    if (!haveOneState(model, bounds, reach === 'repair')) {
+    if (
+      !haveOneState(
+        model,
+        bounds.map(({ failures }) => failures.example),
+        reach === 'repair',
+      )
+    ) {
       // A limit lies among these pairs, but it may lie beside the lighter or the heavier half.
       const middle = kind.map(({ bytes }) => bytes).sort((a, b) => a - b)[kind.length >> 1] ?? 0;
       const halves = groupBy(kind, ({ bytes }) => bytes < middle);
@@ -106,33 +107,6 @@ function boundsOf(pairs: readonly Pair[]): Pair[] {
     ].flat();
   });
   return [...new Set([...boundingLosses(sorted), ...extremes])];
-}
-
-/** Returns true if these pairs all leave the load and the disks clearly on the same side of each limit. */
-function haveOneState(model: SurvivalModel, pairs: readonly Pair[], judgesRepair: boolean): boolean {
-  const losses = pairs.map(({ failures }) => nodesLost(model, failures.example));
-  const usages = losses.flatMap(({ lost, perhaps }) =>
-    [lost, new Set([...lost, ...perhaps])].flatMap((nodes, isWorstCase) =>
-      hardUsagesWithout(model.cluster, nodes).map(({ component, resource, use }) => ({
-        key: `${isWorstCase} ${component} ${resource}`,
-        use,
-      })),
-    ),
-  );
-  const hasOneLoad = [...groupBy(usages, ({ key }) => key).values()].every((ofResource) => {
-    const uses = ofResource.map(({ use }) => use);
-    const [low, high] = [Math.min(...uses), Math.max(...uses)];
-    return (
-      low === high || [busyShare, 1].every((limit) => high + loadMargin < limit || low - loadMargin > limit)
-    );
-  });
-  if (!hasOneLoad || !judgesRepair) return hasOneLoad;
-  // Between these two states, PD's checkers or a sample decide, and their results do not follow the lost space.
-  const rooms = losses.map(({ lost }) => roomAfter(model, lost, 'tikv'));
-  return (
-    ['ample', 'short'].some((state) => rooms.every((room) => (room?.state ?? 'ample') === state)) &&
-    new Set(rooms.map((room) => (room?.meanFill ?? 0) >= busyShare)).size === 1
-  );
 }
 
 /** Groups the pairs by their places and by whether they take or destroy data. The worst of each group comes first. */
