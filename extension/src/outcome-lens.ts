@@ -13,12 +13,22 @@ import type { Outcomes } from './outcomes';
 
 const clearCommand = 'regionwise.clearSimulation';
 
+/** The context key that is set during a simulation. Only then does the palette offer to clear it. */
+const simulatingContextKey = 'regionwise.simulating';
+
 /** Registers two lenses on the first line of a topology whose simulation is displayed: its verdict, and *Clear*. */
 export function registerOutcomeLens(outcomes: Outcomes, clear: (uri: Uri) => void): Disposable {
   const changes = new EventEmitter<void>();
   return Disposable.from(
     changes,
-    outcomes.onDidChange(() => changes.fire()),
+    outcomes.onDidChange(() => {
+      changes.fire();
+      void editorCommands.executeCommand(
+        'setContext',
+        simulatingContextKey,
+        outcomes.topologies().length > 0,
+      );
+    }),
     // From the command palette there is no argument, and all simulations are cleared.
     editorCommands.registerCommand(clearCommand, (uri: unknown) => {
       for (const topology of uri instanceof Uri ? [uri] : outcomes.topologies()) clear(topology);

@@ -4,8 +4,10 @@ import {
   EventEmitter,
   l10n,
   MarkdownString,
+  Range,
   type TextDocument,
   type TextEditorDecorationType,
+  TextEditorRevealType,
   Uri,
   window,
   workspace,
@@ -49,6 +51,8 @@ interface DrawnSimulation {
   readonly files: ReadonlyMap<string, FileAnnotations>;
   /** True if the text has changed and the failure is not simulated again, so that the annotations would be wrong. */
   outdated: boolean;
+  /** The JSON of the last simulation to whose failed machine the editors have scrolled. */
+  readonly scrolledFor: string | undefined;
 }
 
 /** Simulates a failure again after its topology has changed. */
@@ -131,7 +135,13 @@ export class Outcomes implements Disposable {
         ...(text === undefined ? {} : { simulatedText: text, textNow: text }),
       });
     }
-    this.drawn.set(uri.toString(), { uri, failure, caption, files, outdated: false });
+    // Only the first answer scrolls. Later ones follow edits, and must not move the text that is being typed.
+    const before = this.drawn.get(uri.toString())?.scrolledFor;
+    const scrolledFor = lines.length > 0 ? JSON.stringify(failure) : before;
+    if (scrolledFor !== before)
+      for (const [file, annotations] of files)
+        if (!scenario.includes(file)) revealFirstFailed(file, annotations);
+    this.drawn.set(uri.toString(), { uri, failure, caption, files, outdated: false, scrolledFor });
     this.redraw();
     this.changes.fire(uri);
   }
@@ -219,6 +229,16 @@ export class Outcomes implements Disposable {
     this.decorationTypes.set(state, newType);
     return newType;
   }
+}
+
+/** Scrolls the visible editors of a file to its first failed machine. The cursor and the focus stay where they are. */
+function revealFirstFailed(file: string, { lines }: FileAnnotations): void {
+  const failed = lines.flatMap(({ state, line }) => (state === 'failed' ? line : []));
+  if (failed.length === 0) return;
+  const line = Math.min(...failed);
+  for (const editor of window.visibleTextEditors)
+    if (editor.document.uri.toString() === file)
+      editor.revealRange(new Range(line, 0, line, 0), TextEditorRevealType.InCenterIfOutsideViewport);
 }
 
 function decorationOf(

@@ -11,6 +11,7 @@ import {
 } from 'vscode';
 import { commands, type StatusParams } from '../../server/src/protocol/requests';
 import { documentSelector } from './documents';
+import { VerdictItem } from './verdict-item';
 
 /** The context key that is set while the active editor has a topology. The editor's menus depend on it. */
 const topologyActiveContextKey = 'regionwise.topologyActive';
@@ -32,14 +33,14 @@ const kindNames: Readonly<Record<string, () => string>> = {
 const kindsWithoutCluster = ['none', 'plan', 'scenario', 'pd-json', 'sql', 'server-config'];
 
 /**
- * Manages the items in VS Code's language status. They show the kind of the active file, its plan and its verdict,
- * and link to the log.
+ * Manages the items in VS Code's language status. They show the kind of the active file and its plan, and link to
+ * the log. The verdict has an item of its own in the status bar.
  */
 export class TopologyStatus implements Disposable {
   private readonly statusByUri = new Map<string, StatusParams>();
   private readonly subscription: Disposable;
   private items: { readonly file: LanguageStatusItem; readonly server: LanguageStatusItem } | undefined;
-  private verdict: LanguageStatusItem | undefined;
+  private readonly verdict = new VerdictItem((uri) => this.statusByUri.get(uri));
 
   constructor() {
     this.subscription = Disposable.from(
@@ -51,12 +52,14 @@ export class TopologyStatus implements Disposable {
   /** Records the status that the server sends after each analysis. */
   update(status: StatusParams): void {
     this.statusByUri.set(status.uri, status);
+    this.verdict.refresh();
     const editor = window.activeTextEditor;
     if (editor?.document.uri.toString() === status.uri) this.show(editor);
   }
 
   dispose(): void {
     this.subscription.dispose();
+    this.verdict.dispose();
     this.clear();
   }
 
@@ -74,17 +77,6 @@ export class TopologyStatus implements Disposable {
     this.items?.file.dispose();
     this.items?.server.dispose();
     this.items = undefined;
-    this.showVerdict(undefined);
-  }
-
-  private showVerdict(status: StatusParams | undefined): void {
-    if (status?.headline === undefined) {
-      this.verdict?.dispose();
-      this.verdict = undefined;
-      return;
-    }
-    this.verdict ??= newItem('regionwise.answer', l10n.t('The verdict on the cluster'));
-    this.verdict.text = status.headline;
   }
 
   private fillItems(status: StatusParams, isTopology: boolean): void {
@@ -92,7 +84,6 @@ export class TopologyStatus implements Disposable {
       file: newItem('regionwise.file', 'Regionwise'),
       server: newItem('regionwise.server', l10n.t('Regionwise language server')),
     };
-    this.showVerdict(isTopology ? status : undefined);
     const { file, server } = this.items;
     const { kind, unread, version } = status;
     const name = unread === undefined ? (kindNames[kind]?.() ?? kind) : l10n.t('Not read as a topology');

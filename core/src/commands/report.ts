@@ -98,7 +98,7 @@ export function* reporting(
       return [
         [
           scenario.path,
-          pictureOf(topologyOf(scaledOutCluster, analysis.lines), described, language),
+          pictureOf(topologyOf(scaledOutCluster, analysis.lines, described), described, language),
         ] as const,
       ];
     });
@@ -164,7 +164,7 @@ function* clusterReport(
   const order = sized && !isBlocked ? orderFix(cluster, analysis, sized.needs)?.fix : undefined;
   const [restart] =
     survive?.now?.next ?? rendered<readonly NextStep[]>(described ? restartSteps(described) : [], language);
-  const topology = topologyOf(cluster, lines);
+  const topology = topologyOf(cluster, lines, described);
   const noSpareWarning = described && noSpareStore(described);
   return {
     id: clusterId(cluster),

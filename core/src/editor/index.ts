@@ -21,7 +21,7 @@ export { type Derivation, derivationOf } from './hover/survival-derivation';
 export { answerEffect } from './lenses/answer-effect';
 export { costLens } from './lenses/cost';
 export type { AcceptedOrder } from './lenses/figure';
-export { hasSlowHoldings, lensHoldings } from './lenses/holds';
+export { hasSlowHoldings, heldDataTitle, lensHoldings } from './lenses/holds';
 export { lensAcceptedOrders, type SizeRow, sizeLenses } from './lenses/size';
 export { whyNoTopology } from './look-alike';
 export { outcomeLines } from './outcomes/outcome-lines';

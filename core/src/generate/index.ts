@@ -45,6 +45,7 @@ export {
   type ReshapeChoices,
   reshapeChoices,
 } from './reshape/choices';
+export { editTitle, parseEdit, startsLikeEdit } from './reshape/cluster-edit';
 export { editsAt } from './reshape/line-choices';
 export {
   nodeKeys,

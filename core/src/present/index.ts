@@ -14,7 +14,6 @@ export { pictureOf } from './picture/picture';
 export { sarif } from './sarif';
 export { changeSummary } from './summaries/change';
 export {
-  compareCaveats,
   compareCost,
   compareNotes,
   compareSummary,

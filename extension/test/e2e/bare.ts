@@ -1,8 +1,9 @@
 import { strict as assert } from 'node:assert';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
+import { waitForLineMark } from './outcomes';
 import type { Workbench } from './workbench';
 
 const hosts = (...numbers: number[]) => numbers.map((number) => `  - host: 10.0.1.${number}\n`).join('');
@@ -42,4 +43,44 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
     );
     await workbench.screenshot('bare-capacity');
   });
+
+  const verdict = page.locator('.statusbar-item[id$=".verdict"]');
+  await tally.step(
+    'the status bar has the verdict in a topology and in its plan file, and opens the report',
+    async () => {
+      for (const file of ['mine.yaml', 'mine.plan.yaml']) {
+        await workbench.closeAll();
+        await verdict.waitFor({ state: 'hidden' });
+        await workbench.openFile(`bare/${file}`);
+        await verdict.getByText(/mine . Survives.*machine.* · Holds 9.1 TB on disk/).waitFor();
+      }
+      await workbench.clickUntil(verdict, workbench.webview().locator('.panel.open .overview'));
+      await workbench.screenshot('bare-status');
+    },
+  );
+
+  await tally.step(
+    'a simulation scrolls to its first failed machine, and an edit does not scroll again',
+    async () => {
+      const sample = readFileSync('samples/one-letter/topology.yaml', 'utf8');
+      writeFileSync(join(folder, 'long.yaml'), `# top\n${'#\n'.repeat(200)}${sample}`);
+      await workbench.closeAll();
+      await workbench.openFile('bare/long.yaml');
+      await workbench.runCommand('Regionwise: Simulate Failure…');
+      await workbench.pick('Zone z3');
+      await waitForLineMark(workbench, '10.1.3.11', /✕/);
+      await verdict.getByText(/long ✕/).waitFor();
+      await workbench.webview().locator('.panel.open .card.ignored').first().waitFor();
+      await workbench.screenshot('bare-scrolled');
+      await workbench.goTo(2, 1);
+      await workbench.type('unknown: 1 ');
+      await workbench.save();
+      await workbench.webview().getByText('tiup/unknown-field').first().waitFor({ state: 'attached' });
+      await page.locator('.view-line', { hasText: /#\stop/ }).waitFor();
+      await workbench.runCommand('Regionwise: Clear Simulation');
+      assert.doesNotMatch((await workbench.offeredCommands('Simulat')).join(), /Clear Simulation/);
+      await workbench.closeAll();
+      rmSync(join(folder, 'long.yaml'));
+    },
+  );
 }

@@ -20,7 +20,10 @@ export async function firstMinute(workbench: Workbench, editor: Editor, tally: T
     );
     const offered = await workbench.offeredCommands('TiDB');
     assertSome(offered, /Show Report/);
-    assert.doesNotMatch(offered.join(), /Design…|Create Plan|Simulate Scenario|What If/);
+    assert.doesNotMatch(
+      offered.join(),
+      /Design…|Create Plan|Simulate Scenario|What If|New Scenario|Capacity and Cost/,
+    );
     await workbench.screenshot('first-empty');
     await workbench.clickUntil(sample, workbench.tab('topology.yaml'));
   });

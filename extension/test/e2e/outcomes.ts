@@ -17,7 +17,7 @@ export async function outcomes(workbench: Workbench, editor: Editor, tally: Tall
   await tally.step('every component has its outcome on its line', async () => {
     rmSync(join(editor.workspace, '.vscode'), { recursive: true, force: true });
     await workbench.closeAll();
-    await workbench.runCommand('Regionwise: Clear Simulation');
+    await workbench.clearSimulations();
     await workbench.openFile('three-zones/topology.yaml');
     await workbench.runCommand('Regionwise: Simulate Failure…');
     await workbench.pick('Zone z3');

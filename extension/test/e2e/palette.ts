@@ -13,7 +13,7 @@ export async function palette(workbench: Workbench, editor: Editor, tally: Tally
   await tally.step(
     'Simulate Failure fails several parts from a plan, and also works from the report',
     async () => {
-      await workbench.runCommand('Regionwise: Clear Simulation');
+      await workbench.clearSimulations();
       await workbench.openFile('three-zones/topology.plan.yaml');
       await workbench.runCommand('Regionwise: Simulate Failure…');
       await workbench.pick('Several parts');

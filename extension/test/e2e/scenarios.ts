@@ -67,10 +67,15 @@ export async function scenarios(workbench: Workbench, editor: Editor, tally: Tal
 
   await tally.step('a new scenario runs as it is, and leaves marks on its lines', async () => {
     await workbench.closeAll();
-    await workbench.openFile('three-zones/topology.yaml');
-    await workbench.runCommand('Regionwise: New Scenario…');
+    writeFileSync(join(editor.workspace, 'three-zones/zone-outage.scenario.yaml'), '');
+    await workbench.openFile('three-zones/zone-outage.scenario.yaml');
+    await workbench.clickUntil(
+      page.locator('.codelens-decoration a', { hasText: /New\sScenario/ }),
+      page.getByPlaceholder('What happens in the scenario?'),
+    );
     await workbench.pick('Power is cut in zone z1', () => workbench.screenshot('scenario-new'));
-    await workbench.tab('zone-outage.scenario.yaml').waitFor();
+    await workbench.lenses(/Simulate\sthis\sscenario/);
+    await workbench.save();
     await workbench.clickUntil(
       page.locator('.codelens-decoration a', { hasText: 'Simulate this scenario' }),
       workbench.tab(/report/),

@@ -100,6 +100,12 @@ export class Workbench {
     return offered.filter((title) => title.includes(filter));
   }
 
+  /** Ends the simulations, if there are any. The palette offers that only during one. */
+  async clearSimulations(): Promise<void> {
+    const offered = await this.offeredCommands('Simulat');
+    if (offered.join().includes('Clear Simulation')) await this.runCommand('Regionwise: Clear Simulation');
+  }
+
   /** Picks an entry of the list that a command shows. */
   async pick(words: string, beforeClick?: () => Promise<void>): Promise<void> {
     const row = this.page.locator('.quick-input-list .monaco-list-row', { hasText: words }).first();

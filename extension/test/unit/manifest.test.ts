@@ -37,6 +37,7 @@ describe('the manifest of the extension', () => {
     const { contributes } = JSON.parse(manifest);
     const contributed = contributes.commands.map(({ command }: { command: string }) => command).sort();
     const hiddenFromPalette = contributes.menus.commandPalette
+      .filter(({ when }: { when: string }) => when === 'false')
       .map(({ command }: { command: string }) => command)
       .sort();
     const extensionCommands = [
@@ -59,6 +60,8 @@ describe('the manifest of the extension', () => {
       commands.createPlan,
       commands.playScenario,
       commands.measureSample,
+      commands.newScenario,
+      'regionwise.openWhatIf',
     ];
     assert.deepEqual(hiddenFromPalette, [...rowCommands, ...offeredElsewhere].sort());
     for (const { command, category } of contributes.commands)
@@ -67,11 +70,16 @@ describe('the manifest of the extension', () => {
 
   it('declares the settings that the server asks for', () => {
     const { properties } = JSON.parse(manifest).contributes.configuration;
-    const defaults: Settings = {
+    const defaults = {
+      editHints: properties['regionwise.editHints'].default,
       language: properties['regionwise.language'].default,
       codeLens: { enabled: properties['regionwise.codeLens.enabled'].default },
     };
-    assert.deepEqual(defaults, { language: 'auto', codeLens: { enabled: true } });
+    assert.deepEqual(defaults satisfies Settings, {
+      editHints: true,
+      language: 'auto',
+      codeLens: { enabled: true },
+    });
   });
 
   it('packs what the walkthrough shows, and completes each step by the command that it offers', () => {

@@ -28,6 +28,8 @@ export interface Client {
   readonly runsCommands: boolean;
   /** True if the client can ask for the values of an edit. */
   readonly asksEdits: boolean;
+  /** True if the client shows the verdict of the status, also without lenses. */
+  readonly showsVerdict: boolean;
   /** True if the workspace was not trusted when the server started. */
   readonly isUntrusted: boolean;
   /** The paths of git that the user has configured in the editor. */
@@ -91,6 +93,7 @@ export function readClient(params: InitializeParams): Client {
       watchCapabilities?.dynamicRegistration === true && watchCapabilities.relativePatternSupport === true,
     readsFiles: options.readsFiles === true,
     listsFolders: options.listsFolders === true,
+    showsVerdict: options.showsVerdict === true,
     asksEdits: options.asksEdits === true,
     runsCommands: options.runsCommands === true,
     isUntrusted: options.untrusted === true,
@@ -140,6 +143,7 @@ function readOptions(rawOptions: unknown): InitializationOptions {
   return {
     readsFiles: Reflect.get(rawOptions, 'readsFiles') === true,
     listsFolders: Reflect.get(rawOptions, 'listsFolders') === true,
+    showsVerdict: Reflect.get(rawOptions, 'showsVerdict') === true,
     asksEdits: Reflect.get(rawOptions, 'asksEdits') === true,
     runsCommands: Reflect.get(rawOptions, 'runsCommands') === true,
     untrusted: Reflect.get(rawOptions, 'untrusted') === true,

@@ -62,6 +62,8 @@ export interface StatusParams {
   readonly sentence: string;
   /** The overall verdict on the first cluster, with its mark. Absent until it has been computed. */
   readonly headline?: string;
+  /** One line for a status bar: the cluster's name, the verdict of its first lens, and what its nodes hold. */
+  readonly summary?: string;
   /** The number of clusters that the file describes, alone or with other files. `stores` counts their TiKV stores. */
   readonly clusters?: number;
   readonly stores?: number;

@@ -67,7 +67,7 @@ const messages = {
   price: tr('The cluster costs {cost} {currency} a month.'),
   rises: tr('The bill rises from {cost} to {after} {currency} a month.'),
   services: tr('That includes an estimated {cost} {currency} for {services} at today’s load.'),
-  noPrices: tr('The cost is unknown, because the plan lacks prices.'),
+  noPrices: tr('The cost is unknown, because no prices are given.'),
   why: trAs('heading', 'Why'),
   lasts: tr('After this change, the cluster has enough capacity {until}.'),
   untried: tr('These nodes alone were not shown to end every shortage.'),

@@ -24,7 +24,16 @@ export function mentionsCommandLine(text: string): boolean {
 
 /** Returns a message without the sentences that refer to the command line. The first sentence is always kept. */
 export function withoutCommandLineAdvice(text: string): string {
-  if (!mentionsCommandLine(text)) return text;
+  return mentionsCommandLine(text) ? withoutLaterSentences(text, mentionsCommandLine) : text;
+}
+
+/** Returns a message without the unwanted sentences. The first sentence is always kept. */
+export function withoutLaterSentences(text: string, isUnwanted: (sentence: string) => boolean): string {
   const [first = '', ...others] = sentencesOf(text);
-  return (first + others.filter((sentence) => !mentionsCommandLine(sentence)).join('')).trimEnd();
+  return (first + others.filter((sentence) => !isUnwanted(sentence)).join('')).trimEnd();
+}
+
+/** Removes the brackets in which an assumption names the keys or the commands that would settle it. */
+export function withoutKeyRemarks(text: string): string {
+  return text.replace(/ ?[(（]`[^()（）]*`[)）]/g, '');
 }

@@ -114,9 +114,10 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
       await press('Tab', 'ArrowDown', 'ArrowDown', 'Enter', 'Enter');
       await zone('z2').getByText('pd2').waitFor();
       assert.equal(await tab.locator('.shape :is(.unplaced, .new)').count(), 0);
-      await button('Add a PD node in z3').press('Enter');
+      await button('Add a node in z3').press('Enter');
+      await tab.getByRole('menuitem', { name: 'PD', exact: true }).press('Enter');
       await zone('z3').locator('.pd.new').waitFor();
-      assert.equal(await report.locator(':focus').getAttribute('aria-label'), 'Add a PD node in z3');
+      assert.equal(await report.locator(':focus').getAttribute('aria-label'), 'Add a node in z3');
       await button('Discard').click();
       await tab.locator('.unplaced').waitFor();
     },

@@ -6,17 +6,18 @@ describe('the chips and the buttons of a report', () => {
   const topology = `global: { ssh_prot: 22 }\n${topologyText(3, 1)}`;
   const plan = 'workload: { data: 500 GB, qps: 5k }\nhardware: { default: { cpu: 16, memory: 128 GiB } }\n';
 
-  it('begin with the facts that the verdict lacks, and fold all but the first three', () => {
+  it('ask for the fact that the verdict lacks, and fold all but three assumptions', () => {
     const page = reportPage(reportData(topologyText(3, 1), { plan }));
     const capacity = page.slice(
       page.indexOf('id="cluster-1-capacity"'),
       page.indexOf('id="cluster-1-findings"'),
     );
     const rows = [...capacity.matchAll(/<p class="acts assumptions.*?<\/p>/g)].map(([row]) => textOf(row));
-    assert.match(rows[0] ?? '', /^Assumed: TiKV disk not checked ✎/);
+    assert.match(rows[0] ?? '', /^Assumed: no growth ✎/);
+    assert.match(capacity, /data-act="[^"]*hardware\.tikv\.disk&quot;/);
     assert.deepEqual(
       rows.map((row) => row.split('✎').length - 1),
-      [3, 8],
+      [3, 7],
     );
   });
 

@@ -58,6 +58,14 @@ describe('the overview', () => {
       assert.equal(lead.match(/TiKV (is down|已?宕机)/g)?.length, 1, lead);
     });
 
+  it('has no row that repeats the headline', () => {
+    const text = textOf(overview(planOf(small)));
+    assert.equal(text.match(/Survives the loss of any one zone/g)?.length, 1, text);
+  });
+
+  it('shows no key and no chip without a value while the plan file is empty', () =>
+    assert.doesNotMatch(textOf(overview('')), /plan lacks|no queries|disk not checked|\( hosts \)|[:✎] ✎/));
+
   it('says an outage once, with the command that starts the store', () => {
     const down = topology.replace('host: 10.1.1.11', '$& # regionwise: state=Down');
     const page = reportPage(reportData(down, { plan: planOf(small) }));

@@ -135,7 +135,7 @@ describe('the report page', () => {
     const broken = reportPage(reportData(`global: { a: 1, b: 1, c: 1, d: 1 }\n${healthy}`));
     assert.match(
       tabOf(broken, 'overview'),
-      /^Overview .*✕ 4 errors: TiUP refuses this file .*\ba\b.* Survival /,
+      /^Overview .*✕ 4 errors: TiUP refuses this file .*\ba\b.* Recovery /,
     );
     const counts = ['overview', 'findings'].map(
       (tab) => tabOf(broken, tab).match(/tiup\/unknown-field/g)?.length,

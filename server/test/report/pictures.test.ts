@@ -96,6 +96,26 @@ describe('the drawing', () => {
       /1 TB, too small/,
       'hardware: { tikv: { disk: 1 TB } }\nworkload: { data: 90 TB }',
     ],
+    [
+      'draws the zones that PD ignores',
+      topologyText(3, 3).replace('location-labels', 'location-label'),
+      /z1 .*h1-2.* z2 .* z3 .*▲ PD ignores these zones, so all 3 replicas/,
+    ],
+    [
+      'does not say that one store can hold all replicas',
+      three.replace('[zone, host]', '[host]'),
+      /z1 h1-1.*▲ PD ignores these zones when/,
+    ],
+    [
+      'draws the cities that PD ignores',
+      inCities.replace('[region, ', '['),
+      /east.*z1 1 copy.*west.*▲ PD ignores these regions when/,
+    ],
+    [
+      'draws no ignored zone that has all stores',
+      topologyText(1, 3).replace('[zone, host]', '[host]'),
+      /^(?!.*(z1|ignores))/,
+    ],
     ['keeps names as text', topologyText(2, 1, (zone) => `<b>${zone}`), /&lt;b&gt;1/],
   ];
   for (const [name, text, wanted, plan] of rows) {
@@ -109,11 +129,8 @@ describe('the drawing', () => {
         withoutRules: true,
       });
       assert.ok(cluster);
-      const picture = pictureOf(
-        topologyOf(cluster, lines),
-        describeCluster(cluster, plans.get(cluster)),
-        'en',
-      );
+      const described = describeCluster(cluster, plans.get(cluster));
+      const picture = pictureOf(topologyOf(cluster, lines, described), described, 'en');
       const look = { caption: 'squares', fillOf: () => undefined } as const;
       for (const { text: markup } of [
         drawCluster(picture, [], look, { language: 'en', id: 'd', cluster: '' }),

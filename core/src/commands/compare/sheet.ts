@@ -8,7 +8,7 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { OptionSheet } from '../../model/results/proposal/option-sheet';
 import { topologyOf } from '../../model/results/topology';
 import { fillsOf } from '../../present/picture/fills';
-import { pictureOf } from '../../present/picture/picture';
+import { type PictureOptions, pictureOf } from '../../present/picture/picture';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 
 const messages = {
@@ -23,12 +23,13 @@ export function sheetOf(
   opened: OpenedCluster,
   today: OpenedCluster | undefined,
   language: Language,
+  options?: PictureOptions,
 ): OptionSheet {
   const described = describeCluster(opened.cluster, opened.plan);
   const before = today ? describeCluster(today.cluster, today.plan) : described;
   const oldIds = new Set(before.nodes.map(({ id }) => id));
   return {
-    picture: pictureOf(topologyOf(opened.cluster, new Map()), described, language),
+    picture: pictureOf(topologyOf(opened.cluster, new Map(), described), described, language, options),
     addedIds: new Set(described.nodes.flatMap(({ id }) => (oldIds.has(id) ? [] : id))),
     removed: removedParts(before, described, language),
     fills: fillsOf(described),

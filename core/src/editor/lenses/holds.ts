@@ -1,13 +1,13 @@
 /** Builds the lenses that say what the nodes hold and serve where no workload is stated. They have no mark. */
 
-import { holdingsOf } from '../../answers/size/holds/holdings';
+import { heldDataOf, holdingsOf } from '../../answers/size/holds/holdings';
 import { holdsOf } from '../../answers/size/holds/holds';
-import { type Language, tr } from '../../base/messages/message';
+import { type Language, render, tr } from '../../base/messages/message';
 import { rendered } from '../../base/messages/rendered';
 import { hardwareKeyOf } from '../../generate/plan/hardware';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
-import { describeCluster } from '../../model/description/describe';
+import { type Description, describeCluster } from '../../model/description/describe';
 import type { Component } from '../../model/results/resource';
 import type { Holding, Holds } from '../../model/results/size-result';
 import { instancesOf } from '../../model/sizing/components';
@@ -31,6 +31,12 @@ export function hasSlowHoldings({ instances }: Cluster): boolean {
 /** Returns what the nodes hold and serve, as plain data. */
 export function lensHoldings(cluster: Cluster, plan: Plan | undefined, language: Language): Holding[] {
   return rendered<Holding[]>(holdingsOf(describeCluster(cluster, plan)), language);
+}
+
+/** Returns a few words on what TiKV holds. A very large cluster has none, because its verdict would wait. */
+export function heldDataTitle(described: Description, language: Language): string | undefined {
+  const title = hasSlowHoldings(described.source.cluster) ? undefined : heldDataOf(described);
+  return title && render(title, language);
 }
 
 /** Returns the lenses of a component's holdings. If a section has only some of its nodes, they say that they cover all. */

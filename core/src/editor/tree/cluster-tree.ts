@@ -107,7 +107,7 @@ export function clusterTree(cluster: Cluster, plan: Plan | undefined, options: T
     ]),
     language,
   };
-  return [...rowsBelow(topologyOf(cluster, lines), context), ...scenarioRows(options)];
+  return [...rowsBelow(topologyOf(cluster, lines, description), context), ...scenarioRows(options)];
 }
 
 function rowsBelow({ children, instances }: TopologyNode, context: TreeContext): PartRow[] {

@@ -25,11 +25,9 @@ const messages = {
   hosts: tr('machines in any zone'),
   sites: tr('Kubernetes nodes in any zone'),
   data: tr('disks {share} full'),
-  qps: tr('no queries'),
   growth: tr('no growth'),
   compression: tr('compression {share}'),
   reads: tr('{share} reads'),
-  disk: tr('{name} disk not checked'),
   machine: tr('{name} with {cores} cores, {memory}'),
   cores: tr('{name} with {cores} cores'),
   request: tr('{name} requests {requested} cores, with no limit'),
@@ -56,11 +54,12 @@ const messages = {
 
 /**
  * The definition of a chip. `topics` are the parts of the report that show it. Answering the chip's question settles
- * the assumption about `key`, and also those about the keys in `settles`.
+ * the assumption about `key`, and also those about the keys in `settles`. A chip without a label assumes no value.
+ * It is not drawn, and only gives a next step its button.
  */
 type ChipRow = readonly [
   key: string,
-  label: Message,
+  label: Message | undefined,
   topics: readonly ChipTopic[],
   settles?: readonly string[],
 ];
@@ -73,10 +72,10 @@ export function chipsOf(planned: PlannedCluster, language: Language): Chip[] {
   const cluster = describeCluster(planned.cluster, planned.plan);
   return rowsOf(cluster).flatMap(([key, label, topics, settles = []]) => {
     // The chip for guessed zones asks no question: a click confirms the guess.
-    const isGuess = label.template === messages.bySubnet;
+    const isGuess = label?.template === messages.bySubnet;
     const title = isGuess ? messages.confirm : openQuestions.get(key)?.title;
     if (title === undefined) return [];
-    const texts = { label: render(label, language), question: translate(title, language) };
+    const texts = { label: label ? render(label, language) : '', question: translate(title, language) };
     return { key, ...texts, settles: [key, ...settles], topics, ...(isGuess && { isGuess }) };
   });
 }
@@ -121,7 +120,7 @@ function rowsOf(cluster: Description): ChipRow[] {
       capacityAndFailures,
       ['workload'],
     ],
-    ['workload.qps', message(messages.qps), capacityAndFailures, ['workload']],
+    ['workload.qps', undefined, capacityAndFailures, ['workload']],
     ...(knowsData ? [growthRow] : []),
     [
       'formulas.compression_ratio',
@@ -209,7 +208,7 @@ function hardwareRows({ nodes, hardware, demand: { sheet, subject } }: Descripti
     return [
       [
         `hardware.${role}.disk`,
-        message(messages.disk, args),
+        undefined,
         ['capacity'],
         isStore ? ['hardware', `hardware.${role}.disks`] : [],
       ],

@@ -1,6 +1,7 @@
 /** Defines the edits of a cluster, such as `add 3 tikv zone=z1`. It reads them from text, and gives each a title. */
 
-import { type Message, message, tr, verbatim } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
+import { joined } from '../../base/messages/punctuation';
 import { type Result, refused } from '../../base/result';
 import type { Component } from '../../model/results/resource';
 import { componentNames, scopeName } from '../../model/sizing/components';
@@ -20,6 +21,7 @@ import { type PlaceEdit, parsePlace } from './place';
 import { parseRename, type RenameEdit } from './rename';
 import { parseReplace, type ReplaceEdit } from './replace';
 import { parseTiflashS3, type TiflashS3Edit } from './tiflash-s3';
+import { assignmentTitle, hardwareTitle } from './value-titles';
 
 /** `place` is a location such as `zone=z1`, and `domain` is a failure domain as `--fail` names it. */
 export type ClusterEdit =
@@ -85,6 +87,8 @@ const titles = {
   place: tr('Place {machines} in {place}'),
   replace: tr('Replace {machines}'),
   replaceWith: tr('Replace {machines}: {values}'),
+  oneNew: tr('1 new machine'),
+  severalNew: tr('{count} new machines'),
   'tiflash-s3': tr('TiFlash on S3'),
   replicas: tr('Replicas: {count}'),
   leaders: tr('Leaders in {place}'),
@@ -102,6 +106,11 @@ const otherWishes =
 export function parseEdit(text: string): Result<ClusterEdit> {
   const edit = parseWords(text);
   return !edit.ok && otherWishes.test(text) ? refused(messages.noEdit) : edit;
+}
+
+/** Returns true if a text begins with the verb of an edit. */
+export function startsLikeEdit(text: string): boolean {
+  return Object.keys(forms).includes(text.split(' ', 1).join());
 }
 
 function parseWords(text: string): Result<ClusterEdit> {
@@ -208,12 +217,14 @@ export function editTitle(edit: ClusterEdit): Message {
       return message(titles.move, { domain: domainName(edit.domain), place: lastValue(edit.place) });
     case 'replace': {
       const values = [
-        ...(edit.count ? [`count=${edit.count}`] : []),
-        ...hardwareKeys.flatMap((key) => (edit[key] ? `${key}=${hardwareText(key, edit[key])}` : [])),
-      ].join(', ');
-      return message(values ? titles.replaceWith : titles.replace, {
+        ...(edit.count
+          ? [message(edit.count === 1 ? titles.oneNew : titles.severalNew, { count: edit.count })]
+          : []),
+        ...hardwareKeys.flatMap((key) => (edit[key] ? hardwareTitle(key, hardwareText(key, edit[key])) : [])),
+      ];
+      return message(values.length > 0 ? titles.replaceWith : titles.replace, {
         machines: domainName(edit.machines),
-        values,
+        values: joined(values, 'comma'),
       });
     }
     case 'tiflash-s3':
@@ -221,7 +232,7 @@ export function editTitle(edit: ClusterEdit): Message {
     case 'place':
       return message(titles.place, {
         machines: domainName(edit.machines),
-        place: edit.places.map(lastValue).join(' / '),
+        place: edit.places.map(lastValue).join(' / ').replaceAll(',', ', '),
       });
     case 'leaders':
       return message(titles.leaders, { place: lastValue(edit.place) });
@@ -232,7 +243,7 @@ export function editTitle(edit: ClusterEdit): Message {
     case 'rename':
       return message(titles.rename, { key: lastValue(edit.from), to: edit.to });
     case 'set':
-      return message(verbatim('{assignment}'), { assignment: edit.assignment });
+      return assignmentTitle(edit.assignment);
     default:
       return message(titles[edit.kind], { count: edit.count });
   }

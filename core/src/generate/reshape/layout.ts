@@ -31,10 +31,10 @@ const messages = {
   noFarCity: tr('Only two cities have a far site. Write `layout two-cities far={far}`, or leave out far=.'),
   farLeaders: tr('The leaders are kept in {place}, so it cannot be far. Put the edit `{edit}` first.'),
   lostRegion: tr(
-    'Three zones are in one region, so the machines in {regions} are removed. To stay there, write `{edit}`.',
+    'Three zones are in one region, so the machines in {regions} are removed. To stay there, choose `{edit}`.',
   ),
   newFarCity: tr(
-    'The far city is taken to be new, so {zone} is given up. If {zone} is the far site, write `layout two-cities far={zone}`.',
+    'The far city is taken to be new, so {zone} is given up. If {zone} is the far site, choose `layout two-cities far={zone}`.',
   ),
 };
 

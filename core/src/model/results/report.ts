@@ -109,7 +109,7 @@ export type ChipTopic = 'failures' | 'capacity' | 'writes';
 export interface Chip {
   /** The id of the chip's question, such as `workload.reads`. */
   readonly key: string;
-  /** The assumed value in a few words, such as `80 % reads`. */
+  /** The assumed value in a few words, such as `80 % reads`. It is empty if no value is assumed. */
   readonly label: string;
   readonly question: string;
   /**

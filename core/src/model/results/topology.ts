@@ -3,8 +3,8 @@
 import type { Role } from '../../base/facts/roles';
 import type { LineIndex, Position } from '../../base/text/tree/lines';
 import { absolute } from '../../base/text/tree/place';
-import type { Cluster, Instance } from '../../input/cluster/cluster';
-import { isMachineLevel } from '../../input/cluster/level-names';
+import { type Cluster, type Instance, isTiKV } from '../../input/cluster/cluster';
+import { isMachineLevel, isWithinZone, rankOf } from '../../input/cluster/level-names';
 import {
   domainNameOfProcess,
   domainPath,
@@ -13,6 +13,9 @@ import {
 } from '../../input/cluster/location';
 import { locationsBySubnet, statedValue } from '../../input/cluster/subnets';
 import { withUnnamedZones } from '../../input/formats/operator/domains';
+import type { Description } from '../description/describe';
+import { levelKeys } from '../description/failures/levels';
+import { nodesByRole } from '../description/failures/nodes-by-role';
 
 export type TopologyKind =
   /** The whole cluster. */
@@ -78,13 +81,21 @@ interface DraftNode {
 
 /**
  * Returns the cluster's tree: location labels from coarse to fine, then machines. A machine without labels is placed
- * in the zone of the other machines in its subnet. `lineIndexes` has the line index of each file, by path.
+ * in the zone of the other machines in its subnet. `lineIndexes` has the line index of each file, by path. With `described`,
+ * the tree also has the zones and cities that `location-labels` lacks.
  */
-export function topologyOf(written: Cluster, lineIndexes: ReadonlyMap<string, LineIndex>): TopologyNode {
+export function topologyOf(
+  written: Cluster,
+  lineIndexes: ReadonlyMap<string, LineIndex>,
+  described?: Description,
+): TopologyNode {
   // The answers assume three zones for a manifest that names none, so the picture has them too.
   const cluster = withUnnamedZones(written);
   const root = newDraft('cluster', '', cluster.name);
-  const levels = cluster.replication.locationLabels.value;
+  const listed = cluster.replication.locationLabels.value;
+  const withUnlisted = described && keysWithUnlistedSites(cluster, described);
+  const keysByLevel = withUnlisted ?? listed.map((_, index) => listed.slice(0, index + 1));
+  const levels = keysByLevel.map((keys) => keys.at(-1) ?? '');
   const locations = instanceLocations(cluster);
   for (const instance of cluster.instances) {
     if (!drawnRoles.includes(instance.role)) continue;
@@ -98,8 +109,9 @@ export function topologyOf(written: Cluster, lineIndexes: ReadonlyMap<string, Li
     const parent = containerOf(
       root,
       instance,
-      statedLocation && instance.host ? { ...statedLocation, location } : statedLocation,
+      statedLocation && (instance.host || withUnlisted) ? { ...statedLocation, location } : statedLocation,
       levels,
+      keysByLevel,
     );
     // `head` is the place where the instance begins in its file.
     const { path } = instance.head.block;
@@ -114,6 +126,28 @@ export function topologyOf(written: Cluster, lineIndexes: ReadonlyMap<string, Li
     });
   }
   return toTopologyNode(root, levels.at(-1));
+}
+
+/**
+ * Returns the keys that name a domain on each level, as the answers name it. It is undefined unless the stores are in
+ * several cities or zones that `location-labels` lacks.
+ */
+function keysWithUnlistedSites(cluster: Cluster, { levels, nodes }: Description): string[][] | undefined {
+  const locations = instanceLocations(cluster);
+  const dividesStores = (level: string) => {
+    const values = new Set(
+      cluster.instances
+        .filter(isTiKV)
+        .map((store) => statedValue(store, locations.get(store), level)?.toLowerCase()),
+    );
+    return values.size > 1 && !values.has(undefined);
+  };
+  const drawn = levelKeys(levels, nodesByRole(nodes)).filter(
+    (keys) => levels.includes(keys.at(-1) ?? '') || dividesStores(keys.at(-1) ?? ''),
+  );
+  const names = drawn.map((keys) => keys.at(-1) ?? '');
+  const sites = names.slice(0, rankOf(names[0] ?? '') === 0 ? 2 : 1);
+  return sites.some((level) => !levels.includes(level) && !isWithinZone(level)) ? drawn : undefined;
 }
 
 /** Returns all instances below a node. A drawing numbers them in this order. */
@@ -136,13 +170,16 @@ function containerOf(
   instance: Instance,
   located: InstanceLocation | undefined,
   levels: readonly string[],
+  keysByLevel: readonly (readonly string[])[],
 ): DraftNode {
   const location = located?.location ?? [];
   const firstUnknownIndex = location.indexOf(undefined);
   const depth = firstUnknownIndex < 0 ? location.length : firstUnknownIndex;
   let parent = root;
   for (let levelIndex = 0; levelIndex < depth; levelIndex++) {
-    const path = domainPath(levels, located, levelIndex);
+    const keys = keysByLevel[levelIndex] ?? [];
+    const values = keys.map((key) => location[levels.indexOf(key)] ?? statedValue(instance, located, key));
+    const path = domainPath(keys, located && { ...located, location: values }, keys.length - 1);
     parent = getOrAddChild(parent, 'label', levels[levelIndex] ?? '', location[levelIndex] ?? '', path);
   }
   if (instance.host === undefined)

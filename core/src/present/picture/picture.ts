@@ -7,6 +7,7 @@ import type { Description } from '../../model/description/describe';
 import { hasBucket } from '../../model/results/bucket';
 import type { Picture, PictureCity } from '../../model/results/picture/picture';
 import { instancesIn, type TopologyNode } from '../../model/results/topology';
+import { ignoredLevels } from './ignored';
 import { groupOf, inRow, machineNamer, machinesIn } from './machines';
 import { applicationText, bucketRemark, roundTripRemark, roundTripTexts, zoneRemarks } from './remarks';
 import { rowsOf } from './rows';
@@ -16,24 +17,32 @@ const messages = {
   unscheduled: tr('Pods'),
   cluster: tr('Machines'),
   guessed: tr('A question mark means that the zone is guessed from the subnet.'),
+  someGuessed: tr('The zones of some machines are guessed from their subnets.'),
   unnamed: tr('The three zones are assumed, because the manifest names none.'),
 };
 
 /** The most instances for which a picture names the machines. */
 const maxNamedInstances = 64;
 
+export interface PictureOptions {
+  /** False for a reader who cannot confirm a guessed zone. One note then stands for the question marks. */
+  readonly marksGuesses?: boolean;
+}
+
 /** Returns the picture. Without a description, as for a template, it has only the machines and their places. */
 export function pictureOf(
   topology: TopologyNode,
   described: Description | undefined,
   language: Language,
+  { marksGuesses = true }: PictureOptions = {},
 ): Picture {
   const instances = instancesIn(topology);
   const isDense = instances.length > maxNamedInstances;
   const guessedIds = new Set(described?.nodes.flatMap(({ id, likelyDomains }) => (likelyDomains ? id : [])));
   const isGuessed = ({ id }: { readonly id: string }) => guessedIds.has(id);
   const shortNameOf = isDense ? () => '' : machineNamer(topology, language);
-  const nameOf = (node: TopologyNode) => shortNameOf(node) + (node.instances.some(isGuessed) ? '?' : '');
+  const nameOf = (node: TopologyNode) =>
+    shortNameOf(node) + (marksGuesses && node.instances.some(isGuessed) ? '?' : '');
   const frames = framesOf(topology, described && distanceLabelsOf(described.source.cluster).region).map(
     ({ node, columns }) => ({
       node,
@@ -49,6 +58,8 @@ export function pictureOf(
       described,
       language,
     );
+  const sites = frames.flatMap(({ node, groups }) => [node ?? [], groups.map((group) => group.node)].flat());
+  const ignored = described ? ignoredLevels(sites, described, language) : new Map<string, string>();
   const applicationZone = described?.source.plan?.workload.zone?.value.toLowerCase();
   const cities = frames.map(({ node: city, groups }, index): PictureCity => {
     const level = (['zone', 'region'] as const).find(
@@ -56,6 +67,7 @@ export function pictureOf(
     );
     return {
       node: city,
+      isIgnored: city !== undefined && ignored.has(city.level),
       level,
       remark: described && level ? roundTripRemark(level, described, language) : '',
       link: described && city && index > 0 ? roundTripTexts('region', described, language) : undefined,
@@ -68,6 +80,7 @@ export function pictureOf(
               ? node.name
               : translate(messages[node.kind], language),
           remarks: remarks?.get(node) ?? [],
+          isIgnored: ignored.has(node.level),
           hasApplication: isZoneLevel(node.level) && node.name.toLowerCase() === applicationZone,
           cells: isDense ? [group] : rows.map(({ key }) => inRow(group, key)),
         };
@@ -75,7 +88,7 @@ export function pictureOf(
     };
   });
   const notes = [
-    ...(instances.some(isGuessed) ? [messages.guessed] : []),
+    ...(instances.some(isGuessed) ? [marksGuesses ? messages.guessed : messages.someGuessed] : []),
     ...(described?.hasUnnamedZones ? [messages.unnamed] : []),
   ];
   const hasTidb = instances.some(({ role }) => role === 'tidb');
@@ -86,6 +99,7 @@ export function pictureOf(
     isDense,
     application: described && hasTidb ? applicationText(described, language) : undefined,
     bucket: hasBucket(instances) ? bucketRemark(described, language) : undefined,
+    warnings: [...ignored.values()],
     notes: notes.map((note) => translate(note, language)),
   };
 }

@@ -5,6 +5,7 @@ import type { OpenDocument } from '../documents/document';
 import { answerWhenIdle, lastAnswer } from '../idle-answer';
 import { CancellationTokenSource } from '../protocol-values';
 import { languageOf, type Session } from '../session';
+import { clustersOfDocument, hasVerdict } from '../work/document-clusters';
 
 /** Sends the client a document's kind, finding counts and verdict, unless they are unchanged. */
 export function sendStatus(session: Session, document: OpenDocument): void {
@@ -15,8 +16,10 @@ export function sendStatus(session: Session, document: OpenDocument): void {
   if (kind === 'none' && whyUnrecognised === undefined && !session.statusSent.has(uri)) return;
   const [planPath] = clusters.flatMap((cluster) => analysis.plans.get(cluster)?.path ?? []);
   // This is the last verdict that was computed for the document's first cluster, if there is one.
-  const survival = clusters.length === 0 ? undefined : lastAnswer(document, 'survival', { cluster: 0 });
-  if (survival !== undefined) renewVerdict(session, document);
+  const [first] = clustersOfDocument(analysis, document.path);
+  const isJudged = first !== undefined && hasVerdict(first);
+  const survival = isJudged ? lastAnswer(document, 'survival', { cluster: 0 }) : undefined;
+  if (isJudged && (survival !== undefined || session.client.showsVerdict)) renewVerdict(session, document);
   const status: StatusParams = {
     uri,
     kind,
@@ -24,7 +27,7 @@ export function sendStatus(session: Session, document: OpenDocument): void {
     errors: countBySeverity(findings, 'error'),
     warnings: countBySeverity(findings, 'warning'),
     sentence: survival?.sentence ?? '',
-    ...(survival && { headline: survival.headline }),
+    ...(survival && { headline: survival.headline, summary: survival.summary }),
     clusters: clusters.length,
     stores: clusters.reduce(
       (sum, { instances }) => sum + instances.filter(({ role }) => role === 'tikv').length,

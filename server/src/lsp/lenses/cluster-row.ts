@@ -1,4 +1,5 @@
 /** This module builds the row of lenses above the first line of a cluster: its verdict, its commands and its cost. */
+
 import { translate } from '#core/base';
 import { costLens } from '#core/editor';
 import { type Cluster, isIn } from '#core/input';
@@ -10,6 +11,7 @@ import type { OpenDocument, Reading } from '../documents/document';
 import { messages } from '../messages';
 import { missingPlanKeys } from '../requests/plan-questions';
 import { languageOf, type Session } from '../session';
+import { hasVerdict } from '../work/document-clusters';
 import type { LensText } from './lens-line';
 import type { LensRow } from './lens-rows';
 import type { VerdictSlot } from './verdict-lens';
@@ -74,10 +76,9 @@ export interface VerdictLine {
  */
 export function verdictLines({ clusters, lines }: Reading, path: string): VerdictLine[] {
   const startLines = clusters.flatMap((cluster, index) => {
-    const { fragment, sections, place } = cluster;
+    const { sections, place } = cluster;
     const firstSectionInFile = sections.find(({ key }) => isIn(key, path));
-    if (fragment || firstSectionInFile === undefined || !sections.some(({ role }) => role === 'tikv'))
-      return [];
+    if (firstSectionInFile === undefined || !hasVerdict(cluster)) return [];
     return [
       {
         cluster,

@@ -8,3 +8,8 @@ export function clustersOfDocument(
 ): readonly Cluster[] {
   return clusters.filter((cluster) => isDescribedIn(cluster, path) || plans.get(cluster)?.path === path);
 }
+
+/** Returns true for a whole cluster with TiKV. Only such a cluster gets a verdict in a lens and in the status. */
+export function hasVerdict({ fragment, sections }: Cluster): boolean {
+  return !fragment && sections.some(({ role }) => role === 'tikv');
+}

@@ -1,7 +1,7 @@
 import { surviving } from '#core/answers';
-import { formatIn, type Language } from '#core/base';
+import { formatIn, type Language, sanitizeLine } from '#core/base';
 import { type Analysis, withErrors } from '#core/check';
-import { type Derivation, derivationOf } from '#core/editor';
+import { type Derivation, derivationOf, heldDataTitle } from '#core/editor';
 import { describeCluster, partName, type SurviveResult } from '#core/model';
 import { inlineMarkdown, summaryMarkdown, surviveSummary } from '#core/present';
 import { messages } from '../messages';
@@ -15,9 +15,15 @@ import { type Verdict, type VerdictJobParams, verdict } from './verdict';
 export interface Survival extends Verdict, LensAnswer {
   /** The full verdict sentence of the `survive` command. */
   readonly sentence: string;
+  /** The line for a status bar. */
+  readonly summary: string;
 }
 
-const survivalCache = new LruCache<{ readonly result: SurviveResult; readonly derivation: Derivation }>(8);
+const survivalCache = new LruCache<{
+  readonly result: SurviveResult;
+  readonly derivation: Derivation;
+  readonly holds: string | undefined;
+}>(8);
 
 /**
  * Returns the final verdict, which includes any simulation, and the hover text of its lens. This is slow, so the lens
@@ -32,14 +38,21 @@ export function* survival(
   const overall = yield* verdict(analysis, params, 'simulation');
   if (cluster === undefined || overall === undefined) return undefined;
   const refusal = refusalLensAnswer(cluster, analysis, language);
-  if (refusal !== undefined) return { ...overall, ...refusal };
+  const lineWith = (holds?: string) =>
+    sanitizeLine([`${cluster.name} ${overall.titles[0]}`, holds].filter(Boolean).join(' · '));
+  if (refusal !== undefined) return { ...overall, ...refusal, summary: lineWith() };
   const plan = analysis.plans.get(cluster);
   const computed = yield* survivalCache.getOrCompute(
     answerCacheKey(cluster, plan, { language }),
     function* () {
       const description = describeCluster(cluster, plan);
       const result = yield* surviving(description, { language });
-      return { result, derivation: derivationOf(description, result, language) };
+      yield;
+      return {
+        result,
+        derivation: derivationOf(description, result, language),
+        holds: heldDataTitle(description, language),
+      };
     },
   );
   const result = withErrors({ ...computed.result, path: cluster.path }, cluster, analysis, language);
@@ -52,7 +65,12 @@ export function* survival(
     summaryMarkdown({ ...summary, next: nextSteps }, { language }),
     ...exampleMarkdown(computed.derivation, language),
   ];
-  return { ...overall, sentence: result.verdict, markdown: paragraphs.join('\n\n') };
+  return {
+    ...overall,
+    sentence: result.verdict,
+    summary: lineWith(computed.holds),
+    markdown: paragraphs.join('\n\n'),
+  };
 }
 
 /** Returns a numbered list that explains how the copies are placed, and then what one example failure does to them. */

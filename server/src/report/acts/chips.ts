@@ -26,7 +26,7 @@ const maxChipsInRow = 3;
 export function chipRows(view: View): Record<'shown' | 'folded', Markup | undefined> {
   // The groups are in order of importance: chips that the verdict needs, chips that could change it, and the rest.
   const { needed = [], decisive = [], others = [] }: Partial<RankedChips> = view.chips ?? {};
-  const chipsByImportance = [...needed, ...decisive, ...others];
+  const chipsByImportance = [...needed, ...decisive, ...others].filter(({ label }) => label !== '');
   return {
     shown: chipRow(chipsByImportance.slice(0, maxChipsInRow), view),
     folded: chipRow(chipsByImportance.slice(maxChipsInRow), view),

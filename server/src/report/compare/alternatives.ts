@@ -8,6 +8,7 @@ import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { statusSign } from '../summary';
 import { opensForm } from './edit-form';
+import { withEditsInWords } from './edit-words';
 
 const messages = {
   name: trAs('alternative', 'Name'),
@@ -51,7 +52,12 @@ export function titlesOf(parts: readonly ProposalPart[], language: Language): st
 /** Returns a sentence for each part that does not fit the files. */
 export function misfitsOf(parts: readonly ProposalPart[], language: Language): string[] {
   return parts.flatMap(({ title, problem }) =>
-    problem ? formatIn(language)(messages.misfit, { title, problem }) : [],
+    problem
+      ? formatIn(language)(messages.misfit, {
+          title,
+          problem: withEditsInWords(render(problem, language), language),
+        })
+      : [],
   );
 }
 

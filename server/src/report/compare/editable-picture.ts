@@ -16,7 +16,6 @@ const messages = {
   hint: tr('Select a part to change it, or drag a machine to another zone.'),
   selectHint: tr('Select a part to change it.'),
   add: tr('Add a node in {zone}'),
-  addOne: tr('Add a {name} node in {zone}'),
   isNew: trAs('node', 'new'),
   fill: tr('disk {share} full'),
 };
@@ -74,10 +73,6 @@ export function editablePicture(
       zone && {
         attributes: html` data-place="${zone.place}"`,
         head: html`<button type="button" class="plus" tabindex="-1" aria-label="${format(messages.add, { zone: zone.name })}" ${opensMenu('add', zone.place, view)}>+</button>`,
-        tailOf: ({ key, name }) =>
-          components.some((component) => component === key)
-            ? html`<button type="button" class="one-more" id="${view.id}-add-${key}-${card.domains[0]}" tabindex="-1" aria-label="${format(messages.addOne, { name, zone: zone.name })}" data-edit="add 1 ${key} ${zone.place}">+</button>`
-            : undefined,
       }
     );
   };

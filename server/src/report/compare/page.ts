@@ -10,10 +10,11 @@ import { compareCost, compareTable, compareTroubles } from '#core/present';
 import { version } from '../../version';
 import { html, prose } from '../markup';
 import { wholePage } from '../page';
-import { sentencesOf } from '../sentences';
+import { withoutKeyRemarks, withoutLaterSentences } from '../sentences';
 import { pageStyle } from '../style';
 import { statusSign, verdictHeading } from '../summary';
 import { balanceStyle, balanceTable } from './balance';
+import { titleOfEdit } from './edit-words';
 import { changeSentences } from './remarks';
 import { clusterSvg } from './svg';
 import { optionsTable, withColouredMarks } from './table';
@@ -70,7 +71,12 @@ export interface ComparePageOptions {
 /** Returns the page, with `{{nonce}}` left for `withNonce`. */
 export function comparePage(comparison: Comparison, options: ComparePageOptions): string {
   const { result, today, versions } = comparison;
-  const { language, subtitles = result.options.map(({ edits }) => edits?.join('; ')) } = options;
+  const {
+    language,
+    subtitles = result.options.map(({ edits }) =>
+      edits?.map((edit) => titleOfEdit(edit, options.language) ?? edit).join(' · '),
+    ),
+  } = options;
   const format = formatIn(language);
   const titles = compareTable(result, language)
     .columns.slice(1)
@@ -79,7 +85,7 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
     const brief = briefOf(comparison, index, options);
     if (!one.opened.ok || brief === undefined) return [];
     const base = 'proposal' in one && one.proposal.ok && today.ok ? today.result : undefined;
-    const sheet = sheetOf(one.opened.result, base, language);
+    const sheet = sheetOf(one.opened.result, base, language, { marksGuesses: false });
     return {
       title: titles[index] ?? '',
       currency: result.options[index]?.currency ?? '',
@@ -113,7 +119,9 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
   const workloads = merged(({ workload }) => [workload || format(messages.noWorkload)]).map(
     (text) => html`<p>${prose(text)}</p>`,
   );
-  const assumptions = merged((column) => column.assumptions).map((text) => html`<li>${prose(text)}</li>`);
+  const assumptions = merged((column) => column.assumptions.map(withoutAdvice)).map(
+    (text) => html`<li>${prose(text)}</li>`,
+  );
   // One headline above several options would read as a recommendation, so each gets its own.
   const [first, ...others] = result.options;
   const verdicts =
@@ -146,10 +154,7 @@ function legendOf({ picture, fills }: OptionSheet) {
   return [...(picture.isDense ? [messages.squares] : []), ...(fills.size > 0 ? [messages.bars] : [])];
 }
 
-/** Leaves out the later sentences of a caveat that say what to type. The reader of the page edits no file. */
+/** Leaves out the keys and the later sentences of a caveat that say what to type. The reader of the page edits no file. */
 function withoutAdvice(caveat: string): string {
-  return sentencesOf(caveat)
-    .filter((sentence, index) => index === 0 || !sentence.includes('`'))
-    .join('')
-    .trimEnd();
+  return withoutLaterSentences(withoutKeyRemarks(caveat), (sentence) => sentence.includes('`'));
 }

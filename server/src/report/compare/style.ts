@@ -5,7 +5,7 @@ import { versionStyle } from './version';
 
 /**
  * The styles of the tab *Design*.
- * - `.tool` is a button of the toolbar, `.plus` adds a node to a zone, `.one-more` to a row of it, and `.edit` is the chip of one edit.
+ * - `.tool` is a button of the toolbar, `.plus` adds a node to a zone, and `.edit` is the chip of one edit.
  * - `.new` marks a node that the proposal adds, and `.misfit` an edit that cannot be made.
  * - `.dragged` is the machine under the pointer, and `.target` the zone in which it would land. The script marks the picture
  *   with `.dragging`, because a rule such as `:has(…) *` makes the browser restyle all nodes after each update.
@@ -28,10 +28,8 @@ button.tool:hover { border-color: var(--link); }
 .shape button.remark { min-height: 24px; text-align: inherit; line-height: inherit; text-decoration: underline dotted var(--faint); text-underline-offset: 3px; }
 .shape button.remark:hover { color: var(--link); }
 .shape .client > span:has(button) { padding-block: 0; }
-@container picture (width < 620px) { .one-more, .rows.vacant::before { display: none; } }
-.plus, .one-more { width: 24px; height: 24px; border: 1px solid transparent; border-radius: 4px; color: var(--link); line-height: 1; }
-.plus { float: right; margin-top: 2px; border: 1px dashed var(--edge); }
-:is(.plus, .one-more):hover { border: 1px solid var(--link); }
+.plus { float: right; width: 24px; height: 24px; margin-top: 2px; border: 1px dashed var(--edge); border-radius: 4px; color: var(--link); line-height: 1; }
+.plus:hover { border: 1px solid var(--link); }
 .shape .cards :is(.store, .chip).new { border: 2px dashed var(--green); font-weight: 600; line-height: 20px; }
 .shape [data-movable] { cursor: grab; }
 .shape.dragging, .shape.dragging * { cursor: grabbing; }
@@ -47,6 +45,7 @@ p.misfit { display: flex; gap: 8px; align-items: baseline; margin-top: 8px; font
 .reshape > .acts { position: sticky; bottom: 0; margin: 4px 0 0; padding: 8px 0; background: var(--bg); }
 html:has(.panel.open .reshape) { scroll-padding-bottom: 72px; }
 .reshape > .acts [aria-disabled=true] { display: none; }
+.reshape .notes + details { margin-top: 4px; border: 0; color: var(--faint); }
 .reshape .notes { color: var(--faint); font-size: 12.5px; }
 @container (max-width: 600px) { .reshape [data-part=status] { min-height: 112px; } .options { font-size: 12.5px; } .options :is(th, td) { padding-right: 8px; } }
 @media (forced-colors: active) { .shape .cards :is(.store, .chip).new { border-color: Highlight; } .edit { border-color: CanvasText; } }`;

@@ -9,6 +9,9 @@ import { instanceRoleName, roleName } from '../role-names';
 
 const colours = { text: '#1f2328', faint: '#59636e', line: '#c4cbd3', frame: '#f3f5f7', added: '#1a7f37' };
 
+/** The frame of a zone or a city that PD ignores. */
+const ignoredStroke = html`stroke="#9a6700" stroke-dasharray="4 3"`;
+
 /** The dark and the light colour of each role. */
 const roleColours: Partial<Record<Role, readonly [string, string]>> = {
   tidb: ['#bf8700', '#fdf3e1'],
@@ -41,7 +44,7 @@ interface Band extends Box {
 
 /** Returns the picture as an element of a page. With `isFile`, it has the namespace that a file of its own needs. */
 export function clusterSvg(sheet: OptionSheet, title: string, isFile = false): Markup {
-  const { cities, application, bucket, notes } = sheet.picture;
+  const { cities, application, bucket, warnings, notes } = sheet.picture;
   const bands = bandsOf(cities).map((some) => band(some, sheet));
   const [first, last] = [bands[0], bands.at(-1)];
   const body = stacked(bands, 2 * px.padding);
@@ -59,7 +62,10 @@ export function clusterSvg(sheet: OptionSheet, title: string, isFile = false): M
     const box = pill(`S3 · ${bucket}`, html`rx="${px.zones}" ry="5" fill="${light}" stroke="${dark}"`);
     parts.push(connected(box, last.middles, body.width, 'below'));
   }
-  const all = stacked([stacked(parts), ...notes.map((note) => textBox(note, 'faint', body.width))], px.gap);
+  const all = stacked(
+    [stacked(parts), ...[...warnings, ...notes].map((note) => textBox(note, 'faint', body.width))],
+    px.gap,
+  );
   const { width, height, markup } = framed(all, px.padding, px.padding, html`rx="8" fill="#fff"`);
   return html`<svg${isFile ? html` xmlns="http://www.w3.org/2000/svg"` : undefined} role="img" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="system-ui, sans-serif" font-size="11" fill="${colours.text}"><title>${title}</title>${markup}</svg>`;
 }
@@ -117,7 +123,7 @@ function band(cities: readonly PictureCity[], sheet: OptionSheet): Band {
   const middles: number[] = [];
   let application: number | undefined;
   let x = px.heads;
-  for (const { link, head, zones, columns } of frames) {
+  for (const { link, head, zones, columns, isIgnored: isCityIgnored } of frames) {
     if (link) {
       const lines = link.map(
         (line, index) =>
@@ -130,12 +136,12 @@ function band(cities: readonly PictureCity[], sheet: OptionSheet): Band {
     }
     if (head.height > 0)
       parts.push(
-        html`<rect x="${x}" width="${zones.length * (zoneWidth + padding) + padding}" height="${height}" rx="10" fill="${colours.frame}"/>`,
+        html`<rect x="${x}" width="${zones.length * (zoneWidth + padding) + padding}" height="${height}" rx="10" fill="${colours.frame}"${isCityIgnored ? html` ${ignoredStroke}` : undefined}/>`,
         at(x + 2 * padding, padding / 2, head),
       );
     x += padding;
-    for (const [index, { node, hasApplication }] of zones.entries()) {
-      const look = html`rx="8" fill="#fff" stroke="${colours.line}"${node.kind === 'unplaced' ? html` stroke-dasharray="4 3"` : undefined}`;
+    for (const [index, { node, hasApplication, isIgnored }] of zones.entries()) {
+      const look = html`rx="8" fill="#fff" ${isIgnored ? ignoredStroke : html`stroke="${colours.line}"`}${node.kind === 'unplaced' ? html` stroke-dasharray="4 3"` : undefined}`;
       parts.push(at(x, top, framed(aligned(columns[index] ?? []), padding, padding, look)));
       middles.push(x + zoneWidth / 2);
       if (hasApplication) application ??= middles.at(-1);

@@ -7,12 +7,13 @@ import { formatIn, type Language, render, tr } from '#core/base';
 import type { ProposalPart } from '#core/commands';
 import type { EditChoice, ReshapeChoices } from '#core/generate';
 import type { CompareResult, OptionSheet } from '#core/model';
-import { compareCaveats, compareCost, compareNotes, toValue } from '#core/present';
+import { compareCost, compareNotes } from '#core/present';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
-import { verdictHeading } from '../summary';
+import { collapsedSection, verdictHeading } from '../summary';
 import { type AlternativeRow, alternativeRows, misfitsOf, warningLine } from './alternatives';
 import { opensForm } from './edit-form';
+import { withEditsInWords } from './edit-words';
 import { editablePicture } from './editable-picture';
 import { toolbar } from './menus';
 import { optionsTable, withColouredMarks } from './table';
@@ -27,6 +28,7 @@ const messages = {
   discard: tr('Discard'),
   start: tr('Reshape the cluster here. No file changes until you apply the proposal.'),
   unchanged: tr('No file has changed yet.'),
+  notes: tr('Notes on the edits'),
   takeBack: tr('Take back: {title}'),
 };
 
@@ -87,8 +89,13 @@ export function designParts(
   const { language } = view;
   const format = formatIn(language);
   const hasProposal = result.options.at(-1)?.edits !== undefined;
+  const caveats = result.options.at(-1)?.caveats ?? [];
   const about = hasProposal
-    ? [compareCaveats(result, language), compareCost(result, language), format(messages.unchanged)]
+    ? [
+        ...caveats.map((text) => withEditsInWords(text, language)),
+        compareCost(result, language),
+        format(messages.unchanged),
+      ]
     : [format(messages.start)];
   const isPending = result.options.some((option) => option.isPending);
   const heading = isPending
@@ -108,9 +115,18 @@ export function designParts(
     edits: html`${partChips(parts, language)}${shortened && html`<span hidden data-shortened="${JSON.stringify(shortened)}"></span>`}`,
     alternatives: alternativeRows(alternatives.rows, alternatives.problem, view),
     table: optionsTable(result, language, { subtitles, stepsButton }),
-    notes: html`<ul class="notes">${notes.map((note) => html`<li>${withColouredMarks(toValue(note).text)}</li>`)}</ul>`,
+    notes: noteLists(notes, view),
   };
   return html`${partNames.map((name) => part(name, contents[name], view))}`;
+}
+
+/** Returns the notes below the table. The verdicts of the options stay in view, and the rest is folded. */
+function noteLists(notes: ReturnType<typeof compareNotes>, { id, language }: View): Markup {
+  const listOf = (some: typeof notes) =>
+    html`<ul class="notes">${some.map(({ text }) => html`<li>${withColouredMarks(withEditsInWords(text, language))}</li>`)}</ul>`;
+  const folded = notes.filter(({ status }) => status === undefined);
+  const title = formatIn(language)(messages.notes);
+  return html`${listOf(notes.filter(({ status }) => status))}${folded.length > 0 ? collapsedSection(`${id}-folded-notes`, title, folded.length, listOf(folded)) : undefined}`;
 }
 
 /** Returns a chip for each part of the proposal, which takes it back. An edit that does not fit says why. */

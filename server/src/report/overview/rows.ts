@@ -1,4 +1,4 @@
-/** This module draws the five rows of the overview. Each row has one answer and links to its details. */
+/** This module draws the rows of the overview. Each row has one answer and links to its details. */
 
 import { isAboutAbsentNodes, isEnough, priceAfterOrder } from '#core/answers';
 import {
@@ -49,13 +49,13 @@ const messages = {
   unjudged: tr('Not judged until the files are corrected'),
   carriesUpTo: tr('Takes up to {most}'),
   carriesUpToWithToday: tr('Takes up to {most}. Today: {today}'),
-  noLoad: tr('The plan has no data size and no QPS'),
+  noLoad: tr('No data size and no QPS are given yet'),
   size: tr('Size this cluster…'),
   price: tr('{cost} {currency} a month'),
   once: tr('{cost} {currency} once'),
   priceWithOrder: tr('{price}. With {nodes}: {cost}'),
   more: tr('{more} more {name}'),
-  noPrices: tr('The plan lacks prices'),
+  noPrices: tr('No prices are given yet'),
   prices: tr('Add prices…'),
   item: trAs('line of a bill', 'Item'),
   perMonth: tr('{currency} a month'),
@@ -71,11 +71,12 @@ const recoveryKeys = ['rto', 'rpo', 'restore'];
 export function answerRows(cluster: ClusterReport, outcomes: TabHeadlines, view: View): Markup {
   const { language } = view;
   const { survive, size, objectives = [] } = cluster;
+  // An outage is said once, in the headline.
+  const repeatsOutage = (answer: Headline) =>
+    survive?.down && answer.status !== 'ok' && hasSameCause(answer, cluster.overall);
   const row = (label: Template, tab: keyof TabHeadlines, answer: Headline | Template, action?: Template) => {
     const name = translate(label, language);
-    // An outage is said once, in the headline.
-    const isRepeated =
-      survive?.down && 'status' in answer && answer.status !== 'ok' && hasSameCause(answer, cluster.overall);
+    const isRepeated = 'status' in answer && repeatsOutage(answer);
     const shown = isRepeated ? { ...answer, headline: translate(messages.above, language) } : answer;
     // Only an editor can simulate or try other values, so the link in a saved page does not name the action.
     const isInEditor = view.hrefOf === undefined;
@@ -116,8 +117,11 @@ export function answerRows(cluster: ClusterReport, outcomes: TabHeadlines, view:
   // Returns a row without an answer, with a button that asks the user for the missing values.
   const questionRow = (label: Template, text: Template, button: Template, keys?: readonly string[]) =>
     html`<div class="answer-row">${cells(translate(label, language), text, language)}${actionButton({ kind: 'ask', ...(keys && { keys }) }, translate(button, language), view)}</div>`;
+  const survival = worstOf(outcomes.failures, survivalObjectives);
+  const isSurvivalSaid =
+    repeatsOutage(survival) || (cluster.overall ?? outcomes.failures).headline.includes(survival.headline);
   const rows = [
-    row(messages.survival, 'failures', worstOf(outcomes.failures, survivalObjectives), messages.simulate),
+    isSurvivalSaid ? undefined : row(messages.survival, 'failures', survival, messages.simulate),
     row(messages.recovery, recoveryObjective?.key === 'restore' ? 'capacity' : 'failures', recovery),
     lacksWorkload
       ? questionRow(messages.capacity, holdsAnswer(size), messages.size)

@@ -1,5 +1,5 @@
 /**
- * Draws the *Overview* tab: one headline, five rows of answers, the cluster's drawing, the assumptions and the purchase
+ * Draws the *Overview* tab: one headline, up to five rows of answers, the cluster's drawing, the assumptions and the purchase
  * request.
  */
 
@@ -12,6 +12,7 @@ import { copyButton } from '../command';
 import { tabLink, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
 import { copyRequestLabel, purchaseRequest } from '../purchase-request';
+import { withoutKeyRemarks } from '../sentences';
 import { nextSteps, verdictHeading } from '../summary';
 import { leadOf, type TabHeadlines } from './lead';
 import { answerRows } from './rows';
@@ -47,6 +48,6 @@ export function overviewSection(
           view,
         )
       : copyButton(purchaseRequest(size, language), translate(copyRequestLabel, language), language));
-  return html`<div class="overview">${button && html`<div class="actions">${button}</div>`}${verdictHeading(outcome)}${reason && html`<p class="about">${prose(reason)}</p>`}
+  return html`<div class="overview">${button && html`<div class="actions">${button}</div>`}${verdictHeading(outcome)}${reason && html`<p class="about">${prose(view.hrefOf ? reason : withoutKeyRemarks(reason))}</p>`}
 ${cluster.restart && nextSteps([cluster.restart], { ...view, id: `${view.id}-restart` })}${answerRows(cluster, outcomes, view)}${drawing}${chipRows({ ...view, chips: rankedChips }).shown}${copyRequestButton && !view.isProposal ? html`<p class="acts">${copyRequestButton}</p>` : undefined}</div>`;
 }

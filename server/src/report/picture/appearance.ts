@@ -1,6 +1,6 @@
 /** Defines what a tab adds to the picture of a cluster: the states of the nodes, the fill of the disks, and buttons. */
 
-import type { PictureRow, TopologyInstance, TopologyNode } from '#core/model';
+import type { TopologyInstance, TopologyNode } from '#core/model';
 import type { FailureButtons } from '../choice';
 import type { Markup } from '../markup';
 
@@ -30,7 +30,7 @@ export interface DrawingAppearance {
   readonly showsRealState?: true;
   /** Returns true for an instance that a proposal adds. */
   readonly isNew?: (instance: TopologyInstance) => boolean;
-  /** Returns what a zone gets besides its nodes: attributes, markup beside its name, and markup at the end of a row. */
+  /** Returns what a zone gets besides its nodes: attributes, and markup beside its name. */
   readonly extrasOf?: (zone: TopologyNode) => ZoneExtras | undefined;
   /** Returns the attributes that make a text of the picture a button. */
   readonly buttonOf?: (text: PictureText) => Markup | undefined;
@@ -49,7 +49,6 @@ export interface PictureText {
 export interface ZoneExtras {
   readonly attributes: Markup;
   readonly head: Markup;
-  readonly tailOf: (row: PictureRow) => Markup | undefined;
 }
 
 /** Creates the HTML attributes that make a part clickable. */

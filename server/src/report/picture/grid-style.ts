@@ -64,6 +64,8 @@ ${countRules}
 .trip :first-child { color: var(--fg); }
 .card { flex: 1 1 112px; min-width: 0; padding: 2px clamp(4px, 1cqw, 10px) 4px; border: 1px solid var(--edge); border-radius: 8px; background: var(--bg); }
 .card.unplaced { border: 1px dashed var(--faint); }
+:is(.card, .region).ignored { border: 1px dashed var(--yellow); }
+.cards > p { margin-top: 6px; font-size: 13px; }
 .card > p { line-height: 1.2; }
 :is(.card, .region) > p > small { display: inline-block; }
 .name { display: inline-block; min-width: 24px; min-height: 24px; font-size: 11.5px; line-height: 24px; text-align: left; overflow-wrap: anywhere; }

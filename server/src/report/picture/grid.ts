@@ -13,6 +13,7 @@ import {
   type TopologyInstance,
   type TopologyNode,
 } from '#core/model';
+import { withColouredMarks } from '../compare/table';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
 import { instanceRoleName, roleName } from '../role-names';
@@ -54,7 +55,7 @@ export function drawPicture(
   const client =
     application &&
     html`<div class="client"${applicationTrack}><span>${remarkOf({ kind: 'application' }, application, context)}</span></div>`;
-  return html`<div class="cards ${isDense ? 'many' : 'named'}"${isDense ? undefined : html` data-tracks="${trackCount}" data-rows="${rows.length}"`}><div class="sheet"><div class="heads">${heads}</div>${client}${cities.map((city) => frame(city, context))}${bucket(context)}</div></div>`;
+  return html`<div class="cards ${isDense ? 'many' : 'named'}"${isDense ? undefined : html` data-tracks="${trackCount}" data-rows="${rows.length}"`}><div class="sheet"><div class="heads">${heads}</div>${client}${cities.map((city) => frame(city, context))}${bucket(context)}</div>${picture.warnings.map((text) => html`<p>${withColouredMarks(text)}</p>`)}</div>`;
 }
 
 function remarkOf(about: PictureText, text: string, { buttonOf }: Context): Markup | string {
@@ -62,23 +63,23 @@ function remarkOf(about: PictureText, text: string, { buttonOf }: Context): Mark
   return button ? part(html`class="remark"`, button, text) : text;
 }
 
-function frame({ node, remark, level, link, zones }: PictureCity, context: Context): Markup {
+function frame({ node, remark, level, link, zones, isIgnored }: PictureCity, context: Context): Markup {
   const head =
     node || remark
       ? html`<p>${node && label(node, node.name, context)} <small>${remark && remarkOf({ kind: 'link', subject: level }, remark, context)}</small></p>`
       : undefined;
-  return html`${link && html`<p class="trip">${link.map((line, index) => html`<small>${index > 0 ? line : remarkOf({ kind: 'link', subject: 'region' }, line, context)}</small> `)}</p>`}<div class="region${head && ' framed'}" data-zones="${zones.length}">${head}${zones.map((zone) => card(zone, context))}</div>`;
+  return html`${link && html`<p class="trip">${link.map((line, index) => html`<small>${index > 0 ? line : remarkOf({ kind: 'link', subject: 'region' }, line, context)}</small> `)}</p>`}<div class="region${head && ' framed'}${isIgnored ? ' ignored' : ''}" data-zones="${zones.length}">${head}${zones.map((zone) => card(zone, context))}</div>`;
 }
 
-function card({ node, name, remarks, cells }: PictureZone, context: Context): Markup {
+function card({ node, name, remarks, cells, isIgnored }: PictureZone, context: Context): Markup {
   const { isDense, rows } = context.picture;
-  const { attributes, head, tailOf } = context.extrasOf?.(node) ?? {};
+  const { attributes, head } = context.extrasOf?.(node) ?? {};
   const title = html`<p>${head}${label(node, name, context)} <small>${remarks.map((text, index) => html`${index > 0 ? ' · ' : ''}<span class="unit">${text}</span>`)}</small></p>`;
   const contents = cells.map((cell, index) => {
     const row = isDense ? undefined : rows[index];
-    return html`<div class="rows${tailOf && cell.racks.length + cell.machines.length === 0 ? ' vacant' : ''}"${row?.name && html` data-role="${row.name}"`}>${group(cell, context)}${row && tailOf?.(row)}</div>`;
+    return html`<div class="rows"${row?.name && html` data-role="${row.name}"`}>${group(cell, context)}</div>`;
   });
-  return html`<div class="card${node.kind === 'unplaced' || node.kind === 'unscheduled' ? ' unplaced' : ''}"${attributes}>${title}${contents}</div>`;
+  return html`<div class="card${node.kind === 'unplaced' || node.kind === 'unscheduled' ? ' unplaced' : ''}${isIgnored ? ' ignored' : ''}"${attributes}>${title}${contents}</div>`;
 }
 
 function group({ racks, machines }: MachineGroup, context: Context): Markup {

@@ -15,6 +15,21 @@ describe('language server: status', () => {
     await client.stop();
   });
 
+  for (const name of ['topology.yaml', 'topology.plan.yaml'])
+    it(`has a line for the status bar in ${name}, although no lens is requested`, async () => {
+      const folder = 'file:///clusters/shop/';
+      const files = new Map([
+        [`${folder}topology.yaml`, healthy],
+        [`${folder}topology.plan.yaml`, 'hardware: { tikv: { disk: 2 TB } }\n'],
+      ]);
+      const client = await LanguageClient.ready({ files, initializationOptions: { showsVerdict: true } });
+      client.openAt(folder + name, files.get(folder + name) ?? '');
+      await client.until(() =>
+        client.status.find(({ summary = '' }) => /^shop [✓▲?] .* · Holds [\d.]+ TB on disk$/.test(summary)),
+      );
+      await client.stop();
+    });
+
   it('renews the verdict after an edit, although no lens is requested', async () => {
     const client = await LanguageClient.ready();
     const uri = client.open(healthy);

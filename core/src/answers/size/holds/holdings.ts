@@ -47,8 +47,8 @@ const assumedDiskText = printBytes(advisedShapes.physical.tikv.diskBytes);
 /** Returns the holdings of TiKV, TiDB and TiFlash. A component has none if its load is known. */
 export const holdingsOf = remembered((cluster: Description): Unrendered<Holding>[] => {
   const { demand } = cluster;
-  const { workload, plan, shapes, isTikvAlone } = demand.subject;
-  if (shapes.tikv.count === 0 || unreadForCounts(plan) !== undefined) return [];
+  const { workload, shapes, isTikvAlone } = demand.subject;
+  if (!canTellHoldings(cluster)) return [];
   const holding = (component: 'tikv' | 'tidb', of: Holding['of'], words: HoldingWords | undefined) =>
     words === undefined ? [] : [{ component, of, assumed: assumedTexts(cluster, component), ...words }];
   const server = isTikvAlone ? 'tikv' : 'tidb';
@@ -59,6 +59,16 @@ export const holdingsOf = remembered((cluster: Description): Unrendered<Holding>
     ...tiflashHoldings(cluster),
   ];
 });
+
+/** Returns the shortest title of what TiKV holds, also if the data is known. It is undefined if there is no figure. */
+export function heldDataOf(cluster: Description): HoldingWords['titles'][number] | undefined {
+  const words = canTellHoldings(cluster) ? dataWords(cluster) : undefined;
+  return words?.estimate && words.titles.at(-1);
+}
+
+function canTellHoldings({ demand: { subject } }: Description): boolean {
+  return subject.shapes.tikv.count > 0 && unreadForCounts(subject.plan) === undefined;
+}
 
 /** Prints the space that TiKV's disks may fill, such as `7.1 TB`. It is empty if the disks stay unknown. */
 export function printMostData(cluster: Description): string {

@@ -15,6 +15,8 @@ export interface Picture {
   readonly application: string | undefined;
   /** The text for the S3 bucket. Undefined if the cluster has no Write Nodes. */
   readonly bucket: string | undefined;
+  /** The sentences that explain the zones and cities that PD ignores, each with its mark. */
+  readonly warnings: readonly string[];
   /** The sentences that explain the marks of assumptions. */
   readonly notes: readonly string[];
 }
@@ -34,6 +36,8 @@ export interface PictureRow {
 /** A frame around zones. The zones that are in no city share a frame without a `node`. */
 export interface PictureCity {
   readonly node: TopologyNode | undefined;
+  /** True if PD ignores the city when it places replicas. */
+  readonly isIgnored: boolean;
   /** The round trip between its zones, or an empty text. */
   readonly remark: string;
   /** The level whose round trip that is. */
@@ -48,6 +52,8 @@ export interface PictureZone {
   readonly name: string;
   /** Its copies and leaders, as far as they are known. */
   readonly remarks: readonly string[];
+  /** True if PD ignores the zone when it places replicas. */
+  readonly isIgnored: boolean;
   readonly hasApplication: boolean;
   /** Its machines in each row. */
   readonly cells: readonly MachineGroup[];

@@ -12,7 +12,7 @@ import type { Value } from '../../summary';
 const messages = {
   fullest: tr('The fullest disk is that of {address}, at {share}.'),
   unknown: tr('unknown'),
-  noLoad: tr('the plan lacks the QPS or the cores'),
+  noLoad: tr('the QPS or the cores are not given'),
   used: tr('{resource} {share}'),
   loadOf: tr('{scope}, was {share}'),
 };

@@ -6,6 +6,7 @@ import { answeringForm, type FormRequest } from '#core/commands';
 import type { Wanted } from '#core/generate';
 import type { EditFormAnswer } from '../../../protocol/edit-form';
 import { drawEditForm } from '../../../report/compare/edit-form';
+import { withEditsInWords } from '../../../report/compare/edit-words';
 import type { JobParams } from '../job-params';
 import { trialOf } from '../what-if';
 
@@ -30,7 +31,7 @@ export function* editForm(
   const { problem, doubts, ...rest } = answer;
   return {
     ...rest,
-    problem: render(problem, language),
+    problem: withEditsInWords(render(problem, language), language),
     ...(doubts && { doubts: doubts.map(({ field, text }) => ({ field, text: render(text, language) })) }),
   };
 }
