@@ -75,7 +75,7 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
       await workbench.goTo(2, 1);
       await workbench.type('unknown: 1 ');
       await workbench.save();
-      await workbench.webview().getByText('tiup/unknown-field').first().waitFor({ state: 'attached' });
+      await workbench.lenses(/Simulated.*2\serrors/);
       await page.locator('.view-line', { hasText: /#\stop/ }).waitFor();
       await workbench.runCommand('Regionwise: Clear Simulation');
       assert.doesNotMatch((await workbench.offeredCommands('Simulat')).join(), /Clear Simulation/);

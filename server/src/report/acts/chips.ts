@@ -79,3 +79,17 @@ export function askStepButton(keys: readonly string[], view: View): Markup | und
         view,
       );
 }
+
+/**
+ * Returns a button for the values that the verdict lacks and that no chip shows, such as the size of the disks. There
+ * is none if the next step already asks for one of them with `stepKeys`.
+ */
+export function missingValuesRow(stepKeys: readonly string[], view: View): Markup | undefined {
+  const missing = view.chips?.needed.filter(({ label }) => label === '') ?? [];
+  if (missing.some(({ settles }) => settles.some((key) => stepKeys.includes(key)))) return undefined;
+  const button = askStepButton(
+    missing.map(({ key }) => key),
+    view,
+  );
+  return button && html`<p class="acts">${button}</p>`;
+}

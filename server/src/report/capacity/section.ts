@@ -7,7 +7,7 @@ import { tr, translate } from '#core/base';
 import { filesHeadline } from '#core/commands';
 import type { ClusterReport, SizeResult } from '#core/model';
 import { sizeSummary } from '#core/present';
-import { chipRows } from '../acts/chips';
+import { chipRows, missingValuesRow } from '../acts/chips';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
 import { collapsedSection, collapsedSections, nextSteps, tableBlock, valueMarkup } from '../summary';
@@ -37,5 +37,5 @@ export function capacitySection(
     view,
   )}`;
   return html`<div class="capacity">${capacityFrame(filesHeadline({ size, noSpare: noSpareStoreWarning }, language), size, view)}
-${status === 'unknown' ? chips : undefined}${status === 'ok' ? undefined : html`<div class="files-steps">${steps}</div>`}${collapsedSection(`${view.id}-caveats`, translate(messages.caveats, language), undefined, caveats)}</div>`;
+${status === 'unknown' ? [missingValuesRow(next[0]?.keys ?? [], view), chips] : undefined}${status === 'ok' ? undefined : html`<div class="files-steps">${steps}</div>`}${collapsedSection(`${view.id}-caveats`, translate(messages.caveats, language), undefined, caveats)}</div>`;
 }
