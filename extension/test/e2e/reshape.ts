@@ -63,7 +63,10 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
       await workbench.screenshot('reshape-1-today');
       await button('Increase: Replicas').click();
       await row('Replicas', /35/);
-      await tab().getByText('isolation-level is lowered to host').waitFor();
+      await workbench.clickUntil(
+        tab().locator('details:not([open]) > summary', { hasText: 'Notes on the edits' }),
+        tab().getByText('isolation-level is lowered to host'),
+      );
       await button('Take back: Replicas: 5').click();
       await choose(button('More ▾'), 'Divide each zone into 3 racks');
       await row('One rack fails', /✓/);

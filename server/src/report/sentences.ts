@@ -37,3 +37,8 @@ export function withoutLaterSentences(text: string, isUnwanted: (sentence: strin
 export function withoutKeyRemarks(text: string): string {
   return text.replace(/ ?[(（]`[^()（）]*`[)）]/g, '');
 }
+
+/** Leaves out the keys and the later sentences that say what to type, for a reader who edits no file by hand. */
+export function withoutAdvice(text: string): string {
+  return withoutLaterSentences(withoutKeyRemarks(text), (sentence) => sentence.includes('`'));
+}

@@ -29,6 +29,11 @@ describe('the chips and the buttons of a report', () => {
     assert.doesNotMatch(known, /Estimate the outage/);
   });
 
+  it('stand for the keys below the table of memory sizes', () => {
+    const text = textOf(reportPage(reportData(topologyText(3, 1), { plan })));
+    assert.match(text, /128 GiB[^.]*The reads of the busiest store are estimated\. (?!observed)/);
+  });
+
   it('are text in a saved page', () => {
     const data = reportData(topology);
     assert.match(reportPage(data), /data-act=[^>]*>[^<]*ssh_port/);

@@ -5,6 +5,7 @@ import type { SizeResult } from '#core/model';
 import { hasEstimatedReads, hitRateKey, memorySizesSections } from '#core/present';
 import { actionButton, type View } from '../links';
 import { html, type Markup } from '../markup';
+import { withoutAdvice } from '../sentences';
 import { reasonBlocks } from '../summary';
 
 const enterHitRate = tr('Enter the hit rate from Grafana');
@@ -16,5 +17,12 @@ export function memorySizesBlock(size: SizeResult, view: View): Markup | undefin
   const button = hasEstimatedReads(size)
     ? actionButton({ kind: 'ask', keys: [hitRateKey] }, translate(enterHitRate, view.language), view)
     : undefined;
-  return html`<div class="memory-sizes">${reasonBlocks(sections, view)}${button && html`<p class="acts">${button}</p>`}</div>`;
+  // In an editor, buttons ask for the values, so the notes need not name their keys.
+  const shown = view.hrefOf
+    ? sections
+    : sections.map(({ items = [], ...section }) => ({
+        ...section,
+        items: items.map((item) => (typeof item === 'string' ? withoutAdvice(item) : item)),
+      }));
+  return html`<div class="memory-sizes">${reasonBlocks(shown, view)}${button && html`<p class="acts">${button}</p>`}</div>`;
 }

@@ -10,7 +10,7 @@ import { compareCost, compareTable, compareTroubles } from '#core/present';
 import { version } from '../../version';
 import { html, prose } from '../markup';
 import { wholePage } from '../page';
-import { withoutKeyRemarks, withoutLaterSentences } from '../sentences';
+import { withoutAdvice } from '../sentences';
 import { pageStyle } from '../style';
 import { statusSign, verdictHeading } from '../summary';
 import { balanceStyle, balanceTable } from './balance';
@@ -152,9 +152,4 @@ ${assumptions.length > 0 ? html`<h2>${format(messages.assumptions)}</h2><ul clas
 /** Explains only what a picture has. The colours matter only where no row names the roles. */
 function legendOf({ picture, fills }: OptionSheet) {
   return [...(picture.isDense ? [messages.squares] : []), ...(fills.size > 0 ? [messages.bars] : [])];
-}
-
-/** Leaves out the keys and the later sentences of a caveat that say what to type. The reader of the page edits no file. */
-function withoutAdvice(caveat: string): string {
-  return withoutLaterSentences(withoutKeyRemarks(caveat), (sentence) => sentence.includes('`'));
 }
