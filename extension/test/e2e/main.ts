@@ -13,6 +13,7 @@ import { changes } from './changes';
 import { closedFiles } from './closed-files';
 import { clusterView } from './cluster-view';
 import { design } from './design';
+import { editHint } from './edit-hint';
 import { startEditor } from './editor';
 import { firstMinute } from './first-minute';
 import { following } from './following';
@@ -46,6 +47,7 @@ const walks = {
   changes,
   lenses,
   bare,
+  editHint,
   whatIf,
   purchases,
   reshape,
@@ -69,6 +71,7 @@ const usualWalks = [
   following,
   lenses,
   bare,
+  editHint,
   closedFiles,
   design,
   purchases,

@@ -191,17 +191,11 @@ function room(today: OptionFigures, option: OptionFigures): Weighed | undefined 
   // A cluster may hold nothing at all, which `movement` would take for an unknown figure.
   const moved = movement(today.holds.data.mid || 1, option.holds.data.mid || 1);
   if (moved === undefined) return undefined;
-  // Another compression changes the data, but not its space.
+  const unit = { family: today.byteFamily ?? 'decimal', inMysql: today.replicas !== option.replicas };
+  // The estimate of the data also moves with the compression and the Raft logs, while the space on disk stays the same.
   const spaceRatio = (option.holds.usedBytes || 1) / (today.holds.usedBytes || 1);
-  const showsOnDisk = (moved.rises ? spaceRatio : 1 / spaceRatio) > Math.sqrt(moved.ratio);
-  const unit = {
-    family: today.byteFamily ?? 'decimal',
-    inMysql: today.replicas !== option.replicas || !showsOnDisk,
-  };
+  if (!unit.inMysql && (moved.rises ? spaceRatio : 1 / spaceRatio) < 1 + least.share / 2) return undefined;
   const args = { room: roomText(option.holds, unit), before: roomFigure(today.holds, unit) };
-  // The same disks can seem to differ if the two plans state their data in different measures.
-  if (unit.inMysql && !movement(today.holds.innodbSize?.mid || 1, option.holds.innodbSize?.mid || 1))
-    return undefined;
   return { what: 'capacity', isGain: moved.rises, ratio: moved.ratio, template: messages.holds, args };
 }
 

@@ -51,6 +51,7 @@ describe('the effect of an edit', () => {
     [{ disk: 2100 }, undefined],
     [{ stores: 10 }, 'holds no more data'],
     [{ stores: 12 }, 'holds 14.2 TB on disk instead of 9.4 TB · ▲ costs 20 % more'],
+    [{ plan: 'formulas: { compression_ratio: 0.2 }' }, undefined],
     [{ price: 0.5 }, 'costs 50 % less'],
     [
       { labels: 'host' },

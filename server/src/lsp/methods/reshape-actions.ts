@@ -7,6 +7,7 @@ import { editsAt } from '#core/generate';
 import { clusterId, isIn } from '#core/input';
 import { unanswerable } from '#core/workspace';
 import { askEditCommand, type EditQuestion } from '../../protocol/report-action';
+import { withEditsInWords } from '../../report/compare/edit-words';
 import { toRange } from '../convert';
 import { fileHasSyntaxError, type OpenDocument } from '../documents/document';
 import { languageOf, type Session } from '../session';
@@ -71,7 +72,10 @@ export async function editsAtLine(
       const title = render(choice.title, language);
       const offered = { cluster: params.cluster, edit, title };
       const problem = problems[params.edits.indexOf(edit)];
-      if (asks === undefined) return problem === undefined ? [] : [{ ...offered, problem }];
+      if (asks === undefined)
+        return problem === undefined
+          ? []
+          : [{ ...offered, problem: problem && withEditsInWords(problem, language) }];
       const flags = edit
         .split('\n')
         .map((one) => `--edit '${one}'`)
