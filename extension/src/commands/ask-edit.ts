@@ -4,23 +4,31 @@ import { type ActionHost, Actions } from '../../webview/acts/actions';
 
 /** Asks for the values of an edit of the cluster, tries it while the user types, and then makes it. */
 export async function askEdit(host: ActionHost, question: EditQuestion): Promise<void> {
-  const { uri, cluster, title, prompt, before, example, after } = question;
+  const { uri, cluster, title, prompt, before, example, after, pairs = [] } = question;
   const paramsOf = (kind: 'steps' | 'what-if', text: string): ReportActionParams => ({
     uri,
     cluster,
     action: { kind, wanted: { edits: before + text.trim() + after } },
   });
-  const answer = await window.showInputBox({
-    title,
-    prompt,
-    placeHolder: example,
-    // Pairs are easier to change than to type. A mere name is never filled in, because only the user knows it.
-    value: example.includes('=') ? example : '',
-    ignoreFocusOut: true,
-    validateInput: async (text) => {
-      const tried = text.trim() === '' ? undefined : await host.request(paramsOf('steps', text));
-      return tried && 'message' in tried ? tried.message : undefined;
-    },
-  });
-  if (answer?.trim()) await new Actions(host).carryOut(paramsOf('what-if', answer));
+  const steps = pairs.length > 0 ? pairs : [{ key: '', prompt, example }];
+  let typed = '';
+  for (const [index, step] of steps.entries()) {
+    const withAnswer = (text: string) =>
+      text.trim() === '' ? typed : `${typed} ${step.key ? `${step.key}=${text.replace(/\s/g, '')}` : text}`;
+    const answer = await window.showInputBox({
+      title: steps.length > 1 ? `${title} (${index + 1}/${steps.length})` : title,
+      prompt: step.prompt,
+      placeHolder: step.example,
+      ignoreFocusOut: true,
+      validateInput: async (text) => {
+        // An edit can only be tried with all its values.
+        const isWhole = index === steps.length - 1 && withAnswer(text) !== '';
+        const tried = isWhole ? await host.request(paramsOf('steps', withAnswer(text))) : undefined;
+        return tried && 'message' in tried ? tried.message : undefined;
+      },
+    });
+    if (answer === undefined) return;
+    typed = withAnswer(answer);
+  }
+  if (typed !== '') await new Actions(host).carryOut(paramsOf('what-if', typed));
 }

@@ -89,7 +89,10 @@ export const askEditCommand = '_regionwise.askEdit';
 /** The user types a text like `example`. Between `before` and `after`, it gives the `edits` of a `what-if` action. */
 export type EditQuestion = Readonly<
   Record<'uri' | 'cluster' | 'title' | 'prompt' | 'before' | 'example' | 'after', string>
->;
+> & {
+  /** If the text consists of `KEY=VALUE` pairs: the question for each value. An empty answer leaves its pair out. */
+  readonly pairs?: readonly Readonly<Record<'key' | 'prompt' | 'example', string>>[];
+};
 
 /** A page for the client to save. `name` is a suggestion for its file. */
 export interface SavedPage {

@@ -1,6 +1,7 @@
 /** Lists the edits that *Refactor* offers at a line of a topology. */
 
 import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
+import { paragraph } from '../../base/messages/punctuation';
 import type { Place } from '../../base/text/tree/node';
 import type { Instance, Role } from '../../input/cluster/cluster';
 import { isWithinZone } from '../../input/cluster/level-names';
@@ -46,11 +47,21 @@ const prompts = {
   places: tr(
     'In which {level:term} are the machines today? Several names are dealt out in the order of the file.',
   ),
-  hardware: tr('Type what changes. The rest stays as it is.'),
+  hardware: tr('Leave it empty to keep the present value.'),
   count: tr('Type how many.'),
   name: tr('Type the new name.'),
   far: tr('Type the name of the far site. It may be a new one.'),
-  s3: tr('Type the bucket and the endpoint. write=N and compute=N may follow.'),
+  s3: tr('TiFlash keeps its data there.'),
+};
+
+/** The question for each value that an edit takes as `KEY=VALUE`. */
+const pairPrompts: Readonly<Record<string, Template>> = {
+  count: tr('How many new machines?'),
+  cpu: tr('How many cores does a new machine have?'),
+  memory: tr('How much memory does a new machine have?'),
+  disk: tr('How large is the disk of a new machine?'),
+  bucket: tr('What is the name of the bucket?'),
+  endpoint: tr('What is the endpoint of S3?'),
 };
 
 /** A choice at a line. If it `asks`, its `edit` has example values, and may be several edits on lines of their own. */
@@ -61,6 +72,8 @@ export interface LineChoice extends EditChoice {
     readonly before: string;
     readonly example: string;
     readonly after: string;
+    /** The values of `example` one by one, if it consists of pairs. The user then need not type their keys. */
+    readonly pairs: readonly { readonly key: string; readonly prompt: Message; readonly example: string }[];
   };
 }
 
@@ -70,10 +83,16 @@ function asking(
   [before = '', example = '', after = '']: readonly string[],
   args: Arguments = {},
 ): LineChoice {
+  const pairs = [...example.matchAll(/(\w+)=(\S+)/g)].flatMap(([, key = '', value = '']) => {
+    const question = pairPrompts[key];
+    return question
+      ? { key, prompt: paragraph([message(question), message(prompt, args)]), example: value }
+      : [];
+  });
   return {
     edit: before + example + after,
     title: message(title, args),
-    asks: { prompt: message(prompt, args), before, example, after },
+    asks: { prompt: message(prompt, args), before, example, after, pairs },
   };
 }
 

@@ -88,6 +88,7 @@ export async function editsAtLine(
         cluster: params.cluster,
         title,
         prompt: render(asks.prompt, language),
+        pairs: asks.pairs.map((pair) => ({ ...pair, prompt: render(pair.prompt, language) })),
       };
       return [
         { ...offered, problem: null, command: { title, command: askEditCommand, arguments: [question] } },
