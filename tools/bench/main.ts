@@ -24,7 +24,7 @@ import { measureLiveImport } from './live-import';
 import { measurePlacement } from './placement';
 import { measureRaft } from './raft';
 import { measureReshape } from './reshape';
-import { measureRival } from './rival';
+import { measureRival } from './rival/rival';
 import { measureReturns, measureScenarios, measureWarmFailures, measureZoneFailure } from './simulation';
 import { measureLenses } from './sizing';
 import { measureSliders } from './sliders';

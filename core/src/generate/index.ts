@@ -38,15 +38,15 @@ export { planDraft } from './plan/draft';
 export type { AnswerField } from './plan/field';
 export type { PlanFlags } from './plan/flags';
 export { answerForm } from './plan/form';
+export { editTitle, parseEdit, startsLikeEdit } from './reshape/cluster-edit';
 export {
   type EditChoice,
   machinesToPlace,
   nextChoices,
   type ReshapeChoices,
   reshapeChoices,
-} from './reshape/choices';
-export { editTitle, parseEdit, startsLikeEdit } from './reshape/cluster-edit';
-export { editsAt } from './reshape/line-choices';
+} from './reshape/menu/choices';
+export { editsAt } from './reshape/menu/line-choices';
 export {
   nodeKeys,
   type Wanted,

@@ -12,7 +12,7 @@ import {
   lossKindOf,
   tikvBytesOf,
   type WeighedLoss,
-} from '../../model/capacity/bounding-losses';
+} from '../../model/capacity/losses/bounding-losses';
 import { fleetWithOtherBytes } from '../../model/capacity/other-bytes';
 import type { Description } from '../../model/description/describe';
 import { type FailureDomain, memberRoles } from '../../model/description/failures/levels';

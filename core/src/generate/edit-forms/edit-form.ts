@@ -7,7 +7,7 @@ import { type Message, message, verbatim } from '../../base/messages/message';
 import type { Result } from '../../base/result';
 import type { Proposal } from '../../workspace/proposal/proposal';
 import { isValidLabelValue, refuseName } from '../plan/zones';
-import type { EditChoice } from '../reshape/choices';
+import type { EditChoice } from '../reshape/menu/choices';
 
 export interface EditForm {
   readonly title: Message;

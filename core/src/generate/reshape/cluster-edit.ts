@@ -7,6 +7,7 @@ import type { Component } from '../../model/results/resource';
 import { componentNames, scopeName } from '../../model/sizing/components';
 import { layoutNames, namedLayouts } from '../new/named-layouts';
 import { type LayoutEdit, parseLayout } from './layout';
+import { assignmentTitle, hardwareTitle } from './menu/value-titles';
 import { hardwareKeys, hardwareText } from './new-hardware';
 import {
   countOf,
@@ -21,7 +22,6 @@ import { type PlaceEdit, parsePlace } from './place';
 import { parseRename, type RenameEdit } from './rename';
 import { parseReplace, type ReplaceEdit } from './replace';
 import { parseTiflashS3, type TiflashS3Edit } from './tiflash-s3';
-import { assignmentTitle, hardwareTitle } from './value-titles';
 
 /** `place` is a location such as `zone=z1`, and `domain` is a failure domain as `--fail` names it. */
 export type ClusterEdit =

@@ -60,18 +60,26 @@ export function balancedBytes(
 const setsOf = remembered((stores: readonly StoreWithCopies[], lowSpaceRatio: string) => {
   if (curveCache.size > maxCachedCurves) curveCache.clear();
   const ratio = Number(lowSpaceRatio);
-  const tikv = stores.flatMap((store, index) =>
-    store.process.component === 'tikv'
-      ? { store, index, held: store.held, count: store.group.count, curve: scoreCurveOf(store, ratio) }
-      : [],
-  );
+  const tikv = stores.flatMap((store, index) => {
+    const { component, diskWeight } = store.process;
+    return component === 'tikv'
+      ? {
+          store,
+          index,
+          diskWeight,
+          held: store.held,
+          count: store.group.count,
+          curve: scoreCurveOf(store, ratio),
+        }
+      : [];
+  });
   const sets = groupBy(
     tikv,
     ({ store: { process: one }, held }) =>
       `${one.rules} ${Math.round(Math.log(held / one.diskWeight) / sameRatio)}`,
   );
   return [...sets.values()]
-    .filter((set) => set.some(({ store }) => store.process.diskWeight !== set[0].store.process.diskWeight))
+    .filter((set) => set.some(({ diskWeight }) => diskWeight !== set[0].diskWeight))
     .map((set) => ({
       first: set[0],
       copies: sum(set.map(({ count, held }) => count * held)),

@@ -7,14 +7,14 @@ import { cached, groupBy } from '../../base/collections/maps';
 import { sum } from '../../base/collections/sum';
 import { domainNameOfProcess } from '../../input/cluster/location';
 import { isAssumedDomain } from './assumed-domains';
+import { type Fleet, type Group, type Process, pathOf, processesOf, subgroupOf } from './fleet';
 import {
   boundingLosses,
   isWorthBounding,
   lossKindOf,
   tikvBytesOf,
   type WeighedLoss,
-} from './bounding-losses';
-import { type Fleet, type Group, type Process, pathOf, processesOf, subgroupOf } from './fleet';
+} from './losses/bounding-losses';
 import { domainPath, matchesLocation } from './tolerance';
 
 export interface SingleFailure {

@@ -4,9 +4,9 @@ import type { Analysis } from '#core/check';
 import { type EditEffect, editEffect } from '#core/commands';
 import { clusterId } from '#core/input';
 import { type InputFile, type OpenedCluster, openWorkspace, unanswerable } from '#core/workspace';
-import { fileHasSyntaxError } from '../documents/document';
-import { clustersOfDocument } from './document-clusters';
-import type { JobParams } from './job-params';
+import { fileHasSyntaxError } from '../../documents/document';
+import { clustersOfDocument } from '../document-clusters';
+import type { JobParams } from '../job-params';
 
 export interface EditHintParams extends JobParams {
   /** The files other than the document. They are the same on both sides, so the hint is about the document alone. */

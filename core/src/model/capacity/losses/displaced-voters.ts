@@ -1,10 +1,10 @@
 /** Finds a domain whose stores are all taken by learners, so that the voters crowd into the other domains. */
 
-import { groupBy } from '../../base/collections/maps';
-import { sum } from '../../base/collections/sum';
-import { type CopyRule, placesTikvLearners } from './copy-rules';
-import { type Fleet, type Group, storesMatching } from './fleet';
-import { domainPath } from './tolerance';
+import { groupBy } from '../../../base/collections/maps';
+import { sum } from '../../../base/collections/sum';
+import { type CopyRule, placesTikvLearners } from '../copy-rules';
+import { type Fleet, type Group, storesMatching } from '../fleet';
+import { domainPath } from '../tolerance';
 
 /**
  * Returns true if learners leave their domain too few stores for the voters that it must hold, so that the loss of another

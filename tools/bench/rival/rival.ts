@@ -3,12 +3,12 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { LanguageClient } from '../../server/test/lsp/language-client';
-import type { Figure } from './figures';
-import type { BenchFiles } from './files';
-import { firstSeen, keyPlace, lookMs, residentMiB, says } from './language-server';
-import { topologySchema } from './rival-schema';
-import { planted, typed } from './topologies';
+import { LanguageClient } from '../../../server/test/lsp/language-client';
+import type { Figure } from '../figures';
+import type { BenchFiles } from '../files';
+import { firstSeen, keyPlace, lookMs, residentMiB, says } from '../language-server';
+import { planted, typed } from '../topologies';
+import { topologySchema } from './schema';
 
 const opens = 3;
 const keys = 20;

@@ -1,21 +1,21 @@
 /** Lists the edits that an editor offers for a cluster as a whole. */
 
-import { groupBy } from '../../base/collections/maps';
-import { type Message, message, tr } from '../../base/messages/message';
-import { isZoneLevel, levelNamed } from '../../input/cluster/level-names';
-import { isStandIn } from '../../input/cluster/stand-ins';
-import { voterCount } from '../../model/description/classes';
-import { type Description, describeCluster } from '../../model/description/describe';
-import { domainOf } from '../../model/description/nodes';
-import type { Component } from '../../model/results/resource';
-import { componentNames, instancesOf } from '../../model/sizing/components';
-import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
-import { type LayoutName, layoutNames } from '../new/named-layouts';
-import { settlingEdits } from './caveats';
-import { editTitle, parseEdit } from './cluster-edit';
-import { leaderPlacesOf } from './leader-rules';
-import { columnLevelOf, locationOf, machinesOf, newDomainName, placeLevelsOf, storesOf } from './locations';
-import { kindRefusal } from './reshape';
+import { groupBy } from '../../../base/collections/maps';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { isZoneLevel, levelNamed } from '../../../input/cluster/level-names';
+import { isStandIn } from '../../../input/cluster/stand-ins';
+import { voterCount } from '../../../model/description/classes';
+import { type Description, describeCluster } from '../../../model/description/describe';
+import { domainOf } from '../../../model/description/nodes';
+import type { Component } from '../../../model/results/resource';
+import { componentNames, instancesOf } from '../../../model/sizing/components';
+import type { OpenedCluster, Proposal } from '../../../workspace/proposal/proposal';
+import { type LayoutName, layoutNames } from '../../new/named-layouts';
+import { settlingEdits } from '../caveats';
+import { editTitle, parseEdit } from '../cluster-edit';
+import { leaderPlacesOf } from '../leader-rules';
+import { columnLevelOf, locationOf, machinesOf, newDomainName, placeLevelsOf, storesOf } from '../locations';
+import { kindRefusal } from '../reshape';
 
 const titles = {
   racks: tr('Divide each zone into {count} racks'),

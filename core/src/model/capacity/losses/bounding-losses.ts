@@ -3,12 +3,12 @@
  * are of one *kind*. The more disk space a loss takes, the *heavier* it is, and the more each remaining store must hold.
  */
 
-import { cached, groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/collections/remembered';
-import { sum } from '../../base/collections/sum';
-import { type Fleet, type Group, type Process, pathOf, uniqueLabelValue } from './fleet';
-import { storesIn } from './shares';
-import { matchesLocation } from './tolerance';
+import { cached, groupBy } from '../../../base/collections/maps';
+import { remembered } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
+import { type Fleet, type Group, type Process, pathOf, uniqueLabelValue } from '../fleet';
+import { storesIn } from '../shares';
+import { matchesLocation } from '../tolerance';
 
 export interface WeighedLoss {
   /** The machines or domains that fail. Only their identity matters. */

@@ -1,21 +1,21 @@
 /** Lists the edits that *Refactor* offers at a line of a topology. */
 
-import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
-import { paragraph } from '../../base/messages/punctuation';
-import type { Place } from '../../base/text/tree/node';
-import type { Instance, Role } from '../../input/cluster/cluster';
-import { isWithinZone } from '../../input/cluster/level-names';
-import { domainNameOfProcess } from '../../input/cluster/location';
-import { isStandIn } from '../../input/cluster/stand-ins';
-import { type Description, describeCluster } from '../../model/description/describe';
-import { domainOf, type Node } from '../../model/description/nodes';
-import { componentNames, componentOf, instancesOf, machineOf } from '../../model/sizing/components';
-import type { OpenedCluster } from '../../workspace/proposal/proposal';
-import { namedLayouts } from '../new/named-layouts';
+import { type Arguments, type Message, message, type Template, tr } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
+import type { Place } from '../../../base/text/tree/node';
+import type { Instance, Role } from '../../../input/cluster/cluster';
+import { isWithinZone } from '../../../input/cluster/level-names';
+import { domainNameOfProcess } from '../../../input/cluster/location';
+import { isStandIn } from '../../../input/cluster/stand-ins';
+import { type Description, describeCluster } from '../../../model/description/describe';
+import { domainOf, type Node } from '../../../model/description/nodes';
+import { componentNames, componentOf, instancesOf, machineOf } from '../../../model/sizing/components';
+import type { OpenedCluster } from '../../../workspace/proposal/proposal';
+import { namedLayouts } from '../../new/named-layouts';
+import { storesHaveNoSite } from '../layouts/site-levels';
+import { leaderPlacesOf } from '../leader-rules';
+import { columnLevelOf, locationOf, nodesIn, placeLevelsOf } from '../locations';
 import { type EditChoice, type ReshapeChoices, reshapeChoices, takes } from './choices';
-import { storesHaveNoSite } from './layouts/site-levels';
-import { leaderPlacesOf } from './leader-rules';
-import { columnLevelOf, locationOf, nodesIn, placeLevelsOf } from './locations';
 
 const titles = {
   replicas: tr('Keep {count} replicas'),

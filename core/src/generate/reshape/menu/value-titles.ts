@@ -1,8 +1,8 @@
 /** Puts the values of an edit into words, so that its title shows no key of the plan file. */
 
-import { type Message, message, type Template, tr, verbatim } from '../../base/messages/message';
-import { levelWord } from '../../model/results/names';
-import { scopeName } from '../../model/sizing/components';
+import { type Message, message, type Template, tr, verbatim } from '../../../base/messages/message';
+import { levelWord } from '../../../model/results/names';
+import { scopeName } from '../../../model/sizing/components';
 
 const hardwareTitles: Readonly<Record<string, Template>> = {
   cpu: tr('{value} cores'),
