@@ -14,7 +14,7 @@ const messages = {
   noHot: tr('{name} does not run: nothing spreads hot Regions.'),
   paused: tr('{name} is paused: it moves nothing until the pause ends.'),
   evicts: tr('{store} has no leaders: {name} takes them away, and keeps others from coming.'),
-  grants: tr('{store} keeps its leaders: {name} gathers them there, and no other scheduler takes them away.'),
+  grants: tr('{name} moves leaders to {store}, and balance-leader-scheduler keeps moving them away again.'),
 };
 
 /** The schedulers without which nothing is balanced. PD's other default schedulers act only on slow stores. */

@@ -15,6 +15,7 @@ import { mismatchOf } from '../../engines/placement/label-mismatch';
 import type { Rule } from '../../engines/placement/model/rule';
 import type { Store } from '../../engines/placement/model/store';
 import type { RegionIndex } from '../../engines/placement/schedulers/region-index';
+import { isForTiflash } from '../../model/description/classes';
 import { dependsOnUnknownRules, factSources } from '../../model/description/facts';
 import type { DescribedStore } from '../../model/description/stores';
 import type {
@@ -50,7 +51,7 @@ const messages = {
   ),
   butNoLeader: tr('{text}, but no leader: {why}.'),
   gathers: tr(
-    '{text}. It keeps all its leaders: grant-leader-scheduler gathers them there, and no other scheduler takes them away.',
+    '{text}. grant-leader-scheduler moves leaders there, and balance-leader-scheduler keeps moving them away again.',
   ),
   leadersToo: tr('{text}. It takes leaders.'),
   noLeadersToo: tr('{text}. It takes no leader either: {why}.'),
@@ -122,6 +123,8 @@ export function whyStore(
     mayMatchUnknownRule && hasNoRefusal
       ? message(messages.unknownRules, { store: why.address, command: factSources.rules })
       : verdictSentence(explainer, why, isTikv);
+  const isIdleTiflash =
+    !isTikv && !rules?.rules.some(isForTiflash) && peerRefusals.every(({ code }) => code === 'no-rule');
   const mentionsObstacle = hasNoRefusal && firstObstacle !== undefined;
   return {
     why,
@@ -131,7 +134,8 @@ export function whyStore(
         ...generalObstacles,
       ]),
     ],
-    ok: hasNoRefusal && firstObstacle === undefined,
+    // No rule uses a TiFlash until a table asks for a replica, and that blocks nothing.
+    ok: (hasNoRefusal || isIdleTiflash) && firstObstacle === undefined,
     sentence: mentionsObstacle
       ? message(messages.butObstacle, { text: sentence, obstacle: firstObstacle.sentence })
       : sentence,

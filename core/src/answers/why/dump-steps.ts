@@ -29,13 +29,7 @@ const messages = {
  */
 export function dumpSteps(cluster: Description, leaderless: Region | undefined): Unrendered<NextStep>[] {
   const commandTarget = commandTargetOf(cluster, []);
-  const steps = cluster.schedulers.paused.map((type): Unrendered<NextStep> => {
-    const name = schedulerOf(type)?.name ?? type;
-    return {
-      title: message(messages.resume, { name }),
-      ...commandsWithSetup([resumeScheduler(name)], commandTarget),
-    };
-  });
+  const steps = cluster.schedulers.paused.map((type) => resumeStep(cluster, schedulerOf(type)?.name ?? type));
   const isReachable = (id: number) => {
     const store = cluster.storeById.get(id)?.store;
     return store !== undefined && !isDisconnected(store, cluster.view.nowMs);
@@ -70,4 +64,12 @@ export function leaderlessOn({ regions }: Description, storeId: number): Region 
     if (region.leader === null && region.peers.some((peer) => peer.storeId === storeId)) return region;
   }
   return undefined;
+}
+
+/** Returns the step that resumes a paused scheduler. */
+export function resumeStep(cluster: Description, name: string): Unrendered<NextStep> {
+  return {
+    title: message(messages.resume, { name }),
+    ...commandsWithSetup([resumeScheduler(name)], commandTargetOf(cluster, [])),
+  };
 }

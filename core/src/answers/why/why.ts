@@ -1,5 +1,6 @@
 /** Answers the `why` command: it explains PD's decisions on one cluster by running the model of PD's placement logic. */
 
+import { once } from '../../base/collections/remembered';
 import { type Language, type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import { rendered, type Unrendered } from '../../base/messages/rendered';
@@ -20,6 +21,7 @@ import { nextStepsFrom, type ReachedState } from '../diagnosis/advice/reached';
 import { type Census, censusOf } from '../diagnosis/census';
 import { Explainer } from '../diagnosis/explainer';
 import { findRegion, findStore } from '../diagnosis/find-store-or-region';
+import { schedulingObstacles } from '../diagnosis/obstacles';
 import { whyRegion } from '../diagnosis/region';
 import { whyStore } from '../diagnosis/store';
 import { nodesThatCanStayDown } from '../judge/losses';
@@ -29,6 +31,8 @@ import { Hypothesis } from './hypothesis';
 import { whyOutcome } from './outcome';
 import { answerOverall } from './overall';
 import { storeShareOf } from './store-share';
+import { Evidence } from './symptoms/evidence';
+import { withSymptoms } from './symptoms/symptoms';
 import { withPdMajorityChecked } from './verdict';
 
 export interface WhyRequest {
@@ -108,12 +112,12 @@ class Question {
     const { why, obstacles, ...verdict } = whyStore(this.explainer, storeLookup.result, circumstances, index);
     const question = message(messages.store, { store: why.address });
     const isToday = this.hypothesis.domains.length === 0;
-    const share = isToday ? storeShareOf(this.hypothesis, why) : undefined;
+    const share = isToday ? storeShareOf(this.hypothesis, this.evidence(), why) : undefined;
     const diskParts = isToday ? usedPartsOf(this.described, storeLookup.result.node.id) : [];
     // Whether a leaving store can be emptied depends on where its Regions can go, so examine the Regions too.
     const leavingFacts =
       storeLookup.result.state === 'Offline' && storeLookup.result.node.role === 'tikv'
-        ? this.adviceFactsOf(answerOverall(this.hypothesis, this.explainer, index).census)
+        ? this.adviceFactsOf(this.overallAnswer().census)
         : undefined;
     return this.result(
       question,
@@ -151,7 +155,7 @@ class Question {
   }
 
   private overall(): Result<Unrendered<WhyResult>> {
-    const { why, census, ...verdict } = answerOverall(this.hypothesis, this.explainer, this.index());
+    const { why, census, ...verdict } = this.overallAnswer();
     const facts = this.adviceFactsOf(census);
     const { domains, cluster } = this.hypothesis;
     // After a failure, only the obstacles that block the lost copies matter.
@@ -190,7 +194,7 @@ class Question {
   }
 
   /** Returns the dump's Regions indexed by store, or undefined if there is no dump or it has too many Regions. */
-  private index(): RegionIndex | undefined {
+  private readonly index = once((): RegionIndex | undefined => {
     const { regions } = this.described;
     if (regions === undefined) return undefined;
     if (regions.count > maxIndexedRegions) {
@@ -198,7 +202,31 @@ class Question {
       return undefined;
     }
     return new RegionIndex([...regions.all()].map((region) => this.hypothesis.regionAfterFailure(region)));
-  }
+  });
+
+  private readonly overallAnswer = once(() => answerOverall(this.hypothesis, this.explainer, this.index()));
+
+  private readonly evidence = once(() => {
+    const { circumstances, service } = this.hypothesis;
+    const healthy = { noQuorumShare: 0, noCopyShare: 0, missingCopyShare: 0 };
+    return new Evidence(
+      this.described,
+      once(() => schedulingObstacles(this.explainer, circumstances)),
+      () => this.overallAnswer().census.stuck,
+      (obstacles) => {
+        const hasAbsentStore = this.described.stores.some(({ state }) => state !== 'Up');
+        const facts = hasAbsentStore ? this.adviceFactsOf(this.overallAnswer().census) : healthy;
+        return nextStepsFrom({
+          cluster: this.described,
+          domains: [],
+          service,
+          ...facts,
+          obstacles,
+          canStayDown: [],
+        });
+      },
+    );
+  });
 
   private result(
     question: Message,
@@ -229,7 +257,12 @@ class Question {
       ...part,
       assumptions,
     };
-    return { ok: true, result: this.withOutage(result) };
+    const comparesStores =
+      domains.length === 0 && part.region === undefined && this.described.dumps.includes('store');
+    return {
+      ok: true,
+      result: this.withOutage(comparesStores ? withSymptoms(result, this.evidence()) : result),
+    };
   }
 
   /**

@@ -24,6 +24,8 @@ export interface RunningStatus {
   readonly sendingSnapshots?: number;
   readonly receivingSnapshots?: number;
   readonly slowScore?: number;
+  /** The time since the store's process started. */
+  readonly uptimeMs?: number;
   readonly isBusy?: boolean;
 }
 

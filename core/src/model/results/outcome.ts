@@ -82,6 +82,7 @@ export type ConditionName =
   | 'room'
   | 'risks'
   | 'scheduling'
+  | 'symptoms'
   | 'sources';
 
 /** One thing that must hold for a tick. */

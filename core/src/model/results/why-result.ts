@@ -13,6 +13,7 @@ import type { Figures } from '../../engines/placement/trace';
 import type { BudgetPart } from './budget';
 import type { NextStep } from './next-step';
 import type { Warned } from './results';
+import type { ComparedStore, SymptomResult } from './symptom';
 
 export interface WhyResult extends Warned {
   readonly schema: 'regionwise/why/1';
@@ -28,6 +29,10 @@ export interface WhyResult extends Warned {
   readonly next: readonly NextStep[];
   /** Exactly one of `overall`, `store` and `region` is present. */
   readonly overall?: OverallWhy;
+  /** What is odd, the worst first. Absent without a dump of the stores, after a failure, and for a question about a Region. */
+  readonly symptoms?: readonly SymptomResult[];
+  /** The stores that the symptoms compare. Absent without a symptom. */
+  readonly compared?: readonly ComparedStore[];
   readonly store?: StoreWhy;
   readonly region?: RegionWhy;
   readonly assumptions: readonly Words[];

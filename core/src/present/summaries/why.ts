@@ -12,6 +12,7 @@ import type { OverallWhy, RegionWhy, StoreWhy, WhyResult } from '../../model/res
 import type { Summary, SummaryFigure, Table, Value } from '../summary';
 import { commandForSameCluster, leftColumn, markedValue, type SummaryOptions, summaryOf } from './parts';
 import { regionAmount, whySections } from './why-sections';
+import { causeNotes, storesTable } from './why-symptoms';
 
 const messages = {
   without: tr('without {failed}'),
@@ -52,6 +53,15 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
     title: formatIn(language)(messages.collect),
     commands: [commandForSameCluster(result, options, 'collect')],
   };
+  const causes = result.now ? [] : causeNotes(result, language);
+  const isOdd = causes.length > 0;
+  const isOnlyOdd = isOdd && overall?.regions.well === overall?.regions.count;
+  // The verdict names the first obstacle, which may be a cause too.
+  const isRepeated =
+    isOnlyOdd &&
+    result.symptoms?.some((one) =>
+      one.causes.some(({ status, text }) => status === 'found' && verdict.sentence.includes(text)),
+    );
   return summaryOf(result, options, {
     subject: [
       cluster,
@@ -59,11 +69,18 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
       ...(store ? storeFacts(store) : overall ? [] : [question]),
     ],
     figures:
-      overall && !isUnseen ? regionFigures(overall, language) : store ? storeFigures(store, language) : [],
+      overall && !isUnseen && !isOnlyOdd
+        ? regionFigures(overall, language)
+        : store
+          ? storeFigures(store, language)
+          : [],
+    ...(isOdd && overall && { table: storesTable(result, language) }),
     ...(region && { table: peerTable(region, language) }),
     notes: [
-      ...(store?.share?.cause ? [{ text: store.share.cause }] : []),
-      { text: verdict.sentence },
+      ...(store?.share?.cause && !isOdd ? [{ text: store.share.cause }] : []),
+      ...(verdict.ok || isRepeated ? [] : [{ text: verdict.sentence }]),
+      ...causes,
+      ...(verdict.ok && !isOdd ? [{ text: verdict.sentence }] : []),
       ...(store ? diskNotes(store, language) : []),
     ],
     next: isUnseen ? [collect] : next,

@@ -2,10 +2,11 @@
 
 import type { MapNode } from '../../../base/text/tree/node';
 import { textAt } from '../../../base/text/tree/walk';
+import { parseGoDuration } from '../../../base/units/duration';
 import type { NodeState } from '../../../engines/placement/model/store';
 import type { RunningStatus } from '../../cluster/running';
 
-type NumericFields = Omit<RunningStatus, 'nodeState' | 'heartbeatMs' | 'isBusy'>;
+type NumericFields = Omit<RunningStatus, 'nodeState' | 'heartbeatMs' | 'uptimeMs' | 'isBusy'>;
 
 /** PD's JSON key for each numeric field. */
 const jsonKeyByField: Readonly<Record<keyof NumericFields, string>> = {
@@ -39,6 +40,7 @@ export function readStatus(meta: MapNode | undefined, status: MapNode | undefine
   const nodeStateText = text(meta, 'node_state_name') || text(meta, 'node_state');
   const nodeState = nodeStates[nodeStateText.toLowerCase()];
   const heartbeatMs = epochMsOf(text(status, 'last_heartbeat_ts'), text(meta, 'last_heartbeat'));
+  const uptimeMs = parseGoDuration(text(status, 'uptime'));
   const numericEntries = Object.entries(jsonKeyByField).flatMap(([name, key]) => {
     const value = text(status, key);
     return value === '' || !Number.isFinite(Number(value)) ? [] : [[name, Number(value)] as const];
@@ -47,6 +49,7 @@ export function readStatus(meta: MapNode | undefined, status: MapNode | undefine
     ...(Object.fromEntries(numericEntries) as NumericFields),
     ...(nodeState === undefined ? {} : { nodeState }),
     ...(heartbeatMs === undefined ? {} : { heartbeatMs }),
+    ...(uptimeMs === undefined ? {} : { uptimeMs }),
     ...(text(status, 'is_busy') === 'true' ? { isBusy: true } : {}),
   };
 }

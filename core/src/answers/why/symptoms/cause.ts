@@ -1,0 +1,129 @@
+/** Defines symptoms and their causes, and decides whether the evidence shows a cause. */
+
+import { rememberedPair } from '../../../base/collections/remembered';
+import type { Message, Template, Wording } from '../../../base/messages/message';
+import { message, tr } from '../../../base/messages/message';
+import type { Unrendered } from '../../../base/messages/rendered';
+import type { Store } from '../../../engines/placement/model/store';
+import { isLowSpace } from '../../../engines/placement/store/state';
+import type { NextStep } from '../../../model/results/next-step';
+import type { CauseResult, SymptomName } from '../../../model/results/symptom';
+import type { Obstacle } from '../../../model/results/why-result';
+import { pdCommand } from '../../actions/pd-ctl';
+import { obstaclesOfWhyObstacle } from '../../diagnosis/advice/obstacle';
+import { resumeStep } from '../dump-steps';
+import type { Evidence } from './evidence';
+
+/** What a cause must explain: a store that has less or more than the others. For the whole cluster, it is the worst store. */
+export interface Suspect {
+  readonly store: Store;
+  readonly has: 'less' | 'more';
+}
+
+export interface Proof {
+  /** A sentence with the figure that proves the cause. */
+  readonly text: Wording;
+  readonly cure?: () => readonly Unrendered<NextStep>[];
+}
+
+/** The dumps that causes need, each with the pd-ctl command that prints it. */
+const dumps = {
+  config: { command: 'config show all', isSeen: ({ dumped }) => dumped?.config !== undefined },
+  rules: {
+    command: 'config placement-rules show',
+    isSeen: ({ cluster }) => cluster.dumps.includes('placement-rules') || cluster.rules === undefined,
+  },
+  paused: {
+    command: 'scheduler show --status paused',
+    isSeen: ({ dumped }) => dumped?.pausedSchedulers !== undefined,
+  },
+} satisfies Record<string, { command: string; isSeen: (evidence: Evidence) => boolean }>;
+
+export interface Symptom {
+  readonly what: SymptomName;
+  readonly has: Suspect['has'];
+  /** True if the symptom is about all stores together. `find` then returns the worst of them. */
+  readonly isOfCluster?: true;
+  /** Returns the stores that show the symptom. */
+  readonly find: (evidence: Evidence) => readonly Store[];
+  /** Returns the symptom's words, in which `name` stands for the store. */
+  readonly describe: (evidence: Evidence, store: Store, name: string) => Message;
+  /** The possible causes, the likeliest first. */
+  readonly causes: readonly Cause[];
+}
+
+/** A store is odd only if it differs by more than this many leaders or Regions. A real PD left gaps of 17 leaders. */
+export const leastGap = 20;
+
+export interface Cause {
+  readonly id: string;
+  /** A few words that name it in a list. */
+  readonly name: Template;
+  /** True for what PD or TiKV does by design. */
+  readonly isHarmless?: true;
+  /** The dumps without which it cannot be ruled out. */
+  readonly needs?: readonly (keyof typeof dumps)[];
+  /** Returns the proof. Returns `unseen` if the evidence cannot tell, and otherwise a falsy value. */
+  readonly prove: (evidence: Evidence, suspect: Suspect) => Proof | 'unseen' | false | undefined;
+  /** How to see what no dump shows: a sentence, and then pd-ctl's commands. */
+  readonly look?: readonly [Template, ...string[]];
+}
+
+const messages = {
+  fetch: tr('Save the output of this command beside the list of stores, and ask again.'),
+};
+
+/** Returns true if a further dump would decide on a cause. */
+export function lacksDump(cause: Cause, evidence: Evidence): boolean {
+  return missingCommands(cause, evidence).length > 0;
+}
+
+function missingCommands({ needs = [] }: Cause, evidence: Evidence): string[] {
+  return needs.flatMap((name) => (dumps[name].isSeen(evidence) ? [] : dumps[name].command));
+}
+
+/** Returns the steps that show an unseen cause. They are the same for all stores. */
+const stepsToSee = rememberedPair((evidence: Evidence, cause: Cause) => {
+  const missing = missingCommands(cause, evidence);
+  const [title, ...commands] =
+    missing.length > 0 ? [messages.fetch, ...missing] : (cause.look ?? [messages.fetch, 'store']);
+  return evidence.step(message(title), ...commands.map(pdCommand));
+});
+
+export function judgeCause(cause: Cause, evidence: Evidence, suspect: Suspect): Unrendered<CauseResult> {
+  const { id, name, isHarmless: isByDesign = false } = cause;
+  const proof = cause.prove(evidence, suspect);
+  if (typeof proof === 'object') {
+    // What PD does by design still harms once it fills a disk.
+    const harmless =
+      isByDesign && !isLowSpace(suspect.store, evidence.cluster.view.config.schedule.lowSpaceRatio);
+    return { id, status: 'found', harmless, text: proof.text, next: proof.cure?.() ?? [] };
+  }
+  const isUnseen = proof === 'unseen' || lacksDump(cause, evidence);
+  return {
+    id,
+    status: isUnseen ? 'unseen' : 'ruled-out',
+    harmless: isByDesign,
+    text: message(name),
+    next: isUnseen ? stepsToSee(evidence, cause) : [],
+  };
+}
+
+type Found = Unrendered<Obstacle>;
+
+/** Returns the test for a cause that is one of PD's obstacles. The obstacle has the words and the cure. */
+export function byObstacle(matches: (obstacle: Found, suspect: Suspect) => boolean): Cause['prove'] {
+  return (evidence, suspect) => {
+    const obstacle = evidence.obstacles().find((one) => matches(one, suspect));
+    return obstacle && { text: obstacle.sentence, cure: () => cureOf(evidence, obstacle) };
+  };
+}
+
+const cureOf = rememberedPair(({ cluster, adviceFor }: Evidence, obstacle: Found) =>
+  obstacle.code === 'scheduler-paused'
+    ? [resumeStep(cluster, obstacle.scheduler ?? '')]
+    : adviceFor(obstaclesOfWhyObstacle(cluster, obstacle)),
+);
+
+/** The test of a cause that no dump shows. */
+export const neverSeen: Cause['prove'] = () => 'unseen';

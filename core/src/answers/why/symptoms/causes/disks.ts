@@ -1,0 +1,181 @@
+/** The causes that lie in a store's disk, or in the files on it. */
+
+import { sum } from '../../../../base/collections/sum';
+import type { Message } from '../../../../base/messages/message';
+import { message, tr } from '../../../../base/messages/message';
+import { gib, mib } from '../../../../base/units/factors';
+import { printBytes, printShare } from '../../../../base/units/print';
+import type { Store } from '../../../../engines/placement/model/store';
+import { storeDisks } from '../../../../model/description/store-disks';
+import { placeholderBytesOn } from '../../../../model/sizing/reserve';
+import { setStoreWeight } from '../../../actions/pd-scheduling';
+import type { Cause } from '../cause';
+import { byObstacle, leastGap, neverSeen } from '../cause';
+import type { Evidence } from '../evidence';
+
+/** PD's score counts a disk with less free space than this as full. Source: tikv/pd pkg/core/store.go, regionScoreV2. */
+const leastCapacityBytes = 50 * gib;
+
+/** Source: tikv/tikv#2913. */
+export const smallCapacity: Cause = {
+  id: 'small-capacity',
+  name: tr('a tiny capacity'),
+  prove: (evidence, { store: { capacityBytes } }) =>
+    capacityBytes > 0 &&
+    capacityBytes <= leastCapacityBytes &&
+    evidence.all('capacity').some((other) => other === 0 || other > leastCapacityBytes) && {
+      text: message(tr('Its capacity is only {size}, which is too small to take a share of the Regions.'), {
+        size: printBytes(capacityBytes, 'binary'),
+      }),
+      cure: () =>
+        evidence.step(message(tr('Raise or remove its `raftstore.capacity`, or give it a larger disk.'))),
+    },
+};
+
+/** Returns the sentence on a disk whose size sets a store apart. */
+function diskSizeText(evidence: Evidence, store: Store): Message {
+  return message(
+    tr(
+      'Its disk has {own}, and the mean is {mean}. PD balances by a score that counts the capacity and the free space.',
+    ),
+    {
+      own: printBytes(store.capacityBytes),
+      mean: printBytes(sum(evidence.all('capacity')) / evidence.up.length),
+    },
+  );
+}
+
+/** PD gives a small disk less than a large one, but more than in proportion. Source: tikv/pd pkg/core/store.go. */
+export const smallDisk: Cause = {
+  id: 'small-disk',
+  name: tr('a smaller disk'),
+  isHarmless: true,
+  prove: (evidence, { store }) => {
+    const isBalanced = (larger: Store) =>
+      !evidence.isMeasured ||
+      (store.regionSizeMib <= 1.1 * larger.regionSizeMib &&
+        evidence.figure('density', store) >= 0.7 * evidence.figure('density', larger));
+    return (
+      store.capacityBytes > leastCapacityBytes &&
+      evidence.up.some((other) => store.capacityBytes < 0.85 * other.capacityBytes && isBalanced(other)) && {
+        text: diskSizeText(evidence, store),
+      }
+    );
+  },
+};
+
+/** A larger disk is no symptom, but it explains a store's share. */
+export const largeDisk: Cause = {
+  ...smallDisk,
+  prove: (evidence, { store }) =>
+    evidence.all('capacity').some((other) => other > 0 && other < 0.85 * store.capacityBytes) && {
+      text: diskSizeText(evidence, store),
+    },
+};
+
+/** Source: tikv/pd#9858. */
+export const otherFiles: Cause = {
+  id: 'other-files',
+  name: tr('other files on the disk'),
+  prove: (evidence, { store }) => {
+    if (store.usedBytes === 0 && store.regionCount > 0) return 'unseen';
+    const { otherBytes = 0, sizeBytes = 0 } =
+      storeDisks(evidence.cluster).get(evidence.addressOf(store)) ?? {};
+    return (
+      otherBytes > 0.1 * sizeBytes && {
+        text: message(tr('Files that are not TiKV’s data take {size}, or {share} of the disk.'), {
+          size: printBytes(otherBytes, 'binary'),
+          share: printShare(otherBytes / sizeBytes),
+        }),
+        cure: () =>
+          evidence.step(
+            message(
+              tr(
+                'Find those files with `du` on that disk, and move or delete them. Logs and backups are common.',
+              ),
+            ),
+          ),
+      }
+    );
+  },
+};
+
+/** PD balances by the size before compression. Source: tikv/pd#11036. */
+export const worseCompression: Cause = {
+  id: 'compression',
+  name: tr('data that compresses worse'),
+  prove: (evidence, { store }) => {
+    const ratio = evidence.figure('compressed', store) / evidence.median('compressed', 'lower');
+    const weight = Math.max(0.1, Math.floor((10 * store.regionWeight) / ratio) / 10);
+    return (
+      Number.isFinite(ratio) &&
+      ratio > 1.3 &&
+      store.regionSizeMib > 0 &&
+      store.regionCount > leastGap && {
+        text: message(tr('Its data compresses worse: the same Regions take {ratio} times the space.'), {
+          ratio: ratio.toFixed(1),
+        }),
+        cure: () =>
+          evidence.step(
+            message(tr('If the disk gets too full, lower its Region weight.')),
+            setStoreWeight(`${store.id} ${store.leaderWeight} ${weight}`),
+          ),
+      }
+    );
+  },
+};
+
+/** Source: TiDB's documentation, tidb-troubleshooting-map, 5.1.2. */
+export const ownLowSpace: Cause = {
+  id: 'low-space',
+  name: tr('too little free space'),
+  prove: byObstacle(({ code, store }, suspect) => code === 'low-space' && store?.id === suspect.store.id),
+};
+
+/** ext4 keeps 5 % of a disk for root, and a little more for itself. */
+const fileSystemShare = 0.055;
+
+/** Source: tikv/tikv#11895. */
+export const placeholderFile: Cause = {
+  id: 'placeholder',
+  name: tr('TiKV’s placeholder file'),
+  isHarmless: true,
+  prove: ({ cluster }, { store }) => {
+    const bytes = placeholderBytesOn(cluster.source.cluster, store.capacityBytes);
+    return (
+      unexplainedBytes(store) <= bytes + fileSystemShare * store.capacityBytes && {
+        text: message(
+          tr(
+            'TiKV’s placeholder file takes {size} (`storage.reserve-space`), and the file system may reserve 5 % of the disk.',
+          ),
+          { size: printBytes(bytes, 'binary') },
+        ),
+      }
+    );
+  },
+};
+
+/** Returns the used bytes of a disk beyond twice the size of its Regions. */
+export function unexplainedBytes({ capacityBytes, availableBytes, regionSizeMib }: Store): number {
+  return capacityBytes - availableBytes - 2 * regionSizeMib * mib;
+}
+
+const measureFolders = [tr('Compare the folders in a store’s data directory with `du`.')] as const;
+
+/** The files of TiKV that no dump tells apart. Sources: TiDB's SQL FAQ, tikv/tikv#17256, tikv/tikv#14764, tikv/titan#330. */
+export const unseenFiles: readonly Cause[] = [
+  {
+    id: 'old-versions',
+    name: tr('old versions that GC has not removed'),
+    prove: neverSeen,
+    look: [tr('See whether a service holds GC back.'), 'service-gc-safepoint'],
+  },
+  {
+    id: 'not-compacted',
+    name: tr('deleted rows that await a compaction'),
+    prove: neverSeen,
+    look: measureFolders,
+  },
+  { id: 'raft-log', name: tr('a long Raft log'), prove: neverSeen, look: measureFolders },
+  { id: 'titan-blobs', name: tr('Titan’s blob files'), prove: neverSeen, look: measureFolders },
+];

@@ -1,0 +1,131 @@
+/** The causes of too few or too many leaders on a store. Sources are files of tikv/pd. */
+
+import { remembered } from '../../../../base/collections/remembered';
+import { sum } from '../../../../base/collections/sum';
+import { filled, message, tr, verbatim } from '../../../../base/messages/message';
+import { mib } from '../../../../base/units/factors';
+import { printBytes, printDuration } from '../../../../base/units/print';
+import { pdCommand } from '../../../actions/pd-ctl';
+import { shellWord } from '../../../actions/shell';
+import { mayLead } from '../../../diagnosis/store-state';
+import type { Cause } from '../cause';
+import { byObstacle } from '../cause';
+import type { Evidence } from '../evidence';
+
+/** An interrupted rolling restart leaves such a scheduler behind. Sources: evict_leader.go and grant_leader.go. */
+export function leaderScheduler(type: 'evict-leader' | 'grant-leader'): Cause {
+  const name = `${type}-scheduler`;
+  const isListed = byObstacle(({ scheduler }, { store }) => scheduler === `${name}-${store.id}`);
+  return {
+    id: type,
+    name: filled(tr('a forgotten {name}'), { name }),
+    needs: ['config'],
+    prove: (evidence, suspect) =>
+      isListed(evidence, suspect) ||
+      (evidence.cluster.schedulers.withUnknownStores.includes(type) && 'unseen'),
+    look: [tr('List the stores of that scheduler.'), `scheduler config ${name}`],
+  };
+}
+
+const isSlowNow = byObstacle(
+  ({ code, store }, suspect) => code === 'store-slow' && store?.id === suspect.store.id,
+);
+
+/** A store stays evicted for a while after its score is 1 again, and no dump shows that. Source: evict_slow_store.go. */
+export const slowStore: Cause = {
+  id: 'slow-store',
+  name: tr('a disk that is slow, or was a short while ago'),
+  prove: (evidence, suspect) => isSlowNow(evidence, suspect) || 'unseen',
+  look: [tr('Look at the store’s slow score of the last hour in Grafana.')],
+};
+
+/** Source: pkg/schedule/filter/filters.go. */
+export const rejectLeader: Cause = {
+  id: 'reject-leader',
+  name: tr('the label property reject-leader'),
+  needs: ['config'],
+  prove: (evidence, { store }) => {
+    const label = evidence.cluster.view.config.labelProperty['reject-leader']?.find(({ key, value }) =>
+      store.labels.some((own) => own.key === key && own.value === value),
+    );
+    return (
+      label && {
+        text: message(tr('The label property reject-leader keeps leaders away from {key}={value}.'), {
+          ...label,
+        }),
+        cure: () =>
+          evidence.step(
+            message(tr('If these stores should lead, delete the property.')),
+            pdCommand(
+              `config delete label-property reject-leader ${shellWord(label.key)} ${shellWord(label.value)}`,
+            ),
+          ),
+      }
+    );
+  },
+};
+
+const leadingStores = remembered(
+  ({ up, cluster }: Evidence) => new Set(up.filter((one) => mayLead(cluster.rules, one))),
+);
+
+/** Source: pkg/schedule/checker/rule_checker.go. */
+export const leaderRule: Cause = {
+  id: 'leader-rule',
+  name: tr('a placement rule for leaders'),
+  isHarmless: true,
+  needs: ['rules'],
+  prove: (evidence, { store, has }) => {
+    const [leading, all] = [leadingStores(evidence), evidence.up.length];
+    // The rules explain no more than an even share among the stores that may lead.
+    const isEven =
+      !evidence.isMeasured || store.leaderCount <= (1.5 * sum(evidence.all('leaders'))) / leading.size;
+    return (
+      (has === 'less' ? !leading.has(store) : leading.has(store) && leading.size < all && isEven) && {
+        text: message(tr('The placement rules let only {count} of the {all} stores lead.'), {
+          count: leading.size,
+          all,
+        }),
+      }
+    );
+  },
+};
+
+/** Source: TiDB's documentation, tidb-troubleshooting-map, 5.1.3. */
+export const leadersBySize: Cause = {
+  id: 'leaders-by-size',
+  name: verbatim('leader-schedule-policy = size'),
+  isHarmless: true,
+  needs: ['config'],
+  prove: ({ cluster, up }, { store }) => {
+    if (cluster.view.config.schedule.leaderSchedulePolicy !== 'size') return undefined;
+    const ratio = (store.leaderSizeMib * up.length) / sum(up.map(({ leaderSizeMib }) => leaderSizeMib));
+    const size = printBytes(store.leaderSizeMib * mib);
+    return (
+      Math.abs(ratio - 1) < 0.25 && {
+        text: message(tr('PD balances the leaders by size, and its {size} are an even share.'), { size }),
+      }
+    );
+  },
+};
+
+/** PD gives a restarted store its leaders back within minutes. */
+export const settlingMs = 10 * 60_000;
+
+/** Source: TiDB's documentation, pd-scheduling-best-practices. */
+export const justRestarted: Cause = {
+  id: 'just-restarted',
+  name: tr('a recent restart'),
+  isHarmless: true,
+  prove: (evidence, { store }) => {
+    const uptimeMs = evidence.statusOf(store)?.uptimeMs;
+    if (uptimeMs === undefined) return 'unseen';
+    return (
+      uptimeMs < settlingMs && {
+        text: message(tr('It started {time} ago, and leaders return within minutes.'), {
+          time: printDuration(uptimeMs),
+        }),
+      }
+    );
+  },
+};

@@ -1,0 +1,75 @@
+/** The causes that keep replicas on a store that is leaving or down. The model of PD's checkers finds them. */
+
+import { once, remembered } from '../../../../base/collections/remembered';
+import { tr, verbatim } from '../../../../base/messages/message';
+import { absentNodes } from '../../../../model/description/absent-nodes';
+import { obstaclesOfBlockedRegion } from '../../../diagnosis/advice/obstacle';
+import { Explainer } from '../../../diagnosis/explainer';
+import { reasonMessage } from '../../../diagnosis/messages/reasons';
+import type { Cause } from '../cause';
+import { neverSeen } from '../cause';
+import type { Evidence } from '../evidence';
+import { halted, hiddenPause, limitZero } from './scheduling';
+
+/** Returns the test for Regions that are stuck for one of these reasons. */
+function byStuckRegions(...reasons: readonly string[]): Cause['prove'] {
+  const proofIn = remembered((evidence: Evidence) => {
+    const { want } = evidence.stuck().find((group) => reasons.includes(group.want.reason)) ?? {};
+    return (
+      want && {
+        text: reasonMessage(want, new Explainer(evidence.cluster)),
+        cure: once(() => evidence.adviceFor(obstaclesOfBlockedRegion(evidence.cluster, want))),
+      }
+    );
+  });
+  return (evidence) => proofIn(evidence);
+}
+
+const hasLeaderless = byStuckRegions('no-leader');
+
+/** Sources: tikv/pd pkg/schedule/checker/replica_strategy.go, tikv/tikv#5797 and pingcap/tidb#10619. */
+export const repairCauses: readonly Cause[] = [
+  {
+    id: 'no-quorum',
+    name: tr('Regions without a quorum'),
+    prove: (evidence, suspect) =>
+      hasLeaderless(evidence, suspect) ||
+      (!evidence.cluster.regions?.isWhole && absentNodes(evidence.cluster).silent.size > 1 && 'unseen'),
+    look: [tr('List the Regions that have a peer down.'), 'region check down-peer'],
+  },
+  {
+    id: 'isolation',
+    name: verbatim('isolation-level'),
+    needs: ['config', 'rules'],
+    prove: byStuckRegions('isolation'),
+  },
+  {
+    id: 'low-space',
+    name: tr('too little free space'),
+    needs: ['config'],
+    prove: byStuckRegions('low-space'),
+  },
+  {
+    id: 'too-few-stores',
+    name: tr('too few stores for the rules'),
+    needs: ['rules'],
+    prove: byStuckRegions(
+      'label-constraint',
+      'fitting-have-one',
+      'every-store-has-one',
+      'down',
+      'disconnected',
+      'removing',
+    ),
+  },
+  limitZero('replica'),
+  halted,
+  {
+    id: 'still-moving',
+    name: tr('replicas that are still moving'),
+    isHarmless: true,
+    prove: neverSeen,
+    look: [tr('List the stores again in ten minutes. If its `region_count` has fallen, wait.'), 'store'],
+  },
+  hiddenPause('checker'),
+];

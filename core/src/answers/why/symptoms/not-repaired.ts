@@ -1,0 +1,18 @@
+import { message, tr } from '../../../base/messages/message';
+import { printNumber } from '../../../base/units/print';
+import type { Symptom } from './cause';
+import { repairCauses } from './causes/repairs';
+
+/** A store is Down, and still has replicas. */
+export const notRepaired: Symptom = {
+  what: 'not-repaired',
+  has: 'more',
+  find: ({ tikv }) =>
+    tikv.flatMap(({ state, store }) => (state === 'Down' && store.regionCount > 0 ? store : [])),
+  describe: (_, store, name) =>
+    message(tr('{name} is down, and still has {count} Regions'), {
+      name,
+      count: printNumber(store.regionCount),
+    }),
+  causes: repairCauses,
+};

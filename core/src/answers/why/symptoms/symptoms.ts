@@ -1,0 +1,133 @@
+/** Compares the stores of a dump, and adds what is odd to the answer of `why`. */
+
+import { message, tr } from '../../../base/messages/message';
+import type { Unrendered } from '../../../base/messages/rendered';
+import type { Store } from '../../../engines/placement/model/store';
+import { labelValue } from '../../../engines/placement/store/label';
+import { isMachineLevel } from '../../../input/cluster/level-names';
+import type { NextStep } from '../../../model/results/next-step';
+import { headlineOf } from '../../../model/results/outcome';
+import type { ComparedStore, SymptomResult } from '../../../model/results/symptom';
+import { isHarmless } from '../../../model/results/symptom';
+import { trouble, withCheck } from '../../../model/results/verdict';
+import type { WhyResult } from '../../../model/results/why-result';
+import { pdUrl } from '../../actions/pd-ctl';
+import { withoutRepeatedSetup } from '../../diagnosis/advice/next-steps';
+import { usedShare } from '../../diagnosis/store-state';
+import type { Symptom } from './cause';
+import { judgeCause, lacksDump } from './cause';
+import { repairCauses } from './causes/repairs';
+import { highDiskUse } from './disk-use';
+import type { Evidence } from './evidence';
+import { fewLeaders } from './few-leaders';
+import { fewRegions } from './few-regions';
+import { fuller } from './fuller';
+import { manyLeaders } from './many-leaders';
+import { manySmallRegions } from './many-regions';
+import { notLeaving } from './not-leaving';
+import { notRepaired } from './not-repaired';
+
+/** The worst symptoms come first. */
+const allSymptoms: readonly Symptom[] = [
+  notRepaired,
+  notLeaving,
+  fewRegions,
+  fuller,
+  fewLeaders,
+  manyLeaders,
+  manySmallRegions,
+  highDiskUse,
+];
+
+const messages = {
+  byDesign: tr('{symptom}, as expected'),
+  askPd: tr(
+    'Let Regionwise read PD’s settings, schedulers and rules. `regionwise collect` saves them instead.',
+  ),
+};
+
+interface Sighting {
+  readonly symptom: Symptom;
+  readonly store: Store;
+  readonly result: Unrendered<SymptomResult>;
+}
+
+/** Returns the answer with the symptoms of one store, or of the whole cluster. The worst one leads, unless the mark is worse already. */
+export function withSymptoms(answer: Unrendered<WhyResult>, evidence: Evidence): Unrendered<WhyResult> {
+  const sightings = sightingsOf(evidence, answer.store?.id);
+  const [worst] = sightings;
+  if (worst === undefined) return { ...answer, symptoms: [] };
+  const found = { symptoms: sightings.map(({ result }) => result), compared: comparedStores(evidence) };
+  // The name of a Pod can be too long for a headline.
+  const headlines = [evidence.addressOf(worst.store), `store ${worst.store.id}`].map((name) =>
+    worst.symptom.describe(evidence, worst.store, name),
+  );
+  if (isHarmless(worst.result)) {
+    const calm = headlineOf('ok', ...headlines.map((symptom) => message(messages.byDesign, { symptom })));
+    return {
+      ...answer,
+      ...found,
+      outcome: {
+        ...withCheck(answer.outcome, { what: 'symptoms' }),
+        ...(answer.outcome.status === 'ok' && calm),
+      },
+    };
+  }
+  // Stuck Regions are worse than a store that only differs.
+  const leads = !answer.overall?.regions.stuck || worst.symptom.causes === repairCauses;
+  return {
+    ...answer,
+    ...found,
+    outcome: withCheck(
+      answer.outcome,
+      { what: 'symptoms', trouble: trouble('warning', ...headlines) },
+      leads,
+    ),
+    next: answer.next.length > 0 ? answer.next : stepsFor(worst, evidence),
+  };
+}
+
+function sightingsOf(evidence: Evidence, storeId: number | undefined): Sighting[] {
+  return allSymptoms
+    .flatMap((symptom) => {
+      const { what, has, isOfCluster } = symptom;
+      return symptom
+        .find(evidence)
+        .filter(({ id }) => storeId === undefined || (id === storeId && !isOfCluster))
+        .map((store) => {
+          const address = evidence.addressOf(store);
+          const causes = symptom.causes.map((cause) => judgeCause(cause, evidence, { store, has }));
+          const text = symptom.describe(evidence, store, address);
+          return {
+            symptom,
+            store,
+            result: { what, subject: isOfCluster ? 'cluster' : address, text, causes },
+          };
+        });
+    })
+    .sort((a, b) => Number(isHarmless(a.result)) - Number(isHarmless(b.result)));
+}
+
+/** Returns the cure, or else the one command that decides between the causes. */
+function stepsFor({ symptom, result: { causes } }: Sighting, evidence: Evidence): Unrendered<NextStep>[] {
+  const cures = causes.flatMap(({ status, harmless, next }) => (status === 'found' && !harmless ? next : []));
+  if (cures.length > 0) return withoutRepeatedSetup(cures);
+  if (symptom.causes.some((cause) => lacksDump(cause, evidence)))
+    return evidence.step(message(messages.askPd), `regionwise why --pd ${pdUrl(evidence.target())}`);
+  return withoutRepeatedSetup(
+    causes.flatMap(({ status, next }) => (status === 'unseen' ? next : [])).slice(0, 2),
+  );
+}
+
+function comparedStores({ tikv, levels }: Evidence): ComparedStore[] {
+  const level = levels().find((key) => !isMachineLevel(key));
+  return tikv
+    .filter(({ state }) => state !== 'Tombstone')
+    .map(({ node, store }) => ({
+      address: node.id,
+      place: level === undefined ? '' : labelValue(store, level),
+      leaders: store.leaderCount,
+      regions: store.regionCount,
+      fill: usedShare(store),
+    }));
+}

@@ -1,0 +1,54 @@
+/** Defines the symptoms in the JSON of `why`: what is odd about a running cluster, and what may cause that. */
+
+import type { Words } from '../../base/messages/rendered';
+import type { NextStep } from './next-step';
+
+export type SymptomName =
+  | 'not-repaired'
+  | 'not-leaving'
+  | 'fuller'
+  | 'few-regions'
+  | 'few-leaders'
+  | 'many-leaders'
+  | 'many-regions'
+  | 'disk-use';
+
+export interface SymptomResult {
+  readonly what: SymptomName;
+  /** The address of a store, or `cluster`. */
+  readonly subject: string;
+  readonly text: Words;
+  readonly causes: readonly CauseResult[];
+}
+
+export interface CauseResult {
+  readonly id: string;
+  readonly status: 'found' | 'ruled-out' | 'unseen';
+  /** True for what PD does by design. A setting that may be wanted, such as a weight, is not harmless. */
+  readonly harmless: boolean;
+  /** For a found cause, a sentence with its proof. Otherwise its name. */
+  readonly text: Words;
+  /** The cure of a found cause, or the way to see an unseen one. */
+  readonly next: readonly NextStep[];
+}
+
+/** The figures by which the TiKV stores of a dump are compared. */
+export interface ComparedStore {
+  readonly address: string;
+  /** The value of the widest location label, unless that only names the machine. */
+  readonly place: string;
+  readonly leaders: number;
+  readonly regions: number;
+  /** The used fraction of the disk. Null if its size is unknown. */
+  readonly fill: number | null;
+}
+
+/** Returns true if a symptom has a cause that was found, and all such causes are harmless. */
+export function isHarmless({
+  causes,
+}: {
+  readonly causes: readonly Pick<CauseResult, 'status' | 'harmless'>[];
+}): boolean {
+  const found = causes.filter(({ status }) => status === 'found');
+  return found.length > 0 && found.every(({ harmless }) => harmless);
+}

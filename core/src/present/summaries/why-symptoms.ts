@@ -1,0 +1,104 @@
+/** Builds the comparison of the stores and the list of causes, with which `why` answers if something is odd. */
+
+import { groupBy } from '../../base/collections/maps';
+import type { Language } from '../../base/messages/catalogues';
+import type { Template } from '../../base/messages/message';
+import { formatIn, render, tr } from '../../base/messages/message';
+import { abbreviatedList } from '../../base/messages/name-lists';
+import { punctuation } from '../../base/messages/punctuation';
+import { printNumber, printShare } from '../../base/units/print';
+import type { CauseResult, SymptomName } from '../../model/results/symptom';
+import type { WhyResult } from '../../model/results/why-result';
+import type { Cell, Table, Value } from '../summary';
+import { leftColumn, markedValue, rightColumn } from './parts';
+
+const messages = {
+  store: tr('Store'),
+  leaders: tr('Leaders'),
+  regions: tr('Regions'),
+  fill: tr('Disk usage'),
+  more: tr('{count} more'),
+  unseen: tr('Not seen: {causes}.'),
+  ruledOut: tr('Ruled out: {causes}.'),
+  likewise: tr('{symptom}. The same goes for {stores}.'),
+  also: tr('{symptom}.'),
+};
+
+type Measure = 'leaders' | 'regions' | 'fill';
+
+const measures: Readonly<Record<SymptomName, Measure>> = {
+  ...{ 'few-leaders': 'leaders', 'many-leaders': 'leaders', fuller: 'fill', 'disk-use': 'fill' },
+  ...{
+    'few-regions': 'regions',
+    'many-regions': 'regions',
+    'not-leaving': 'regions',
+    'not-repaired': 'regions',
+  },
+};
+
+/** The table shows so many odd stores, and so many others beside them. */
+const shownCounts = { odd: 3, usual: 2 };
+const barWidth = 10;
+
+/** Returns the odd stores beside some usual ones. The figure of the worst symptom has bars. */
+export function storesTable({ symptoms = [], compared = [] }: WhyResult, language: Language): Table {
+  const format = formatIn(language);
+  const barred = measures[symptoms[0]?.what ?? 'fuller'];
+  const subjects = new Set(symptoms.map(({ subject }) => subject));
+  const odd = [...subjects]
+    .slice(0, shownCounts.odd)
+    .flatMap((subject) => compared.find(({ address }) => address === subject) ?? []);
+  const usual = compared.filter(({ address }) => !subjects.has(address)).slice(0, shownCounts.usual);
+  const shown = [...odd, ...usual];
+  const longest = barred === 'fill' ? 1 : Math.max(1, ...shown.map((store) => store[barred]));
+  const columns = (['leaders', 'regions', 'fill'] as const).toSorted(
+    (a, b) => Number(a === barred) - Number(b === barred),
+  );
+  const print = (measure: Measure, value: number | null) =>
+    value === null
+      ? '?'
+      : measure === 'fill'
+        ? render(printShare(value, 'rough'), language)
+        : printNumber(value);
+  const rows = shown.map((store): Cell[] => [
+    { text: store.address, note: store.place || undefined },
+    ...columns.map((measure) => print(measure, store[measure])),
+    '█'.repeat(Math.round(barWidth * Math.min(1, Math.max(0, (store[barred] ?? 0) / longest)))) || '▏',
+  ]);
+  const rest = compared.length - shown.length;
+  return {
+    columns: [
+      leftColumn(format(messages.store)),
+      ...columns.map((measure) => rightColumn(format(messages[measure]))),
+      leftColumn(''),
+    ],
+    rows: rest > 0 ? [...rows, [format(messages.more, { count: rest }), '', '', '', '']] : rows,
+  };
+}
+
+/** Returns the causes of each symptom. Stores that share their causes are joined. The headline has the first symptom. */
+export function causeNotes({ symptoms = [], outcome }: WhyResult, language: Language): Value[] {
+  const format = formatIn(language);
+  const groups = groupBy(symptoms, ({ what, causes }) => `${what} ${causes.map(({ status }) => status)}`);
+  return [...groups.values()].flatMap(([{ text: symptom, causes }, ...others]): Value[] => {
+    const listOfStatus = (wanted: CauseResult['status'], template: Template) => {
+      const names = causes.flatMap(({ status, text }) => (status === wanted ? text : []));
+      return names.length === 0
+        ? []
+        : [{ text: format(template, { causes: names.join(punctuation(language).semicolon) }) }];
+    };
+    const found = causes.filter(({ status }) => status === 'found');
+    const stores = abbreviatedList(
+      others.map(({ subject }) => subject),
+      3,
+    );
+    const title = format(others.length > 0 ? messages.likewise : messages.also, { symptom, stores });
+    return [
+      ...(others.length === 0 && outcome.headline.startsWith(symptom) ? [] : [{ text: title }]),
+      ...found.map(({ harmless, text }) => markedValue(harmless ? 'ok' : 'warning', text)),
+      ...(found.length > 0
+        ? []
+        : [...listOfStatus('unseen', messages.unseen), ...listOfStatus('ruled-out', messages.ruledOut)]),
+    ];
+  });
+}
