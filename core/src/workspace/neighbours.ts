@@ -42,6 +42,8 @@ const dumpNames = [
   'paused-schedulers',
   'evict-leader',
   'grant-leader',
+  'describe-balance-leader',
+  'describe-balance-region',
 ].map((name) => `state/${name}.json`);
 
 /** A folder with more files than this is not searched for related files. It is read only if the user names it. */

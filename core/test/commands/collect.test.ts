@@ -58,7 +58,7 @@ describe('the commands that dump a running cluster', () => {
       // Each is read under its name, and none is missing.
       assert.deepEqual(
         [...commands.keys()].map(kindByName).sort(),
-        dumpKinds.filter((kind) => !isOld || !/paused|leader/.test(kind)).sort(),
+        dumpKinds.filter((kind) => !isOld || !/paused|leader|balance/.test(kind)).sort(),
       );
     });
   }

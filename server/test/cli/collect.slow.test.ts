@@ -22,6 +22,8 @@ describe('regionwise collect', () => {
       assert.deepEqual([code, err], [0, '']);
       assert.deepEqual(readdirSync(join(desk.folder, `${shell} dumps`)), [
         'config.json',
+        'describe-balance-leader.json',
+        'describe-balance-region.json',
         'evict-leader.json',
         'grant-leader.json',
         'health.json',

@@ -32,6 +32,8 @@ export function copiedDumps(
       paused: 'paused-schedulers',
       'evict-leader': kind,
       'grant-leader': kind,
+      'balance-leader': undefined,
+      'balance-region': undefined,
     })[kind];
   const used = [...new Map(originals.map((file) => [file.path, file])).values()].flatMap(
     ({ path, parsed: { text }, dump }) => {

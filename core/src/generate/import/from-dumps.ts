@@ -20,6 +20,8 @@ const baseNames: Readonly<Record<DumpKind, string>> = {
   paused: 'paused-schedulers',
   'evict-leader': 'evict-leader',
   'grant-leader': 'grant-leader',
+  'balance-leader': 'describe-balance-leader',
+  'balance-region': 'describe-balance-region',
 };
 
 /** Returns the path at which the commands look for a dump of this kind. */

@@ -84,6 +84,19 @@ export interface RunningMember {
   readonly at: Place;
 }
 
+/** What `pd-ctl scheduler describe` says of a balancer. Source: tikv/pd, schedulers/diagnostic_recorder.go. */
+export interface BalancerReport {
+  /**
+   * The result of its last round: `scheduling` (it made operators), `normal` (none is needed), `pending` (it cannot make
+   * one), `paused`, `halted` or `disabled`.
+   */
+  readonly status: string;
+  /** PD's reasons, such as `2 store(s) StoreAddLimitThrottled; `. It may be empty. */
+  readonly summary: string;
+  /** True if its schedule limit allows no further operator. The limit is 0, perhaps only for a time, or is used up. */
+  readonly isAtLimit: boolean;
+}
+
 /** The combined content of the dumps. A field is undefined if no dump provides it. */
 export interface RunningState {
   readonly stores?: readonly RunningStore[];
@@ -97,6 +110,8 @@ export interface RunningState {
   readonly pausedSchedulers?: readonly string[];
   /** The store ids that each scheduler is configured with. The key is the scheduler's type, such as `evict-leader`. */
   readonly schedulerStores?: Readonly<Record<string, readonly number[] | undefined>>;
+  /** PD's report on each balancer, by its type, such as `balance-region`. There is none if PD's diagnostics are off. */
+  readonly balancerReports?: Readonly<Record<string, BalancerReport | undefined>>;
   /** The place in a dump where PD says that placement rules are disabled. */
   readonly rulesOff?: Place;
   /** The place for findings about the dumps as a whole. */

@@ -1,7 +1,7 @@
 /** This module reads the state of a running cluster from its PD. */
 
 import { message } from '#core/base';
-import type { DumpKind, ImportedDump, Inventory } from '#core/input';
+import { balancers, type DumpKind, dumpKindByContent, type ImportedDump, type Inventory } from '#core/input';
 import type { Progress } from '../progress';
 import type { Client } from './client';
 import { messages } from './messages';
@@ -61,6 +61,11 @@ export async function readPd(client: Client, progress: Progress): Promise<PdInve
       );
     // A scheduler that is not running gets a dump without stores.
     else dumps.push({ kind, text: '{"store-id-ranges": {}}\n' });
+  }
+  for (const kind of balancers) {
+    const { text } = await client.get(`${pdApiPath}/schedulers/diagnostic/${kind}-scheduler`);
+    // PD answers with an error if it has no report. The empty dump then replaces that of an earlier import.
+    dumps.push({ kind, text: dumpKindByContent(text, 0) === kind ? text : 'null\n' });
   }
   const { count } = await read<{ count: number }>('/regions/count', (json) => json.count >= 0);
   const regions = await readRegions(client, count, (regionsRead) =>

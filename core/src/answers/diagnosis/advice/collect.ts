@@ -2,6 +2,7 @@
 
 import { atLeast } from '../../../base/facts/versions';
 import { type Template, tr } from '../../../base/messages/message';
+import { balancers } from '../../../input/formats/pd/kind';
 import { pdCtlOf } from '../../actions/pd-ctl';
 import { shellWord } from '../../actions/shell';
 import type { CommandTarget } from './command-target';
@@ -25,6 +26,7 @@ const descriptions = {
   paused: tr('Schedulers that are paused.'),
   evict: tr('Stores whose leaders are evicted, if any.'),
   grant: tr('Stores that all leaders are moved to, if any.'),
+  balancer: tr('What this balancer does, or why it waits. PD tells that only if enable-diagnostic is on.'),
   rules: tr('Placement rules, also those that SQL policies made.'),
   region: tr(
     'All Regions with their peers: about 0.5 KB each, 500 MB for a million. You can leave it out: answers then assume that the Regions are spread as PD balances them.',
@@ -55,6 +57,7 @@ export function dumpCommands(target: CommandTarget, folder: string): readonly Du
   // Rule bundles, `--state` and `--status` came with v5.0 (tools/pd-ctl/pdctl/command of tikv/pd). An unknown version
   // counts as recent.
   const isRecent = target.version === '' || atLeast(target.version, 'v5.0.0');
+  const canDescribe = target.version === '' || atLeast(target.version, 'v6.3.0');
   const rulesCommand = `config placement-rules ${isRecent ? 'rule-bundle load --out=' : 'show'}`;
   return [
     dump('store.json', isRecent ? 'store --state Up,Offline,Tombstone' : 'store', descriptions.store),
@@ -69,6 +72,10 @@ export function dumpCommands(target: CommandTarget, folder: string): readonly Du
           dump('grant-leader.json', 'scheduler config grant-leader-scheduler', descriptions.grant, '^.404'),
         ]
       : []),
+    // Any reply is accepted, because PD answers with an error if it has no report.
+    ...(canDescribe ? balancers : []).map((type) =>
+      dump(`describe-${type}.json`, `scheduler describe ${type}-scheduler`, descriptions.balancer, '.'),
+    ),
     dump('region.json', 'region', descriptions.region),
   ];
 }

@@ -24,9 +24,9 @@ import {
   scalarAt,
   textAt,
 } from '../../../base/text/tree/walk';
-import type { RunningMember, RunningRegions, RunningStore } from '../../cluster/running';
+import type { BalancerReport, RunningMember, RunningRegions, RunningStore } from '../../cluster/running';
 import { readConfig } from './config';
-import { type DumpKind, dumpCommands, dumpKindByContent, jsonStart, kindByName } from './kind';
+import { type Balancer, type DumpKind, dumpCommands, dumpKindByContent, jsonStart, kindByName } from './kind';
 import { dumpCode, messages } from './messages';
 import { readRegions } from './regions';
 import { readStores } from './stores';
@@ -38,6 +38,7 @@ export type DumpContents =
   | { readonly kind: 'members' | 'health'; readonly members: readonly RunningMember[] }
   | { readonly kind: 'regions'; readonly regions: RunningRegions }
   | SchedulerDump
+  | { readonly kind: Balancer; readonly report?: BalancerReport }
   | { readonly kind: 'rules-off' }
   | { readonly kind: 'rules'; readonly root: YamlNode };
 
@@ -123,6 +124,8 @@ function partialKindByName(path: string): DumpKind | undefined {
 function contentsByName(expectedKind: DumpKind | undefined, text: string): DumpContents | undefined {
   if (expectedKind === 'paused' || expectedKind === 'evict-leader' || expectedKind === 'grant-leader')
     return readSchedulerDump(expectedKind, text);
+  // An old PD, or one with `enable-diagnostic` off, answers with an error. That must not stop an answer.
+  if (expectedKind === 'balance-leader' || expectedKind === 'balance-region') return { kind: expectedKind };
   return expectedKind === 'rules' && /^.*placement rules feature is disabled/.test(text)
     ? { kind: 'rules-off' }
     : undefined;
@@ -244,6 +247,12 @@ function parseDump(
     }
     case 'config':
       return { contents: { kind, config: readConfig(map) }, fault, findings: [] };
+    case 'balance-leader':
+    case 'balance-region': {
+      const [status = '', summary = ''] = [textAt(map, 'status'), textAt(map, 'summary')];
+      const report = { status, summary, isAtLimit: summary.endsWith('reach limit') };
+      return { contents: { kind, report }, fault, findings: [] };
+    }
   }
 }
 

@@ -1,6 +1,10 @@
 /** Detects the kind of a dump from its content and from its file name. */
 import { JsonCursor } from '../../../base/text/json/cursor';
 
+/** The schedulers that `pd-ctl scheduler describe` knows. Each has a kind of dump. */
+export const balancers = ['balance-leader', 'balance-region'] as const;
+export type Balancer = (typeof balancers)[number];
+
 export const dumpKinds = [
   'stores',
   'config',
@@ -11,6 +15,7 @@ export const dumpKinds = [
   'paused',
   'evict-leader',
   'grant-leader',
+  ...balancers,
 ] as const;
 export type DumpKind = (typeof dumpKinds)[number];
 
@@ -23,6 +28,8 @@ export const dumpCommands: Readonly<Record<DumpKind, string>> = {
   paused: 'pd-ctl scheduler show --status paused',
   'evict-leader': 'pd-ctl scheduler config evict-leader-scheduler',
   'grant-leader': 'pd-ctl scheduler config grant-leader-scheduler',
+  'balance-leader': 'pd-ctl scheduler describe balance-leader-scheduler',
+  'balance-region': 'pd-ctl scheduler describe balance-region-scheduler',
   regions: 'pd-ctl region',
   rules: 'pd-ctl config placement-rules rule-bundle load --out=',
 };
@@ -64,7 +71,11 @@ export function dumpKindByContent(text: string, from: number): DumpContent {
     const content = kindByFirstDistinctiveKey(cursor, [...distinctiveKeys, ['health', 'health']]);
     return content === 'rules' || content === 'health' ? content : undefined;
   }
-  return jsonType === 'object' ? kindByFirstDistinctiveKey(cursor) : undefined;
+  if (jsonType !== 'object') return undefined;
+  const described = /^\{\s*"name":\s*"([\w-]+)-scheduler",\s*"status"/.exec(
+    text.slice(from, from + 200),
+  )?.[1];
+  return balancers.find((type) => type === described) ?? kindByFirstDistinctiveKey(cursor);
 }
 
 /** Reads the object at the cursor until it meets one of `keys`, and returns that key's kind. */
@@ -86,6 +97,8 @@ const fileNamePatterns: readonly (readonly [RegExp, DumpKind])[] = [
   [/^(?:paused-schedulers|schedulers?-(?:status-)?paused)$/, 'paused'],
   [/^(?:scheduler-config-)?evict-leader(?:-scheduler)?(?:-list)?$/, 'evict-leader'],
   [/^(?:scheduler-config-)?grant-leader(?:-scheduler)?(?:-list)?$/, 'grant-leader'],
+  [/^describe-balance-leader$/, 'balance-leader'],
+  [/^describe-balance-region$/, 'balance-region'],
   [/^regions?$/, 'regions'],
   [/^(?:config-)?(?:placement-?)?rules?(?:-bundles?)?$/, 'rules'],
 ];

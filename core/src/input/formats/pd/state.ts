@@ -56,6 +56,10 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
       'evict-leader': contentsOf('evict-leader')?.storeIds,
       'grant-leader': contentsOf('grant-leader')?.storeIds,
     },
+    balancerReports: {
+      'balance-leader': contentsOf('balance-leader')?.report,
+      'balance-region': contentsOf('balance-region')?.report,
+    },
     pausedSchedulers: contentsOf('paused')?.names,
     rulesOff: dumpByKind.get('rules-off')?.place,
     stores,
