@@ -99,7 +99,9 @@ export function size(files: readonly InputFile[], options: SizeOptions = {}): Ou
 /** Explains what PD does with a cluster, a store or a Region. */
 export function why(files: readonly InputFile[], options: WhyOptions = {}): Outcome<WhyResult> {
   return call('why', [files], options, (validOptions) =>
-    withPasted(files, validOptions, (preparedFiles) => explain(preparedFiles, validOptions)),
+    withPasted(files, { ...validOptions, isWhy: true }, (preparedFiles) =>
+      explain(preparedFiles, validOptions),
+    ),
   );
 }
 

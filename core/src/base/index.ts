@@ -43,7 +43,7 @@ export { isBinary } from './text/binary';
 export { changeBetween, checkEdits, type FileChange } from './text/edit/checked-edits';
 export { limits } from './text/tree/limits';
 export { LineIndex, type Position, type Range } from './text/tree/lines';
-export type { LongText } from './text/tree/long-text';
+export { chunkedText, type LongText } from './text/tree/long-text';
 export type { Directive, ParsedFile, Place } from './text/tree/node';
 export { absolute } from './text/tree/place';
 export { asMap, asScalar, find } from './text/tree/walk';

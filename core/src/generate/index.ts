@@ -18,6 +18,7 @@ export { type EarlierImport, importedPaths } from './import/earlier';
 export { dumpPath } from './import/from-dumps';
 export { type Imported, importFiles } from './import/import';
 export { sampledPlan } from './import/sampled-plan';
+export { withoutPasswords } from './import/secrets';
 export { updatePlan } from './import/update';
 export { beginCluster, type NewFiles, type StarterOptions } from './new/begin';
 export { failureDraft } from './new/failure-draft';

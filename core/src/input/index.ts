@@ -12,7 +12,7 @@ export { standInsOf } from './cluster/stand-ins';
 export { configHelp } from './config/help';
 export { findPath } from './formats/keys';
 export { withUnnamedZones } from './formats/operator/domains';
-export { balancers, type DumpKind, dumpKindByContent, jsonStart } from './formats/pd/kind';
+export { balancers, type DumpKind, dumpKindByContent, jsonStart, kindByName } from './formats/pd/kind';
 export { isBrokenPlan, withPlanKey } from './formats/plan/edit';
 export { builtInCatalogues, environments } from './formats/plan/keys/catalogue';
 export { dataKindNames, dataMeasures, sizeKinds } from './formats/plan/other-sizes';

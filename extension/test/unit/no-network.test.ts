@@ -10,7 +10,7 @@ const networkAccess =
   /(?<![.\w$]|async )fetch\s*\(|\b(?:globalThis|self|window)\.fetch\b|\bXMLHttpRequest\b|\bWebSocket\s*\(|\bEventSource\s*\(|\bsendBeacon\b|\bimportScripts\s*\(|(?:require\(|from\s+)["'](?:node:)?(?:https?|http2|tls|dgram|dns)["']/;
 
 describe('no network', () => {
-  it('uses the network only in the client for `import --pd` and `--prometheus`', () => {
+  it('uses the network only in the client for `--pd` and `--prometheus`', () => {
     const sources = execFileSync(
       'git',
       ['ls-files', 'core/src', 'server/src', 'extension/src', 'extension/webview'],

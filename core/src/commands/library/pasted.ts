@@ -44,6 +44,8 @@ interface Options {
   readonly today?: string;
   /** True for `check`, which needs no nodes and reports unrecognised files itself. */
   readonly isCheck?: true;
+  /** True for `why`, which can answer from dumps alone, and asks for what it lacks in its own next steps. */
+  readonly isWhy?: true;
 }
 
 interface Pasted {
@@ -107,10 +109,15 @@ export function withPasted<T extends object>(
   };
   // If a file already describes a cluster, the pasted output only adds its running state. The cheap tests come first.
   if (files.some(isPlainTopology)) return runBesideTopology();
-  if (!namedFiles.some(({ text }) => looksPasted(text))) return command(files);
+  const hasPaste = namedFiles.some(({ text }) => looksPasted(text));
+  const nodeDumps = options.isWhy ? dumpsWithNodes(files) : [];
+  if (!hasPaste && nodeDumps.length === 0) return command(files);
   // `state` flags a dump.
   if (files.some((file) => !file.state && holdsClusters(kindOf(file)))) return runBesideTopology();
-  const candidates = namedFiles.flatMap((file) => pastedIn(file) ?? otherSqlIn(file) ?? []);
+  const candidates = [
+    ...namedFiles.flatMap((file) => pastedIn(file) ?? otherSqlIn(file) ?? []),
+    ...nodeDumps.map((file) => pastedIn(file) ?? { file, parts: [] }),
+  ];
   const pasted = options.isCheck ? worthChecking(candidates) : candidates;
   const [first] = pasted;
   const sources = pasted.map(({ file }) => file);
@@ -163,10 +170,17 @@ export function withPasted<T extends object>(
     ...[...notes, ...unrecognisedFiles.map(({ path }) => message(messages.leftOut, { path }))].map((note) =>
       render(note, language),
     ),
-    ...importWarnings(imported.result.result, language),
+    ...(options.isWhy ? imported.result.result.warnings : importWarnings(imported.result.result, language)),
   ];
   const resultWithWarnings = warnings.length === 0 ? result : withFields(result, { warnings });
   return { ok: true, result: finishImported?.(resultWithWarnings, sources) ?? resultWithWarnings };
+}
+
+/** Returns the requested dumps from which a topology can be imported, with that of the stores first. */
+function dumpsWithNodes(files: readonly InputFile[]): InputFile[] {
+  return ['stores', 'members', 'health', 'config'].flatMap((kind) =>
+    files.filter(({ path, state, companion }) => state && !companion && kindByName(path) === kind),
+  );
 }
 
 /** Returns true for an obvious topology. Most runs have one, and then need no import. */

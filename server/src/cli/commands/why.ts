@@ -1,20 +1,28 @@
-import { message, tr } from '#core/base';
+import { render, tr } from '#core/base';
 import { why as answerWhy } from '#core/index';
 import { whySummary } from '#core/present';
 import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
-import { readForAnswer } from '../files/input';
+import { readForWhy } from '../files/why-input';
 import { allFlag, clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
-import { cliMessages } from '../messages';
+import { pdFlags } from '../live/flags';
 import { printAnswer } from '../output/print-answer';
 
 /** `regionwise why` explains what PD does with a store or a Region, or why PD does nothing. */
 export const why: Command = {
   name: 'why',
-  operands: 'PATH…',
+  operands: '[PATH…]',
   about: tr('explain why PD does or does not move a Region or use a store'),
   examples: [
+    {
+      line: 'pd-ctl store | regionwise why -',
+      about: tr('ask about pasted output'),
+    },
+    {
+      line: 'regionwise why --pd http://pd:2379',
+      about: tr('ask a running PD; this only reads'),
+    },
     {
       line: 'regionwise why topology.yaml --state dumps/',
       about: tr('what is stuck, and why'),
@@ -63,6 +71,7 @@ export const why: Command = {
     clusterFlag,
     clusterNameFlag,
     stateFlag,
+    ...pdFlags,
     clusterVersionFlag,
     formatFlag('text', 'json'),
   ],
@@ -77,8 +86,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const { flags, language } = call;
   const versionOption = readClusterVersionFlag(flags);
   if (isRefusal(versionOption)) return versionOption;
-  if (call.paths.length === 0) return refuse(message(cliMessages.noPaths, { command: 'why' }));
-  const input = await readForAnswer(call);
+  const input = await readForWhy(call);
   if (isRefusal(input)) return input;
   const answer = answerWhy(input.files, {
     language,
@@ -91,6 +99,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   });
   if (!answer.ok) return refuse(answer.problem);
   const { result } = answer;
-  printAnswer(call, result, whySummary);
+  const warnings = [...input.warnings.map((one) => render(one, language)), ...(result.warnings ?? [])];
+  printAnswer(call, warnings.length === 0 ? result : { ...result, warnings }, whySummary);
   return result.verdict.ok ? exitCode.clean : exitCode.findings;
 }

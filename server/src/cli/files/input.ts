@@ -6,31 +6,29 @@ import { readStateFiles } from './state';
 /**
  * Reads the input files of a command such as `size`. Refuses if a named file is unreadable, because the other files
  * could describe only a part of the cluster. An unreadable file that was only found in a folder is reported after the
- * answer.
+ * answer. `state` is the folder of the dumps, or false to read none.
  */
-export async function readForAnswer({
-  paths,
-  flags,
-  terminal,
-  reportSkippedInput,
-}: Call): Promise<InputSet | Refusal> {
-  const input = await readWithState(paths, terminal, flags.text('state'));
+export async function readForAnswer(
+  { paths, flags, terminal, reportSkippedInput }: Call,
+  state: string | false | undefined = flags.text('state'),
+): Promise<InputSet | Refusal> {
+  const input = await readWithState(paths, terminal, state);
   const [unreadable] = input.refusals;
   if (unreadable !== undefined) return refuse(unreadable);
   for (const error of input.folderErrors) reportSkippedInput(error);
   return input;
 }
 
-/** Reads the files of a command and, if `stateFolder` is given, the dumps in that folder. */
+/** Reads the files of a command and, if `stateFolder` is given, the dumps in that folder. With false, reads no dumps. */
 export async function readWithState(
   paths: readonly string[],
   terminal: Terminal,
-  stateFolder: string | undefined,
+  stateFolder: string | false | undefined,
   stdinFilename?: string,
 ): Promise<InputSet> {
   const readsDumpsBesideTopology = stateFolder === undefined;
   const input = await readInput(paths, terminal, stdinFilename, readsDumpsBesideTopology);
-  if (stateFolder === undefined) return input;
+  if (typeof stateFolder !== 'string') return input;
   const dumps = await readStateFiles(stateFolder, terminal);
   const dumpPaths = new Set(dumps.files.map(({ file }) => file.path));
   return {

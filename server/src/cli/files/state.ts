@@ -1,6 +1,6 @@
 import { isAbsolute, join } from 'node:path';
 import { type Message, message } from '#core/base';
-import { dumpKindByContent, jsonStart } from '#core/input';
+import { dumpKindByContent, jsonStart, kindByName } from '#core/input';
 import { type InputFile, isDumpName } from '#core/workspace';
 import { maxDumpBytes, whyUnreadable } from '../../files/input-file';
 import { nodeDisk } from '../../files/node-disk';
@@ -38,6 +38,15 @@ export async function readStateFiles(folder: string, terminal: Terminal): Promis
     else refusals.push(fileOrError);
   }
   return { files, refusals };
+}
+
+/** Returns true for a folder as `collect` writes it: it has a dump of the stores, and no YAML file. */
+export async function isDumpFolder(path: string, { cwd }: Terminal): Promise<boolean> {
+  const entries = await listFolderEntries(absolutePath(cwd, path)).catch(() => []);
+  return (
+    entries.some(({ name }) => /\.json$/i.test(name) && kindByName(name) === 'stores') &&
+    !entries.some(({ name }) => /^[^.].*\.ya?ml$/i.test(name))
+  );
 }
 
 /**

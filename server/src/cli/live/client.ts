@@ -1,6 +1,6 @@
 /**
- * This HTTP client is the only code of Regionwise that uses a network. The `import` command reads PD and Prometheus
- * with it. It sends GET requests to one address, one at a time.
+ * This HTTP client is the only code of Regionwise that uses a network. `import` reads PD and Prometheus with it, and
+ * `why` reads PD. It sends GET requests to one address, one at a time.
  */
 
 import type { Agent, IncomingMessage } from 'node:http';

@@ -1,4 +1,4 @@
-/** This module implements `import --pd URL --prometheus URL`. */
+/** This module implements `import --pd URL --prometheus URL`, and asks PD for `why --pd URL`. */
 
 import { message, render } from '#core/base';
 import {
@@ -39,10 +39,11 @@ const maxCertificateBytes = 8 * 2 ** 20;
 export async function readLive(
   call: LiveCall,
   files: readonly InputFile[],
+  dependencies = importDependencies,
 ): Promise<NonNullable<ImportResult>> {
   const { flags, language, terminal } = call;
   try {
-    checkFlagDependencies(flags);
+    checkFlagDependencies(flags, dependencies);
     const [pd, prometheus] = (['pd', 'prometheus'] as const).map((flag) => {
       const text = flags.text(flag);
       const endpoint = text === undefined ? undefined : readEndpoint(flag, text, terminal.env);
@@ -97,17 +98,26 @@ function hasTidb({ text }: InputFile): boolean {
 }
 
 /** The dependencies between flags. Each flag requires at least one of the flags in its list. */
-const flagDependencies = [
+type FlagDependencies = readonly (readonly [string, readonly string[]])[];
+
+const certificateDependencies: FlagDependencies = [
+  ['cert', ['key']],
+  ['key', ['cert']],
+];
+
+/** The dependencies for a command that reads only PD. */
+export const pdDependencies: FlagDependencies = [['timeout', ['pd']], ...certificateDependencies];
+
+const importDependencies: FlagDependencies = [
   ['cluster', ['prometheus']],
   ['days', ['prometheus']],
   ['timeout', ['pd', 'prometheus']],
   ['update', ['output']],
-  ['cert', ['key']],
-  ['key', ['cert']],
-] as const;
+  ...certificateDependencies,
+];
 
-function checkFlagDependencies(flags: FlagValues): void {
-  for (const [flag, requiredFlags] of flagDependencies) {
+function checkFlagDependencies(flags: FlagValues, dependencies: FlagDependencies): void {
+  for (const [flag, requiredFlags] of dependencies) {
     if (!flags.has(flag) || requiredFlags.some((other) => flags.has(other))) continue;
     const other = requiredFlags.map((name) => `--${name}`).join(' / ');
     throw new LiveError(message(messages.needsFlag, { flag, other }));

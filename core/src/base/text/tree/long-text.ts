@@ -6,9 +6,18 @@ export interface LongText {
 
 /** Wraps a string as a `LongText`. */
 export function wholeText(text: string): LongText {
+  return chunkedText([text]);
+}
+
+/** Wraps chunks that can be iterated more than once as a `LongText`. */
+export function chunkedText(chunks: Iterable<string>): LongText {
   return {
     *from(offset) {
-      if (offset < text.length) yield offset === 0 ? text : text.slice(offset);
+      let toSkip = offset;
+      for (const chunk of chunks) {
+        if (toSkip < chunk.length) yield chunk.slice(toSkip);
+        toSkip = Math.max(0, toSkip - chunk.length);
+      }
       return undefined;
     },
   };

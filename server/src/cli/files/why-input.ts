@@ -1,0 +1,50 @@
+/** This module reads the input of `why`, whose dumps may also come from a named folder or from a running PD. */
+
+import { chunkedText, type Message, message, tr } from '#core/base';
+import { dumpPath, withoutPasswords } from '#core/generate';
+import type { ImportedDump } from '#core/input';
+import type { InputFile } from '#core/workspace';
+import { type Call, isRefusal, type Refusal, refuse } from '../command';
+import { pdDependencies, readLive } from '../live/read-live';
+import { readForAnswer } from './input';
+import { isDumpFolder } from './state';
+
+const messages = {
+  nothing: tr(
+    'why needs a topology, a folder of dumps or --pd URL. It also reads a paste: pd-ctl store | regionwise why -',
+  ),
+  severalStates: tr('The state of the cluster can come from only one place. Choose one of {sources}.'),
+};
+
+export interface WhyInput {
+  readonly files: readonly InputFile[];
+  /** The warnings about PD's replies. */
+  readonly warnings: readonly Message[];
+}
+
+/** Reads the files and the dumps. Requested dumps replace those that lie beside a topology. */
+export async function readForWhy(call: Call): Promise<WhyInput | Refusal> {
+  const { paths, flags, terminal } = call;
+  const folders: string[] = [];
+  for (const path of paths) if (path !== '-' && (await isDumpFolder(path, terminal))) folders.push(path);
+  const sources = [...folders, ...['state', 'pd'].flatMap((name) => (flags.has(name) ? `--${name}` : []))];
+  if (paths.length + sources.length === 0) return refuse(message(messages.nothing));
+  if (sources.length > 1) return refuse(message(messages.severalStates, { sources: sources.join(', ') }));
+  const input = await readForAnswer(
+    { ...call, paths: paths.filter((path) => !folders.includes(path)) },
+    flags.has('pd') ? false : (folders[0] ?? flags.text('state')),
+  );
+  if (isRefusal(input)) return input;
+  const live = await readLive(call, [], pdDependencies);
+  if (!live.ok) return refuse(live.problem);
+  const [{ dumps = [], warnings = [] } = {}] = live.result;
+  return { files: [...input.files, ...dumps.map(withoutPasswords).map(inMemory)], warnings };
+}
+
+/** Returns a reply of PD as a file of the folder `<pd>`, which is never written. */
+function inMemory({ kind, text }: ImportedDump): InputFile {
+  const file = { path: dumpPath(kind).replace('state', '<pd>'), state: true } as const;
+  if (typeof text === 'string') return { ...file, text };
+  const [firstChunk = ''] = text;
+  return { ...file, text: firstChunk, whole: chunkedText(text) };
+}
