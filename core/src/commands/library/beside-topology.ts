@@ -6,6 +6,7 @@
 import type { Result } from '../../base/result';
 import { dumpPath } from '../../generate/import/from-dumps';
 import { mergedDumps } from '../../generate/import/merged-dumps';
+import { singleStoresDump } from '../../input/formats/pd/dump';
 import { type DumpKind, kindByName } from '../../input/formats/pd/kind';
 import type { ImportedNode, Inventory } from '../../input/import/inventory';
 import type { InputFile } from '../../workspace/files';
@@ -13,7 +14,7 @@ import { resolvePath } from '../../workspace/paths';
 import { type Origin, withOrigins } from './origins';
 
 /** A file of pasted output. Each of its `parts` is an `Inventory`: the nodes, dumps or tables that one command printed. */
-interface PastedOutput {
+export interface PastedOutput {
   readonly file: InputFile;
   readonly parts: readonly Inventory[];
 }
@@ -25,7 +26,7 @@ interface PastedOutput {
 export function askBesideTopology<T>(
   files: readonly InputFile[],
   outputs: readonly PastedOutput[],
-  isCheck: boolean,
+  { isCheck, isWhy }: { readonly isCheck?: true; readonly isWhy?: true },
   command: (files: readonly InputFile[]) => Result<T>,
 ): Result<T> {
   if (outputs.length === 0) return command(files);
@@ -36,12 +37,10 @@ export function askBesideTopology<T>(
   });
   // `check` gets no pasted dumps. Git hooks run it on every file of a repository, where unrelated JSON could be
   // mistaken for PD's settings.
+  const savedDumps = files.filter(({ state }) => state);
   const pastedDumps = isCheck
     ? []
-    : dumpsIn(
-        outputs,
-        files.filter(({ state }) => state),
-      );
+    : [...dumpsIn(outputs, savedDumps), ...(isWhy ? singleStoresIn(outputs, savedDumps) : [])];
   if (pastedDumps.length === 0) return command(filesWithNodes);
   const answer = command([...filesWithNodes, ...pastedDumps.map(({ file }) => file)]);
   // The answer must name the pasted files instead of the in-memory ones.
@@ -69,6 +68,17 @@ function dumpsIn(outputs: readonly PastedOutput[], savedDumps: readonly InputFil
     // `state` flags the file as a dump, and `governed` lists the settings files that apply to it.
     return { file: { path, text, state: true, governed: source.governed ?? [] }, source };
   });
+}
+
+/** Returns an in-memory dump with all outputs of `pd-ctl store ID`, if there are any. */
+function singleStoresIn(outputs: readonly PastedOutput[], savedDumps: readonly InputFile[]): Origin[] {
+  const textsOf = ({ parts }: PastedOutput) => parts.flatMap(({ singleStore }) => singleStore ?? []);
+  const source = outputs.find((output) => textsOf(output).length > 0)?.file;
+  const listPath = pastedDumpPath('stores', outputs[0]?.file.path ?? '', savedDumps);
+  if (source === undefined || listPath === undefined) return [];
+  const path = resolvePath(listPath, 'single-stores.json');
+  const text = singleStoresDump(outputs.flatMap(textsOf));
+  return [{ file: { path, text, state: true, governed: source.governed ?? [] }, source }];
 }
 
 /**

@@ -26,6 +26,7 @@ import { analyseFile } from '../../workspace/workspace';
 import { askBesideTopology, pastedDumpPath } from './beside-topology';
 import { linkFiles } from './link-files';
 import { type Origin, withOrigins } from './origins';
+import { columnGaps, gapsBesideTopology } from './paste-gaps';
 
 const messages = {
   missing: tr('{what}: not in the pasted output. {how}'),
@@ -101,12 +102,7 @@ export function withPasted<T extends object>(
 ): Result<T> {
   const files = linkFiles(inputFiles);
   const namedFiles = files.filter((_, index) => isNamedByUser(inputFiles[index]));
-  const runBesideTopology = () => {
-    const outputs = namedFiles.flatMap((file) =>
-      /\.(?:ya?ml|sql)$/i.test(file.path) ? [] : (pastedIn(file) ?? []),
-    );
-    return askBesideTopology(files, outputs, options.isCheck === true, command);
-  };
+  const runBesideTopology = () => besideTopology(files, namedFiles, options, command);
   // If a file already describes a cluster, the pasted output only adds its running state. The cheap tests come first.
   if (files.some(isPlainTopology)) return runBesideTopology();
   const hasPaste = namedFiles.some(({ text }) => looksPasted(text));
@@ -167,13 +163,46 @@ export function withPasted<T extends object>(
   const result: T & { readonly warnings?: readonly string[] } = withOrigins(answer.result, origins);
   const warnings = [
     ...(result.warnings ?? []),
-    ...[...notes, ...unrecognisedFiles.map(({ path }) => message(messages.leftOut, { path }))].map((note) =>
-      render(note, language),
-    ),
+    ...[
+      ...notes,
+      ...(options.isWhy ? columnGaps(pasted) : []),
+      ...unrecognisedFiles.map(({ path }) => message(messages.leftOut, { path })),
+    ].map((note) => render(note, language)),
     ...(options.isWhy ? imported.result.result.warnings : importWarnings(imported.result.result, language)),
   ];
   const resultWithWarnings = warnings.length === 0 ? result : withFields(result, { warnings });
   return { ok: true, result: finishImported?.(resultWithWarnings, sources) ?? resultWithWarnings };
+}
+
+/** Runs `command` on a topology with the pasted output among `namedFiles`. `why` also names what it cannot read. */
+function besideTopology<T extends object>(
+  files: readonly InputFile[],
+  namedFiles: readonly InputFile[],
+  options: Options,
+  command: (files: readonly InputFile[]) => Result<T>,
+): Result<T> {
+  const candidates = namedFiles.filter(({ path }) => !/\.(?:ya?ml|sql)$/i.test(path));
+  const outputs = candidates.flatMap((file) => pastedIn(file) ?? []);
+  if (!options.isWhy) return askBesideTopology(files, outputs, options, command);
+  // The import says where a truncated output breaks off.
+  const truncated = outputs.find(({ parts }) => parts.length === 0);
+  const refusal = truncated && importFiles([truncated.file], options);
+  if (refusal?.ok === false) return refusal;
+  const answer = askBesideTopology(files, outputs, options, command);
+  const gaps = [
+    ...gapsBesideTopology(outputs, files),
+    ...candidates
+      .filter(
+        (file) => !file.state && !outputs.some((output) => output.file === file) && kindOf(file) === 'none',
+      )
+      .map(({ path }) => message(messages.leftOut, { path })),
+  ].map((gap) => render(gap, options.language));
+  if (!answer.ok || gaps.length === 0) return answer;
+  const result: T & { readonly warnings?: readonly string[] } = answer.result;
+  return {
+    ok: true,
+    result: withFields(result, { warnings: [...(result.warnings ?? []), ...new Set(gaps)] }),
+  };
 }
 
 /** Returns the requested dumps from which a topology can be imported, with that of the stores first. */

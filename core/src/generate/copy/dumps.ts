@@ -23,6 +23,7 @@ export function copiedDumps(
   const nameFor = (kind: DumpContents['kind'], path: string): string | undefined =>
     ({
       stores: state.stores && 'store',
+      'single-stores': undefined,
       regions: undefined,
       config: 'config',
       members: state.members && 'members',

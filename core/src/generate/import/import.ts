@@ -5,7 +5,7 @@
 
 import { roleName } from '../../base/facts/roles';
 import { type Language, type Message, message, render, tr, translate } from '../../base/messages/message';
-import { listOf } from '../../base/messages/punctuation';
+import { listOf, paragraph } from '../../base/messages/punctuation';
 import { rendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { holdsClusters } from '../../input/cluster/described-in';
@@ -152,8 +152,11 @@ export function importFiles(
   const schema = sampled.result;
   const merged = merge(parts, schema);
   const sourceNames = sources.map(({ path }) => path.split('/').at(-1) || path).filter(Boolean);
-  if (merged.nodes.length + merged.tables.length + merged.measured.length === 0)
-    return { ok: false, problem: message(messages.nothing, { sources: sourceNames.join(', ') }) };
+  if (merged.nodes.length + merged.tables.length + merged.measured.length === 0) {
+    const nothing = message(messages.nothing, { sources: sourceNames.join(', ') });
+    const [reason] = parts.flatMap(({ warnings = [] }) => warnings);
+    return { ok: false, problem: reason === undefined ? nothing : paragraph([reason, nothing]) };
+  }
   const hasNodes = merged.nodes.some((node) => !isTombstoneNode(node));
   const written = [
     ...(hasNodes

@@ -100,6 +100,8 @@ export interface BalancerReport {
 /** The combined content of the dumps. A field is undefined if no dump provides it. */
 export interface RunningState {
   readonly stores?: readonly RunningStore[];
+  /** The stores of pasted `pd-ctl store ID`. They say nothing of the others, and count only without `stores`. */
+  readonly singleStores?: readonly RunningStore[];
   /** The output of `config show`, as a map of sections. */
   readonly config?: MapNode;
   readonly members?: readonly RunningMember[];

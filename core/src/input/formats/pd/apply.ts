@@ -22,7 +22,7 @@ import { dumpedPodId } from './match-pods';
  * `running.unlisted`. Instances that PD lacks or has removed are listed in `running.absent`.
  */
 export function withState(cluster: Cluster, state: RunningState): Cluster {
-  const { storeOf, unmatchedStores } = matchStores(cluster, state.stores ?? []);
+  const { storeOf, unmatchedStores } = matchStores(cluster, state.stores ?? state.singleStores ?? []);
   const updatedByOriginal = new Map(
     cluster.instances.map((instance) => [instance, withStore(instance, storeOf.get(instance))]),
   );

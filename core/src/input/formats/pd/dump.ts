@@ -34,6 +34,7 @@ import { readStores } from './stores';
 /** The content of one dump. `rules` is only a parsed tree, which the reader of placement rules interprets. */
 export type DumpContents =
   | { readonly kind: 'stores'; readonly stores: readonly RunningStore[] }
+  | { readonly kind: 'single-stores'; readonly stores: readonly RunningStore[] }
   | { readonly kind: 'config'; readonly config: MapNode }
   | { readonly kind: 'members' | 'health'; readonly members: readonly RunningMember[] }
   | { readonly kind: 'regions'; readonly regions: RunningRegions }
@@ -243,7 +244,8 @@ function parseDump(
   switch (kind) {
     case 'stores': {
       const { stores, findings } = readStores(map);
-      return { ...(stores.length === 0 ? {} : { contents: { kind, stores } }), fault, findings };
+      const contents: DumpContents = { kind: find(map, 'single') ? 'single-stores' : kind, stores };
+      return { ...(stores.length === 0 ? {} : { contents }), fault, findings };
     }
     case 'config':
       return { contents: { kind, config: readConfig(map) }, fault, findings: [] };
@@ -254,6 +256,11 @@ function parseDump(
       return { contents: { kind, report }, fault, findings: [] };
     }
   }
+}
+
+/** Joins outputs of `pd-ctl store ID` into one dump, which is marked so that it never counts as the whole list. */
+export function singleStoresDump(outputs: readonly string[]): string {
+  return `{"single": true, "stores": [${outputs.join()}]}`;
 }
 
 /** Reads the PD members from the output of `pd-ctl member` or `pd-ctl health`. */

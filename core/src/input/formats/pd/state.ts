@@ -63,6 +63,7 @@ export function stateOf(dumps: readonly Dump[]): ReadState {
     pausedSchedulers: contentsOf('paused')?.names,
     rulesOff: dumpByKind.get('rules-off')?.place,
     stores,
+    singleStores: contentsOf('single-stores')?.stores,
     config: contentsOf('config')?.config,
     members: (contentsOf('health') ?? contentsOf('members'))?.members,
     leader: contentsOf('members')?.members.find(({ isLeader }) => isLeader)?.name,

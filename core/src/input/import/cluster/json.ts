@@ -3,7 +3,7 @@
 import { message } from '../../../base/messages/message';
 import { JsonCursor } from '../../../base/text/json/cursor';
 import { asObject, type JsonObject, parseJsonValue } from '../../../base/text/json/value';
-import { dumpKindByContent } from '../../formats/pd/kind';
+import { type DumpKind, dumpCommands, dumpKindByContent } from '../../formats/pd/kind';
 import type { ImportResult } from '../inventory';
 import {
   brokenBlock,
@@ -40,9 +40,11 @@ export function readJson({ lines, lineIndex, command }: PastePosition): OutputBl
   if (/^\{\s*"exit_code":\s*0\s*\}$/.test(text)) return { end, content: importedResult() };
   const isDisplay = /^\{\s*"(?:cluster_meta|instances)"/.test(text) && text.includes('"cluster_meta"');
   const isKubectl = !isDisplay && isKubectlList(text);
-  const dumpKind = isDisplay || isKubectl ? undefined : dumpKindByContent(text, 0);
+  const dumpKind =
+    isDisplay || isKubectl ? undefined : (dumpKindByContent(text, 0) ?? kindByCommand(command));
   // The kind `one` is the output for a single store or Region, which does not describe a cluster.
   const isDump = dumpKind !== undefined && dumpKind !== 'one';
+  const isSingleStore = /^\{\s*"store":\s*\{\s*"id":\s*\d+,\s*"address"/.test(text);
   if (!isComplete) {
     // Broken JSON is an error only if its start or its command shows that it comes from pd-ctl, TiUP or kubectl.
     // Other broken JSON is skipped.
@@ -50,21 +52,34 @@ export function readJson({ lines, lineIndex, command }: PastePosition): OutputBl
       isDisplay ||
       isKubectl ||
       isDump ||
+      isSingleStore ||
       /^\{\s*"(?:count|header)"/.test(text) ||
       /»|ctl\S* pd|pd-ctl/.test(command);
     return isKnownOutput
       ? brokenBlock(lines, end - 1, message(messages.truncatedJson))
       : { end: Math.max(end - 1, lineIndex + 1), content: undefined };
   }
+  const line = lines[lineIndex]?.number ?? 0;
+  if (isSingleStore)
+    return {
+      end,
+      content: importedResult({ singleStore: text, warnings: [message(messages.singleStore, { line })] }),
+    };
   if (!isDisplay && !isKubectl)
     return {
       end,
       content: isDump ? importedResult({ dumps: [{ kind: dumpKind, text: `${text}\n` }] }) : undefined,
     };
-  const line = lines[lineIndex]?.number ?? 0;
   const root = asObject(parseJsonValue(text));
   if (root === undefined) return { end, content: importProblem(message(messages.truncatedJson), line) };
   return { end, content: isKubectl ? readKubectlList(root, line) : readDisplayJson(root, line, command) };
+}
+
+/** Returns the kind of a reply about schedulers. Only the command above such a reply tells what it is. */
+function kindByCommand(command: string): DumpKind | undefined {
+  return (['paused', 'evict-leader', 'grant-leader'] as const).find((kind) =>
+    command.trimEnd().endsWith(dumpCommands[kind].replace('pd-ctl', '')),
+  );
 }
 
 /**

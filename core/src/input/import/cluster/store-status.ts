@@ -13,6 +13,8 @@ import { isAddress, storeNode, versionOf } from './node';
 const numericColumns = ['leader', 'region'].flatMap((prefix) =>
   ['count', 'weight', 'score', 'size'].map((suffix) => `${prefix}_${suffix}`),
 );
+/** The columns by which `why` compares the stores. */
+const comparedColumns = ['leader_count', 'region_count', 'region_size', 'capacity', 'available'];
 const isSize = (text: string) => /B$/i.test(text) && parseReadableSize(text) !== undefined;
 const validatorByColumn: Readonly<Record<string, (text: string) => boolean>> = {
   store_id: (text) => /^\d+$/.test(text),
@@ -27,8 +29,9 @@ const validatorByColumn: Readonly<Record<string, (text: string) => boolean>> = {
 export function isStoreStatus(columns: readonly string[]): boolean {
   const distinctiveColumns = ['store_id', 'store_state', 'store_state_name', 'leader_count', 'region_count'];
   const has = (column: string) => columns.includes(column);
+  // An application's table may have a `store_id` too, so without an address only TiDB's own names count.
+  if (!has('address')) return has('store_state_name') || (has('store_id') && numericColumns.some(has));
   return (
-    has('address') &&
     !has('region_id') &&
     (distinctiveColumns.some(has) || has('label') || (has('capacity') && has('available')))
   );
@@ -39,6 +42,7 @@ export function isStoreStatus(columns: readonly string[]): boolean {
  * no time zone.
  */
 export function readStoreStatus({ columns, rows }: Table): ImportResult {
+  if (!columns.includes('address')) return importedResult({ warnings: [message(messages.noAddressColumn)] });
   for (const { cells, line } of rows) {
     for (const [column, isValid] of Object.entries(validatorByColumn)) {
       const value = cells.get(column);
@@ -59,6 +63,9 @@ export function readStoreStatus({ columns, rows }: Table): ImportResult {
     ...versionOf(nonTombstones.find(({ node }) => node.component === 'tikv')?.entry.store.version),
     nodes: nonTombstones.map(({ node }) => node),
     ...(columns.includes('store_id') ? { dumps: [{ kind: 'stores', text, isDerived: true }] } : {}),
+    lackingColumns: comparedColumns.flatMap((column) =>
+      columns.includes(column) ? [] : column.toUpperCase(),
+    ),
     warnings: warningsIfMissing
       .filter(([column]) => !columns.includes(column))
       .map(([, template]) => message(template)),

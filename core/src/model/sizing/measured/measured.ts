@@ -95,14 +95,14 @@ function observed(value: Interval, factor: number): Measurement {
 
 /** Returns PD's counts, or an empty object if PD has counted no Regions or no used space. */
 function countedByPd({ instances, running }: Cluster, copies: number): Measured {
-  if (running === undefined) return {};
+  if (running?.state.stores === undefined) return {};
   const stores = instances.flatMap((instance) =>
     instance.role === 'tikv' ? (running.storeOf.get(instance) ?? []) : [],
   );
   const peers = sum(stores.map((store) => store.regions ?? 0));
   const usedBytes = sum(stores.map((store) => store.usedBytes?.value ?? 0));
   if (peers === 0 || usedBytes === 0) return {};
-  const { regions, stores: allStores = [] } = running.state;
+  const { regions, stores: allStores } = running.state;
   const listsAllRegions = regions !== undefined && regions.count > 0 && isWholeDump(regions, allStores);
   const regionCount = listsAllRegions ? regions.count : Math.max(1, Math.round(peers / Math.max(1, copies)));
   // The stores report the size of all their copies. Divide it by the mean number of copies, `peers / regionCount`.
