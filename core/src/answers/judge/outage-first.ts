@@ -25,6 +25,10 @@ const headlines = {
     ...tr('About {share} of the data is offline now: its Regions have no quorum'),
     short: tr('About {share} offline now'),
   },
+  bounded: {
+    ...tr('Up to {share} of the data may be offline now, without a quorum'),
+    short: tr('Up to {share} offline now'),
+  },
   possible: {
     ...tr('About {share} of the data may be offline now, without a quorum'),
     short: tr('{share} may be offline now'),
@@ -36,6 +40,9 @@ const causes = {
   exact: tr('Without {stores}, {share} of the Regions have no quorum. PD cannot repair them.'),
   about: tr(
     'Without {stores}, about {share} of the Regions have no quorum. PD cannot repair them. A dump of all Regions gives the exact share.',
+  ),
+  bounded: tr(
+    'Without {stores}, up to {share} of the Regions have no quorum. The list of stores does not show which Regions they share. The output of `pd-ctl region` gives the exact share.',
   ),
   possible: tr(
     'Without {stores}, about {share} of the Regions have no quorum, unless labels or rules that were not seen keep their copies elsewhere. Dumps of the stores and Regions show it.',
@@ -57,6 +64,7 @@ export interface OutageWords {
 export function outageWords({
   unavailable,
   basis,
+  isUpperBound,
   stores,
   removed: removedStoreIds,
   members: downPdMembers,
@@ -65,6 +73,7 @@ export function outageWords({
   // it was counted in a dump or is 100 %.
   const precision =
     basis === 'possible' ? basis : basis === 'counted' || unavailable === 1 ? 'exact' : 'about';
+  const wording = isUpperBound ? 'bounded' : precision;
   const storeNames = [...stores.map(({ id }) => id), ...removedStoreIds.map((id) => `store ${id}`)];
   // `unhashed` keeps these changing values out of a finding's fingerprint.
   const args = {
@@ -74,11 +83,11 @@ export function outageWords({
   };
   const sentences = [
     ...(downPdMembers.length > 0 ? [message(causes.pd, args)] : []),
-    ...(unavailable > 0 ? [message(causes[precision], args)] : []),
+    ...(unavailable > 0 ? [message(causes[wording], args)] : []),
   ];
   return {
     isCertain: downPdMembers.length > 0 || precision !== 'possible',
-    headline: message(headlines[downPdMembers.length > 0 ? 'pd' : precision], args),
+    headline: message(headlines[downPdMembers.length > 0 ? 'pd' : wording], args),
     cause: paragraph(sentences),
   };
 }
@@ -116,6 +125,7 @@ export function withOutageFirst<Result extends Unrendered<Warned>>(
     now: {
       unavailable,
       basis,
+      ...(outage.isUpperBound && { isUpperBound: true }),
       isPdLost,
       down: [...downPdMembers, ...stores].map(({ id }) => id),
       sentence: cause,

@@ -7,6 +7,7 @@
  */
 
 import { remembered } from '../../base/collections/remembered';
+import { sum } from '../../base/collections/sum';
 import { spareMembers } from '../../base/facts/majority';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
@@ -18,9 +19,10 @@ import type { OutageNowResult } from '../../model/results/outcome';
 import { copysetsOf } from './copies/copyset-builder';
 import { Copysets } from './copies/copysets';
 import { expectedOutage, fewestPlacedVoters } from './outage';
+import { isPartlyRebuilt, mostWithoutQuorum } from './outage-bound';
 
 /** An ongoing outage. `unavailable` is the fraction of Regions without a quorum, and `basis` says how it was obtained. */
-export interface OutageNow extends Pick<OutageNowResult, 'unavailable' | 'basis'> {
+export interface OutageNow extends Pick<OutageNowResult, 'unavailable' | 'basis' | 'isUpperBound'> {
   /** The fraction of Regions, 0..1, that have no reachable voter with data. */
   readonly lost: number;
   /** The TiKV stores that do not answer. Empty if all Regions have a quorum. */
@@ -31,7 +33,7 @@ export interface OutageNow extends Pick<OutageNowResult, 'unavailable' | 'basis'
   readonly members: readonly Node[];
 }
 
-type Shares = Pick<OutageNow, 'unavailable' | 'lost' | 'basis'>;
+type Shares = Pick<OutageNow, 'unavailable' | 'lost' | 'basis' | 'isUpperBound'>;
 
 const noOutage: Shares = { unavailable: 0, lost: 0, basis: 'expected' };
 
@@ -86,6 +88,8 @@ function sharesOf(
     unavailable: Math.max(estimate.unavailable, dumpedShares.unavailable * dumpedFraction),
     lost: Math.max(estimate.lost, dumpedShares.lost * dumpedFraction),
     basis: 'expected',
+    ...(estimate.isUpperBound &&
+      estimate.unavailable > dumpedShares.unavailable * dumpedFraction + 1e-9 && { isUpperBound: true }),
   };
 }
 
@@ -118,11 +122,16 @@ function expectedShares(
     return noOutage;
   const { unavailable, lost } = expectedOutage(cluster, unreachableWithData);
   const isAllOffline = unavailable > 1 - 1e-9;
-  return {
-    unavailable: isAllOffline ? 1 : unavailable,
-    lost,
-    basis: !isAllOffline && isPlacementUnknown(cluster) ? 'possible' : 'expected',
-  };
+  if (isAllOffline) return { unavailable: 1, lost, basis: 'expected' };
+  const basis = isPlacementUnknown(cluster) ? 'possible' : 'expected';
+  const lostCounts = unreachable.map(({ store }) => store.regionCount);
+  const liveCounts = tikv.flatMap(({ state, store }) => (state === 'Up' ? store.regionCount : []));
+  if (unavailable === 0 || !hasCounts || !isPartlyRebuilt(lostCounts, liveCounts))
+    return { unavailable, lost, basis };
+  const voters = fewestPlacedVoters(cluster);
+  const most = mostWithoutQuorum(lostCounts, spareMembers(voters) + 1);
+  const regionCount = sum(tikv.map(({ store }) => store.regionCount)) / cluster.demand.subject.copies;
+  return { unavailable: Math.min(1, most / regionCount), lost, basis, isUpperBound: true };
 }
 
 /**

@@ -117,6 +117,8 @@ export interface OutageNowResult {
    * - `possible`: computed likewise, but some labels are unknown, so there may be no outage.
    */
   readonly basis: 'counted' | 'expected' | 'possible';
+  /** Set if `unavailable` is only the most that the stores' Region counts allow. A dump of the Regions gives the share. */
+  readonly isUpperBound?: true;
   readonly isPdLost: boolean;
   /** The ids of the nodes whose return ends the outage. */
   readonly down: readonly string[];
