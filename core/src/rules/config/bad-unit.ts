@@ -1,7 +1,8 @@
 import { tr } from '../../base/messages/message';
+import { printBytes } from '../../base/units/print';
 import type { ConfigMap } from '../../input/config/maps';
 import type { Setting } from '../../input/config/setting';
-import { faultOf, isRust } from '../../input/config/value';
+import { faultOf, isRust, sizeBytes } from '../../input/config/value';
 import type { Rule, Violation } from '../rule';
 import { eachValue, programName } from './setting-checks';
 import { changeFixes, unitFixes } from './value-fixes';
@@ -15,7 +16,8 @@ export const badUnit: Rule = {
   check: eachValue((setting, config) => {
     const { entry, key } = setting;
     if (entry.value?.kind !== 'scalar') return undefined;
-    if (faultOf(entry, key, config) !== 'unit') return sizeWithoutUnit(setting, config);
+    if (faultOf(entry, key, config) !== 'unit')
+      return sizeWithoutUnit(setting, config) ?? tinyCapacity(setting, config);
     return {
       at: entry.value,
       template:
@@ -34,6 +36,26 @@ export const badUnit: Rule = {
     };
   }),
 };
+
+/** The size of one Region from v8.4.0. Source: TiKV, coprocessor.region-split-size. */
+const leastCapacityBytes = 256 * 2 ** 20;
+
+/** Warns about a store that is too small for any data, however its size is written. A size of 0 means the whole disk. */
+function tinyCapacity({ entry }: Setting, config: ConfigMap): Violation | undefined {
+  const { key, value } = entry;
+  if (config.component !== 'tikv' || key !== 'raftstore.capacity' || value?.kind !== 'scalar')
+    return undefined;
+  const bytes = sizeBytes(value.text, config);
+  if (!bytes || bytes >= leastCapacityBytes) return undefined;
+  return {
+    at: value,
+    severity: 'warning',
+    template: tr(
+      'With this {key}, the store has only {size} and is full at once. Write a size such as 500GiB, or 0 for the whole disk.',
+    ),
+    args: { key, size: printBytes(bytes) },
+  };
+}
 
 /** The size keys for which a small number without a unit is almost certainly a mistake. */
 const keysWithLargeSizes = /(?:capacity|reserve-space|write-buffer-size|raft-entry-max-size|bytes-per-sec)$/;
