@@ -64,6 +64,12 @@ export function tiflashAssumptions(
   ];
 }
 
+/** Returns true if a table has one TiFlash replica, although there is a store for a second. */
+export function lacksSecondReplica(cluster: Description): boolean {
+  const stores = cluster.stores.filter(({ node }) => node.role === 'tiflash');
+  return stores.length > 1 && knownReplicas(cluster)?.some(({ count }) => count === 1) === true;
+}
+
 /** Returns the TiFlash replicas from PD's rules, or else from the plan's tables. Undefined if neither has any. */
 function knownReplicas({ classes, demand, levels }: Description): readonly Replicas[] | undefined {
   const tiflashRules = classes.flatMap(({ rules }) => rules.filter(isForTiflash));

@@ -3,6 +3,7 @@
 import { message, tr } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { repairDelayMs } from '../../model/description/failures/repair-delay';
+import { isBucket } from '../../model/results/bucket';
 import type { NextStep } from '../../model/results/next-step';
 import { nodesIn } from '../../simulator/simulation/script/script';
 import { shellWord } from '../actions/shell';
@@ -10,6 +11,7 @@ import { lowSpaceObstacles, obstaclesOfBlockedRegion } from '../diagnosis/advice
 import { nextStepsFrom } from '../diagnosis/advice/reached';
 import type { ClusterTrouble, TroubleObstacle } from '../diagnosis/advice/trouble';
 import { nodesThatCanStayDown } from '../judge/losses';
+import { tiflashDuring } from './after-simulation';
 import { type Ending, regionsAtEnd } from './ending';
 import { growthLimit, isLimitReached } from './growth';
 import { recoveredOf } from './recovery';
@@ -40,6 +42,7 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
       nodes: domain.nodes.filter((node) => lastPeriod.members.includes(node)),
     })),
     service: lastPeriod.service,
+    canFallBackToTikv: canFallBackToTikv(ending),
     noQuorumShare: lastPeriod.noQuorum,
     // The failed nodes that need not come back to restore all quorums. This is computed from the initial placement, so
     // it is valid only for a script of one step: between steps, PD may move copies.
@@ -58,6 +61,19 @@ export function nextStepsOf(ending: Ending): readonly Unrendered<NextStep>[] {
     hindsight: { ...hindsightOf(ending), isRecovered: forced + emptied > 0 },
   });
   return isGrowth || isLimitReached(growthLimit(ending), ending) ? [...steps, sizeStep(ending)] : steps;
+}
+
+/**
+ * Returns true if queries fail because TiDB cannot reach TiFlash. TiDB does not fall back after an error that a live
+ * node reports, as when S3 or a Write Node is lost. Source: pingcap/tidb, ErrTiFlashServerTimeout in conn.go.
+ */
+function canFallBackToTikv({ cluster, lastPeriod }: Ending): boolean {
+  const { domains } = lastPeriod;
+  return (
+    tiflashDuring(cluster, lastPeriod) === 'fails' &&
+    !domains.some(isBucket) &&
+    !nodesIn(domains).some(({ tiflashMode }) => tiflashMode === 'write')
+  );
 }
 
 /** Returns an obstacle for each full disk, cut link, hang and slow disk that lasts until the end. */

@@ -4,6 +4,7 @@
  */
 
 import { breachesBeforeRepair } from '../../answers/conditions/breaches';
+import { lacksSecondReplica } from '../../answers/conditions/tiflash';
 import { wantedLosses } from '../../answers/judge/losses';
 import type { Order } from '../../answers/size/order';
 import { guessesOf, orderTrouble } from '../../answers/size/outcome';
@@ -38,6 +39,7 @@ const messages = {
   unlabelled: tr(
     'If {failure} fails, {why}. Set the replicas with LOCATION LABELS "{level}" to keep them apart.',
   ),
+  oneReplica: tr('If {failure} fails, {why}. Give each table a second replica with SET TIFLASH REPLICA 2.'),
   loss: tr('If {failure} fails, {why}. Add a node, or put one elsewhere.'),
 };
 
@@ -167,15 +169,16 @@ function* unservedRoleViolations(
     const args = { failure: partName(loss.path, { withLevel: true }), why: loss.why };
     const { level } = loss;
     const at = role === 'tiflash' ? statementLackingLabel(cluster, plan, level) : undefined;
+    const needsReplica = role === 'tiflash' && loss.leavesTiflash && lacksSecondReplica(description);
     yield at === undefined
-      ? { at: countPlace(cluster, role), template: messages.loss, args }
+      ? { at: countPlace(cluster, role), template: needsReplica ? messages.oneReplica : messages.loss, args }
       : { at, template: messages.unlabelled, args: { ...args, level } };
   }
 }
 
 /**
  * Searches the failures that the cluster must survive for the first one that stops the role from serving. Returns its
- * level, the path of its domain, and the reason.
+ * level, the path of its domain, the reason, and whether a TiFlash node is left.
  */
 function firstFatalLoss(description: Description, role: 'tiflash' | 'tiproxy') {
   return wantedLosses(description, 'formulas')
@@ -183,7 +186,9 @@ function firstFatalLoss(description: Description, role: 'tiflash' | 'tiproxy') {
     .flatMap(({ level: { level }, losses }) =>
       losses.flatMap(({ domains: [{ path }], after }) =>
         breachesBeforeRepair(description, after).flatMap(({ what, status, why }) =>
-          what === role && status !== 'unknown' ? { level, path, why } : [],
+          what === role && status !== 'unknown'
+            ? { level, path, why, leavesTiflash: (after.service.tiflash ?? 0) > 0 }
+            : [],
         ),
       ),
     )[0];

@@ -29,6 +29,7 @@ import {
 import { adviseOnStuckRemoval } from './cases/removing-stuck';
 import { adviseReplacingNodes } from './cases/replacement';
 import { adviseAddingStores } from './cases/room';
+import { adviseFallingBackToTikv } from './cases/tiflash-fallback';
 import { adviseOnTiflashReplicas } from './cases/tiflash-replicas';
 import type { ClusterTrouble, TroubleObstacle } from './trouble';
 import { silentStores } from './trouble';
@@ -45,6 +46,7 @@ const advisers: readonly Adviser[] = [
   adviseRestartingPdMembers,
   adviseRecovery,
   // Changing a setting takes one command, so it comes before everything that needs a machine.
+  adviseFallingBackToTikv,
   adviseOnPdSettings,
   adviseOnSlowStores,
   adviseRestartingStores,

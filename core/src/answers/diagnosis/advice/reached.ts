@@ -25,7 +25,10 @@ import { wideDomains } from './whole-domains';
  * what blocks their repair.
  */
 export interface ReachedState
-  extends Pick<ClusterTrouble, 'noQuorumShare' | 'noCopyShare' | 'missingCopyShare' | 'obstacles'> {
+  extends Pick<
+    ClusterTrouble,
+    'noQuorumShare' | 'noCopyShare' | 'missingCopyShare' | 'obstacles' | 'canFallBackToTikv'
+  > {
   readonly cluster: Description;
   /** The failure domains that failed. */
   readonly domains: readonly FailedDomain[];
@@ -70,6 +73,7 @@ export function clusterTroubleOf(reached: ReachedState): ClusterTrouble {
     volumes: volumeKindsByPod(cluster.demand.subject.cluster),
     wideDomains: wideDomains(domains),
     pd: service.pd,
+    canFallBackToTikv: reached.canFallBackToTikv,
     tidbLost: service.tidb === 0 && service.tidbUnknown === undefined,
     stores,
     noQuorumShare,

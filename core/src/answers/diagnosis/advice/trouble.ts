@@ -42,6 +42,8 @@ export interface ClusterTrouble extends ClusterAccess {
   readonly missingCopyShare: number;
   /** True if no TiDB server is left. */
   readonly tidbLost: boolean;
+  /** True if TiFlash queries fail in a way after which TiDB can run them again on TiKV. */
+  readonly canFallBackToTikv?: boolean | undefined;
   /**
    * Set if stores come back, but only after PD has begun to replace their copies. `forMs` is how long they are away,
    * and `downMs` is `max-store-down-time`.
