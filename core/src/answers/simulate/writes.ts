@@ -34,6 +34,9 @@ const messages = {
   catchUp: tr('{address} has caught up after {time}: {byLog} Regions by log, and {bySnapshot} by snapshot.'),
   freed: tr('The space of {table} is free after {time}.'),
   held: tr('{bytes} of deleted or dropped data are still on the disks at the end.'),
+  compact: tr(
+    'Deleted rows keep their space until TiKV compacts them. Once garbage collection has passed, `tikv-ctl compact-cluster -c write,default --bottommost force` frees it. Run it off-peak, because it loads the disks.',
+  ),
   oldVersions: tr(
     'Old versions of overwritten rows take up to {bytes} of the disks, because tidb_gc_life_time keeps them for {time}.',
   ),
@@ -119,6 +122,8 @@ export function storeWrites(
   return { ...(refusesAtMs !== undefined && { refusesAtMs }), ...(catchUp && { catchUp }) };
 }
 
+const negligibleBytes = 1000;
+
 /** Returns the bytes on all disks that wait for garbage collection or compaction. Less than 1 kB counts as none. */
 function unreclaimedBytes({ stage }: Ending): number {
   const { pieces } = stage.writing?.writes ?? {};
@@ -127,7 +132,7 @@ function unreclaimedBytes({ stage }: Ending): number {
       (total, { isDropped, bytes, deadBytes }) => total + (isDropped ? bytes : deadBytes),
       0,
     ) ?? 0;
-  return unreclaimed < 1000
+  return unreclaimed < negligibleBytes
     ? 0
     : (pieces?.onDisk(unreclaimed) ?? 0) * stage.script.start.demand.subject.copies;
 }
@@ -237,7 +242,19 @@ const notableShare = 0.1;
 /** Returns the notes that the summary must show beside the figures of the writes. */
 function writeNotes(ending: Ending): Message[] {
   const isTextbook = ending.script.start.demand.subject.plan?.profile?.value === 'textbook';
-  return [...oldVersionNotes(ending), ...(isTextbook ? [message(messages.profile)] : [])];
+  return [
+    ...oldVersionNotes(ending),
+    ...compactionNotes(ending),
+    ...(isTextbook ? [message(messages.profile)] : []),
+  ];
+}
+
+/** Returns a note if deleted rows still take space. A dropped table needs no compaction, because its files are removed. */
+function compactionNotes({ stage: { writing } }: Ending): Message[] {
+  const ranges = writing?.writes.pieces.ranges ?? [];
+  return ranges.some(({ isDropped, deadBytes }) => !isDropped && deadBytes >= negligibleBytes)
+    ? [message(messages.compact)]
+    : [];
 }
 
 /** Returns a note if a TiKV disk is short of space and old versions of rows take a notable share of the disks. */

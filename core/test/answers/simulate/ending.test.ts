@@ -114,3 +114,19 @@ describe('the name of an event and its verb', () => {
       assert.equal(own.map(({ name, what }) => `${name} ${what}`).join(', '), sentences);
     });
 });
+
+describe('space that is not free at the end', () => {
+  // TiKV compacts by itself only where a fifth of the rows are dead.
+  for (const [event, needsCompaction] of [
+    ['delete, share: 10 %', true],
+    ['drop', false],
+  ] as const) {
+    it(`${needsCompaction ? 'needs' : 'needs no'} compaction after ${event}`, () => {
+      const { screen } = simulated(
+        [`at: 0 s, table: t, do: ${event}`],
+        'workload: { tables: [{ name: t, data: 10 GB }] }',
+      );
+      assert.equal(screen.includes('tikv-ctl compact'), needsCompaction);
+    });
+  }
+});
