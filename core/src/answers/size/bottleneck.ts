@@ -1,9 +1,10 @@
 /** Describes the resource that reaches its limit first. */
 
-import { message, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
-import { printShare } from '../../base/units/print';
+import { printNumber, printShare } from '../../base/units/print';
+import type { Sheet } from '../../engines/formula/sheet';
 import { resourceNames } from '../../model/results/resource';
 import type { Bottleneck, Use } from '../../model/results/size-result';
 import { roleOf, scopeName } from '../../model/sizing/components';
@@ -14,6 +15,9 @@ const messages = {
   never: tr('Nearest to its limit: {resource} of {scope}, with {use} used.'),
   later: tr('{scope} is limited by {resource} from month {month}{date}. It uses {use} now.'),
   now: tr('{scope} is already over its limit for {resource}, with {use} used.'),
+  regions: tr(
+    'A store holds about {count} Regions. It needs tuning above {comfortable}, and becomes slow above {most}.',
+  ),
   beforeFailure: tr('With all nodes up, {scope} uses {use} of its {resource}.'),
 };
 
@@ -39,6 +43,7 @@ const figureNames: Readonly<Record<string, string>> = {
 export function bottleneckOf(
   [tightest]: readonly Use[],
   orders: readonly Order[],
+  sheet: Sheet,
   today?: string,
 ): Unrendered<Bottleneck> | null {
   if (tightest === undefined) return null;
@@ -61,12 +66,23 @@ export function bottleneckOf(
     date,
     figure: figureOf(tightest),
     share: use / limit,
-    sentence: paragraph(
-      orderDueToFailure === undefined
+    sentence: paragraph([
+      ...(orderDueToFailure === undefined
         ? [message(template, args)]
-        : [...orderReasons(orderDueToFailure, today), message(messages.beforeFailure, args)],
-    ),
+        : [...orderReasons(orderDueToFailure, today), message(messages.beforeFailure, args)]),
+      ...(resource === 'regions' ? [regionLimits(use, sheet)] : []),
+    ]),
   };
+}
+
+/** States both limits on the Regions of a store as counts. `use` is a fraction of the higher one. */
+function regionLimits(use: number, sheet: Sheet): Message {
+  const most = sheet.value('peers_most')?.mid ?? 0;
+  return message(messages.regions, {
+    count: printNumber(Math.round(use * most)),
+    comfortable: printNumber(sheet.value('peers_comfortable')?.mid ?? 0),
+    most: printNumber(most),
+  });
 }
 
 /** Returns the name of the figure that explains a use. */

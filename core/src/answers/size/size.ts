@@ -199,7 +199,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     costPerMonth: bill.length === 0 ? null : totalOf(bill),
     ...priceFacts(described),
     additions,
-    bottleneck: bottleneckOf(uses, needs, today),
+    bottleneck: bottleneckOf(uses, needs, described.demand.sheet, today),
     uses,
     latency:
       latency === undefined

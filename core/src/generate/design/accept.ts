@@ -78,7 +78,7 @@ export function* acceptOrRefuse(
   // A trial is a design that is only compared with others, so its objectives are not judged here.
   const orders = ordersOf(cluster, horizon);
   const { outcome, uses } = judgeOrders(cluster, orders, horizon, wish.isTrial ? [] : undefined);
-  const unrendered = { outcome, bottleneck: bottleneckOf(uses, orders) };
+  const unrendered = { outcome, bottleneck: bottleneckOf(uses, orders, cluster.demand.sheet) };
   const sizing = {
     needs: orders,
     uses,

@@ -42,7 +42,7 @@ export const sharedCpuFormulas: readonly Formula[] = [
     name: 'tikv_region_use',
     unit: 'share',
     expression: 'peers_per_store / peers_comfortable',
-    title: tr('Use of a store’s Region budget'),
+    title: tr('Use of the 30,000 Regions before tuning'),
     explanation: tr('Beyond it TiKV needs tuning or larger Regions.'),
     source: 'TiDB documentation: massive-regions-best-practices',
   },
