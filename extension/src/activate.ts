@@ -19,6 +19,7 @@ import {
   showErrorWithLogButton,
   whatIfCommand,
 } from './commands/error-messages';
+import { explainClipboard, explainClipboardCommand } from './commands/explain-clipboard';
 import { explainRule, registerRulePages } from './commands/explain-rule';
 import { importClipboard } from './commands/import-clipboard';
 import { measureSample } from './commands/measure-sample';
@@ -147,6 +148,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     register(commands.design, (uri) => design(session, uri)),
     register(commands.explainRule, explainRule),
     register(importCommand, async () => importClipboard(session, imports, await finder.withoutAsking())),
+    register(explainClipboardCommand, () => explainClipboard(session)),
     register(sampleCommand, () => openSample(context)),
     register(showLogCommand, () => session.output.show()),
     register(restartCommand, () => restartServer(session)),

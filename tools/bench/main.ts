@@ -1,7 +1,7 @@
 /**
  * `npm run bench [-- word…]`: figures, never assertions. With words, only the measurements whose name has one
  * of them. The cases that other servers were measured with are taken from `$CASES`, where they are at hand.
- * With `BASE=folder`, `start`, `check`, `key` and `disks` also measure that built checkout and print the ratios.
+ * With `BASE=folder`, `start`, `check`, `key`, `why` and `disks` also measure that built checkout and print the ratios.
  */
 
 import { measureAssist } from './assist';
@@ -30,7 +30,8 @@ import { measureLenses } from './sizing';
 import { measureSliders } from './sliders';
 import { measureSteady } from './steady';
 import { measureMatrix, measurePolicies, measureYear } from './survival';
-import { measureUnequalDisks } from './unequal-disks';
+import { measureUnequalDisks } from './unequal-disks/measure';
+import { measureWhy } from './why';
 import { measureWrites } from './writes';
 
 interface Measurement {
@@ -63,6 +64,7 @@ async function main(words: readonly string[]): Promise<void> {
     { name: 'folder', run: measureFolder },
     { name: 'policies', run: async () => measurePolicies() },
     { name: 'matrix', run: async () => measureMatrix() },
+    { name: 'why', run: () => compareBuilds(async (build) => measureWhy(build)) },
     { name: 'disks', run: () => compareBuilds(async (build) => measureUnequalDisks(build)) },
     { name: 'year', run: async () => measureYear() },
     { name: 'steady', run: async () => measureSteady() },

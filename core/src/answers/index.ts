@@ -18,3 +18,4 @@ export { quickSizing } from './size/quick-size';
 export { sizeFigures } from './size/size';
 export { survivalOutcome, surviving } from './survive/survive';
 export { judgingTakeDowns, type TakeDown, takeDownLines } from './survive/take-down';
+export { symptomsOf } from './why/why';

@@ -49,4 +49,11 @@ export { absolute } from './text/tree/place';
 export { asMap, asScalar, find } from './text/tree/walk';
 export { findDirectives, isSql, scalarRangeAt } from './text/yaml/directives';
 export { parseQuantity } from './units/parse-quantity';
-export { monthMs, printBytes, printDuration, printNumber, printShare } from './units/print';
+export {
+  monthMs,
+  naturalByteFamily,
+  printBytes,
+  printDuration,
+  printNumber,
+  printShare,
+} from './units/print';

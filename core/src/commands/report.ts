@@ -4,6 +4,7 @@ import { restartSteps } from '../answers/judge/outage-first';
 import { usualDowntime } from '../answers/objectives/failures';
 import { noSpareStore } from '../answers/size/listed';
 import { surviving } from '../answers/survive/survive';
+import { symptomsOf, whyCluster } from '../answers/why/why';
 import { render } from '../base/messages/message';
 import { rendered } from '../base/messages/rendered';
 import { toEnd } from '../base/steps';
@@ -166,6 +167,13 @@ function* clusterReport(
     survive?.now?.next ?? rendered<readonly NextStep[]>(described ? restartSteps(described) : [], language);
   const topology = topologyOf(cluster, lines, described);
   const noSpareWarning = described && noSpareStore(described);
+  const plan = plans.get(cluster);
+  // The report already leads with an outage, and with the nodes that are down.
+  const isOdd =
+    described &&
+    !survive?.now &&
+    symptomsOf(cluster, plan, language).some(({ what }) => what !== 'not-repaired');
+  const why = isOdd ? whyCluster(cluster, plan, { language }) : undefined;
   return {
     id: clusterId(cluster),
     // The arguments that select this cluster on the command line.
@@ -188,6 +196,7 @@ function* clusterReport(
       survive &&
       hasValidFiles && { downtime: render(usualDowntime(described, survive), language) }),
     ...(restart && { restart }),
+    ...(why?.ok && { why: why.result }),
     ...(verdictParts && { overall: overallVerdict(verdictParts, cluster, analysis, language) }),
     ...(hasValidFiles &&
       verdictParts &&

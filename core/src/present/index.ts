@@ -58,7 +58,8 @@ export { comparisonSection, horizonMonthsOf, sizeLines } from './summaries/size-
 export { roomSection } from './summaries/size-room';
 export { roleTable } from './summaries/size-table';
 export { surviveSummary } from './summaries/survive';
-export { whySummary } from './summaries/why';
+export { namedAccount, whySummary } from './summaries/why';
+export { type SymptomHint, symptomHint } from './summaries/why-symptoms';
 export { yearlyFigures } from './summaries/yearly';
 export {
   type Cell,

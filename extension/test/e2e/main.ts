@@ -21,6 +21,7 @@ import { importClipboard } from './import';
 import { journey } from './journey';
 import { keptWork } from './kept-work';
 import { lenses } from './lenses';
+import { oddStore } from './odd-store';
 import { outcomes } from './outcomes';
 import { ownMachines } from './own-machines';
 import { palette } from './palette';
@@ -56,6 +57,7 @@ const walks = {
   tutorial,
   closedFiles,
   design,
+  oddStore,
   importClipboard,
   clusterView,
   firstMinute,

@@ -45,6 +45,7 @@ describe('the manifest of the extension', () => {
       'regionwise.clusters.fail',
       'regionwise.clusters.goTo',
       'regionwise.clusters.simulate',
+      'regionwise.explainClipboard',
       'regionwise.importClipboard',
       'regionwise.openDesign',
       'regionwise.openSample',

@@ -101,6 +101,7 @@ export const jobTexts = {
   remedies: tr('the remedies'),
   designTab: tr('the proposal'),
   purchaseRequestText: tr('the proposal'),
+  storeHints: tr('the comparison of the stores'),
   editHint: tr('the effect of the edit'),
   savedComparison: tr('the proposal'),
   proposalChanges: tr('the proposal'),

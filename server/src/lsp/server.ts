@@ -45,6 +45,7 @@ import {
 import { type SaveScenarioAnswer, saveScenarioRequest } from '../protocol/save-scenario';
 import { type TopologyAnswer, topologyRequest } from '../protocol/topology';
 import { type WhatIfAnswer, whatIfRequest } from '../protocol/what-if';
+import { type WhyAnswer, whyRequest } from '../protocol/why';
 import { version } from '../version';
 import { capabilities } from './capabilities';
 import { readClient } from './client';
@@ -103,6 +104,7 @@ import { scenarioChoices } from './requests/scenario-choices';
 import { answerSimulate } from './requests/simulate';
 import { findTopology } from './requests/topology';
 import { whatIf } from './requests/what-if';
+import { explainText } from './requests/why';
 import type { Session } from './session';
 import { SettingsCache } from './settings';
 import { warmUpWhenIdle } from './warm-up';
@@ -283,6 +285,7 @@ function registerRequestHandlers(session: Session): void {
   );
   connection.onRequest<WhatIfAnswer | null, void>(whatIfRequest, wrap(whatIfRequest, nullAnswer, whatIf));
   connection.onRequest<ImportAnswer | null, void>(importRequest, wrap(importRequest, nullAnswer, importText));
+  connection.onRequest<WhyAnswer | null, void>(whyRequest, wrap(whyRequest, nullAnswer, explainText));
   connection.onRequest<WizardAnswer | null, void>(
     newTopologyRequest,
     wrap(newTopologyRequest, nullAnswer, newTopology),

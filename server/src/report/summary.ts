@@ -138,9 +138,9 @@ export function nextSteps([first, ...laterSteps]: readonly NextStep[], view: Vie
   const { id, language } = view;
   // `unless` is a warning that says when to skip the step. `keys` are the plan keys that the user should fill in.
   const step = ({ title, setup = [], commands, unless: exception, keys = [] }: NextStep) => {
-    // In an editor, where `hrefOf` is undefined, buttons replace the `regionwise` commands.
+    // In an editor, where `hrefOf` is undefined, buttons replace the `regionwise` commands. It cannot ask a PD.
     const buttonCommands =
-      view.hrefOf === undefined ? commands.filter((command) => command.startsWith('regionwise ')) : [];
+      view.hrefOf === undefined ? commands.filter((command) => /^regionwise (?!why --pd)/.test(command)) : [];
     const shellCommands = commands.filter((command) => !buttonCommands.includes(command));
     return html`<p>${prose(title)}${exception && html` <b>${prose(exception)}</b>`} ${askStepButton(keys, view)}${buttonCommands.map((one) => (one.startsWith('regionwise import') ? undefined : commandButton(one, view)))}</p>${setupBlock(setup, view)}${commandBlocks(shellCommands, language)}`;
   };

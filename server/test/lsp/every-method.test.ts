@@ -10,7 +10,7 @@ import type { PlanForm } from '#server/protocol/plan-form';
 import type * as custom from '#server/protocol/requests';
 import { commands } from '#server/protocol/requests';
 import { Desk } from '../cli/command';
-import { brokenDisplay, display } from '../pasted';
+import { brokenDisplay, display, stores } from '../pasted';
 import { LanguageClient, mistakes } from './language-client';
 import { servedMethods } from './served-methods';
 import { healthy, misspelt, scaleOut } from './topologies';
@@ -317,6 +317,11 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     }
     assert.match(JSON.stringify(await ask('Dear all,')), /^{"problem":/);
     assert.deepEqual([await ask('Dear all,', true), await ask(healthy, true)], [null, null]);
+  },
+  async 'regionwise/why'(method) {
+    const ask = async (text: string) => JSON.stringify(await client.request(method, { text }));
+    assert.match(await ask(stores), /10\.8\.2\.3:20160 is leaving, but still has 900 Regions/);
+    assert.match(await ask('Dear all,'), /^{"problem":/);
   },
   async 'regionwise/design'(method) {
     const answer = await client.request<DesignAnswer>(method, { plan: 'workload: { data: 10 GB }\n' });

@@ -14,6 +14,7 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
 import { usedPartsOf } from '../../model/description/store-disks';
+import type { SymptomResult } from '../../model/results/symptom';
 import type { WhyResult } from '../../model/results/why-result';
 import { withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
 import { obstaclesOfBlockedRegion, obstaclesOfWhyObstacle } from '../diagnosis/advice/obstacle';
@@ -32,7 +33,7 @@ import { whyOutcome } from './outcome';
 import { answerOverall } from './overall';
 import { storeShareOf } from './store-share';
 import { Evidence } from './symptoms/evidence';
-import { withSymptoms } from './symptoms/symptoms';
+import { sightingsOf, withSymptoms } from './symptoms/symptoms';
 import { withPdMajorityChecked } from './verdict';
 
 export interface WhyRequest {
@@ -70,6 +71,21 @@ export function whyCluster(cluster: Cluster, plan: Plan | undefined, request: Wh
   if (failure !== undefined && !failure.ok) return failure;
   const answer = new Question(described, failure?.result ?? [], request).answer();
   return answer.ok ? { ok: true, result: rendered(answer.result, request.language) } : answer;
+}
+
+/** Returns only the symptoms of `whyCluster`, the worst first. Unless a store is down or leaving, this examines no Region. */
+export function symptomsOf(
+  cluster: Cluster,
+  plan: Plan | undefined,
+  language: Language,
+): readonly SymptomResult[] {
+  const deployed = asDeployed(cluster);
+  if (deployed.running?.state.stores === undefined) return [];
+  const evidence = new Question(describeCluster(deployed, plan), [], { language }).evidence();
+  return rendered<readonly SymptomResult[]>(
+    sightingsOf(evidence).map(({ result }) => result),
+    language,
+  );
 }
 
 /**
@@ -206,7 +222,7 @@ class Question {
 
   private readonly overallAnswer = once(() => answerOverall(this.hypothesis, this.explainer, this.index()));
 
-  private readonly evidence = once(() => {
+  readonly evidence = once(() => {
     const { circumstances, service } = this.hypothesis;
     const healthy = { noQuorumShare: 0, noCopyShare: 0, missingCopyShare: 0 };
     return new Evidence(

@@ -10,6 +10,7 @@ import type { Picture } from './picture/picture';
 import type { SimulateResult, SurviveResult } from './results';
 import type { SizeResult } from './size-result';
 import type { TopologyNode } from './topology';
+import type { WhyResult } from './why-result';
 
 export interface ReportData {
   readonly language: Language;
@@ -82,6 +83,8 @@ export interface ClusterReport {
   readonly downtime?: string;
   /** The first step that brings back the nodes that are down. */
   readonly restart?: NextStep;
+  /** The answer of `why`, if a dump shows a symptom. */
+  readonly why?: WhyResult;
   /** The assumptions that the plan could settle. Absent for a template or a fragment. */
   readonly chips?: readonly Chip[];
   /** A sentence that warns that there is no spare store for rebuilding lost copies. Absent if there is one. */

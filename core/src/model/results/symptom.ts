@@ -1,6 +1,7 @@
 /** Defines the symptoms in the JSON of `why`: what is odd about a running cluster, and what may cause that. */
 
 import type { Words } from '../../base/messages/rendered';
+import type { BudgetPart } from './budget';
 import type { NextStep } from './next-step';
 
 export type SymptomName =
@@ -19,10 +20,20 @@ export interface SymptomResult {
   readonly subject: string;
   readonly text: Words;
   readonly causes: readonly CauseResult[];
+  /** What fills the disk, for a symptom that is about space. */
+  readonly disk?: DiskAccount;
+}
+
+export interface DiskAccount {
+  readonly address: string;
+  readonly sizeBytes: number;
+  readonly parts: readonly { readonly name: BudgetPart['name']; readonly bytes: number }[];
 }
 
 export interface CauseResult {
   readonly id: string;
+  /** A few words that name it in a list. */
+  readonly name: Words;
   readonly status: 'found' | 'ruled-out' | 'unseen';
   /** True for what PD does by design. A setting that may be wanted, such as a weight, is not harmless. */
   readonly harmless: boolean;

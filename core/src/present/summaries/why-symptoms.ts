@@ -7,7 +7,8 @@ import { formatIn, render, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { punctuation } from '../../base/messages/punctuation';
 import { printNumber, printShare } from '../../base/units/print';
-import type { CauseResult, SymptomName } from '../../model/results/symptom';
+import type { CauseResult, SymptomName, SymptomResult } from '../../model/results/symptom';
+import { isHarmless } from '../../model/results/symptom';
 import type { WhyResult } from '../../model/results/why-result';
 import type { Cell, Table, Value } from '../summary';
 import { leftColumn, markedValue, rightColumn } from './parts';
@@ -18,7 +19,9 @@ const messages = {
   regions: tr('Regions'),
   fill: tr('Disk usage'),
   more: tr('{count} more'),
-  unseen: tr('Not seen: {causes}.'),
+  possible: tr('Possible cause: {causes}'),
+  because: tr('{symptom}: {cause}'),
+  unseen: tr('Not seen either: {causes}.'),
   ruledOut: tr('Ruled out: {causes}.'),
   likewise: tr('{symptom}. The same goes for {stores}.'),
   also: tr('{symptom}.'),
@@ -36,8 +39,8 @@ const measures: Readonly<Record<SymptomName, Measure>> = {
   },
 };
 
-/** The table shows so many odd stores, and so many others beside them. */
-const shownCounts = { odd: 3, usual: 2 };
+/** The first screen has a line for so many odd stores, usual stores and unseen causes. */
+const shownCounts = { odd: 3, usual: 2, unseen: 3 };
 const barWidth = 10;
 
 /** Returns the odd stores beside some usual ones. The figure of the worst symptom has bars. */
@@ -81,13 +84,6 @@ export function causeNotes({ symptoms = [], outcome }: WhyResult, language: Lang
   const format = formatIn(language);
   const groups = groupBy(symptoms, ({ what, causes }) => `${what} ${causes.map(({ status }) => status)}`);
   return [...groups.values()].flatMap(([{ text: symptom, causes }, ...others]): Value[] => {
-    const listOfStatus = (wanted: CauseResult['status'], template: Template) => {
-      const names = causes.flatMap(({ status, text }) => (status === wanted ? text : []));
-      return names.length === 0
-        ? []
-        : [{ text: format(template, { causes: names.join(punctuation(language).semicolon) }) }];
-    };
-    const found = causes.filter(({ status }) => status === 'found');
     const stores = abbreviatedList(
       others.map(({ subject }) => subject),
       3,
@@ -95,10 +91,56 @@ export function causeNotes({ symptoms = [], outcome }: WhyResult, language: Lang
     const title = format(others.length > 0 ? messages.likewise : messages.also, { symptom, stores });
     return [
       ...(others.length === 0 && outcome.headline.startsWith(symptom) ? [] : [{ text: title }]),
-      ...found.map(({ harmless, text }) => markedValue(harmless ? 'ok' : 'warning', text)),
-      ...(found.length > 0
-        ? []
-        : [...listOfStatus('unseen', messages.unseen), ...listOfStatus('ruled-out', messages.ruledOut)]),
+      ...causeLines(causes, language),
     ];
   });
+}
+
+/** Returns the causes that were found. Without any, it returns the likeliest unseen ones, and names the rest. */
+function causeLines(causes: readonly CauseResult[], language: Language): Value[] {
+  const having = (wanted: CauseResult['status']) => causes.filter(({ status }) => status === wanted);
+  const [found, unseen] = [having('found'), having('unseen')];
+  if (found.length > 0)
+    return found.map(({ harmless, text }) => markedValue(harmless ? 'ok' : 'warning', text));
+  const sentence = (template: Template, listed: readonly CauseResult[]) =>
+    listed.length === 0
+      ? []
+      : [
+          formatIn(language)(template, {
+            causes: listed.map(({ name }) => name).join(punctuation(language).semicolon),
+          }),
+        ];
+  return [
+    ...unseen
+      .slice(0, shownCounts.unseen)
+      .flatMap((cause) => sentence(messages.possible, [cause]))
+      .map((text) => markedValue('unknown', text)),
+    ...[
+      ...sentence(messages.unseen, unseen.slice(shownCounts.unseen)),
+      ...sentence(messages.ruledOut, having('ruled-out')),
+    ].map((text) => ({ text })),
+  ];
+}
+
+export interface SymptomHint {
+  readonly subject: string;
+  readonly label: string;
+  readonly reasons: readonly string[];
+}
+
+/** Returns a symptom as the editor shows it on the line of its store. */
+export function symptomHint(symptom: SymptomResult, language: Language): SymptomHint {
+  const { subject, text, causes } = symptom;
+  const format = formatIn(language);
+  const isCalm = isHarmless(symptom);
+  const cause = causes.find(({ status, harmless }) => status === 'found' && harmless === isCalm);
+  const label = cause ? format(messages.because, { symptom: text, cause: cause.name }) : text;
+  return {
+    subject,
+    label: isCalm ? label : markedValue('warning', label).text,
+    reasons: [
+      format(messages.also, { symptom: text }),
+      ...causeLines(causes, language).map((line) => line.text),
+    ],
+  };
 }

@@ -8,6 +8,7 @@ import { joinList, punctuation } from '../../base/messages/punctuation';
 import { naturalByteFamily, printBytes, printShare } from '../../base/units/print';
 import { partNames } from '../../model/budgets/part-names';
 import { partName } from '../../model/results/names';
+import type { DiskAccount } from '../../model/results/symptom';
 import type { OverallWhy, RegionWhy, StoreWhy, WhyResult } from '../../model/results/why-result';
 import type { Summary, SummaryFigure, Table, Value } from '../summary';
 import { commandForSameCluster, leftColumn, markedValue, type SummaryOptions, summaryOf } from './parts';
@@ -57,11 +58,9 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
   const isOdd = causes.length > 0;
   const isOnlyOdd = isOdd && overall?.regions.well === overall?.regions.count;
   // The verdict names the first obstacle, which may be a cause too.
-  const isRepeated =
-    isOnlyOdd &&
-    result.symptoms?.some((one) =>
-      one.causes.some(({ status, text }) => status === 'found' && verdict.sentence.includes(text)),
-    );
+  const isRepeated = result.symptoms?.some((one) =>
+    one.causes.some(({ status, text }) => status === 'found' && verdict.sentence.includes(text)),
+  );
   return summaryOf(result, options, {
     subject: [
       cluster,
@@ -114,8 +113,15 @@ function storeFacts({ address, id, state, capacityBytes, availableBytes }: Store
 function diskNotes({ diskParts = [], capacityBytes }: StoreWhy, language: Language): Value[] {
   const format = formatIn(language);
   const family = naturalByteFamily(capacityBytes);
-  const parts = diskParts.map(({ name, bytes }) => `${format(partNames[name])} ${printBytes(bytes, family)}`);
+  const parts = namedAccount(diskParts, language).map(
+    ({ label, bytes }) => `${label} ${printBytes(bytes, family)}`,
+  );
   return parts.length === 0 ? [] : [{ text: format(messages.disk, { parts: joinList(parts, language) }) }];
+}
+
+/** Returns the parts of a disk's account with their labels. */
+export function namedAccount(parts: DiskAccount['parts'], language: Language) {
+  return parts.map((part) => ({ ...part, label: formatIn(language)(partNames[part.name]) }));
 }
 
 /**

@@ -7,6 +7,7 @@ import type { OpenDocument, Reading } from '../documents/document';
 import type { LastEdit } from '../documents/last-edit';
 import { languageOf, type Session } from '../session';
 import { clustersOfDocument } from '../work/document-clusters';
+import { hintAfter, LateHints, refreshHints } from './late-hints';
 
 const messages = {
   head: tr('This compares the file with its last commit (HEAD).'),
@@ -16,50 +17,23 @@ const messages = {
 /** The pause after a keystroke that lets its diagnostics go first. */
 const pauseMs = 50;
 
-interface Search {
-  readonly committed: string | undefined;
-  readonly ended: Promise<void>;
-  hint?: InlayHint | undefined;
-}
+const hints = new LateHints();
 
-/** A hint belongs to one reading, so it never describes an older text. */
-const searches = new WeakMap<Reading, Search>();
-
-/**
- * Returns the hint, or undefined if the edit has none. A client that can refresh its hints is answered at once, so that
- * its old hint goes away, and is asked to refresh later. Any other client waits for the hint.
- */
+/** Returns the hint of the last edit, if it has one. */
 export async function editHintOf(
   session: Session,
   document: OpenDocument,
   reading: Reading,
-): Promise<InlayHint | undefined> {
-  const { client, connection, settings, log } = session;
-  if (!settings.of(document.uri).editHints || reading.hasSyntaxError) return undefined;
-  if (clustersOfDocument(reading.analysis, document.path).length === 0) return undefined;
-  const refresh = () => {
-    if (client.refreshesInlayHints && document.lastEdit)
-      void connection.sendRequest('workspace/inlayHint/refresh');
-  };
-  const committed = committedText(session, document, refresh);
+): Promise<readonly InlayHint[]> {
+  if (!session.settings.of(document.uri).editHints || reading.hasSyntaxError) return [];
+  if (clustersOfDocument(reading.analysis, document.path).length === 0) return [];
+  const committed = committedText(session, document, () => document.lastEdit && refreshHints(session));
   const { lastEdit } = document;
-  if (lastEdit === undefined) return undefined;
-  const known = searches.get(reading);
-  const search: Search =
-    known && known.committed === committed
-      ? known
-      : {
-          committed,
-          ended: findHint(session, document, lastEdit, committed)
-            .then((hint) => {
-              search.hint = hint;
-              if (hint !== undefined) refresh();
-            })
-            .catch((error: unknown) => log.report('editHint', error)),
-        };
-  searches.set(reading, search);
-  if (!client.refreshesInlayHints) await search.ended;
-  return document.currentReading === reading ? search.hint : undefined;
+  if (lastEdit === undefined) return [];
+  const found = await hints.of(session, reading, committed, () =>
+    findHint(session, document, lastEdit, committed),
+  );
+  return document.currentReading === reading ? found : [];
 }
 
 async function findHint(
@@ -67,12 +41,12 @@ async function findHint(
   document: OpenDocument,
   { line, earlierText }: LastEdit,
   committed: string | undefined,
-): Promise<InlayHint | undefined> {
+): Promise<InlayHint[]> {
   const { path, revision, inputFiles } = document;
   const waitMs = document.editedAtMs + pauseMs - session.host.nowMs();
   if (waitMs > 0) await new Promise<void>((resume) => session.host.after(waitMs, resume));
   const own = inputFiles.find((file) => file.path === path);
-  if (own === undefined || document.revision !== revision) return undefined;
+  if (own === undefined || document.revision !== revision) return [];
   const language = languageOf(session, document.uri);
   const params = {
     ...{ path, language, earlierText, text: own.text },
@@ -80,12 +54,7 @@ async function findHint(
     others: inputFiles.filter((file) => file !== own),
   };
   const effect = await session.jobRunner.run({ job: 'editHint', params, document });
-  if (!effect || document.revision !== revision) return undefined;
+  if (!effect || document.revision !== revision) return [];
   const basis = translate(committed === undefined ? messages.opened : messages.head, language);
-  return {
-    position: { line, character: document.lineText(line).replace(/[\r\n]+$/, '').length },
-    label: effect.label,
-    tooltip: [...effect.reasons, basis].join('\n\n'),
-    paddingLeft: true,
-  };
+  return [hintAfter(document, line, effect.label, [...effect.reasons, basis])];
 }

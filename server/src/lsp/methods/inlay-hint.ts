@@ -4,8 +4,9 @@ import { isIn } from '#core/input';
 import { toRange, touches } from '../convert';
 import { languageOf, type Session } from '../session';
 import { editHintOf } from './edit-hint';
+import { storeHintsOf } from './store-hints';
 
-/** Answers `textDocument/inlayHint`. Each memory or disk setting shows its share of the machine or Pod, and the last edit its effect. */
+/** Answers `textDocument/inlayHint`. A memory or disk setting shows its share, an odd store its symptom, and the last edit its effect. */
 export async function inlayHints(
   session: Session,
   { textDocument, range }: InlayHintParams,
@@ -24,9 +25,12 @@ export async function inlayHints(
         : [];
     });
   const { revision } = document;
-  const effect = await editHintOf(session, document, reading);
+  const late = await Promise.all(
+    [storeHintsOf, editHintOf].map((hintsOf) => hintsOf(session, document, reading)),
+  );
   if (document.revision !== revision) return [];
-  return effect && touches({ start: effect.position, end: effect.position }, range)
-    ? [...shares, effect]
-    : shares;
+  return [
+    ...shares,
+    ...late.flat().filter(({ position }) => touches({ start: position, end: position }, range)),
+  ];
 }

@@ -9,7 +9,7 @@ import { resolveUri } from '../documents/neighbours';
 import { type Session, sessionLanguage } from '../session';
 
 /** The name of pasted text. Messages use it where they would use a file name. */
-const pastedTextName = tr('pasted text');
+export const pastedTextName = tr('pasted text');
 
 /**
  * Answers `regionwise/import` with the files that `regionwise import` would create for a pasted text. `into` may be the

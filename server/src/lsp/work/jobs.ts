@@ -4,6 +4,7 @@ import { costs, design } from './design';
 import { designTab, editProblems } from './design-tab';
 import { failure } from './failure';
 import { editHint } from './hints/edit-hint';
+import { storeHints } from './hints/store-hints';
 import { holdings } from './holdings';
 import { lossVerdict } from './loss-verdict';
 import { plan } from './plan';
@@ -33,6 +34,7 @@ export const jobs = {
   change,
   difference,
   editHint,
+  storeHints,
   design,
   costs,
   acceptedOrders,

@@ -36,6 +36,8 @@ function isAutomatic(job: JobName): boolean {
     'costs',
     'acceptedOrders',
     'tree',
+    'editHint',
+    'storeHints',
     'takeDowns',
   ].includes(job);
 }

@@ -1,10 +1,22 @@
 /** This module draws a budget as a bar of at most five labelled segments. */
 
-import { formatIn, type Language, punctuation, type Template, tr, trAs, translate } from '#core/base';
-import { type Budget, budgetMark } from '#core/model';
+import {
+  formatIn,
+  type Language,
+  naturalByteFamily,
+  printBytes,
+  punctuation,
+  sum,
+  type Template,
+  tr,
+  trAs,
+  translate,
+} from '#core/base';
+import { type Budget, budgetMark, type DiskAccount } from '#core/model';
 import {
   budgetTitle,
   type NamedPart,
+  namedAccount,
   namedParts,
   printBudgetBytes,
   printBudgetBytesRoughly,
@@ -66,7 +78,27 @@ export function budgetBar(budget: Budget, language: Language, scope?: string): M
   const sign = status === 'ok' ? undefined : html`${statusSign(budgetMark(budget))} `;
   const isTikvOnly = resource !== 's3' && budget.components.join() === 'tikv';
   const title = isTikvOnly ? format(messages[resource]) : budgetTitle(budget, language);
-  return html`<div class="budget"><h4>${sign}${title}<small>${subtitle}</small></h4>${gauge(budget, language)}</div>`;
+  const segments = segmentsOf(budget, language).map((one) => ({
+    ...one,
+    text: printBudgetBytesRoughly(budget, one.bytes),
+  }));
+  return html`<div class="budget"><h4>${sign}${title}<small>${subtitle}</small></h4>${gauge(segments, totalBytes, neededBytes.mid, language)}</div>`;
+}
+
+/** Returns the bar of what is on one disk today. */
+export function accountBar(title: string, disk: DiskAccount, language: Language): Markup {
+  const print = (bytes: number) => printBytes(bytes, naturalByteFamily(disk.sizeBytes));
+  const usedBytes = sum(disk.parts.map(({ bytes }) => bytes));
+  const segments: Segment[] = [
+    ...namedAccount(disk.parts, language).map((part) => ({ ...part, shade: shadeOf[part.name] ?? 'rest' })),
+    {
+      shade: 'free',
+      label: translate(messages.free, language),
+      bytes: Math.max(0, disk.sizeBytes - usedBytes),
+    },
+  ];
+  const printed = segments.map((segment) => ({ ...segment, text: print(segment.bytes) }));
+  return html`<div class="budget"><h4>${title}<small> · ${print(disk.sizeBytes)}</small></h4>${gauge(printed, disk.sizeBytes, usedBytes, language)}</div>`;
 }
 
 /** Returns the segments of a bar. They add up to the available size, or to the needed size if that is larger. */
@@ -99,14 +131,14 @@ function segmentsOf(budget: Budget, language: Language): Segment[] {
  * Returns the bar as an SVG, because the page's security policy forbids inline styles. If the budget does not fit, a
  * red line marks the available size.
  */
-function gauge(budget: Budget, language: Language): Markup {
-  const { totalBytes, neededBytes } = budget;
-  const fullWidthBytes = Math.max(totalBytes ?? 0, neededBytes.mid) || 1;
+function gauge(
+  segments: readonly (Segment & { readonly text: string })[],
+  totalBytes: number | null,
+  neededBytes: number,
+  language: Language,
+): Markup {
+  const fullWidthBytes = Math.max(totalBytes ?? 0, neededBytes) || 1;
   const percentOf = (bytes: number) => `${((100 * bytes) / fullWidthBytes).toFixed(2)}%`;
-  const segments = segmentsOf(budget, language).map((segment) => ({
-    ...segment,
-    text: printBudgetBytesRoughly(budget, segment.bytes),
-  }));
   let endBytes = 0;
   const boxes = segments.map(({ shade, label, bytes, text }, index) => {
     endBytes += bytes;

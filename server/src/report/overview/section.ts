@@ -1,6 +1,6 @@
 /**
- * Draws the *Overview* tab: one headline, up to five rows of answers, the cluster's drawing, the assumptions and the purchase
- * request.
+ * Draws the *Overview* tab: one headline, up to five rows of answers, the cluster's drawing, its odd stores, the assumptions and
+ * the purchase request.
  */
 
 import { isEnough, lacksCapacity } from '#core/answers';
@@ -11,6 +11,7 @@ import { chipRows } from '../acts/chips';
 import { copyButton } from '../command';
 import { tabLink, type View } from '../links';
 import { html, type Markup, prose } from '../markup';
+import { oddStoresBlock } from '../odd-stores/section';
 import { copyRequestLabel, purchaseRequest } from '../purchase-request';
 import { withoutKeyRemarks } from '../sentences';
 import { nextSteps, verdictHeading } from '../summary';
@@ -49,5 +50,5 @@ export function overviewSection(
         )
       : copyButton(purchaseRequest(size, language), translate(copyRequestLabel, language), language));
   return html`<div class="overview">${button && html`<div class="actions">${button}</div>`}${verdictHeading(outcome)}${reason && html`<p class="about">${prose(view.hrefOf ? reason : withoutKeyRemarks(reason))}</p>`}
-${cluster.restart && nextSteps([cluster.restart], { ...view, id: `${view.id}-restart` })}${answerRows(cluster, outcomes, view)}${drawing}${chipRows({ ...view, chips: rankedChips }).shown}${copyRequestButton && !view.isProposal ? html`<p class="acts">${copyRequestButton}</p>` : undefined}</div>`;
+${cluster.restart && nextSteps([cluster.restart], { ...view, id: `${view.id}-restart` })}${answerRows(cluster, outcomes, view)}${drawing}${cluster.why && !view.isProposal ? oddStoresBlock(cluster.why, view) : undefined}${chipRows({ ...view, chips: rankedChips }).shown}${copyRequestButton && !view.isProposal ? html`<p class="acts">${copyRequestButton}</p>` : undefined}</div>`;
 }

@@ -44,6 +44,7 @@ export interface Symptom {
   readonly has: Suspect['has'];
   /** True if the symptom is about all stores together. `find` then returns the worst of them. */
   readonly isOfCluster?: true;
+  readonly isAboutSpace?: true;
   /** Returns the stores that show the symptom. */
   readonly find: (evidence: Evidence) => readonly Store[];
   /** Returns the symptom's words, in which `name` stands for the store. */
@@ -97,11 +98,19 @@ export function judgeCause(cause: Cause, evidence: Evidence, suspect: Suspect): 
     // What PD does by design still harms once it fills a disk.
     const harmless =
       isByDesign && !isLowSpace(suspect.store, evidence.cluster.view.config.schedule.lowSpaceRatio);
-    return { id, status: 'found', harmless, text: proof.text, next: proof.cure?.() ?? [] };
+    return {
+      id,
+      name: message(name),
+      status: 'found',
+      harmless,
+      text: proof.text,
+      next: proof.cure?.() ?? [],
+    };
   }
   const isUnseen = proof === 'unseen' || lacksDump(cause, evidence);
   return {
     id,
+    name: message(name),
     status: isUnseen ? 'unseen' : 'ruled-out',
     harmless: isByDesign,
     text: message(name),

@@ -9,6 +9,7 @@ import { otherFiles, placeholderFile, unexplainedBytes, unseenFiles } from './ca
 export const highDiskUse: Symptom = {
   what: 'disk-use',
   has: 'more',
+  isAboutSpace: true,
   isOfCluster: true,
   find: (evidence) => {
     const isHigh = (store: Store) =>

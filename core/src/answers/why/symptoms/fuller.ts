@@ -24,6 +24,7 @@ const othersFilling: Cause = {
 export const fuller: Symptom = {
   what: 'fuller',
   has: 'more',
+  isAboutSpace: true,
   find: (evidence) => {
     const usual = evidence.median('fill', 'lower');
     return evidence.up.filter(

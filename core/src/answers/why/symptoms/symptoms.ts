@@ -1,13 +1,14 @@
 /** Compares the stores of a dump, and adds what is odd to the answer of `why`. */
 
-import { message, tr } from '../../../base/messages/message';
+import { message, render, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { Store } from '../../../engines/placement/model/store';
 import { labelValue } from '../../../engines/placement/store/label';
 import { isMachineLevel } from '../../../input/cluster/level-names';
+import { storeDisks, usedPartsOf } from '../../../model/description/store-disks';
 import type { NextStep } from '../../../model/results/next-step';
 import { headlineOf } from '../../../model/results/outcome';
-import type { ComparedStore, SymptomResult } from '../../../model/results/symptom';
+import type { ComparedStore, DiskAccount, SymptomResult } from '../../../model/results/symptom';
 import { isHarmless } from '../../../model/results/symptom';
 import { trouble, withCheck } from '../../../model/results/verdict';
 import type { WhyResult } from '../../../model/results/why-result';
@@ -73,21 +74,24 @@ export function withSymptoms(answer: Unrendered<WhyResult>, evidence: Evidence):
       },
     };
   }
-  // Stuck Regions are worse than a store that only differs.
-  const leads = !answer.overall?.regions.stuck || worst.symptom.causes === repairCauses;
+  // Stuck Regions are worse than a store that only differs, and the order of the steps of a repair matters.
+  const isStuck = Boolean(answer.overall?.regions.stuck);
+  const isRepair = worst.symptom.causes === repairCauses;
+  const keepsSteps = answer.next.length > 0 && (isStuck || isRepair || answer.outcome.status === 'failed');
   return {
     ...answer,
     ...found,
     outcome: withCheck(
       answer.outcome,
       { what: 'symptoms', trouble: trouble('warning', ...headlines) },
-      leads,
+      !isStuck || isRepair,
     ),
-    next: answer.next.length > 0 ? answer.next : stepsFor(worst, evidence),
+    next: keepsSteps ? answer.next : stepsFirst(stepsFor(worst, evidence), answer.next),
   };
 }
 
-function sightingsOf(evidence: Evidence, storeId: number | undefined): Sighting[] {
+/** Returns the symptoms of one store or of all. The harmless ones come last. */
+export function sightingsOf(evidence: Evidence, storeId?: number): Sighting[] {
   return allSymptoms
     .flatMap((symptom) => {
       const { what, has, isOfCluster } = symptom;
@@ -101,11 +105,34 @@ function sightingsOf(evidence: Evidence, storeId: number | undefined): Sighting[
           return {
             symptom,
             store,
-            result: { what, subject: isOfCluster ? 'cluster' : address, text, causes },
+            result: {
+              what,
+              subject: isOfCluster ? 'cluster' : address,
+              text,
+              causes,
+              ...(symptom.isAboutSpace && { disk: accountOf(evidence, address) }),
+            },
           };
         });
     })
     .sort((a, b) => Number(isHarmless(a.result)) - Number(isHarmless(b.result)));
+}
+
+function accountOf({ cluster }: Evidence, address: string): DiskAccount {
+  return {
+    address,
+    sizeBytes: storeDisks(cluster).get(address)?.sizeBytes ?? 0,
+    parts: usedPartsOf(cluster, address),
+  };
+}
+
+/** Puts the steps for the headline's symptom before the others. */
+function stepsFirst(
+  own: readonly Unrendered<NextStep>[],
+  others: readonly Unrendered<NextStep>[],
+): Unrendered<NextStep>[] {
+  const titles = new Set(own.map(({ title }) => render(title, 'en')));
+  return withoutRepeatedSetup([...own, ...others.filter(({ title }) => !titles.has(render(title, 'en')))]);
 }
 
 /** Returns the cure, or else the one command that decides between the causes. */

@@ -7,7 +7,7 @@ import type { Store } from '../../../../engines/placement/model/store';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { setStoreWeight } from '../../../actions/pd-scheduling';
 import type { Cause } from '../cause';
-import { byObstacle, neverSeen } from '../cause';
+import { byObstacle } from '../cause';
 
 /** Source: pkg/schedule/config/config.go. */
 export const halted: Cause = {
@@ -22,7 +22,29 @@ export function hiddenPause(mover: 'balance-leader' | 'balance-region' | 'checke
   return {
     id: 'hidden-pause',
     name: tr('a temporary pause, as set by BR or TiDB Lightning'),
-    prove: neverSeen,
+    prove: (evidence) => {
+      const report = evidence.dumped?.balancerReports?.[mover];
+      if (report === undefined) return 'unseen';
+      const key = `${mover.replace('balance-', '')}-schedule-limit`;
+      return (
+        report.isAtLimit &&
+        !evidence.obstacles().some(({ code }) => code === `${key}-zero`) && {
+          text: message(
+            tr('PD says “{summary}”. A temporary setting has lowered {key}, or running operators use it up.'),
+            { summary: report.summary, key },
+          ),
+          cure: () =>
+            evidence.step(
+              message(
+                tr(
+                  'If no operator runs, look for a job of BR or TiDB Lightning. The setting expires after that job ends.',
+                ),
+              ),
+              pdCommand('operator show'),
+            ),
+        }
+      );
+    },
     look:
       mover === 'checker'
         ? [tr('Ask PD at /pd/api/v1/checker/rule whether its checker is paused.')]

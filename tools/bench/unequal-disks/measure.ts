@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Build } from './builds';
-import type { Figure } from './figures';
+import type { Build } from '../builds';
+import type { Figure } from '../figures';
 
 const folder = 'tools/bench/unequal-disks';
 const runs = 3;

@@ -1,0 +1,43 @@
+/** Makes the inlay hints on the stores that a dump shows to be odd. */
+
+import type { InlayHint } from 'vscode-languageserver';
+import { groupBy } from '#core/base';
+import { isIn } from '#core/input';
+import { toRange } from '../convert';
+import type { OpenDocument, Reading } from '../documents/document';
+import { languageOf, type Session } from '../session';
+import { hintAfter, LateHints } from './late-hints';
+
+const hints = new LateHints();
+
+/** Returns the worst symptom of each line. A line of a manifest stands for several Pods, so its hint names one. */
+export async function storeHintsOf(
+  session: Session,
+  document: OpenDocument,
+  reading: Reading,
+): Promise<readonly InlayHint[]> {
+  const { clusters, lines, hasSyntaxError } = reading;
+  if (hasSyntaxError || !clusters.some(({ running }) => running?.state.stores)) return [];
+  const { path, revision } = document;
+  const language = languageOf(session, document.uri);
+  return hints.of(session, reading, language, async () => {
+    const found = await session.jobRunner.run({ job: 'storeHints', params: { path, language }, document });
+    if (found === undefined || document.revision !== revision) return [];
+    const byLine = groupBy(
+      clusters.flatMap(({ instances }) => instances.filter(({ head }) => isIn(head, path))),
+      ({ head }) => toRange(head, lines).start.line,
+    );
+    return [...byLine].flatMap(([line, instances]) => {
+      const own = found.filter(({ subject }) => instances.some(({ id }) => id === subject));
+      const [worst] = own;
+      if (worst === undefined) return [];
+      const label = instances.length > 1 ? worst.label : worst.label.replace(`${worst.subject} `, '');
+      return hintAfter(
+        document,
+        line,
+        label,
+        own.flatMap(({ reasons }) => reasons),
+      );
+    });
+  });
+}

@@ -1,0 +1,16 @@
+import { render, translate } from '#core/base';
+import { why } from '#core/index';
+import type { WhyAnswer, WhyParams } from '../../protocol/why';
+import { whyPage, whyTitle } from '../../report/odd-stores/section';
+import { withoutCommandLineAdvice } from '../../report/sentences';
+import { type Session, sessionLanguage } from '../session';
+import { pastedTextName } from './import';
+
+/** Answers `regionwise/why` with a page that compares the stores of a pasted text. */
+export function explainText(session: Session, { text }: WhyParams): WhyAnswer {
+  const language = sessionLanguage(session);
+  const answer = why([{ path: translate(pastedTextName, language), text }], { language });
+  return answer.ok
+    ? { title: translate(whyTitle, language), html: whyPage(answer.result, language) }
+    : { problem: withoutCommandLineAdvice(render(answer.problem, language)) };
+}

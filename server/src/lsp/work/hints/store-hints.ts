@@ -1,0 +1,19 @@
+/** The background job behind the hints on odd stores. */
+
+import { symptomsOf } from '#core/answers';
+import type { Analysis } from '#core/check';
+import { type SymptomHint, symptomHint } from '#core/present';
+import { unanswerable } from '#core/workspace';
+import { clustersOfDocument } from '../document-clusters';
+import type { JobParams } from '../job-params';
+
+export function* storeHints(
+  analysis: Analysis,
+  { path, language }: JobParams,
+): Generator<unknown, SymptomHint[]> {
+  yield;
+  return clustersOfDocument(analysis, path)
+    .filter((cluster) => !cluster.fragment && unanswerable(cluster, analysis) === undefined)
+    .flatMap((cluster) => symptomsOf(cluster, analysis.plans.get(cluster), language))
+    .map((symptom) => symptomHint(symptom, language));
+}
