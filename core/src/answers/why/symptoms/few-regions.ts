@@ -3,7 +3,14 @@ import { printNumber } from '../../../base/units/print';
 import type { Symptom } from './cause';
 import { leastGap } from './cause';
 import { otherFiles, ownLowSpace, smallCapacity, smallDisk } from './causes/disks';
-import { missingLabel, ruleExcludes, stillFilling, tinyStoreLimit, unevenZones } from './causes/regions';
+import {
+  emptyRegions,
+  missingLabel,
+  ruleExcludes,
+  stillFilling,
+  tinyStoreLimit,
+  unevenZones,
+} from './causes/regions';
 import {
   balancerOff,
   halted,
@@ -41,6 +48,7 @@ export const fewRegions: Symptom = {
     smallDisk,
     otherFiles,
     stillFilling,
+    emptyRegions,
     snapshotsStuck,
     halted,
     hiddenPause('balance-region'),

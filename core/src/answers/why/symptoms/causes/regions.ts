@@ -42,6 +42,17 @@ export const stillFilling: Cause = {
   },
 };
 
+/** PD counts a Region of at most 1 MiB as empty, and moves it only in a cluster of under 100. Source: region_filters.go. */
+export const emptyRegions: Cause = {
+  id: 'empty-regions',
+  name: tr('empty Regions'),
+  prove: (evidence) =>
+    evidence.median('size') <= evidence.median('regions') &&
+    evidence.cluster.data.regions >= 100 && {
+      text: message(tr('The Regions are empty, and PD does not balance empty Regions. Let PD merge them.')),
+    },
+};
+
 /** PD v8.5.0 keeps waiting at the old rate until it restarts. Source: tikv/pd#10131. */
 export const tinyStoreLimit: Cause = {
   id: 'store-limit',

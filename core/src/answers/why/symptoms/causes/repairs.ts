@@ -1,8 +1,9 @@
 /** The causes that keep replicas on a store that is leaving or down. The model of PD's checkers finds them. */
 
 import { once, remembered } from '../../../../base/collections/remembered';
-import { tr, verbatim } from '../../../../base/messages/message';
+import { message, tr, verbatim } from '../../../../base/messages/message';
 import { absentNodes } from '../../../../model/description/absent-nodes';
+import { setPdSetting } from '../../../actions/pd-settings';
 import { obstaclesOfBlockedRegion } from '../../../diagnosis/advice/obstacle';
 import { Explainer } from '../../../diagnosis/explainer';
 import { reasonMessage } from '../../../diagnosis/messages/reasons';
@@ -63,6 +64,26 @@ export const repairCauses: readonly Cause[] = [
     ),
   },
   limitZero('replica'),
+  {
+    id: 'repair-off',
+    name: tr('repairs that are switched off'),
+    needs: ['config'],
+    prove: (evidence, { store }) => {
+      const { rules, view, storeById } = evidence.cluster;
+      const [key, isOn] =
+        storeById.get(store.id)?.state === 'Offline'
+          ? ['enable-replace-offline-replica', view.config.schedule.enableReplaceOfflineReplica]
+          : ['enable-remove-down-replica', view.config.schedule.enableRemoveDownReplica];
+      // PD ignores these switches if it uses placement rules.
+      return (
+        rules === undefined &&
+        !isOn && {
+          text: message(tr('{key} is false, so PD does not replace these replicas.'), { key }),
+          cure: () => evidence.step(message(tr('Switch the repairs on.')), setPdSetting(key, 'true')),
+        }
+      );
+    },
+  },
   halted,
   {
     id: 'still-moving',
