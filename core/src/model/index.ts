@@ -70,7 +70,7 @@ export { lastingErrors } from './results/simulation/lasting';
 export type { Figure, Holding, LimitCurve, QuickSizeResult, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';
 export type { DiskAccount } from './results/symptom';
-export { instancesIn, type TopologyInstance, type TopologyNode, topologyOf } from './results/topology';
+export { instancesIn, type TopologyInstance, type TopologyNode } from './results/topology';
 export { isWorse, trouble, verdictOf, verdictSentence } from './results/verdict';
 export type { WhyResult } from './results/why-result';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';

@@ -11,6 +11,7 @@ export {
 export { changeDocument, changeHeadings, maxLinksPerStep, stepFacts } from './change-document';
 export { addressOf, componentKeyOf, machinesIn } from './picture/machines';
 export { pictureOf } from './picture/picture';
+export { topologyOf } from './picture/topology';
 export { sarif } from './sarif';
 export { changeSummary } from './summaries/change';
 export {

@@ -124,7 +124,7 @@ const cases: readonly Case[] = [
   { args: 'why good.yaml --region 7', code: 2, says: /Region 7 is in none of the dumps/ },
   { args: 'why good.yaml --fail zone=z9', code: 2, says: /This cluster has no zone “z9”/ },
   { args: 'why good.yaml --state empty', code: 2, says: /empty/ },
-  { args: 'why', code: 2, says: /no file or folder given/ },
+  { args: 'why', code: 2, says: /why needs a topology/ },
   { args: 'explain', code: 0, says: /labels\/missing-level/ },
   { args: 'explain labels/missing-level', code: 0, says: /^# / },
   { args: 'explain missing-level', code: 2, says: /Did you mean labels\/missing-level\?/ },

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
 import { analyse } from '#core/check/analyse';
-import { instancesIn, topologyOf } from '#core/model';
+import { instancesIn } from '#core/model';
 import { describeCluster } from '#core/model/description/describe';
-import { pictureOf } from '#core/present';
+import { pictureOf, topologyOf } from '#core/present';
 import { roundTicks } from '#server/report/chart';
 import { clusterSvg } from '#server/report/compare/svg';
 import { fullestDisk } from '#server/report/curves';

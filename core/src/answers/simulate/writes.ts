@@ -35,7 +35,7 @@ const messages = {
   freed: tr('The space of {table} is free after {time}.'),
   held: tr('{bytes} of deleted or dropped data are still on the disks at the end.'),
   compact: tr(
-    'Deleted rows keep their space until TiKV compacts them. Once garbage collection has passed, `tikv-ctl compact-cluster -c write,default --bottommost force` frees it. Run it off-peak, because it loads the disks.',
+    'Deleted rows keep their space until TiKV compacts them. Once garbage collection has passed, `tikv-ctl --pd ADDRESS compact-cluster -c write,default --bottommost force` frees it. Run it off-peak, because it loads the disks.',
   ),
   oldVersions: tr(
     'Old versions of overwritten rows take up to {bytes} of the disks, because tidb_gc_life_time keeps them for {time}.',

@@ -6,9 +6,9 @@ import { formatIn, type Language, tr } from '../../base/messages/message';
 import { columnLevelOf, locationOf, machinesOf, nodesIn } from '../../generate/reshape/locations';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { OptionSheet } from '../../model/results/proposal/option-sheet';
-import { topologyOf } from '../../model/results/topology';
 import { fillsOf } from '../../present/picture/fills';
 import { type PictureOptions, pictureOf } from '../../present/picture/picture';
+import { topologyOf } from '../../present/picture/topology';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 
 const messages = {

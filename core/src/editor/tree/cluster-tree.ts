@@ -14,12 +14,8 @@ import { resolveFailure } from '../../model/description/failures/failure-domain'
 import { seenNodes } from '../../model/description/seen-nodes';
 import type { OutcomeStatus } from '../../model/results/outcome';
 import type { SeenNode } from '../../model/results/report';
-import {
-  instancesIn,
-  type TopologyInstance,
-  type TopologyNode,
-  topologyOf,
-} from '../../model/results/topology';
+import { instancesIn, type TopologyInstance, type TopologyNode } from '../../model/results/topology';
+import { topologyOf } from '../../present/picture/topology';
 
 /** One row of the tree. A `group` only collects rows, such as the scenarios or the machines without a location. */
 export interface PartRow {

@@ -68,7 +68,7 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
       ...(store ? storeFacts(store) : overall ? [] : [question]),
     ],
     figures:
-      overall && !isUnseen && !isOnlyOdd
+      overall && !isUnseen && !isOnlyOdd && !result.now?.isUpperBound
         ? regionFigures(overall, language)
         : store
           ? storeFigures(store, language)

@@ -15,7 +15,7 @@ import { describeCluster } from '#core/model/description/describe';
 import { resolveFailure } from '#core/model/description/failures/failure-domain';
 import { guessedMachines } from '#core/model/description/nodes';
 import { formatOutcome } from '#core/model/results/outcome';
-import { topologyOf } from '#core/model/results/topology';
+import { topologyOf } from '#core/present/picture/topology';
 import type { OneFailure } from '#core/simulator/simulation/script/failure';
 import { openWorkspace } from '#core/workspace/workspace';
 

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { LineIndex } from '#core/base/text/tree/lines';
-import { type TopologyNode, topologyOf } from '#core/model/results/topology';
+import type { TopologyNode } from '#core/model/results/topology';
+import { topologyOf } from '#core/present/picture/topology';
 import { openWorkspace } from '#core/workspace/workspace';
 
 /** The tree as indented lines: kind, level, name, the domains, then the instances. */

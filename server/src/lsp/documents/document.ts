@@ -26,6 +26,7 @@ import type { Deployed } from '../../protocol/requests';
 import { messages } from '../messages';
 import { type LastEdit, lastEditAfter } from './last-edit';
 import type { RelatedFile } from './related-files';
+import { fileHasSyntaxError } from './syntax-error';
 
 /** The analysis of one version of a document, with caches of the results derived from it. */
 export interface Reading {
@@ -286,11 +287,6 @@ export function toReading(
     lines: analysis.lines.get(path) ?? new LineIndex(''),
     hasSyntaxError: file !== undefined && fileHasSyntaxError(file),
   };
-}
-
-/** Returns true if a file has a YAML or JSON syntax error. */
-export function fileHasSyntaxError({ parsed }: AnalysedFile): boolean {
-  return parsed.problems.some(({ code }) => code === 'yaml/syntax' || code === 'json/syntax');
 }
 
 /**

@@ -9,7 +9,8 @@ import { unanswerable } from '#core/workspace';
 import { askEditCommand, type EditQuestion } from '../../protocol/report-action';
 import { withEditsInWords } from '../../report/compare/edit-words';
 import { toRange } from '../convert';
-import { fileHasSyntaxError, type OpenDocument } from '../documents/document';
+import type { OpenDocument } from '../documents/document';
+import { fileHasSyntaxError } from '../documents/syntax-error';
 import { languageOf, type Session } from '../session';
 
 /** LSP's `CodeActionTriggerKind.Invoked`: the user has asked for the actions, and has not only moved the cursor. */

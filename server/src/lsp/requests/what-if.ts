@@ -13,7 +13,8 @@ import {
 } from '../../protocol/what-if';
 import { readAlternatives } from '../documents/alternatives';
 import { readBoughtVersion } from '../documents/deployed';
-import { fileHasSyntaxError, type OpenDocument, type Reading } from '../documents/document';
+import type { OpenDocument, Reading } from '../documents/document';
+import { fileHasSyntaxError } from '../documents/syntax-error';
 import { languageOf, type Session } from '../session';
 import type { Alternatives } from '../work/proposal/alternatives';
 import type { Tried } from '../work/proposal/tried';

@@ -6,13 +6,14 @@
 import { formatIn, type Language, printShare, tr, translate } from '#core/base';
 import { analyse } from '#core/check';
 import { type AnswerField, type Designed, relativeCostsNote } from '#core/generate';
-import { componentNames, type Design, shownDesigns, topologyOf } from '#core/model';
+import { componentNames, type Design, shownDesigns } from '#core/model';
 import {
   type DesignSummaryOptions,
   designComparisonFigures,
   designSummary,
   machineSize,
   pictureOf,
+  topologyOf,
   yearlyFigures,
 } from '#core/present';
 import type { InputFile } from '#core/workspace';

@@ -4,7 +4,7 @@ import type { Analysis } from '#core/check';
 import { type EditEffect, editEffect } from '#core/commands';
 import { clusterId } from '#core/input';
 import { type InputFile, type OpenedCluster, openWorkspace, unanswerable } from '#core/workspace';
-import { fileHasSyntaxError } from '../../documents/document';
+import { fileHasSyntaxError } from '../../documents/syntax-error';
 import { clustersOfDocument } from '../document-clusters';
 import type { JobParams } from '../job-params';
 
