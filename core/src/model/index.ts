@@ -46,6 +46,7 @@ export type {
   PictureRow,
   PictureZone,
 } from './results/picture/picture';
+export { instancesIn, type TopologyInstance, type TopologyNode } from './results/picture/topology';
 export { addedCost, printAddedCost } from './results/proposal/added-cost';
 export type { ChangedLine, ChangeResult, ChangeStep } from './results/proposal/change-result';
 export type { ComparedOption, CompareResult } from './results/proposal/compare-result';
@@ -70,7 +71,6 @@ export { lastingErrors } from './results/simulation/lasting';
 export type { Figure, Holding, LimitCurve, QuickSizeResult, SizeResult } from './results/size-result';
 export { recoveryOf } from './results/state';
 export type { DiskAccount } from './results/symptom';
-export { instancesIn, type TopologyInstance, type TopologyNode } from './results/topology';
 export { isWorse, trouble, verdictOf, verdictSentence } from './results/verdict';
 export type { WhyResult } from './results/why-result';
 export { padEnd, padStart, shortened, width, wrapped } from './results/width';

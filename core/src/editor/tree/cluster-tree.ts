@@ -13,8 +13,8 @@ import { type Description, describeCluster } from '../../model/description/descr
 import { resolveFailure } from '../../model/description/failures/failure-domain';
 import { seenNodes } from '../../model/description/seen-nodes';
 import type { OutcomeStatus } from '../../model/results/outcome';
+import { instancesIn, type TopologyInstance, type TopologyNode } from '../../model/results/picture/topology';
 import type { SeenNode } from '../../model/results/report';
-import { instancesIn, type TopologyInstance, type TopologyNode } from '../../model/results/topology';
 import { topologyOf } from '../../present/picture/topology';
 
 /** One row of the tree. A `group` only collects rows, such as the scenarios or the machines without a location. */

@@ -7,9 +7,9 @@ import type { CheckedFile, FixResult } from './check-result';
 import type { NextStep } from './next-step';
 import type { AnswerOutcome, Headline } from './outcome';
 import type { Picture } from './picture/picture';
+import type { TopologyNode } from './picture/topology';
 import type { SimulateResult, SurviveResult } from './results';
 import type { SizeResult } from './size-result';
-import type { TopologyNode } from './topology';
 import type { WhyResult } from './why-result';
 
 export interface ReportData {

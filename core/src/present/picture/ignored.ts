@@ -7,7 +7,7 @@ import { voterCount } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 import { statusMarks } from '../../model/results/outcome';
-import { instancesIn, type TopologyNode } from '../../model/results/topology';
+import { instancesIn, type TopologyNode } from '../../model/results/picture/topology';
 
 const messages = {
   ignored: tr('PD ignores these {level}s when it places replicas.'),

@@ -4,7 +4,7 @@ import { type Language, trAs, translate } from '../../base/messages/message';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { isStandIn } from '../../input/cluster/stand-ins';
 import type { MachineGroup, PictureMachine } from '../../model/results/picture/picture';
-import type { TopologyInstance, TopologyNode } from '../../model/results/topology';
+import type { TopologyInstance, TopologyNode } from '../../model/results/picture/topology';
 
 const newName = trAs('node', 'new');
 

@@ -6,7 +6,7 @@ import { isMachineLevel, isZoneLevel, rankOf } from '../../input/cluster/level-n
 import type { Description } from '../../model/description/describe';
 import { hasBucket } from '../../model/results/bucket';
 import type { Picture, PictureCity } from '../../model/results/picture/picture';
-import { instancesIn, type TopologyNode } from '../../model/results/topology';
+import { instancesIn, type TopologyNode } from '../../model/results/picture/topology';
 import { ignoredLevels } from './ignored';
 import { groupOf, inRow, machineNamer, machinesIn } from './machines';
 import { applicationText, bucketRemark, roundTripRemark, roundTripTexts, zoneRemarks } from './remarks';

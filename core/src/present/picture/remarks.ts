@@ -8,7 +8,7 @@ import { mainCopiesOf } from '../../model/capacity/places/main-copies';
 import type { Description } from '../../model/description/describe';
 import { usualRoundTripMs } from '../../model/facts/round-trips';
 import { bucketPath } from '../../model/results/bucket';
-import { instancesIn, type TopologyNode } from '../../model/results/topology';
+import { instancesIn, type TopologyNode } from '../../model/results/picture/topology';
 import { isMainPartKnown } from '../summaries/size-budgets';
 import { bucketText } from '../summaries/size-lines';
 

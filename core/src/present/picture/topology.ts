@@ -16,7 +16,7 @@ import { withUnnamedZones } from '../../input/formats/operator/domains';
 import type { Description } from '../../model/description/describe';
 import { levelKeys } from '../../model/description/failures/levels';
 import { nodesByRole } from '../../model/description/failures/nodes-by-role';
-import type { TopologyInstance, TopologyKind, TopologyNode } from '../../model/results/topology';
+import type { TopologyInstance, TopologyKind, TopologyNode } from '../../model/results/picture/topology';
 
 /** The roles that are drawn. Monitoring is left out, because it takes no part in serving data. */
 const drawnRoles: readonly Role[] = [

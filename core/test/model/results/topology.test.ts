@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert';
 import { LineIndex } from '#core/base/text/tree/lines';
-import type { TopologyNode } from '#core/model/results/topology';
+import type { TopologyNode } from '#core/model/results/picture/topology';
 import { topologyOf } from '#core/present/picture/topology';
 import { openWorkspace } from '#core/workspace/workspace';
 

@@ -4,6 +4,7 @@ import { message, render, tr } from '../../../base/messages/message';
 import type { Unrendered } from '../../../base/messages/rendered';
 import type { Store } from '../../../engines/placement/model/store';
 import { labelValue } from '../../../engines/placement/store/label';
+import { isLowSpace } from '../../../engines/placement/store/state';
 import { isMachineLevel } from '../../../input/cluster/level-names';
 import { storeDisks, usedPartsOf } from '../../../model/description/store-disks';
 import type { NextStep } from '../../../model/results/next-step';
@@ -77,7 +78,9 @@ export function withSymptoms(answer: Unrendered<WhyResult>, evidence: Evidence):
   // Stuck Regions are worse than a store that only differs, and the order of the steps of a repair matters.
   const isStuck = Boolean(answer.overall?.regions.stuck);
   const isRepair = worst.symptom.causes === repairCauses;
-  const keepsSteps = answer.next.length > 0 && (isStuck || isRepair || answer.outcome.status === 'failed');
+  const isFull = isLowSpace(worst.store, evidence.cluster.view.config.schedule.lowSpaceRatio);
+  const keepsSteps =
+    answer.next.length > 0 && (isStuck || isRepair || isFull || answer.outcome.status === 'failed');
   return {
     ...answer,
     ...found,
@@ -131,8 +134,13 @@ function stepsFirst(
   own: readonly Unrendered<NextStep>[],
   others: readonly Unrendered<NextStep>[],
 ): Unrendered<NextStep>[] {
-  const titles = new Set(own.map(({ title }) => render(title, 'en')));
-  return withoutRepeatedSetup([...own, ...others.filter(({ title }) => !titles.has(render(title, 'en')))]);
+  const keyOf = ({ title, commands }: Unrendered<NextStep>) => render(commands.at(-1) ?? title, 'en');
+  // If both lists have a step, the words of `others` stay, because they name the store.
+  const first = own.map((step) => ({
+    ...step,
+    title: (others.find((other) => keyOf(other) === keyOf(step)) ?? step).title,
+  }));
+  return withoutRepeatedSetup([...first, ...others.filter((step) => !own.map(keyOf).includes(keyOf(step)))]);
 }
 
 /** Returns the cure, or else the one command that decides between the causes. */

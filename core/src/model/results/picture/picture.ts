@@ -3,7 +3,7 @@
  * texts and no sizes, so that a page and an SVG can each lay it out.
  */
 
-import type { TopologyInstance, TopologyNode } from '../topology';
+import type { TopologyInstance, TopologyNode } from './topology';
 
 export interface Picture {
   readonly topology: TopologyNode;

@@ -1,7 +1,7 @@
 /** Defines a cluster's tree of nested failure domains, for the diagram in the report. */
 
-import type { Role } from '../../base/facts/roles';
-import type { Position } from '../../base/text/tree/lines';
+import type { Role } from '../../../base/facts/roles';
+import type { Position } from '../../../base/text/tree/lines';
 
 export type TopologyKind =
   /** The whole cluster. */

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert';
 import { readdirSync } from 'node:fs';
-import { serve, type TestServer } from '../import/servers/http';
-import { madeUpPd } from '../import/servers/made-up-pd';
-import { Desk } from './command';
-import { runInProcess } from './in-process';
+import { serve, type TestServer } from '../../import/servers/http';
+import { madeUpPd } from '../../import/servers/made-up-pd';
+import { Desk } from '../command';
+import { runInProcess } from '../in-process';
 
 describe('the input of why', () => {
   let desk: Desk;
