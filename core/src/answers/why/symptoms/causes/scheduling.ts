@@ -24,7 +24,8 @@ export function hiddenPause(mover: 'balance-leader' | 'balance-region' | 'checke
     name: tr('a temporary pause, as set by BR or TiDB Lightning'),
     prove: (evidence) => {
       const report = evidence.dumped?.balancerReports?.[mover];
-      if (report === undefined) return 'unseen';
+      // A waiting balancer repeats older reasons for ten rounds, so they do not rule out the limit.
+      if (report === undefined || (report.status === 'pending' && !report.isAtLimit)) return 'unseen';
       const key = `${mover.replace('balance-', '')}-schedule-limit`;
       return (
         report.isAtLimit &&

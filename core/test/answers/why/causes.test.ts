@@ -1,0 +1,86 @@
+import { strict as assert } from 'node:assert';
+import { why } from '#core/index';
+
+const usual = {
+  capacity: '1TiB',
+  available: '994GiB',
+  used_size: '30GiB',
+  leader_count: 200,
+  region_count: 600,
+  region_size: 57_600,
+  uptime: '900h0m0s',
+};
+
+/** Returns the dump of four stores. The first has `state` and `odd`, and all have `shared`. */
+function stores(odd: object, state = 'Up', shared = {}, labels: readonly object[] = []) {
+  const list = [1, 2, 3, 4].map((id) => ({
+    store: {
+      id,
+      address: `10.0.1.${id}:20160`,
+      version: '8.5.0',
+      state_name: id === 1 ? state : 'Up',
+      labels: id === 1 ? labels : [],
+    },
+    status: { ...usual, ...shared, ...(id === 1 && odd) },
+  }));
+  return { store: { count: 4, stores: list } };
+}
+
+function causeIn(dumps: object, id: string) {
+  const answer = why(
+    Object.entries(dumps).map(([name, json]) => ({
+      path: `state/${name}.json`,
+      text: JSON.stringify(json),
+      state: true,
+    })),
+  );
+  assert.ok(answer.ok);
+  return answer.result.symptoms?.[0]?.causes.find((cause) => cause.id === id);
+}
+
+const noLeaders = { leader_count: 0 };
+const empty = { ...noLeaders, region_count: 0, region_size: 0 };
+const described = (status: string, summary: string) => ({
+  ...stores(noLeaders),
+  'describe-balance-leader': { name: 'balance-leader-scheduler', status, summary },
+});
+const unrepaired = (hasRules: boolean) => ({
+  ...stores({}, 'Offline'),
+  config: {
+    schedule: { 'enable-replace-offline-replica': 'false' },
+    replication: { 'max-replicas': 3, 'enable-placement-rules': String(hasRules) },
+  },
+});
+
+describe('the causes that no recording has', () => {
+  for (const [id, status, when, dumps] of [
+    ['hidden-pause', 'unseen', 'without PD’s report', stores(noLeaders)],
+    ['hidden-pause', 'found', 'at the limit', described('pending', 'balance-leader-scheduler reach limit')],
+    [
+      'hidden-pause',
+      'unseen',
+      'behind older reasons',
+      described('pending', '1 store(s) StoreRejectLeader; '),
+    ],
+    ['hidden-pause', 'ruled-out', 'while leaders move', described('scheduling', '')],
+    ['just-restarted', 'found', 'after ten seconds', stores({ ...noLeaders, uptime: '10s' })],
+    ['just-restarted', 'ruled-out', 'after weeks', stores(noLeaders)],
+    ['empty-regions', 'found', 'at 1 MiB each', stores(empty, 'Up', { region_size: 600 })],
+    ['empty-regions', 'ruled-out', 'at 96 MiB each', stores(empty)],
+    ['snapshots-stuck', 'found', 'on a busy store', stores({ ...empty, is_busy: true })],
+    ['repair-off', 'found', 'without placement rules', unrepaired(false)],
+    ['repair-off', 'ruled-out', 'with placement rules', unrepaired(true)],
+  ] as const)
+    it(`${id} is ${status} ${when}`, () => assert.equal(causeIn(dumps, id)?.status, status));
+
+  it('quotes a label in a cure', () => {
+    const labels = [{ key: 'zone', value: '$east' }];
+    const config = {
+      schedule: {},
+      replication: { 'max-replicas': 3 },
+      'label-property': { 'reject-leader': labels },
+    };
+    const cause = causeIn({ ...stores(noLeaders, 'Up', {}, labels), config }, 'reject-leader');
+    assert.match(cause?.next[0]?.commands.at(-1) ?? '', / zone '\$east'$/);
+  });
+});
