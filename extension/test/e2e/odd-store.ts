@@ -15,6 +15,7 @@ export async function oddStore(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.closeAll();
     await workbench.openFile('odd/topology.yaml');
     await page.locator('.view-line', { hasText: /host:.*compresses\sworse/ }).waitFor();
+    await workbench.lenses(/Load unknown/);
     await workbench.screenshot('odd-hint');
     await workbench.runCommand('Regionwise: Show Report');
     await workbench.webview().getByText('What fills the disk').scrollIntoViewIfNeeded();

@@ -160,10 +160,14 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
     await workbench.repeatUntil(() => page.keyboard.press('Control+.'), action);
     const box = page.locator('.quick-input-widget', { hasText: 'with other hardware' });
     await workbench.clickUntil(action, box);
-    await box.locator('input[type=text]').fill('cpu=many');
+    await box.locator('input[type=text]').fill('many');
     await box.getByText('No machine has').waitFor();
-    await box.locator('input[type=text]').fill('cpu=48');
+    await box.locator('input[type=text]').fill('48');
     await box.getByText('No machine has').waitFor({ state: 'hidden' });
+    for (const next of ['(2/3)', '(3/3)']) {
+      await page.keyboard.press('Enter');
+      await box.getByText(next).waitFor();
+    }
     await page.keyboard.press('Enter');
     await page.locator('.notification-toast', { hasText: 'orders.plan.yaml' }).waitFor();
     assert.match(read('orders.plan.yaml'), /cpu: 48/);

@@ -43,6 +43,11 @@ const measures: Readonly<Record<SymptomName, Measure>> = {
 const shownCounts = { odd: 3, usual: 2, unseen: 3 };
 const barWidth = 10;
 
+/** A terminal prints the text, and a page draws the bar instead. */
+function barCell(bar: number): Value {
+  return { text: '█'.repeat(Math.round(barWidth * bar)) || '▏', bar };
+}
+
 /** Returns the odd stores beside some usual ones. The figure of the worst symptom has bars. */
 export function storesTable({ symptoms = [], compared = [] }: WhyResult, language: Language): Table {
   const format = formatIn(language);
@@ -66,7 +71,7 @@ export function storesTable({ symptoms = [], compared = [] }: WhyResult, languag
   const rows = shown.map((store): Cell[] => [
     { text: store.address, note: store.place || undefined },
     ...columns.map((measure) => print(measure, store[measure])),
-    '█'.repeat(Math.round(barWidth * Math.min(1, Math.max(0, (store[barred] ?? 0) / longest)))) || '▏',
+    barCell(Math.min(1, Math.max(0, (store[barred] ?? 0) / longest))),
   ]);
   const rest = compared.length - shown.length;
   return {

@@ -2,7 +2,7 @@
 
 import { formatIn, type Language, tr, translate } from '#core/base';
 import type { WhyResult } from '#core/model';
-import { whySummary } from '#core/present';
+import { toValue, whySummary } from '#core/present';
 import { accountBar } from '../capacity/bars';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
@@ -17,7 +17,14 @@ export function oddStoresBlock(result: WhyResult, view: View): Markup {
   const { language } = view;
   const disk = result.symptoms?.find((symptom) => symptom.disk)?.disk;
   const bar = disk && accountBar(formatIn(language)(diskTitle, { store: disk.address }), disk, language);
-  const summary = { ...whySummary(result, { language }), subject: [], sections: [] };
+  const { table, ...rest } = whySummary(result, { language });
+  const drawn = table && {
+    ...table,
+    rows: table.rows.map((row) =>
+      row.map(toValue).map((cell) => (cell.bar === undefined ? cell : { ...cell, text: '' })),
+    ),
+  };
+  const summary = { ...rest, ...(drawn && { table: drawn }), subject: [], sections: [] };
   return html`<div class="odd-stores">${summaryBlock(summary, { ...view, id: `${view.id}-why`, chips: undefined, button: undefined }, bar)}</div>`;
 }
 
