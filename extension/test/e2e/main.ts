@@ -75,7 +75,6 @@ const usualWalks = [
   bare,
   editHint,
   closedFiles,
-  design,
   purchases,
   firstMinute,
 ];

@@ -60,8 +60,8 @@ describe('why on the command line', () => {
   it('says what blocks Regions, with the figures of the filter', () => {
     const { code, out, err } = why('--all');
     assert.deepEqual([code, err], [1, '']);
-    assert.match(out, /^▲ PD cannot place 100 % of the Regions as the rules ask\n/);
-    assert.match(out, /\n1 of the 1 Regions in the dump are stuck/);
+    assert.match(out, /^▲ 10\.0\.1\.3:20160 is down, and still has 300 Regions\n/);
+    assert.match(out, /\n {2}Stuck +1\n/);
     assert.match(out, /10\.0\.1\.4:20160: low space \(85 % of 107 GB used, 16\.1 GB free\)/);
     assert.match(out, /balance-region: /);
     assert.match(out, /Assumptions\n {2}- PD’s state comes from the dumps \(store, region\)/);
@@ -104,7 +104,7 @@ describe('why on the command line', () => {
     const parse = (...args: string[]) => JSON.parse(why('--format', 'json', ...args).out) as WhyResult;
     const common = ['schema', 'outcome', 'cluster', 'path', 'question', 'failed', 'verdict', 'next'];
     const overall = parse();
-    assert.deepEqual(Object.keys(overall), [...common, 'overall', 'assumptions']);
+    assert.deepEqual(Object.keys(overall), [...common, 'overall', 'assumptions', 'symptoms', 'compared']);
     assert.equal(overall.schema, 'regionwise/why/1');
     assert.deepEqual(overall.overall?.regions, { source: 'dump', count: 1, well: 0, helped: 0, stuck: 1 });
     const [blocked] = overall.overall?.blockedBy ?? [];

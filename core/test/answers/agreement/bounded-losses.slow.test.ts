@@ -7,18 +7,20 @@ import { singleFailures } from '#core/model/capacity/failures';
 import { fleetOf } from '#core/model/capacity/fleet';
 import type { SurviveResult } from '#core/model/results/results';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { partOf, runs } from '../../../../tools/mocha/runs';
 import { describedIn } from '../../generate/reshape/clusters';
 import { size } from '../../lazy-size/library';
 
 const drawn = fc.record({
   /** The machines of each zone. */
-  zones: fc.constantFrom([6, 6, 6], [5, 6, 8], [10, 2, 3], [6, 5, 3, 2], [7, 8], [12]),
+  zones: fc.constantFrom(
+    ...partOf([[7, 2, 2], [6, 6, 6], [5, 6, 8], [10, 2, 3], [6, 5, 3, 2], [7, 8], [12]], 7),
+  ),
   racks: fc.constantFrom(0, 2, 3),
   replicas: fc.constantFrom(3, 5),
-  storesEach: fc.constantFrom(1, 1, 1, 2),
-  /** The used share of all disks together, in percent. */
-  fill: fc.constantFrom(15, 35, 45, 52, 58, 64, 70, 78),
+  storesEach: fc.constantFrom(...partOf([1, 1, 1, 2], 4)),
+  /** The used share of all disks together, in percent. A nearly full cluster takes half a minute. */
+  fill: fc.constantFrom(...partOf([15, 35, 45, 52, 58, 64, 70, 78], 8)),
   qpsEach: fc.constantFrom(0, 2000, 8000, 12_000, 16_000),
   step: fc.integer({ min: 101, max: 997 }),
   level: fc.constantFrom('host', 'zone'),
@@ -133,9 +135,13 @@ describe('bounding the losses of unequal disks', () => {
       survivalOf(filesOf(calm))
         .levels.at(-1)
         ?.failures.filter(({ domains }) => domains.length === 2) ?? [];
-    assert.equal(sum(pairs.map(({ count }) => count)), (18 * 17) / 2);
+    // Three more machines run PD and TiDB.
+    assert.equal(sum(pairs.map(({ count }) => count)), (21 * 20) / 2);
     // Three zones give six kinds of pair. Each keeps its four bounds and its worst pair.
-    assert.ok(pairs.length <= 6 * 5, String(pairs.length));
+    const ofStores = pairs.filter(({ domains }) =>
+      domains.every((domain) => /host=h|\.1\.\d+$/.test(domain)),
+    );
+    assert.ok(ofStores.length > 0 && ofStores.length <= 6 * 5, String(ofStores.length));
     const tried = (areAllDistinct: boolean) =>
       singleFailures(fleetOf(describedIn(filesOf(calm, areAllDistinct)))).filter(({ domain }) =>
         /\.1\.\d+$/.test(domain),

@@ -1,7 +1,7 @@
 import { render, translate } from '#core/base';
 import { why } from '#core/index';
 import type { WhyAnswer, WhyParams } from '../../protocol/why';
-import { whyPage, whyTitle } from '../../report/odd-stores/section';
+import { whyPage, whyTitle } from '../../report/odd-stores/page';
 import { withoutCommandLineAdvice } from '../../report/sentences';
 import { type Session, sessionLanguage } from '../session';
 import { pastedTextName } from './import';
