@@ -6,7 +6,6 @@ import type { Build } from '../builds';
 import type { Figure } from '../figures';
 
 const folder = 'tools/bench/unequal-disks';
-const runs = 3;
 
 /** The edits of the plan file. Its disks have 1.5 to 4 TB. */
 const variants: Record<string, (plan: string) => string> = {
@@ -17,7 +16,7 @@ const variants: Record<string, (plan: string) => string> = {
 
 const commands = [['survive'], ['size'], ['compare', '--edit', 'add 3 tikv']] as const;
 
-/** Measures whole commands on 120 stores in racks of unequal size. */
+/** Measures whole commands on 120 stores in racks of unequal size. Each runs once, because some take long. */
 export function measureUnequalDisks(build: Build): Figure[] {
   const cwd = mkdtempSync(join(tmpdir(), 'regionwise-bench-'));
   const elapsedMs = (args: readonly string[]) => {
@@ -34,8 +33,7 @@ export function measureUnequalDisks(build: Build): Figure[] {
     return commands.flatMap((args) =>
       Object.entries(variants).map(([variant, edit]): Figure => {
         writeFileSync(join(cwd, 'topology.plan.yaml'), edit(plan));
-        const values = Array.from({ length: runs }, () => elapsedMs(args));
-        return { name: `${args[0]}, 120 stores, ${variant}`, unit: 'ms', values };
+        return { name: `${args[0]}, 120 stores, ${variant}`, unit: 'ms', values: [elapsedMs(args)] };
       }),
     );
   } finally {
