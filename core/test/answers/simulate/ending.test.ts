@@ -126,7 +126,7 @@ describe('space that is not free at the end', () => {
         [`at: 0 s, table: t, do: ${event}`],
         'workload: { tables: [{ name: t, data: 10 GB }] }',
       );
-      assert.equal(screen.includes('tikv-ctl compact'), needsCompaction);
+      assert.equal(screen.includes('tikv-ctl --pd ADDRESS compact'), needsCompaction);
     });
   }
 });
