@@ -1,9 +1,8 @@
-import { message, tr } from '../../../base/messages/message';
-import { printNumber } from '../../../base/units/print';
 import type { Symptom } from './cause';
 import { leastGap } from './cause';
 import { leaderRule, leaderScheduler, leadersBySize } from './causes/leaders';
 import { balancerOff, halted, hiddenPause, limitZero, storeWeight } from './causes/scheduling';
+import { fewLeaders } from './few-leaders';
 
 /** A store has over twice the usual leaders. */
 export const manyLeaders: Symptom = {
@@ -13,12 +12,7 @@ export const manyLeaders: Symptom = {
     const usual = evidence.median('leaders');
     return evidence.up.filter(({ leaderCount }) => leaderCount > Math.max(2 * usual, usual + leastGap));
   },
-  describe: (evidence, store, name) =>
-    message(tr('{name} leads {count} Regions, and the others about {usual}'), {
-      name,
-      count: printNumber(store.leaderCount),
-      usual: printNumber(evidence.median('leaders')),
-    }),
+  describe: fewLeaders.describe,
   causes: [
     storeWeight('leader'),
     leaderRule,
