@@ -30,7 +30,7 @@ const messages = {
   limitZero: tr('{key} is 0: {what}.'),
   leaders: tr('no scheduler moves a leader'),
   regions: tr('no scheduler moves a peer'),
-  replicas: tr('the checkers repair nothing'),
+  replicas: tr('PD’s checkers repair nothing'),
   down: tr('{store} is down. PD replaces its peers where there is room.'),
   disconnected: tr(
     '{store} is disconnected. PD places nothing there, and replaces its peers only after max-store-down-time.',

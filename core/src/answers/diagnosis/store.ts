@@ -101,7 +101,8 @@ export function whyStore(
     takesPeers: peerRefusals,
     takesLeaders: leaderRefusals,
     givesPeers: withSentences(explained.givesRegions),
-    givesLeaders: withSentences(explained.givesLeaders),
+    // A pause does not hold leaders: `transferLeaderIn` of PD's balance_leader.go pulls them from any store.
+    givesLeaders: withSentences(explained.givesLeaders.filter(({ code }) => code !== 'leader-out-paused')),
     rules: ruleMatches,
     limits: limitsOf(explainer, store, node.role === 'tiflash'),
     schedulers: schedulersWhy(explainer, circumstances, index, store.id),

@@ -39,7 +39,7 @@ const causes = {
   pd: tr('Without {members}, PD has no majority. It gives out no timestamps and makes no operators.'),
   exact: tr('Without {stores}, {share} of the Regions have no quorum. PD cannot repair them.'),
   about: tr(
-    'Without {stores}, about {share} of the Regions have no quorum. PD cannot repair them. A dump of all Regions gives the exact share.',
+    'Without {stores}, about {share} of the Regions have no quorum. PD cannot repair them. That is an estimate, and the output of `pd-ctl region` gives the exact share.',
   ),
   bounded: tr(
     'Without {stores}, up to {share} of the Regions have no quorum. The list of stores does not show which Regions they share. The output of `pd-ctl region` gives the exact share.',

@@ -37,6 +37,7 @@ const messages = {
     ...tr('Nothing in the files blocks PD, but the running cluster was not seen'),
     short: tr('Only the files were seen'),
   },
+  oneStore: tr('Cannot compare the stores without the list of all of them'),
   waits: tr('The lost copies wait for {failure} to return'),
   survives: tr('Survives the loss of {failure}'),
   fails: { ...tr('If {failure} fails, {why}'), short: tr('One failure can stop the service') },
@@ -123,7 +124,11 @@ export function whyOutcome(
             wanted: cluster.view.config.replication.maxReplicas,
           }),
         )) ??
-      troubleIf(isUnseen, 'unknown', messages.unseen),
+      troubleIf(
+        isUnseen,
+        'unknown',
+        cluster.source.cluster.running?.state.singleStores ? messages.oneStore : messages.unseen,
+      ),
     rests: [
       ...locationAssumptions,
       ...quorumAssumptions(cluster),

@@ -18,6 +18,7 @@ interface InputFile {
 const messages = {
   syntax: tr('{path}, line {line}: {problem} Correct this first.'),
   empty: tr('{path} is empty. Write a topology into it. `regionwise new` can make one.'),
+  emptyInput: tr('Standard input is empty. Check that the command before the pipe prints something.'),
 };
 
 /** The codes of typing mistakes that the parser corrects, so that the whole text is still read. */
@@ -47,5 +48,8 @@ export function syntaxRefusal(files: readonly InputFile[]): Message | undefined 
 export function emptyRefusal(files: readonly InputFile[]): Message | undefined {
   // The pattern matches a line with content, which is neither blank, a comment nor the document marker `---`.
   const empty = files.find(({ parsed }) => !/^[ \t]*(?!---\s*$)[^#\s]/m.test(parsed.text));
-  return empty && message(messages.empty, { path: empty.path });
+  return (
+    empty &&
+    message(empty.path.endsWith('<stdin>') ? messages.emptyInput : messages.empty, { path: empty.path })
+  );
 }

@@ -105,7 +105,7 @@ export function summaryOf(
     ...parts,
     subject: [...parts.subject, result.path],
     notes: [
-      ...(currentOutage === undefined
+      ...(currentOutage === undefined && !isUrgent
         ? [...errorWarning, ...notes]
         : [...outageNote, ...notes, ...errorWarning]),
       ...(outcome.assumes === undefined ? [] : [{ text: outcome.assumes, isCaveat: true }]),

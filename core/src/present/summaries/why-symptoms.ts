@@ -23,7 +23,7 @@ const messages = {
   because: tr('{symptom}: {cause}'),
   unseen: tr('Not seen either: {causes}.'),
   ruledOut: tr('Ruled out: {causes}.'),
-  likewise: tr('{symptom}. The same goes for {stores}.'),
+  likewise: tr('The same goes for {stores}.'),
   also: tr('{symptom}.'),
 };
 
@@ -93,10 +93,10 @@ export function causeNotes({ symptoms = [], outcome }: WhyResult, language: Lang
       others.map(({ subject }) => subject),
       3,
     );
-    const title = format(others.length > 0 ? messages.likewise : messages.also, { symptom, stores });
     return [
-      ...(others.length === 0 && outcome.headline.startsWith(symptom) ? [] : [{ text: title }]),
+      ...(outcome.headline.startsWith(symptom) ? [] : [{ text: format(messages.also, { symptom }) }]),
       ...causeLines(causes, language),
+      ...(others.length > 0 ? [{ text: format(messages.likewise, { stores }) }] : []),
     ];
   });
 }

@@ -57,6 +57,9 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
   const causes = result.now ? [] : causeNotes(result, language);
   const isOdd = causes.length > 0;
   const isOnlyOdd = isOdd && overall?.regions.well === overall?.regions.count;
+  // Beside a list of stores, generated Regions can show an obstacle, but not that PD is really repairing.
+  const isGuess =
+    result.symptoms !== undefined && overall?.regions.source === 'made' && !overall.regions.stuck;
   // The verdict names the first obstacle, which may be a cause too.
   const isRepeated = result.symptoms?.some((one) =>
     one.causes.some(({ status, text }) => status === 'found' && verdict.sentence.includes(text)),
@@ -68,7 +71,7 @@ export function whySummary(result: WhyResult, options: SummaryOptions): Summary 
       ...(store ? storeFacts(store) : overall ? [] : [question]),
     ],
     figures:
-      overall && !isUnseen && !isOnlyOdd && !result.now?.isUpperBound
+      overall && !isUnseen && !isOnlyOdd && !isGuess && !result.now?.isUpperBound
         ? regionFigures(overall, language)
         : store
           ? storeFigures(store, language)

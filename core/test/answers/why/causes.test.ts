@@ -26,17 +26,28 @@ function stores(odd: object, state = 'Up', shared = {}, labels: readonly object[
   return { store: { count: 4, stores: list } };
 }
 
-function causeIn(dumps: object, id: string) {
+function answerOn(dumps: object, store?: string) {
   const answer = why(
     Object.entries(dumps).map(([name, json]) => ({
       path: `state/${name}.json`,
       text: JSON.stringify(json),
       state: true,
     })),
+    store === undefined ? {} : { store },
   );
   assert.ok(answer.ok);
-  return answer.result.symptoms?.[0]?.causes.find((cause) => cause.id === id);
+  return answer.result;
 }
+
+const causeIn = (dumps: object, id: string) =>
+  answerOn(dumps).symptoms?.[0]?.causes.find((cause) => cause.id === id);
+
+const peers = [1, 2].map((id) => ({ id: 10 + id, store_id: id }));
+const twoPeers = {
+  ...stores({}),
+  region: { count: 1, regions: [{ id: 9, start_key: '', end_key: '', peers, leader: peers[0] }] },
+  config: { schedule: { 'replica-schedule-limit': 0 }, replication: { 'max-replicas': 3 } },
+};
 
 const noLeaders = { leader_count: 0 };
 const empty = { ...noLeaders, region_count: 0, region_size: 0 };
@@ -68,6 +79,9 @@ describe('the causes that no recording has', () => {
     ['empty-regions', 'found', 'at 1 MiB each', stores(empty, 'Up', { region_size: 600 })],
     ['empty-regions', 'ruled-out', 'at 96 MiB each', stores(empty)],
     ['snapshots-stuck', 'found', 'on a busy store', stores({ ...empty, is_busy: true })],
+    ['snapshots-stuck', 'found', 'if all targets are busy', stores({}, 'Offline', { is_busy: true })],
+    ['snapshots-stuck', 'ruled-out', 'if the targets are idle', stores({}, 'Offline')],
+    ['replica-limit-zero', 'found', 'for a Region with two peers', twoPeers],
     ['repair-off', 'found', 'without placement rules', unrepaired(false)],
     ['repair-off', 'ruled-out', 'with placement rules', unrepaired(true)],
   ] as const)
@@ -83,4 +97,26 @@ describe('the causes that no recording has', () => {
     const cause = causeIn({ ...stores(noLeaders, 'Up', {}, labels), config }, 'reject-leader');
     assert.match(cause?.next[0]?.commands.at(-1) ?? '', / zone '\$east'$/);
   });
+});
+
+describe('what a list of stores cannot show', () => {
+  it('keeps the settings out of the ✓', () => {
+    const { outcome, verdict } = answerOn(stores({}));
+    assert.equal(outcome.status, 'ok');
+    assert.match(outcome.headline, /list of stores/);
+    assert.match(verdict.sentence, /^PD’s settings and schedulers were not seen/);
+  });
+
+  for (const field of ['leader_count', 'region_count', 'capacity'])
+    it(`names a missing ${field}`, () =>
+      assert.match(answerOn(stores({}, 'Up', { [field]: undefined })).verdict.sentence, new RegExp(field)));
+});
+
+describe('a store that a leader scheduler lists', () => {
+  for (const scheduler of ['evict-leader', 'grant-leader'])
+    it(`gives leaders away under ${scheduler}`, () => {
+      const { store } = answerOn({ ...stores({}), [scheduler]: { 'store-id-ranges': { 1: [] } } }, '1');
+      assert.equal(store?.takesLeaders.length, 1);
+      assert.deepEqual(store.givesLeaders, []);
+    });
 });

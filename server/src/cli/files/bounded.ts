@@ -5,7 +5,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { type Message, message, tr } from '#core/base';
 
 const tooLongMessage = tr(
-  '{path} has more than the {limit} MiB that an input may have. For a schema, use `mysqldump --no-data`.',
+  '{path} has more than the {limit} MiB that an input may have. Save the output of `pd-ctl region` in a folder for --state. For a schema, use `mysqldump --no-data`.',
 );
 
 /** Returns all bytes of a stream. If there are more than `maxBytes`, closes the stream and returns undefined. */

@@ -28,11 +28,14 @@ import { manyLeaders } from './many-leaders';
 import { manySmallRegions } from './many-regions';
 import { notLeaving } from './not-leaving';
 import { notRepaired } from './not-repaired';
+import { withNothingOdd } from './nothing-odd';
+import { tooFewPeers } from './too-few-peers';
 
 /** The worst symptoms come first. */
 const allSymptoms: readonly Symptom[] = [
   notRepaired,
   notLeaving,
+  tooFewPeers,
   fewRegions,
   fuller,
   fewLeaders,
@@ -58,7 +61,7 @@ interface Sighting {
 export function withSymptoms(answer: Unrendered<WhyResult>, evidence: Evidence): Unrendered<WhyResult> {
   const sightings = sightingsOf(evidence, answer.store?.id);
   const [worst] = sightings;
-  if (worst === undefined) return { ...answer, symptoms: [] };
+  if (worst === undefined) return { ...withNothingOdd(answer, evidence), symptoms: [] };
   const found = { symptoms: sightings.map(({ result }) => result), compared: comparedStores(evidence) };
   // The name of a Pod can be too long for a headline.
   const headlines = [evidence.addressOf(worst.store), `store ${worst.store.id}`].map((name) =>
@@ -87,7 +90,7 @@ export function withSymptoms(answer: Unrendered<WhyResult>, evidence: Evidence):
     outcome: withCheck(
       answer.outcome,
       { what: 'symptoms', trouble: trouble('warning', ...headlines) },
-      !isStuck || isRepair,
+      !isStuck || (isRepair && !worst.symptom.isOfCluster),
     ),
     next: keepsSteps ? answer.next : stepsFirst(stepsFor(worst, evidence), answer.next),
   };

@@ -158,7 +158,7 @@ export const unevenZones: Cause = {
         return {
           text: message(
             tr(
-              'PD keeps the replicas of a Region in different {level}s. Its {level} {name} has {count} of the {all} stores, which divide that part of the replicas.',
+              'PD keeps the replicas of a Region in different {level}s. Its {level} {name} has {count} of the {all} stores, and each {level} gets its replicas whatever its size.',
             ),
             { level, name, count: own.length, all: siblings.length },
           ),

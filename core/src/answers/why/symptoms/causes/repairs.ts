@@ -10,7 +10,7 @@ import { reasonMessage } from '../../../diagnosis/messages/reasons';
 import type { Cause } from '../cause';
 import { neverSeen } from '../cause';
 import type { Evidence } from '../evidence';
-import { halted, hiddenPause, limitZero } from './scheduling';
+import { halted, hiddenPause, limitZero, snapshotSteps, snapshotsStuck } from './scheduling';
 
 /** Returns the test for Regions that are stuck for one of these reasons. */
 function byStuckRegions(...reasons: readonly string[]): Cause['prove'] {
@@ -27,6 +27,7 @@ function byStuckRegions(...reasons: readonly string[]): Cause['prove'] {
 }
 
 const hasLeaderless = byStuckRegions('no-leader');
+const hasOnlyBusyTargets = byStuckRegions('busy', 'too-many-snapshots', 'too-many-pending-peers');
 
 /** Sources: tikv/pd pkg/schedule/checker/replica_strategy.go, tikv/tikv#5797 and pingcap/tidb#10619. */
 export const repairCauses: readonly Cause[] = [
@@ -70,10 +71,13 @@ export const repairCauses: readonly Cause[] = [
     needs: ['config'],
     prove: (evidence, { store }) => {
       const { rules, view, storeById } = evidence.cluster;
+      const state = storeById.get(store.id)?.state;
       const [key, isOn] =
-        storeById.get(store.id)?.state === 'Offline'
-          ? ['enable-replace-offline-replica', view.config.schedule.enableReplaceOfflineReplica]
-          : ['enable-remove-down-replica', view.config.schedule.enableRemoveDownReplica];
+        state === 'Up'
+          ? ['enable-make-up-replica', view.config.schedule.enableMakeUpReplica]
+          : state === 'Offline'
+            ? ['enable-replace-offline-replica', view.config.schedule.enableReplaceOfflineReplica]
+            : ['enable-remove-down-replica', view.config.schedule.enableRemoveDownReplica];
       // PD ignores these switches if it uses placement rules.
       return (
         rules === undefined &&
@@ -85,6 +89,13 @@ export const repairCauses: readonly Cause[] = [
     },
   },
   halted,
+  {
+    ...snapshotsStuck,
+    prove: (evidence, suspect) => {
+      const proof = hasOnlyBusyTargets(evidence, suspect);
+      return typeof proof === 'object' && { text: proof.text, cure: () => snapshotSteps(evidence) };
+    },
+  },
   {
     id: 'still-moving',
     name: tr('replicas that are still moving'),

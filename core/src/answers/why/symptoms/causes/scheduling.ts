@@ -8,6 +8,7 @@ import { pdCommand } from '../../../actions/pd-ctl';
 import { setStoreWeight } from '../../../actions/pd-scheduling';
 import type { Cause } from '../cause';
 import { byObstacle } from '../cause';
+import type { Evidence } from '../evidence';
 
 /** Source: pkg/schedule/config/config.go. */
 export const halted: Cause = {
@@ -114,10 +115,14 @@ export const snapshotsStuck: Cause = {
       text: message(tr('It is busy or behind, with {count} pending peers, so PD sends it nothing.'), {
         count,
       }),
-      cure: () =>
-        evidence.step(
-          message(tr('List PD’s operators, and search the log of this TiKV for their snapshots.')),
-          pdCommand('operator show'),
-        ),
+      cure: () => snapshotSteps(evidence),
     },
 };
+
+/** Returns the step that shows why snapshots do not finish. */
+export function snapshotSteps(evidence: Evidence) {
+  return evidence.step(
+    message(tr('List PD’s operators, and search the log of this TiKV for their snapshots.')),
+    pdCommand('operator show'),
+  );
+}

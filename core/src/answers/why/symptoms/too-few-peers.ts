@@ -1,0 +1,30 @@
+import { message, tr } from '../../../base/messages/message';
+import { printNumber } from '../../../base/units/print';
+import type { Symptom } from './cause';
+import { repairCauses } from './causes/repairs';
+import type { Evidence } from './evidence';
+
+/** Counts the Regions of the dump that have fewer peers than `max-replicas`. */
+function shortRegionCount({ cluster: { regions, view } }: Evidence): number {
+  const starts = regions?.columns.starts.subarray(0, regions.count + 1) ?? new Uint32Array();
+  const { maxReplicas } = view.config.replication;
+  return starts.filter((start, index) => (starts[index + 1] ?? Infinity) - start < maxReplicas).length;
+}
+
+/** Regions lack peers that PD cannot add, although no store is down or leaving. */
+export const tooFewPeers: Symptom = {
+  what: 'not-repaired',
+  has: 'less',
+  isOfCluster: true,
+  find: (evidence) =>
+    evidence.tikv.every(({ state, store }) => state === 'Up' || store.regionCount === 0) &&
+    shortRegionCount(evidence) > 0 &&
+    evidence.stuck().length > 0
+      ? evidence.up.slice(0, 1)
+      : [],
+  describe: (evidence) =>
+    message(tr('Replicas are missing in {count} of the Regions'), {
+      count: printNumber(shortRegionCount(evidence)),
+    }),
+  causes: repairCauses,
+};
