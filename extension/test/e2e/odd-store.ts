@@ -4,7 +4,7 @@ import type { Tally } from '../../../tools/ci/tally';
 import type { Editor } from './editor';
 import type { Workbench } from './workbench';
 
-const recordings = 'server/test/acceptance/symptoms';
+const recordings = 'server/test/acceptance/why';
 
 /** Tests the hint, the report and the clipboard on recordings of a real PD. */
 export async function oddStore(workbench: Workbench, editor: Editor, tally: Tally): Promise<void> {

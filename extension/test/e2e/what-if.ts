@@ -30,7 +30,7 @@ export async function whatIf(workbench: Workbench, editor: Editor, tally: Tally)
     );
     for (const suffix of ['.yaml', '.plan.yaml'])
       cpSync(
-        `server/test/acceptance/yours/fewer-saving-1/topology${suffix}`,
+        `server/test/acceptance/size/fewer-saving-1/topology${suffix}`,
         join(editor.workspace, `trial/idle${suffix}`),
       );
     await workbench.closeAll();

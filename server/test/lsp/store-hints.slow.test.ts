@@ -20,7 +20,7 @@ describe('an odd store in the editor', () => {
     ['compression-1', /^- .*host: .* ▲ is .* full.*: data that compresses worse$/, true],
   ] as const)
     it(`shows what was planted in ${recording}`, async () => {
-      const path = resolve('server/test/acceptance/symptoms', recording, 'topology.yaml');
+      const path = resolve('server/test/acceptance/why', recording, 'topology.yaml');
       const text = readFileSync(path, 'utf8');
       const uri = client.openAt(pathToFileURL(path).href, text);
       const { html } = await client.ask<{ html: string }>('regionwise/report', uri, { uri });

@@ -4,8 +4,8 @@ import { change } from '#core/index';
 import { partOf } from '../../../../../tools/mocha/runs';
 
 const today = {
-  tiup: readFileSync('server/test/acceptance/outside/harmful-value-1/today/topology.yaml', 'utf8'),
-  operator: readFileSync('server/test/acceptance/outside/client-address-1/today/tidb-cluster.yaml', 'utf8'),
+  tiup: readFileSync('server/test/acceptance/change/harmful-value-1/today/topology.yaml', 'utf8'),
+  operator: readFileSync('server/test/acceptance/change/client-address-1/today/tidb-cluster.yaml', 'utf8'),
 };
 
 type Edit = readonly [platform: keyof typeof today, old: string, wanted: string];
