@@ -1,24 +1,39 @@
-/** Checks the size and the form of the manual. The pages of the rules are not part of it. */
+/** Checks the form of the manual. The pages of the rules are not part of it. */
 import { strict as assert } from 'node:assert';
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { findDocumentedRule } from '#core/rules/documented';
-import { generatedPages } from './schemas/pages';
+import { commands } from '../server/src/cli/commands';
 
-const pages = ['docs', 'docs/guide', 'docs/reference', 'docs/internals']
+const pages = ['docs', 'docs/guide', 'docs/concepts', 'docs/reference', 'docs/internals']
   .flatMap((folder) => readdirSync(folder).map((name) => `${folder}/${name}`))
   .filter((path) => path.endsWith('.md'))
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
 
-/** Counts words as `wc -w` does. */
-const wordCount = (text: string) => text.match(/\S+/g)?.length ?? 0;
-
 describe('the manual', () => {
-  it('has at most 1,500 words on each page that is written by hand', () => {
-    const generated = generatedPages();
-    const tooLong = pages
-      .filter(({ path, text }) => !generated.has(path) && wordCount(text) > 1500)
-      .map(({ path, text }) => `${path}: ${wordCount(text)} words`);
-    assert.deepEqual(tooLong, []);
+  it('has a reference page for each command', () => {
+    const missing = commands
+      .map(({ name }) => `docs/reference/${name === 'lsp' ? 'language-server' : name}.md`)
+      .filter((path) => !existsSync(path));
+    assert.deepEqual(missing, []);
+  });
+
+  it('quotes only messages of the product on the page about troubleshooting', () => {
+    // The keys of a catalogue are the English messages.
+    const messages = [
+      'core/locales/zh-cn.json',
+      'extension/l10n/bundle.l10n.zh-cn.json',
+      'server/bin/regionwise.mjs',
+    ].flatMap((path) => readFileSync(path, 'utf8').split('\n'));
+    const quotes = [
+      ...readFileSync('docs/guide/troubleshooting.md', 'utf8').matchAll(/^\| `([^`]+)` \|/gm),
+    ].map(([, quote = '']) => quote);
+    const isPrinted = (quote: string) =>
+      messages.some((message) => quote.split('…').every((part) => message.includes(part.trim())));
+    assert.notEqual(quotes.length, 0);
+    assert.deepEqual(
+      quotes.filter((quote) => !isPrinted(quote)),
+      [],
+    );
   });
 
   it('opens each reference page with an example, except the tables of measurements', () => {

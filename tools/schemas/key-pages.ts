@@ -34,9 +34,9 @@ const wildcardNames: Readonly<Record<string, string>> = {
 /** Returns the Markdown that lists the keys of a plan. */
 export function planKeysPage(): string {
   const about =
-    'A [plan](plan.md) is a file such as `topology.plan.yaml`. It states what the topology beside it cannot: the workload, the hardware and your objectives. ' +
-    'A *share* is a percentage, and *one copy* means the size of the data without its further replicas.';
-  return keysPage('Keys of a plan', 'workload: { data: 500 GB }', about, planTree);
+    'A [plan file](plan.md) has a name such as `topology.plan.yaml`. It states what the topology beside it cannot: the workload, the hardware and your objectives. ' +
+    'A *share* is a percentage, and *one replica* means the size of the data without its further replicas.';
+  return keysPage('Keys of a plan file', 'workload: { data: 500 GB }', about, planTree);
 }
 
 /** Returns the Markdown that lists the keys of a scenario. */
@@ -44,7 +44,7 @@ export function scenarioKeysPage(): string {
   const example = 'events: [{ at: 0 s, fail: zone=z3 }]';
   const about =
     'A [scenario](scenarios.md) is a file with failures and operations to simulate, and with the results that you expect. ' +
-    'Some keys refer to the cluster’s [plan](plan.md), the file with its workload, or to *dumps*, which are [saved output of pd-ctl](command-line.md#dumps-of-a-running-cluster).';
+    'Some keys refer to the cluster’s [plan file](plan.md), which has its workload, or to [saved pd-ctl output](collect.md).';
   return keysPage('Keys of a scenario', example, about, scenarioTree);
 }
 
