@@ -1,4 +1,4 @@
-# Nothing in the topology says where PD and TiDB stand; the plan does.
+# Nothing in the topology says where PD and TiDB run; this plan file does.
 hosts:
   10.3.1.1: { labels: { zone: z1 } }
   10.3.1.2: { labels: { zone: z1 } }

@@ -1,4 +1,4 @@
-# A machine dies. When are all copies back?
+# A machine dies. When are all replicas back?
 topology: topology.yaml
 events:
   - { at: 0 s, fail: host=h1 }

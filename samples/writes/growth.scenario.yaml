@@ -1,4 +1,4 @@
-# The data grows as the plan says. Do the disks last half a year?
+# The data grows as the plan file says. Do the disks last half a year?
 topology: topology.yaml
 writes: plan
 until: 1 year
