@@ -9,7 +9,7 @@ inputs:
     description: Files and folders to check, separated by spaces or line breaks.
     default: .
   fail-on:
-    description: The severity from which on the step fails, or never. Without it, what .regionwise.yaml says, or error.
+    description: The lowest severity that fails the step, or never. The default is the value in .regionwise.yaml, or error.
     default: ''
   cluster-version:
     description: The version of TiDB, where the files do not say it.
@@ -21,7 +21,7 @@ inputs:
     description: A file to write the findings to as well, for github/codeql-action/upload-sarif.
     default: ''
   change-from:
-    description: A git revision. The plan of the change from it to each of the paths goes into the summary of the job.
+    description: A git revision. The change plan from it to each of the paths goes into the summary of the job.
     default: ''
 runs:
   using: composite

@@ -38,6 +38,16 @@ const replacedWords: readonly (readonly [RegExp, string])[] = [
   [/\bway back\b/i, 'rollback'],
   [/\bqueries a second\b/i, 'QPS'],
   [/\bcomes? about\b/i, 'is calculated'],
+  [
+    /(?:\{\}|\d|\b(?:a|the|its|their|all|no|one|two|three|each|every|of|more|fewer|missing|lost)) cop(?:y|ies)\b(?! of (?:PD’s data|(?:the|a|your) (?:file|topology)))/i,
+    'replica',
+  ],
+  [/\b(?:a|the|this|your|its|no) plan\b(?! (?:file|cache))/i, 'plan file, or change plan'],
+  [/\bstand-ins?\b/i, 'placeholder'],
+  // `import --update` recognises the comment with “a dump in the folder state” in users' files.
+  [/(?<!SQL |core )\bdumps?\b(?! completed| in the folder state)/i, 'pd-ctl output'],
+  [/\b(?:to order|be ordered)\b/i, 'buy'],
+  [/(?<!-)\bhorizon\b/i, 'planning period'],
 ];
 
 describe('translations', () => {
@@ -85,10 +95,10 @@ describe('translations', () => {
     assert.deepEqual(odd, []);
   });
 
-  it('have one Chinese term for the repair of copies, and no space before a percent sign', () => {
+  it('have one Chinese term for each concept, and no space before a percent sign', () => {
     const entries = entriesOf(readFileSync('core/locales/zh-cn.json', 'utf8'));
     assert.deepEqual(
-      entries.filter(([, chinese]) => /副本修复|[\d}] %/.test(chinese ?? '')),
+      entries.filter(([, chinese]) => /副本修复|计划文件|拷贝|替身|[\d}] %/.test(chinese ?? '')),
       [],
     );
   });

@@ -11,7 +11,7 @@ import { documentedRules } from '../rules/documented';
 import { hasExpired, type SettingsByPath } from '../workspace/settings';
 
 const expired = tr(
-  'This entry ended on {date}, and {code} is reported again. Remove the entry, or give it a new date.',
+  'This entry expired on {date}, and {code} is reported again. Remove the entry, or give it a new date.',
 );
 
 /** Returns findings for `ignore` entries that have expired or that name an unknown code. */

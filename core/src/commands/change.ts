@@ -65,14 +65,14 @@ const messages = {
     'The stores leave and join again one by one, which copies their data twice. New stores cannot run beside them: {why}',
   ),
   standIns: tr(
-    'The new machines still have stand-ins: {names}. Rename each to the machine’s address, and plan the change again before you run a command.',
+    'The new machines still have placeholder addresses: {names}. Replace each with the real address, and plan the change again before you run a command.',
   ),
-  drift: tr('Drift, which this plan does not correct unless the new file asks for it: {what}'),
+  drift: tr('Drift, which this change plan does not correct unless the new file asks for it: {what}'),
 };
 
 const invalidWantedFile: RefusalKind = {
   reason: tr('{problem}'),
-  instead: tr('Correct the new file first. `regionwise check` shows the place.'),
+  instead: tr('Correct the new file first. `regionwise check` shows the line.'),
 };
 
 /**

@@ -15,7 +15,7 @@ import { isSameCluster } from '../workspace/proposal/same-cluster';
 import { type AnswerOptions, openCluster } from './answer';
 
 const messages = {
-  syntaxError: tr('{path}, line {line}: {problem} Half a file gives no answer.'),
+  syntaxError: tr('{path}, line {line}: {problem} Fix the file to get an answer.'),
   differentClusters: tr(
     '{from} and {to} describe different clusters: they share no node, or differ in name, namespace or deployer. Compare two versions of one cluster. If every machine is replaced, give its name with --cluster-name.',
   ),

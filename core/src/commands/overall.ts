@@ -26,8 +26,8 @@ const messages = {
   errors: { ...tr('The files have {count} errors'), short: tr('{count} errors to fix first') },
   withGoal: tr('{said}. The goal is {goal}'),
   runsShort: {
-    ...tr('Holds today, but capacity runs short. {why}'),
-    short: tr('Holds today, but capacity runs short'),
+    ...tr('Enough today, but capacity runs short. {why}'),
+    short: tr('Enough today, but capacity runs short'),
   },
 };
 

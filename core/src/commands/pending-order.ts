@@ -43,7 +43,7 @@ const messages = {
   add: tr('add {nodes}'),
   some: tr('{more} {name}'),
   upgrade: tr('buy larger hardware for {names}'),
-  staysShort: tr('This order does not end every shortage: {reason}.'),
+  staysShort: tr('This purchase does not end every shortage: {reason}.'),
 };
 
 /** The files of the deployed cluster. `isFromDumps` is true if they are the present files with other dumps. */

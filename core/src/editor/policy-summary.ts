@@ -12,7 +12,7 @@ const messages = {
   none: tr(''),
   survives: tr('keeps its quorum without {place}'),
   fails: tr('loses its quorum without {place}'),
-  depends: tr('without {place} it depends on where PD has placed the others'),
+  depends: tr('without {place} it depends on where PD has placed the other replicas'),
 };
 
 /** Returns a headline, a line for each rule, and a line for each location that the policy names. */

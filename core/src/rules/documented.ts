@@ -16,8 +16,8 @@ export const acrossFiles: readonly Described[] = [
     severity: 'warning',
     title: tr('An address or a directory that another cluster has'),
   },
-  { code: 'plan/not-a-plan', severity: 'warning', title: tr('A plan that cannot be read') },
-  { code: 'regionwise/base-not-found', severity: 'warning', title: tr('A base that is not there') },
+  { code: 'plan/not-a-plan', severity: 'warning', title: tr('A plan file that cannot be read') },
+  { code: 'regionwise/base-not-found', severity: 'warning', title: tr('A base topology that is not found') },
 ];
 
 /** All codes that have a page: those of the rules, and those reported while files are read or compared. */

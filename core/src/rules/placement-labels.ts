@@ -19,10 +19,10 @@ import type { Violation } from './rule';
 
 const messages = {
   keyNowhere: tr('No store has a label {key}, so {effect}. The labels are {known}.'),
-  valueNowhere: tr('No store has {key}={value}, so {effect}. There is {known}.'),
-  valueCase: tr('No store has {key}={value}; {near} differs in case, which counts here. So {effect}.'),
-  placedNowhere: tr('these peers are placed nowhere'),
-  valueMatchesNothing: tr('this value finds nothing'),
+  valueNowhere: tr('No store has {key}={value}, so {effect}. The stores have {known}.'),
+  valueCase: tr('No store has {key}={value}; {near} differs in case, which matters here. So {effect}.'),
+  placedNowhere: tr('these replicas cannot be placed'),
+  valueMatchesNothing: tr('this value matches no store'),
   excludesNothing: tr('this excludes nothing'),
   none: tr('none'),
   notKeptApart: tr('replicas are not kept apart by it'),

@@ -23,7 +23,7 @@ export const summaryCodes = [trialCluster, notStated];
 
 const messages = {
   trial: tr(
-    'This looks like a trial cluster, so it gets no advice on replicas or redundancy. If it is for production, write `environment: production` in its plan.',
+    'This looks like a trial cluster, so it gets no advice on replicas or redundancy. If it is for production, write `environment: production` in its plan file.',
   ),
   version: tr(
     'Which version of TiDB is this? In {version}, these settings are deprecated or removed: {keys}. State it with `# regionwise: version=…`.',

@@ -34,9 +34,9 @@ const messages = {
   unknownStates: tr('Cannot tell which nodes are up'),
   unusable: tr('{path} cannot be used. {reason}'),
   incomplete: tr('{path} leaves a part of the cluster’s state unknown. {reason}'),
-  noPlan: tr('{path} is not used: it cannot be read as a plan. `regionwise check` shows why.'),
+  noPlan: tr('{path} is not used: it cannot be read as a plan file. `regionwise check` shows why.'),
   misnamed: tr(
-    'This file is named like the plan of {topology}, but has none of the keys of a plan, so it is not used. A plan begins with `workload:`, `hardware:` or `objectives:`.',
+    'This file is named like the plan file of {topology}, but has none of the keys of a plan file, so it is not used. A plan file begins with `workload:`, `hardware:` or `objectives:`.',
   ),
 };
 

@@ -129,7 +129,13 @@ function loweredIn(before: readonly LevelResult[], after: readonly LevelResult[]
   return [...lost, ...lowered];
 }
 
-const degrees = ['heals', 'serves, two copies on one machine', 'serves', 'perhaps serves', 'does not serve'];
+const degrees = [
+  'heals',
+  'serves, two replicas on one machine',
+  'serves',
+  'perhaps serves',
+  'does not serve',
+];
 
 /** The worst that so many domains of a level do: a degree, behind the point the share of data that a single one takes along. */
 function damage({ failures }: LevelResult, domains: number, copies = Number.POSITIVE_INFINITY): number {

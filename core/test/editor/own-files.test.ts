@@ -116,7 +116,7 @@ describe('hover', () => {
   it('explains a key, and gives a size in decimal and binary units', () => {
     assert.deepEqual(hover('workload:\n  da|ta: 500 GB\n'), [
       '**data** = 500 GB = 466 GiB',
-      'Keys and values of rows and indexes: one replica, before compression. For a running cluster, give `sizeOnDisk` instead.',
+      'The size of the keys and values of all rows and indexes, for one replica before compression. For a running cluster, give `sizeOnDisk` instead.',
       'Example: 500 GB',
     ]);
     assert.equal(hover('hosts: {10.0.1.5: {memory: 64 G|iB}}\n')?.[0], '**memory** = 64 GiB = 68.7 GB');

@@ -32,7 +32,12 @@ const rows: readonly Row[] = [
     fills: true,
   },
   { title: 'two zones of unequal size, and room all over', zones: [3, 2], full: 30, lacking: 0 },
-  { title: 'three copies on three machines: no place, however much room', zones: [3], full: 70, lacking: 0 },
+  {
+    title: 'three replicas on three machines: no place, however much room',
+    zones: [3],
+    full: 70,
+    lacking: 0,
+  },
   {
     title: 'the other machine of the zone has room for 35 of 45; 10 of 270 / 3 find none',
     zones: [2, 2, 2],

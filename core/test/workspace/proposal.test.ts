@@ -74,7 +74,7 @@ describe('today’s rules and policies', () => {
       false,
     ],
     [
-      'go if a copy of the folder lacks their files',
+      'go if a replica of the folder lacks their files',
       { 'new/topology.yaml': topology },
       ['policy p', 'rule pd/own'],
       true,

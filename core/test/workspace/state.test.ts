@@ -184,7 +184,7 @@ describe('a topology and the dumps of its cluster', () => {
     assert.ok(answer.ok);
     assert.equal(answer.result.stores, 4);
     assert.ok(answer.result.levels[0]?.failures.some(({ domains }) => domains[0] === 'zone=z4'));
-    assert.match(answer.result.assumptions.join('\n'), /come from the dumps \(store\)/);
+    assert.match(answer.result.assumptions.join('\n'), /come from the pd-ctl output \(store\)/);
   });
 
   it('offers no fix to a file that is based on PD’s settings', () => {

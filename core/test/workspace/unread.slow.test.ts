@@ -55,7 +55,7 @@ const rows: readonly (readonly [string, InputFile, 'answers' | 'warns' | 'refuse
     'refuses',
     /a message of pd-ctl/,
   ],
-  ['an empty dump', stores(''), 'refuses', /This dump is empty/],
+  ['an empty dump', stores(''), 'refuses', /This pd-ctl output is empty/],
   ['a dump without a store', stores('[]'), 'warns', /PD lists nothing here/],
 ];
 

@@ -52,7 +52,11 @@ async function pickDeployed(session: Session, uri: Uri): Promise<Deployed | unde
   const manualItems = [
     { label: l10n.t('A revision of git…'), source: 'revision' },
     { label: l10n.t('A file…'), description: '~/.tiup/storage/cluster/clusters/…/meta.yaml', source: 'file' },
-    { label: l10n.t('A folder with dumps of PD…'), description: 'store.json, config.json', source: 'dumps' },
+    {
+      label: l10n.t('A folder with saved pd-ctl output…'),
+      description: 'store.json, config.json',
+      source: 'dumps',
+    },
   ] as const;
   const detectedItems = choices.map(({ label, detail, deployed }) => ({
     label,

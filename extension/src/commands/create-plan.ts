@@ -8,7 +8,7 @@ export async function createPlan(session: Session, uri: Uri): Promise<void> {
   const answer = await session.request<NewPlanAnswer | null>(newPlanRequest, { uri: uri.toString() });
   if (answer === null) {
     await window.showInformationMessage(
-      l10n.t('Open and save the topology of a whole cluster first, then create its plan.'),
+      l10n.t('Open and save the topology of a whole cluster first, then create its plan file.'),
     );
     return;
   }

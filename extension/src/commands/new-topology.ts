@@ -62,11 +62,11 @@ async function pickPlan(): Promise<TextDocument | undefined> {
   const planUris = await workspace.findFiles('**/*.plan.{yaml,yml}', '**/node_modules/**');
   if (planUris.length === 0)
     return offerFirstCluster(
-      l10n.t('This workspace has no plan. New Topology… designs a cluster without one.'),
+      l10n.t('This workspace has no plan file. New Topology… designs a cluster without one.'),
     );
   const plans = planUris.map((uri) => ({ label: workspace.asRelativePath(uri), detail: '', uri }));
   plans.sort((a, b) => a.label.localeCompare(b.label));
-  const picked = await pickChoice(l10n.t('Design a cluster for which plan?'), plans);
+  const picked = await pickChoice(l10n.t('Design a cluster for which plan file?'), plans);
   return picked && workspace.openTextDocument(picked.uri);
 }
 

@@ -41,7 +41,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await unsaved.waitFor();
     await field('Peak QPS').fill('lots');
     await waitForFooter(/“Peak QPS” cannot be read/);
-    await workbench.webview().getByRole('button', { name: 'Save the plan' }).click();
+    await workbench.webview().getByRole('button', { name: 'Save plan file' }).click();
     await unsaved.waitFor({ state: 'detached' });
     await workbench.reload();
     await waitForFooter(/“Peak QPS” cannot be read/);
@@ -51,7 +51,7 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     );
     await workbench.screenshot('size-refused');
     await field('Peak QPS').fill('10k');
-    await workbench.webview().getByRole('button', { name: 'Save the plan' }).click();
+    await workbench.webview().getByRole('button', { name: 'Save plan file' }).click();
     await workbench.tab(/^Size /).waitFor({ state: 'detached' });
     await workbench.webview().locator('.panel.open .overview').waitFor();
     assert.match(readFileSync(planPath, 'utf8'), /data: 90 TB\n.*qps: 10k\n.*list: aws/s);
@@ -60,13 +60,13 @@ export async function planning(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.lenses(/larger\sdisks\sand\smore\snodes/);
   });
 
-  await tally.step('the hover of the data size shows the total of all copies', async () => {
+  await tally.step('the hover of the data size shows the total of all replicas', async () => {
     const line =
       readFileSync(planPath, 'utf8')
         .split('\n')
         .findIndex((text) => text.includes('data:')) + 1;
     await workbench.goTo(line, 4);
-    assert.match(await workbench.hover('in all copies'), /270 TB in all copies/);
+    assert.match(await workbench.hover('in all replicas'), /270 TB in all replicas/);
     await workbench.screenshot('plan-hover');
     await workbench.page.keyboard.press('Escape');
   });

@@ -161,9 +161,9 @@ export async function reshape(workbench: Workbench, editor: Editor, tally: Tally
     const box = page.locator('.quick-input-widget', { hasText: 'with other hardware' });
     await workbench.clickUntil(action, box);
     await box.locator('input[type=text]').fill('many');
-    await box.getByText('No machine has').waitFor();
+    await box.getByText('is not a valid hardware size').waitFor();
     await box.locator('input[type=text]').fill('48');
-    await box.getByText('No machine has').waitFor({ state: 'hidden' });
+    await box.getByText('is not a valid hardware size').waitFor({ state: 'hidden' });
     for (const next of ['(2/3)', '(3/3)']) {
       await page.keyboard.press('Enter');
       await box.getByText(next).waitFor();

@@ -55,7 +55,7 @@ export async function sampleRows(workbench: Workbench, editor: Editor, tally: Ta
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'dump.sql' }).click();
     await page.locator('.notification-list-item', { hasText: 'The measurement is in' }).waitFor();
     await workbench.screenshot('sample-measured');
-    await workbench.webview().getByRole('button', { name: 'Save the plan' }).click();
+    await workbench.webview().getByRole('button', { name: 'Save plan file' }).click();
     await page.locator('.tab', { hasText: 'Regionwise report' }).waitFor();
     assert.match(readFileSync(pathOf('topology.plan.yaml'), 'utf8'), /innodbSize: 3 TB.*compression_ratio/s);
   });

@@ -54,6 +54,9 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.save();
     await workbench.lenses(quoted('? Probably survives a zone'));
     await verdict(/Probably/).waitFor();
+    await workbench.lenses(quoted('Holds 7.1 TB on disk (up to 52.7 % full), if each has 1.5 TB'));
+    const hasText = quoted('probably also survives any one zone · ▲ holds 7.1 TB on disk instead of 9.4 TB');
+    await page.locator('.view-line', { hasText }).waitFor();
     assert.equal(existsSync(planPath), false);
     await workbench.clickUntil(button(/^zones by subnet/).first(), verdict(/Survives/));
     await workbench.lenses(quoted('✓ Survives any one zone'));
@@ -81,7 +84,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
       await workbench.webview().getByRole('textbox', { name, exact: true }).fill(value);
     for (const name of ['a zone', 'AWS list']) await radio(name).check();
     await workbench.lenses(quoted('▲ Needs 12, has 9 | Disk 45 % of 2 TB | Memory 58 % of 64 GiB'));
-    await button('Save the plan').click();
+    await button('Save plan file').click();
     await workbench.tab(/^Size /).waitFor({ state: 'detached' });
     await workbench.lenses(quoted('Add 3 TiKV'));
   });

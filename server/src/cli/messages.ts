@@ -22,7 +22,7 @@ export const cliMessages = {
   notAFile: tr('{path}: neither a file nor a folder'),
   tooLarge: fileMessages.tooLarge,
   dumpTooLarge: tr(
-    '{path}: {size} MiB is more than the {limit} MiB that a dump may have. Only the output of `pd-ctl region` may be longer',
+    '{path}: {size} MiB is more than the {limit} MiB that a file of pd-ctl output may have. Only the output of `pd-ctl region` may be longer',
   ),
   emptyState: tr(
     '{path}: no *.json file in this folder; --state needs store.json (`pd-ctl store`), config.json (`pd-ctl config show all`), region.json (`pd-ctl region`)',

@@ -63,7 +63,7 @@ export const workloadFlags: readonly Flag[] = [
     type: 'text',
     repeatable: true,
     placeholder: 'KEY=VALUE',
-    about: tr('set any key of the plan, such as workload.reads=90%'),
+    about: tr('set any key of the plan file, such as workload.reads=90%'),
   },
 ];
 
@@ -96,7 +96,7 @@ const settingsByFlag: Readonly<Record<string, string>> = {
 const ownMachine = "'catalogue=[{name: own, cpu: 16, memory: 64 GiB, disk: 2 TB}]'";
 
 const advice = {
-  set: tr('unknown flag {flag}. Use the key of the plan, as in --set {setting}'),
+  set: tr('unknown flag {flag}. Use the key of the plan file, as in --set {setting}'),
   tps: tr(
     'unknown flag {flag}. A transaction has several queries, so multiply by their number, as in --set {setting}',
   ),

@@ -18,7 +18,7 @@ const messages = {
   undo: tr('Undo'),
   markdown: tr('Open as Markdown'),
   facts: tr('Time, impact and rollback'),
-  snapshotNote: tr('This plan does not follow later edits. Regionwise runs none of its commands.'),
+  snapshotNote: tr('This change plan does not follow later edits. Regionwise runs none of its commands.'),
 };
 
 const style = `

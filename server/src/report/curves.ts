@@ -20,7 +20,7 @@ export const failedRequests: Curve = {
 };
 
 export const missingCopies: Curve = {
-  name: tr('Regions missing a copy'),
+  name: tr('Regions missing a replica'),
   cssClasses: 'warning dashed',
   sharesOf: ({ curve }) => curve.map(({ tMs, underReplicated }) => ({ tMs, share: underReplicated })),
 };

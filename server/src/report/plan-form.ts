@@ -15,15 +15,15 @@ const messages = {
   about: tr('The lenses follow each answer. Leave out what you do not know.'),
   sample: tr('Measure from sample rows…'),
   sampleSteps: tr(
-    'Run these commands, or take any dump with the schema and some thousand rows. Then choose the files.',
+    'Run these commands, or take any SQL dump with the schema and some thousand rows. Then choose the files.',
   ),
   chooseFiles: tr('Choose the files…'),
   copyCommands: tr('Copy commands'),
   more: tr('More: other machines, zones, kinds of queries, measured CPU and memory'),
   copy: tr('Copy the SQL'),
   copied: tr('Copied'),
-  invalidField: tr('“{label}” cannot be read, so it is not in the plan.'),
-  save: tr('Save the plan'),
+  invalidField: tr('“{label}” cannot be read, so it is not in the plan file.'),
+  save: tr('Save plan file'),
 };
 
 /**

@@ -51,7 +51,7 @@ export async function acts(page: Page, tally: Tally, report: () => FrameLocator)
       assert.equal(await field('Data').inputValue(), '2 TX');
       await field('Data').fill('2T');
       await field('TiKV: with a disk of').fill('1T');
-      await form.getByRole('button', { name: 'Save the plan' }).click();
+      await form.getByRole('button', { name: 'Save plan file' }).click();
       await report().locator('[data-remedy]').first().waitFor();
       await report().getByRole('tab', { name: 'Overview' }).click();
       await button('Add to topology').waitFor();

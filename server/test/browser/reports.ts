@@ -82,7 +82,7 @@ export async function reports(browser: Browser, tally: Tally): Promise<void> {
       const slider = page.getByRole('slider');
       assert.match(
         (await slider.getAttribute('aria-valuetext')) ?? '',
-        /Waiting or failed requests 0 %.*missing a copy 100 %/,
+        /Waiting or failed requests 0 %.*missing a replica 100 %/,
       );
       await slider.press('Home');
       const seen: string[] = [];

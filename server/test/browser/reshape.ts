@@ -84,7 +84,10 @@ export async function reshape(page: Page, tally: Tally): Promise<void> {
     assert.deepEqual(await audit(saved, everyRule), []);
     const pdf = await saved.pdf({ path: 'out/screenshots/options.pdf', format: 'A4' });
     assert.ok((pdf.toString('latin1').match(/\/Type \/Page\b/g) ?? []).length <= 2);
-    assert.doesNotMatch((await saved.locator('main').textContent()) ?? '', /leaders\.sh|stand-ins|no dump/);
+    assert.doesNotMatch(
+      (await saved.locator('main').textContent()) ?? '',
+      /leaders\.sh|placeholder addresses|no (?:pd-ctl )?output/,
+    );
     // This is the printable part of a sheet of A4.
     const sheet = { width: 703, height: 1031 };
     await saved.setViewportSize(sheet);

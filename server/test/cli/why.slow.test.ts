@@ -64,7 +64,7 @@ describe('why on the command line', () => {
     assert.match(out, /\n {2}Stuck +1\n/);
     assert.match(out, /10\.0\.1\.4:20160: low space \(85 % of 107 GB used, 16\.1 GB free\)/);
     assert.match(out, /balance-region: /);
-    assert.match(out, /Assumptions\n {2}- PD’s state comes from the dumps \(store, region\)/);
+    assert.match(out, /Assumptions\n {2}- PD’s state comes from the saved pd-ctl output \(store, region\)/);
   });
 
   it('shows what was tried for a Region, and every store as a candidate', () => {

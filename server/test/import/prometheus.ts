@@ -199,7 +199,7 @@ describe('import --prometheus', () => {
   for (const [flags, cause] of [
     [[], /several clusters: .*gaps, prod, .* Choose one with --cluster/],
     [['--cluster', 'test'], /has no cluster test/],
-    [['--cluster', 'prod', '--update'], /--update needs the plan of an earlier import/],
+    [['--cluster', 'prod', '--update'], /--update needs the plan file of an earlier import/],
   ] as const) {
     it(`refuses ${flags.join(' ') || 'several clusters'} with the cause`, async () => {
       const { code, err } = await importWith(...flags);

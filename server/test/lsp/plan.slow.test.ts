@@ -20,7 +20,7 @@ describe('language server: a plan for a topology', () => {
   });
 
   const creating = (actions: readonly CodeAction[]) =>
-    actions.filter(({ title }) => title === 'Create plan…');
+    actions.filter(({ title }) => title === 'Create plan file…');
   const offered = async (uri: string) =>
     (await client.ask<CodeLens[]>('textDocument/codeLens', uri)).filter(
       ({ command }) => command?.command === 'regionwise.sizeCluster' && command.arguments?.length === 1,
@@ -116,7 +116,7 @@ describe('language server: a plan for a topology', () => {
     files.set('file:///taken/topology.plan.yaml', 'no plan');
     const uri = client.openAt('file:///taken/topology.yaml', healthy);
     assert.deepEqual(await client.request('regionwise/planQuestions', { uri }), {
-      message: '/taken/topology.plan.yaml cannot be read as a plan. Correct it first.',
+      message: '/taken/topology.plan.yaml cannot be read as a plan file. Correct it first.',
     });
     assert.deepEqual(await offered(uri), []);
     assert.deepEqual(creating(await client.actionsAt(uri, 'tikv_servers')), []);

@@ -105,7 +105,7 @@ describe('the purchase request', () => {
     [
       'nothing to buy',
       planOf(small, prices),
-      /^[^|]*Nothing to order for 12 months: 9 TiKV and 3 TiDB are.*machines of the cluster.*costs 16,000 USD/s,
+      /^[^|]*Nothing to buy for 12 months: 9 TiKV and 3 TiDB are.*machines of the cluster.*costs 16,000 USD/s,
     ],
     ['no workload', hardware, /^[^|]*Fill in data and qps(?!.*Needed by)/s],
   ] as const)

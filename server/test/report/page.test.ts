@@ -96,7 +96,7 @@ describe('the report page', () => {
       [
         '✓ Survives the loss of zone z3',
         'Data lost none',
-        'failed requests 0 % Regions missing a copy 100 %',
+        'failed requests 0 % Regions missing a replica 100 %',
         'one zone ✓ stays up',
       ],
     ],

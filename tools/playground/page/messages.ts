@@ -11,12 +11,12 @@ export const words = {
   },
   imported: { en: 'Imported from the pasted text.', 'zh-cn': '已从粘贴的文本导入。' },
   importedInPart: {
-    en: 'Imported from the pasted text. See what it leaves open.',
+    en: 'Imported from the pasted text. See what is still missing.',
     'zh-cn': '已从粘贴的文本导入。展开查看缺少的信息。',
   },
   newCluster: { en: 'New cluster…', 'zh-cn': '新建集群…' },
   design: { en: 'Design…', 'zh-cn': '设计集群…' },
-  plan: { en: 'Plan', 'zh-cn': '规划' },
+  plan: { en: 'Plan file', 'zh-cn': '规划文件' },
   designs: { en: 'Designs', 'zh-cn': '设计方案' },
   stopped: {
     en: 'The search was stopped. Press Enter in a field to search again.',
@@ -31,7 +31,7 @@ export const words = {
   inAddress: { en: 'See the address bar', 'zh-cn': '链接在地址栏中' },
   files: { en: 'Files', 'zh-cn': '文件' },
   answers: { en: 'Answers', 'zh-cn': '结果' },
-  addPlan: { en: 'Add plan', 'zh-cn': '添加规划' },
+  addPlan: { en: 'Add plan file', 'zh-cn': '添加规划文件' },
   fail: { en: 'Simulate a failure', 'zh-cn': '模拟故障' },
   failureKind: { en: 'Kind of failure', 'zh-cn': '故障类型' },
   nothingFails: { en: 'None', 'zh-cn': '无' },

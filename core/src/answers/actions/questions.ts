@@ -18,7 +18,7 @@ const answers = {
   editor: tr(
     'edit-config opens an editor. Remove the lines with - and add those with +. Each > is one level of nesting.',
   ),
-  saved: tr('Leave no key twice. Save, close the editor, and answer y.'),
+  saved: tr('Make sure that no key appears twice. Save, close the editor, and answer y.'),
   forced: tr('TiUP warns first. Type “{sentence}” with its full stop, and then answer y.'),
   pruned: tr('TiUP lists the nodes that it will wipe. If they are the right ones, answer y.'),
   confirmed: tr('TiUP asks for confirmation. Answer y to each question.'),

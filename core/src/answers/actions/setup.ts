@@ -26,9 +26,7 @@ const messages = {
   noStore: tr('PD did not list a store at each of:'),
   storeValues: tr('prints a field of these stores, or "gone" for a store that PD no longer lists'),
   storesHave: tr('fails unless a field has this value in all these stores; if it fails, set the value again'),
-  untilDrained: tr(
-    'waits until these stores are empty, or their Regions have not become fewer for 5 minutes',
-  ),
+  untilDrained: tr('waits until these stores are empty, or their Region count has not fallen for 5 minutes'),
   storeGone: tr('fails until the store of this Pod is Tombstone'),
   notGone: tr('PD does not show this store as removed yet:'),
   memberName: tr('the name of the PD member in this Pod'),

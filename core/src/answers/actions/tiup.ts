@@ -32,10 +32,12 @@ const messages = {
   dead: tr(
     '{node} is down. TiUP must reach every machine before it restarts anything, whatever -R or -N say.',
   ),
-  unhealthy: tr('PD takes no new member while the member {node} is down.'),
+  unhealthy: tr('PD accepts no new member while the member {node} is down.'),
   taken: tr('TiUP still has a node {node}.'),
   pruned: tr('The data directories of the pruned nodes are deleted.'),
-  tombstone: tr('PD keeps a store only while it is Offline, and never takes back a Tombstone.'),
+  tombstone: tr(
+    'PD can cancel the removal of a store only while it is Offline, and not once it is Tombstone.',
+  ),
   unreachable: tr('TiUP cannot deploy {node} again while its machine does not answer.'),
   upgraded: tr('TiDB has no downgrade.'),
 };

@@ -52,7 +52,7 @@ const refusals = {
   slots: {
     reason: tr('Regionwise does not plan with delete-slots, so its steps would be about the wrong Pods.'),
     instead: tr(
-      'Compare without the annotation to see whether the rest has room. Then change it and replicas in one patch.',
+      'Compare the files without the annotation to see whether the remaining Pods have room. Then change the annotation and the replicas field in one patch.',
     ),
   },
   pdGroup: {

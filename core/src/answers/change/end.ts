@@ -35,7 +35,7 @@ const alternatives: Readonly<Record<string, Template>> = {
   'disk-space': moreSpaceAdvice,
   connections: tr('Keep more TiDB servers, or allow each more connections.'),
   memory: tr('Keep the caches smaller, or give the nodes more memory first.'),
-  quorums: tr('Keep or add stores, so that no {level} has half of the copies of a Region.'),
+  quorums: tr('Keep or add stores, so that no {level} has half of the replicas of a Region.'),
   pd: tr('Keep or add PD members, so that no {level} has half of them.'),
   tidb: tr('Keep or add a TiDB server in another {level}.'),
   tiproxy: tr('Keep or add a TiProxy in another {level}.'),

@@ -59,20 +59,20 @@ const refusals = {
   },
   tooFewStores: {
     reason: tr(
-      '{count} TiKV cannot hold {replicas} replicas. PD refuses the scale-in, or the copies stay missing.',
+      '{count} TiKV cannot hold {replicas} replicas. PD refuses the scale-in, or some replicas stay missing.',
     ),
     instead: tr('Keep or add stores until there are {replicas}, or lower max-replicas.'),
   },
   tooFewDomains: {
     reason: tr(
-      'isolation-level {subject} allows one copy in each {subject}, and there would be {count} for {replicas} replicas.',
+      'isolation-level {subject} allows one replica in each {subject}, and only {count} would be left for {replicas} replicas.',
     ),
     instead: tr('Keep or add stores in another {subject}, or choose a finer isolation-level.'),
   },
   outage: {
     reason: tr('{cause} No change is safe before the service is back.'),
     instead: tr(
-      'Bring back what can still start, and scale in nothing. For nodes that can never start again, follow the recovery that `regionwise why` prints. Then take new dumps.',
+      'Bring back the nodes that can still start. Do not scale in any node. For nodes that can never start again, follow the recovery that `regionwise why` prints. Then save the pd-ctl output again.',
     ),
   },
 } satisfies Record<string, RefusalKind>;

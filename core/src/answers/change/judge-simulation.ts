@@ -22,12 +22,12 @@ const refusals = {
   stuck: {
     reason: cannotFinish,
     instead: tr(
-      'Keep these nodes, or first add stores where the copies may go, or change the rule or setting that is in the way.',
+      'Keep these nodes, or first add stores where the replicas may go, or change the rule or setting that is in the way.',
     ),
   },
   outage: {
     reason: tr(
-      '{share} of the Regions would be unavailable while a store restarts: they have too few copies to spare one.',
+      '{share} of the Regions would be unavailable while a store restarts: they have too few replicas to spare one.',
     ),
     instead: tr('Go to three replicas on three stores first, or do it by hand in a maintenance window.'),
   },

@@ -118,7 +118,7 @@ export interface RunbookRefusal {
 export type Phase = (runbook: Runbook) => void;
 
 export const allHealthy = tr(
-  'All nodes that stay are Up, and no Region lacks a copy (pd-ctl region check miss-peer, down-peer).',
+  'All nodes that stay are Up, and no Region lacks a replica (pd-ctl region check miss-peer, down-peer).',
 );
 
 const refusedCommand: RefusalKind = {

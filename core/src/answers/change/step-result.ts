@@ -25,7 +25,7 @@ const templates = {
   unavailable: tr('Up to {share} of the Regions are unavailable.'),
   stops: tr('The cluster stops while PD, TiDB or TiProxy restarts: there are too few to spare one.'),
   connections: tr('Connections to each TiDB server break once.'),
-  degraded: tr('Up to {share} of the Regions are one copy short.'),
+  degraded: tr('Up to {share} of the Regions are one replica short.'),
   tiflash: tr('While a TiFlash node restarts, its tables have one TiFlash replica fewer.'),
   leaders: tr('{share} of the leaders move.'),
   bytes: tr('{bytes} are copied.'),

@@ -7,7 +7,7 @@ import type { Description } from '../../model/description/describe';
 
 const messages = {
   clause: tr('assuming {bytes} on disk'),
-  note: tr('The time to move data is an estimate, {assuming}. Set workload.sizeOnDisk in the plan.'),
+  note: tr('The time to move data is an estimate, {assuming}. Set workload.sizeOnDisk in the plan file.'),
 };
 
 /** Returns a clause such as `assuming 5.4 TB on disk`, or undefined if the amount of data is known. */

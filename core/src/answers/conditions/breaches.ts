@@ -76,10 +76,10 @@ export interface Breach {
 }
 
 const messages = {
-  lost: tr('{share} of the Regions have no copy left'),
+  lost: tr('{share} of the Regions have no replica left'),
   offline: tr('{share} of the Regions are unavailable'),
   unwritable: tr('{share} of the Regions refuse writes, because another store’s disk is full'),
-  upTo: tr('up to {share} of the Regions can be unavailable, depending on where their copies are'),
+  upTo: tr('up to {share} of the Regions can be unavailable, depending on where their replicas are'),
   onlyIf: tr('the Regions keep a quorum only if {condition}'),
   underPolicies: tr('{why} (data under {names})'),
   pd: tr('PD has no majority'),
@@ -91,7 +91,7 @@ const messages = {
   'repair-off': tr('{setting} stops all repair'),
   'no-room': tr('the disks have no room for the repair'),
   'no-tiflash-room': tr('the TiFlash disks have no room for the repair'),
-  'fills-disk': tr('the repair fills a disk until it takes no more copies'),
+  'fills-disk': tr('the repair fills a disk until it takes no more replicas'),
 };
 
 /**

@@ -40,14 +40,16 @@ const messages = {
     ...tr('Survives, if enough TiFlash nodes are elsewhere'),
     short: tr('TiFlash’s location is unknown'),
   },
-  replaced: tr('you replace what is lost, as the plan says, so no room is kept for its copies'),
+  replaced: tr(
+    'you replace failed machines, as the plan file says, so no room is kept to rebuild their replicas',
+  ),
   overfull: { ...tr('The data does not fit on the disks'), short: tr('The data does not fit') },
 };
 
 /** The short forms of the warnings, for a lens. */
 const shortWarnings: Partial<Record<Cause, Template>> = {
-  'no-tiproxy': tr('Survives, but not TiProxy'),
-  'no-tiflash': tr('Survives, but not TiFlash'),
+  'no-tiproxy': tr('Survives, but TiProxy fails'),
+  'no-tiflash': tr('Survives, but TiFlash fails'),
   busy: tr('Survives with little reserve'),
   'repair-off': tr('Survives, but repair is off'),
   'no-room': tr('Survives, no room to repair'),

@@ -6,8 +6,8 @@ import type { Description } from '../../model/description/describe';
 import { levelWord } from '../../model/results/names';
 
 const messages = {
-  storeLabels: tr('the stores’ labels keep the copies apart'),
-  policies: tr('the placement policies keep the copies apart'),
+  storeLabels: tr('the stores’ labels keep the replicas apart'),
+  policies: tr('the placement policies keep the replicas apart'),
   locationLabels: tr('location-labels lists {level}'),
   suspect: tr('the suspect label {level}={value} is right'),
 };

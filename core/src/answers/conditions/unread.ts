@@ -12,16 +12,16 @@ import {
 
 const messages = {
   unread: {
-    ...tr('Cannot tell: {key} on line {line} of the plan cannot be read'),
-    short: tr('Cannot read line {line} of the plan'),
+    ...tr('Cannot tell: {key} on line {line} of the plan file cannot be read'),
+    short: tr('Cannot read plan file line {line}'),
   },
   unreadLine: {
-    ...tr('Cannot tell: line {line} of the plan cannot be read'),
-    short: tr('Cannot read line {line} of the plan'),
+    ...tr('Cannot tell: line {line} of the plan file cannot be read'),
+    short: tr('Cannot read plan file line {line}'),
   },
   ambiguous: {
-    ...tr('Cannot tell: the figure on line {line} of the plan has two meanings'),
-    short: tr('Line {line} of the plan is ambiguous'),
+    ...tr('Cannot tell: the figure on line {line} of the plan file has two meanings'),
+    short: tr('Plan file line {line} is ambiguous'),
   },
 };
 

@@ -21,26 +21,26 @@ import { refusalMessage } from './messages/refusals';
 import { mayLead, meanRegionMib } from './store-state';
 
 const messages = {
-  noPair: tr('fewer than two stores may give and take: nothing to balance'),
+  noPair: tr('fewer than two stores can be a source or a target, so there is nothing to balance'),
   tolerated: tr(
     '{source} scores highest ({sourceScore}), {target} lowest ({targetScore}): with the tolerance of {tolerance} {unit} on both sides a move gains nothing',
   ),
   noSizes: tr('the contents of the stores are unknown, so they cannot be compared'),
   noStoreDump: tr(
-    'no dump of stores was given: the Regions are assumed to be where the dump of Regions has them',
+    'the list of stores was not given: the Regions are assumed to be where the output of `pd-ctl region` shows them',
   ),
-  equalScores: tr('all stores that give and take score alike ({sourceScore})'),
+  equalScores: tr('all stores that can be a source or a target have the same score ({sourceScore})'),
   bySize: tr('{text}. The counts differ ({least} to {most} Regions), but PD balances by size'),
   stuck: tr(
     '{source} scores higher ({sourceScore}) than {target} ({targetScore}), but none of its {what} ({count}) may be moved: {why}',
   ),
   heldByLocations: tr(
-    '{source} scores higher ({sourceScore}) than {target} ({targetScore}), but its Regions have to stay: elsewhere their copies would be closer together by the location labels ({labels})',
+    '{source} scores higher ({sourceScore}) than {target} ({targetScore}), but its Regions have to stay: elsewhere their replicas would be closer together by the location labels ({labels})',
   ),
   noTargetByLocations: tr(
-    'elsewhere their copies would be closer together by the location labels ({labels}), or a move gains nothing',
+    'elsewhere their replicas would be closer together by the location labels ({labels}), or a move gains nothing',
   ),
-  noTarget: tr('no other place keeps their rules fulfilled and is worth it'),
+  noTarget: tr('no other store both fulfils their rules and is worth the move'),
   uneven: tr(
     '{source} scores higher ({sourceScore}) than {target} ({targetScore}), beyond the tolerance: PD balances them',
   ),

@@ -12,16 +12,16 @@ import { ruleName } from './messages/constraints';
 
 const messages = {
   chosen: tr(
-    'PD chooses {store} for Region {region}: it is the emptiest of the eligible stores that are furthest from the other copies.',
+    'PD chooses {store} for Region {region}: it is the emptiest of the eligible stores that are furthest from the other replicas.',
   ),
-  oneOf: tr('PD may choose {store} for Region {region}: it is one of {count} that are equally right.'),
+  oneOf: tr('PD may choose {store} for Region {region}: it is one of {count} that are equally suitable.'),
   hasPeer: tr('{store} has a peer of Region {region} already.'),
   refused: tr('PD does not choose {store} for a peer of {rule}: {why}.'),
   lessApart: tr(
-    'PD does not choose {store} for a peer of {rule}: {other} is further from the other copies (place score {better} against {own}).',
+    'PD does not choose {store} for a peer of {rule}: {other} is further from the other replicas (isolation score {better} against {own}).',
   ),
   fuller: tr(
-    'PD does not choose {store} for a peer of {rule}: {other} is as far from the other copies and emptier (region score {better} against {own}).',
+    'PD does not choose {store} for a peer of {rule}: {other} is as far from the other replicas and emptier (region score {better} against {own}).',
   ),
   nothing: tr('PD places no peer for Region {region} now, on {store} or elsewhere.'),
   replication: tr('max-replicas'),

@@ -16,7 +16,7 @@ const messages = {
   noStore: tr('No store “{name}”{near}. Available: {known}.'),
   near: tr(' (did you mean {near}?)'),
   noRegions: tr(
-    'Region {id} is in none of the dumps. Give --state DIR with the output of `pd-ctl region` and `pd-ctl store`, or describe it by its stores: --region "{example}".',
+    'Region {id} is not in the saved pd-ctl output. Give --state DIR with the output of `pd-ctl region` and `pd-ctl store`, or describe it by its stores: --region "{example}".',
   ),
   notARegion: tr(
     '“{text}” is not a Region: give its ID, or its stores with a star after the leader’s, such as "{example}".',

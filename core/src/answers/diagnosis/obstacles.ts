@@ -25,7 +25,7 @@ import { meanRegionMib, storeStateOf } from './store-state';
 
 const messages = {
   rulesOff: tr(
-    'Placement rules are switched off (replication.enable-placement-rules): TiFlash gets no copy.',
+    'Placement rules are switched off (replication.enable-placement-rules): TiFlash gets no replica.',
   ),
   limitZero: tr('{key} is 0: {what}.'),
   leaders: tr('no scheduler moves a leader'),
@@ -54,9 +54,9 @@ const messages = {
   noStore: tr('No store fits {rule} ({constraints}): what it asks for is never placed.'),
   tooFew: tr('{rule} needs {count} stores ({constraints}); {found} of {all} fit.'),
   fewStores: tr('{rule} needs {count} stores; the cluster has {all}.'),
-  exclusive: tr('{text} {stores} would, but for the exclusive label {label} that the rule does not name.'),
+  exclusive: tr('{text} {stores} would fit, but the rule does not name the exclusive label {label}.'),
   isolation: tr(
-    '{rule} needs {count} copies apart by {level}, and the stores that match are in {found}: isolation-level forbids the rest.',
+    '{rule} needs each of {count} replicas in a different {level}, but the matching stores span only {found}: isolation-level forbids the rest.',
   ),
   anyStore: tr('any without an exclusive label'),
   mergeOff: tr('{key} is 0: Regions are not merged.'),

@@ -19,14 +19,16 @@ import { schedulersWhy } from './schedulers';
 
 const messages = {
   nothing: tr('PD makes no operator because nothing is missing: all {count} Regions fulfil their rules.'),
-  nothingListed: tr('PD makes no operator for the Regions in the dump: all {count} fulfil their rules.'),
-  nothingMade: tr('Every copy that the rules ask for has a place.'),
+  nothingListed: tr(
+    'PD makes no operator for the Regions in the pd-ctl output: all {count} fulfil their rules.',
+  ),
+  nothingMade: tr('PD can place every replica that the rules ask for.'),
   balancing: tr('All {count} Regions fulfil their rules. PD balances: {names}.'),
-  balancingListed: tr('All {count} Regions in the dump fulfil their rules. PD balances: {names}.'),
+  balancingListed: tr('All {count} Regions in the pd-ctl output fulfil their rules. PD balances: {names}.'),
   helped: tr('PD makes operators for {helped} of {count} Regions. None is stuck.'),
   helpedMade: tr('PD makes operators for {share} of the Regions. None is stuck.'),
   stuck: tr('{stuck} of {count} Regions are stuck. {reason}'),
-  stuckListed: tr('{stuck} of the {count} Regions in the dump are stuck. {reason}'),
+  stuckListed: tr('{stuck} of the {count} Regions in the pd-ctl output are stuck. {reason}'),
   stuckMade: tr('{share} of the Regions are stuck. {reason}'),
   leftAlone: tr('{why} Until then balance-region moves none of them.'),
   butObstacle: tr('{text} But: {obstacle}'),

@@ -28,9 +28,9 @@ const messages = {
   missing: tr('{count} of {all} peers missing'),
   wrongRole: tr('in another role than the rule’s: {peers}'),
   replacing: tr('the peer on {store} has to be replaced'),
-  well: tr('PD leaves Region {region} as it is: it fulfils its rules, and no place is better.'),
+  well: tr('PD leaves Region {region} as it is: it fulfils its rules, and no location is better.'),
   helped: tr('PD makes an operator for Region {region}: {operator}{others}.'),
-  others: tr(', or another of {count} that are equally right'),
+  others: tr(', or another of {count} that are equally suitable'),
   blocked: tr('PD makes no operator for Region {region}. {reason}'),
 };
 

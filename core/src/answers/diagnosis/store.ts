@@ -47,7 +47,7 @@ const messages = {
   noLeaderRule: tr('{rule} has the leaders elsewhere'),
   andLeaders: tr('{text} and leaders.'),
   perhapsEvicted: tr(
-    '{text}. Whether it takes leaders is not known: evict-leader-scheduler runs, and no dump lists its stores.',
+    '{text}. Whether it takes leaders is not known: evict-leader-scheduler runs, and no pd-ctl output lists its stores.',
   ),
   butNoLeader: tr('{text}, but no leader: {why}.'),
   gathers: tr(

@@ -6,7 +6,7 @@ import type { SurvivalClass } from './data-classes';
 import { levelsMax, replicasMax, type SurvivalModel } from './model';
 
 const messages = {
-  replicas: tr('A Region has {count} copies. Survival can be calculated only for 1 to {max}.'),
+  replicas: tr('A Region has {count} replicas. Survival can be calculated only for 1 to {max}.'),
   levels: tr('There are {count} location-labels. Survival can be calculated only for up to {max}.'),
 };
 

@@ -35,31 +35,31 @@ export interface JudgedFailure {
 }
 
 const messages = {
-  none: tr('No copy is lost.'),
+  none: tr('No replica is lost.'),
   full: tr(
-    'After {after}, PD rebuilds the missing copies, each on its own machine and as far apart as before.',
+    'After {after}, PD rebuilds the missing replicas, each on its own machine and as far apart as before.',
   ),
   fullUnlabelled: tr(
-    'After {after}, PD rebuilds the missing copies; how far apart depends on the labels of the Kubernetes nodes, which are not known here.',
+    'After {after}, PD rebuilds the missing replicas; how far apart depends on the labels of the Kubernetes nodes, which are not known here.',
   ),
   lowered: tr(
-    'After {after}, PD rebuilds the missing copies, each on its own machine but closer together than before: {left} × {level} are left for {replicas} copies.',
+    'After {after}, PD rebuilds the missing replicas, each on its own machine but closer together than before: {left} × {level} are left for {replicas} replicas.',
   ),
   noSpare: tr(
-    'There is no spare machine. After {after}, PD rebuilds the missing copies on machines that already have a copy of the Region, so that the loss of one more machine takes two copies.',
+    'There is no spare machine. After {after}, PD rebuilds the missing replicas on machines that already have a replica of the Region, so that one more machine failure loses two replicas.',
   ),
   noMachineLabel: tr(
-    'After {after}, PD rebuilds the missing copies. No location label tells it which stores share a machine, so two copies of a Region can end up on one.',
+    'After {after}, PD rebuilds the missing replicas. No location label tells it which stores share a machine, so two replicas of a Region can end up on one.',
   ),
   isolation: tr(
-    'isolation-level {level} allows one copy in each {level}, and only {left} are left for {replicas} copies. PD cannot rebuild the rest, so {copies} of {replicas} copies remain.',
+    'isolation-level {level} allows one replica in each {level}, and only {left} are left for {replicas} replicas. PD cannot rebuild the rest, so {copies} of {replicas} replicas remain.',
   ),
-  tooFewStores: tr('{copies} of {replicas} copies remain: there is no store for the others.'),
+  tooFewStores: tr('{copies} of {replicas} replicas remain: there is no store for the others.'),
   noQuorum: tr('Regions without a quorum wait until their stores are back: PD cannot change them.'),
   noPd: tr('PD has lost its majority. Nothing is rebuilt until its members are back.'),
   pdUnknown: tr('This needs PD, and it is not known whether PD keeps its majority.'),
   acrossRules: tr(
-    'After {after}, PD rebuilds the missing copies. When it adds one, it looks only at copies of the same placement rule, so two copies of a Region can end up on one machine.',
+    'After {after}, PD rebuilds the missing replicas. When it adds one, it looks only at replicas of the same placement rule, so two replicas of a Region can end up on one machine.',
   ),
   ofRule: tr('For {rule}: {why}'),
   failover: tr(

@@ -45,7 +45,7 @@ const causes = {
     'Without {stores}, up to {share} of the Regions have no quorum. The list of stores does not show which Regions they share. The output of `pd-ctl region` gives the exact share.',
   ),
   possible: tr(
-    'Without {stores}, about {share} of the Regions have no quorum, unless labels or rules that were not seen keep their copies elsewhere. Dumps of the stores and Regions show it.',
+    'Without {stores}, about {share} of the Regions have no quorum, unless labels or rules that were not seen keep their replicas elsewhere. The output of `pd-ctl store` and `pd-ctl region` shows whether they do.',
   ),
 };
 

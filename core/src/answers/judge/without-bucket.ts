@@ -19,10 +19,10 @@ const messages = {
   ),
   full: tr('An outage of {time} fills a Write Node’s disk with new rows. The node may stop sooner.'),
   noWrites: tr(
-    'New rows pile up on the Write Nodes, which may stop. To see how long their disks last, give the plan its writes and the tables with TiFlash replicas.',
+    'New rows pile up on the Write Nodes, which may stop. To see how long their disks last, add the writes and the tables with TiFlash replicas to the plan file.',
   ),
   noDisks: tr(
-    'New rows pile up on the Write Nodes, which may stop. To see how long their disks last, give their size under `hardware` in the plan.',
+    'New rows pile up on the Write Nodes, which may stop. To see how long their disks last, give their size under `hardware` in the plan file.',
   ),
 };
 

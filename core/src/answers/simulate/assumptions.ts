@@ -16,10 +16,10 @@ const messages = {
   ),
   fill: tr('Disks are assumed to be {fill} full.'),
   expected: tr(
-    'No dump of Regions was given: they are assumed to be where PD’s rules and balancing put them.',
+    'The output of `pd-ctl region` was not given: the Regions are assumed to be where PD’s rules and balancing put them.',
   ),
   equalShares: tr(
-    'It is not known how much data is under each policy or rule: each is assumed to have an equal part. The plan can give the sizes of all tables.',
+    'It is not known how much data is under each policy or rule: each is assumed to have an equal part. The plan file can give the sizes of all tables.',
   ),
   weight: tr('{played} of the {all} Regions are simulated. Each stands for those that are like it.'),
   idle: tr('Half of the Regions are assumed to be idle at that moment.'),

@@ -35,7 +35,7 @@ const messageByMetric: Readonly<Record<string, Template>> = {
   downtime: tr('Downtime is up to {got}'),
   rto: tr('Regions are without a leader for {got}'),
   unavailable: tr('{got} of the Regions are unavailable'),
-  degraded: tr('{got} of the Regions lack a copy'),
+  degraded: tr('{got} of the Regions lack a replica'),
   lost: tr('{got} of the Regions are lost'),
   usedShare: tr('A disk is {got} full'),
   'repair.bytes': tr('The repair copies {got}'),

@@ -15,7 +15,7 @@ import type { Ending } from './ending';
 const messages = {
   autoRandom: tr('Change the key of {table} to AUTO_RANDOM.'),
   autoRandomUnless: tr(
-    'The key must be one column of this type that TiDB fills in. Otherwise set the table’s keyType in the plan. Pause the inserts until the command ends: before AUTO_RANDOM_BASE is set, new ids can repeat old ones. The ids no longer rise, and this cannot be undone.',
+    'The key must be one column of this type that TiDB fills in. Otherwise set the table’s keyType in the plan file. Pause the inserts until the command ends: before AUTO_RANDOM_BASE is set, new ids can repeat old ones. The ids no longer rise, and this cannot be undone.',
   ),
   shard: tr('Shard the row IDs of {table}.'),
   shardUnless: tr('An index on a rising column stays hot.'),

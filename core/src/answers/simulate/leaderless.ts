@@ -15,7 +15,7 @@ import type { Period, Stage } from '../../simulator/simulation/stage';
 
 const messages = {
   overlap: tr(
-    'The restart takes down another copy while a store is down. Up to {share} of the Regions have no quorum until the restarted store is back.',
+    'The restart takes down another replica while a store is down. Up to {share} of the Regions have no quorum until the restarted store is back.',
   ),
   alone: tr(
     'The restart leaves up to {share} of the Regions without a quorum until the restarted store is back.',

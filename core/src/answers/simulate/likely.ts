@@ -15,7 +15,7 @@ import { nodesIn, type Script, type Step } from '../../simulator/simulation/scri
 import { ifBySubnet } from '../conditions/likely';
 import { isOneLoss } from './after-simulation';
 
-const guessNotice = tr('This simulation takes the zones by subnet.');
+const guessNotice = tr('This simulation infers the zones from the subnets.');
 
 type Simulation = Unrendered<SimulateResult>;
 

@@ -68,7 +68,7 @@ const reasons = {
   time: tr('The simulation ends before it does. Raise `until`.'),
   leaders: tr('No follower can take over the leaders, or leader-schedule-limit is 0.'),
   balance: tr('balance-region is off, or region-schedule-limit is 0.'),
-  copies: tr('PD cannot move the last copies off the store.'),
+  copies: tr('PD cannot move the last replicas off the store.'),
 };
 
 const operatorLimit = tr('{name} ({value} operators at once)');

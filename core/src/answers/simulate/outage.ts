@@ -56,8 +56,8 @@ const headlines = {
 
 const messages = {
   share: tr('{share}'),
-  holds: tr('{parts} holds {down} of its {voters} copies.'),
-  hold: tr('{parts} hold {down} of its {voters} copies.'),
+  holds: tr('{parts} holds {down} of its {voters} replicas.'),
+  hold: tr('{parts} hold {down} of its {voters} replicas.'),
   holdsMany: tr('Without {parts}, its Regions have no quorum.'),
   noQuorum: tr('Its Regions have no quorum.'),
   pd: tr('Without {parts}, PD has {left} of its {count} members and gives out no timestamps.'),
@@ -67,7 +67,7 @@ const messages = {
   itStarts: tr('Nothing is lost as long as it can start again.'),
   oneStarts: tr('Nothing is lost as long as one of them can start again.'),
   allStart: tr('Nothing is lost as long as they can start again.'),
-  noCopy: tr('{share} of the data has no other copy. If the disks are gone, only a backup restores it.'),
+  noCopy: tr('{share} of the data has no other replica. If the disks are gone, only a backup restores it.'),
 };
 
 const fractions: readonly (readonly [share: number, name: Template])[] = [

@@ -28,10 +28,10 @@ const messages = {
     'The clock of {subject} jumps by {by}. No leader changes: Raft and its leases use a monotonic clock.',
   ),
   ahead: tr(
-    'If that PD leads, timestamps jump too and never go back: locks and old versions expire {by} early, which can abort open transactions. Setting the clock back then stops their time for as long.',
+    'If that PD leads, timestamps jump too and never go back: locks and old versions expire {by} early, which can abort open transactions. Setting the clock back then freezes their physical time for as long.',
   ),
   behind: tr(
-    'If that PD leads, timestamps keep rising by their counter, but their time stands still for {by}: locks and old versions expire late.',
+    'If that PD leads, timestamps keep rising by their logical counter, but their physical time stands still for {by}: locks and old versions expire late.',
   ),
 };
 

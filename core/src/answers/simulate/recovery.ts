@@ -25,10 +25,10 @@ export const recoveryReasons: Readonly<Record<Exclude<RecoveryRefusal, 'no-pd'>,
 
 const stagePhrases: Readonly<Partial<Record<RecoveryStage, Template>>> = {
   'collect reports': tr('makes the named stores Tombstone, and collects reports from the others'),
-  'tombstone TiFlash learners': tr('drops the copies in TiFlash of Regions that TiKV has lost'),
+  'tombstone TiFlash learners': tr('drops the replicas in TiFlash of Regions that TiKV has lost'),
   'force leaders': tr('forces a leader on each Region without a quorum'),
   'demote failed voters': tr('demotes the lost voters'),
-  'create empty Regions': tr('creates empty Regions where no copy is left'),
+  'create empty Regions': tr('creates empty Regions where no replica is left'),
   'exit force leaders': tr('lets the recovered Regions elect their leaders'),
   finished: tr('forgets all Regions, and learns them again from their heartbeats'),
   failed: tr('gives the unsafe recovery up'),

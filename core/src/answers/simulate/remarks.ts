@@ -13,7 +13,7 @@ import type { Ending } from './ending';
 
 const messages = {
   namesakes: tr(
-    '{path} names {count} places, and they all fail. To fail only one, give its path, such as {example}.',
+    '{path} names {count} locations, and they all fail. To fail only one, give its path, such as {example}.',
   ),
   leaders: tr('The leaders end up in {places}.'),
   place: tr('{name} ({share})'),

@@ -27,7 +27,7 @@ const messages = {
   inTurn: tr('{failure} fail one after another.'),
   repeated: tr('{subject} ({count} times)'),
   noTiflashCopy: tr(
-    '{share} of the Regions in TiFlash have no copy there, so queries on their tables cannot use TiFlash.',
+    '{share} of the Regions in TiFlash have no replica there, so queries on their tables cannot use TiFlash.',
   ),
   limit: tr('It is limited by {limit}.'),
   leadersLost: tr('{share} of the Regions lose their leader, and are without one for up to {max}.'),
@@ -36,7 +36,7 @@ const messages = {
   tiflash: tr('{share} of TiFlash is left. TiKV does not depend on it.'),
   tiflashStays: tr('{share} of the Regions stay one TiFlash replica short. {why}'),
   back: tr('The stores are back after {time}. PD has not marked them Down, so it moves no data.'),
-  backLater: tr('The stores are back after {time}, with the copies that PD has not rebuilt by then.'),
+  backLater: tr('The stores are back after {time}, with the replicas that PD has not rebuilt by then.'),
   rebuilt: tr('The repair starts after {start}, copies {bytes} and is done after {end}.'),
   rebuiltInPart: tr('The repair starts after {start}, copies {bytes} and stops after {end}.'),
   rebuilding: tr(

@@ -6,10 +6,10 @@ import type { Ending } from './ending';
 
 const messages = {
   costs: tr(
-    'Each byte takes {disk} bytes on the disk of each copy, and causes {work} bytes of traffic there. The plan can replace compression_ratio, space_amplification and disk_work.',
+    'Each byte takes {disk} bytes on the disk of each replica, and causes {work} bytes of traffic there. The plan file can override compression_ratio, space_amplification and disk_work.',
   ),
   ceiling: tr(
-    'One Region is assumed to take {rows} rows (from {low} to {high}) or {bytes} a second. No ceiling is published: the plan can replace hot_region_rows and hot_region_bytes.',
+    'One Region is assumed to take {rows} rows (from {low} to {high}) or {bytes} a second. No ceiling is published: the plan file can override hot_region_rows and hot_region_bytes.',
   ),
   indexes: tr(
     'Secondary indexes are assumed to have random values. An index on a rising column, such as a time, has a hot Region.',
@@ -18,10 +18,10 @@ const messages = {
     'All partitions are assumed to take inserts, as with HASH. With RANGE by time, only the newest does.',
   ),
   plan: tr(
-    'The plan’s writes go on at a steady rate, day and night. Its growth is inserted, and the rest overwrites rows.',
+    'The writes in the plan file go on at a steady rate, day and night. The data growth counts as inserts, and the other writes overwrite rows.',
   ),
   speed: tr(
-    'The cores or the disk bandwidth of TiKV are unknown, so they limit nothing here. Give them under `hardware` in the plan.',
+    'The cores or the disk bandwidth of TiKV are unknown, so they limit nothing here. Give them under `hardware` in the plan file.',
   ),
   delete: tr(
     'Deleted rows are assumed to go within one round of TiKV’s compaction check, if they are 20 % of the table. TiKV promises no time: it can take weeks.',

@@ -41,7 +41,7 @@ const messages = {
     'Old versions of overwritten rows take up to {bytes} of the disks, because tidb_gc_life_time keeps them for {time}.',
   ),
   profile: tr(
-    'The simulation counts compressed bytes, as the profile physical does. `size` uses the plan’s profile textbook, whose disks are fuller.',
+    'The simulation counts compressed bytes, as the profile `physical` does. `size` uses the profile `textbook` from the plan file, which gives a higher disk usage.',
   ),
 };
 

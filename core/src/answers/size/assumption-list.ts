@@ -26,7 +26,7 @@ const nodesDownNote = tr(
 
 const tiflashNotes = {
   scans: tr(
-    'The CPU time of analytic queries is estimated from their rows, to a factor of 3.5. One measured `cpuTime` is worth more.',
+    'The CPU time of analytic queries is estimated from their rows, and may be off by a factor of 3.5. A measured `cpuTime` is more reliable.',
   ),
   onS3: tr('A query is taken to cost the same on S3 as on local disks, once the caches are warm.'),
   deadline: tr(

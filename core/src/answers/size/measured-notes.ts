@@ -22,7 +22,7 @@ const messages = {
     'The data of {store} compresses worse, so its disk reaches the limit first. PD then puts further replicas on the other stores.',
   ),
   unstated: tr(
-    'The measurements count as those of the {nodes} in the files. Before you add nodes by hand, write that number in observed.nodes.',
+    'The measurements are assumed to come from the {nodes} in the files. Before you add nodes by hand, write that number in observed.nodes.',
   ),
   shared: tr('The measurements were made on {nodes}. If you measure again, correct observed.nodes.'),
   firstNodes: tr(
@@ -35,7 +35,7 @@ const messages = {
     'The busiest {name} uses {skew} times the mean CPU, and the count assumes that this stays so. If one table or client causes that, spread its load instead.',
   ),
   undeployed: tr(
-    'The files have {count} stores that the dumps lack, and they are not counted. If they are still to be deployed, write the number that runs in observed.nodes.',
+    'The files have {count} stores that the pd-ctl output lacks, and they are not counted. If they are still to be deployed, write the number of running stores in observed.nodes.',
   ),
 };
 

@@ -27,15 +27,15 @@ import { dueReplacement } from './verdict/out-of-service';
 export type Order = Omit<Need, 'sentence' | 'byMonth' | 'costPerMonth' | 'safeCount' | 'basis'>;
 
 const messages = {
-  more: tr('Order {more} more {name} with {machine} each, for a total of {total}.'),
-  first: tr('Order {total} with {machine} each.'),
-  nothing: tr('Nothing to order for {months} months: {nodes} are enough.'),
+  more: tr('Buy {more} more {name} with {machine} each, for a total of {total}.'),
+  first: tr('Buy {total} with {machine} each.'),
+  nothing: tr('Nothing to buy for {months} months: {nodes} are enough.'),
   nothingToday: tr(
-    'Nothing to order: {nodes} are enough for today’s workload. Give workload.growth to look ahead.',
+    'Nothing to buy: {nodes} are enough for today’s workload. Give workload.growth to look ahead.',
   ),
   sentence: tr('{order}.'),
-  atLimit: tr('No machines to order. {limited} It uses {use} now.'),
-  unknown: tr('Fill in data and qps in the plan to see how many machines are needed.'),
+  atLimit: tr('No machines to buy. {limited} It uses {use} now.'),
+  unknown: tr('Fill in data and qps in the plan file to see how many machines are needed.'),
   count: tr('{mid} {name}'),
   countOfPresent: tr('{mid} of {present} {name}'),
   needs: tr('Needs {nodes}.'),
@@ -43,7 +43,7 @@ const messages = {
   where: tr('Add {places}.'),
   countInLocation: tr('{count} in {labels}'),
   larger: tr(
-    'Order larger machines for PD, with {cores} cores instead of {own}. One leader does all the work.',
+    'Buy larger machines for PD, with {cores} cores instead of {own}. One leader does all the work.',
   ),
   now: tr('{name} is already limited by {resource}.'),
   later: tr('{name} is limited by {resource} from {when}.'),
@@ -53,7 +53,7 @@ const messages = {
   repairLater: tr('From {when}, the other disks have no room to rebuild the data of a failed {lost}.'),
   faster: tr('Faster disks would also help.'),
   failures: tr('Fewer would not survive a failure.'),
-  fromFormula: tr('The count comes from a formula in the plan.'),
+  fromFormula: tr('The count comes from a formula in the plan file.'),
   cores: tr('{cores} cores'),
 };
 

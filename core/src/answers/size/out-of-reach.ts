@@ -12,7 +12,7 @@ import { maxMachines } from './search';
 
 const messages = {
   resource: tr(
-    'No number of such {component} nodes is enough: with {most} machines, the limit of Regionwise, {resource} is still {use} used. Check the hardware and the workload in the plan.',
+    'No number of such {component} nodes is enough: with {most} machines, the limit of Regionwise, {resource} is still {use} used. Check the hardware and the workload in the plan file.',
   ),
   stuck: tr(
     'No number of such {component} nodes is enough: the {resource} of {scope} stays {use} used, because new nodes take none of its work. Check its labels and the placement rules.',

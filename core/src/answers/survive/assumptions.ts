@@ -13,7 +13,7 @@ import { placementAssumptions } from './placement-assumptions';
 
 const messages = {
   classes: tr(
-    'Data under {names} is judged separately, as if each set of rules applied to all data. The levels above are for the other data.',
+    'Data under {names} is evaluated separately, as if each set of rules applied to all data. The levels above are for the other data.',
   ),
   learners: tr('Learners have no vote in a quorum, and lost data is not restored from them.'),
   witnesses: tr('A witness votes and holds no data.'),
@@ -22,12 +22,12 @@ const messages = {
     'No state of a running cluster was given, so PD uses the settings of this file and its default placement rules.',
   ),
   noDumpButRules: tr('No state of a running cluster was given, so PD uses the settings of this file.'),
-  fromDumps: tr('PD’s stores and settings come from the dumps ({what}).'),
+  fromDumps: tr('PD’s stores and settings come from the pd-ctl output ({what}).'),
   isolationIgnored: tr(
     'isolation-level {level} is not one of the location-labels. PD refuses it, and it is ignored here.',
   ),
   labelsIgnored: tr(
-    'The labels {labels} are not among PD’s location-labels, so PD ignores them when it places copies. Regionwise uses them to tell what fails together.',
+    'The labels {labels} are not among PD’s location-labels, so PD ignores them when it places replicas. Regionwise uses them to tell what fails together.',
   ),
   labelMissing: tr(
     '{stores} has no label {level}. PD treats it as in the same {level} as every other store. Since it may be in any, it counts as failed with each.',
@@ -36,14 +36,14 @@ const messages = {
     'No store has a label {level}. PD cannot tell stores apart on that level, and its failures cannot be calculated.',
   ),
   podsUnknown: tr(
-    'The labels {levels} come from the Kubernetes nodes and are not known here. Shares are those of a placement without them, the range covers any placement, and the loss of a whole {level} is not calculated.',
+    'The labels {levels} come from the Kubernetes nodes and are not known here. The percentages assume a placement without them, the range covers any placement, and the loss of a whole {level} is not calculated.',
   ),
   pods: tr('Every Pod is assumed to run on its own machine. Kubernetes chooses the machines later.'),
   torn: tr(
-    'The stores of {machine} have different location labels. PD treats them as several places, but one failure takes them all down.',
+    'The stores of {machine} have different location labels. PD treats them as several locations, but one failure takes them all down.',
   ),
   caseDrift: tr(
-    'Values of {level} differ only in case. PD treats them as one place when it spreads copies, and as several for isolation-level. Here they fail together.',
+    'Values of {level} differ only in case. PD treats them as one location when it spreads replicas, and as several for isolation-level. Here they fail together.',
   ),
   locationUnknown: tr('The {level} of {role} {names} is unknown, so it is not assumed to survive.'),
   noPd: tr('The file has no PD, so it is not known whether PD serves.'),
@@ -51,7 +51,7 @@ const messages = {
   balancer: tr(
     'Clients reach TiDB through a load balancer that skips failed servers and does not fail itself.',
   ),
-  room: tr('The disk usage is unknown. The disks are assumed to have room for the rebuilt copies.'),
+  room: tr('The disk usage is unknown. The disks are assumed to have room for the rebuilt replicas.'),
   microservices: tr('PD’s separate {roles} services are not counted.'),
 };
 

@@ -28,7 +28,7 @@ const general = {
     ...tr('Losing one {level} can stop writes, because a disk is full'),
     short: tr('{level} loss stops writes'),
   },
-  noProxy: { ...tr('Losing one {level} can take every TiProxy'), short: tr('{level} loss stops service') },
+  noProxy: { ...tr('Losing one {level} can stop every TiProxy'), short: tr('{level} loss stops service') },
   overload: { ...tr('Losing one {level} can overload {scope}'), short: tr('{level} loss overloads {scope}') },
 };
 
@@ -47,7 +47,7 @@ const named: typeof general = {
     ...tr('Losing {places} can stop writes, because a disk is full'),
     short: tr('Losing {names} stops writes'),
   },
-  noProxy: { ...tr('Losing {places} can take every TiProxy'), short: tr('Losing {names} stops service') },
+  noProxy: { ...tr('Losing {places} can stop every TiProxy'), short: tr('Losing {names} stops service') },
   overload: { ...tr('Losing {places} can overload {scope}'), short: tr('Losing {names} overloads {scope}') },
 };
 

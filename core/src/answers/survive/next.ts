@@ -12,8 +12,8 @@ import type { NextStep } from '../../model/results/next-step';
 import type { SurvivalModel } from '../judge/model';
 
 const messages = {
-  hosts: tr('Add the {level} of {nodes} to the plan, as labels of their hosts.'),
-  sites: tr('List the zones of the Kubernetes Nodes under `sites` in the plan.'),
+  hosts: tr('Add the {level} of {nodes} to the plan file, as labels of their hosts.'),
+  sites: tr('List the zones of the Kubernetes Nodes under `sites` in the plan file.'),
   spread: tr(
     'Spread the TiKV Pods evenly over the zones with `{key}` in the manifest, or save the output of `pd-ctl store` as state/store.json.',
   ),

@@ -41,7 +41,7 @@ const messages = {
   isDown: tr('1 {role} is down'),
   areDown: tr('{count} {role} are down'),
   oneMoreLevel: tr('{down}. Losing one more {level} would {harm}'),
-  oneMore: { ...tr('{down}. One more would {harm}'), short: tr('{down}, lose no more') },
+  oneMore: { ...tr('{down}. One more would {harm}'), short: tr('{down}, none to spare') },
   takeOffline: tr('take {share} of the data offline'),
   stop: tr('stop the cluster'),
   unsafe: { ...tr('Does not survive the loss of one {level}'), short: tr('Cannot lose one {level}') },

@@ -14,38 +14,38 @@ const messages = {
   sample: tr(
     'Shares are counted over {count} sample Regions, placed by PD’s rules and balanced by its region scores: the error is at most ± {spread}. The range covers all such placements.',
   ),
-  byCounts: tr('Each store’s share of the sample follows its Region count in the dump.'),
+  byCounts: tr('Each store’s share of the sample follows its Region count in the pd-ctl output.'),
   stuck: tr(
-    'About {share} of the Regions have copies closer together than necessary. PD looks only at the copy that is nearest to the others, and does not improve such a Region. How many there are depends on how the cluster grew; the range covers any number.',
+    'About {share} of the Regions have replicas closer together than necessary. PD looks only at the replica that is nearest to the others, and does not improve such a Region. How many there are depends on how the cluster grew; the range covers any number.',
   ),
   equalDisks: tr('Disks are assumed to be equal: not all of their sizes are known.'),
   fill: tr(
     'It is not known how full the disks are. {fill} is assumed, and the shares of unequal disks depend on it.',
   ),
   fewCopies: tr(
-    'By the stores’ counts, the number of copies of each Region is only {count}. `pd-ctl region` shows where they are.',
+    'By the stores’ counts, the number of replicas of each Region is only {count}. `pd-ctl region` shows where they are.',
   ),
-  counted: tr('Shares are counted over the {count} Regions of the dump, by their peers and roles.'),
+  counted: tr('Shares are counted over the {count} Regions in the pd-ctl output, by their peers and roles.'),
   manyDomains: tr(
-    'There are more than {max} domains of {level}. One pair is counted for all pairs in equivalent places.',
+    'There are more than {max} failure domains at the level {level}. One pair is counted for all pairs in equivalent locations.',
   ),
   down: tr('Already failed, and counted as failed in every case: {stores}.'),
   byFormula: tr(
     'Shares are averages over the placements that PD arrives at, with disks of equal size. The range covers all such placements.',
   ),
   uneven: tr(
-    'Failure domains have unequal numbers of stores, so the shares are approximate: PD is assumed to balance the stores as far as the isolation of copies allows.',
+    'Failure domains have unequal numbers of stores, so the shares are approximate: PD is assumed to balance the stores as far as the isolation of replicas allows.',
   ),
   loadsUnknown: tr(
     'Unequal domains are nested, so the range covers everything that isolation allows, however full the stores are.',
   ),
   inexact: tr(
-    'Labels are missing or differ in case, and finer labels repeat, so the places do not nest. The shares are approximate, and the range covers any placement.',
+    'Labels are missing or differ in case, and finer labels repeat, so the failure domains do not nest. The shares are approximate, and the range covers any placement.',
   ),
   unmatchedRule: tr(
-    'Ignored, because no store matches it: {rule}. PD refuses such a rule when it is set. If a rule loses its last store later, its copies are missing, and balance-region moves no Region under it.',
+    'Ignored, because no store matches it: {rule}. PD refuses such a rule when it is set. If a rule loses its last store later, its replicas are missing, and balance-region moves no Region under it.',
   ),
-  tooFewPlaced: tr('Only {placed} of {replicas} copies of a Region have a place, even without a failure.'),
+  tooFewPlaced: tr('Only {placed} of {replicas} replicas of a Region can be placed, even without a failure.'),
 };
 
 /**

@@ -14,7 +14,7 @@ const messages = {
   back: tr('It repairs itself after the loss of any one {levels}.'),
   missing: tr('It cannot repair itself after the loss of one {levels}.'),
   partly: tr('It cannot always repair itself after the loss of one {levels}.'),
-  together: tr('After the loss of one {levels}, the repair can put two copies on one machine.'),
+  together: tr('After the loss of one {levels}, the repair can put two replicas on one machine.'),
   unknown: tr('Whether it repairs itself after the loss of one {levels} is unknown.'),
   notTiflash: tr('It repairs itself after the loss of any one {levels}, except for TiFlash’s replicas.'),
   fails: tr('It does not survive the loss of {failure}: {why}.'),

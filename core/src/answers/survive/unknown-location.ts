@@ -9,8 +9,8 @@ import type { Node } from '../../model/description/nodes';
 import { levelWord } from '../../model/results/names';
 
 const messages = {
-  levelUnknown: tr('the {level} of {names} is unknown. Add labels to the hosts in the plan'),
-  locationUnknown: tr('the location of {names} is unknown. Add labels to the hosts in the plan'),
+  levelUnknown: tr('the {level} of {names} is unknown. Add labels to the hosts in the plan file'),
+  locationUnknown: tr('the location of {names} is unknown. Add labels to the hosts in the plan file'),
   pods: tr('the Node of {names} is unknown. `kubectl get pod -o wide` shows it'),
   unlisted: tr('the files list no PD member'),
 };

@@ -19,7 +19,7 @@ const messages = {
     'Region {id} has no leader although its stores answer. Inspect each peer. If the Region belongs to no table, stop one TiKV that stays and run `tikv-ctl recreate-region` there.',
   ),
   dataLoss: tr(
-    'Do not recreate a Region that has data, because the new one is empty. If PD has just restarted, take the dump again first.',
+    'Do not recreate a Region that has data, because the new one is empty. If PD has just restarted, save the pd-ctl output again first.',
   ),
 };
 

@@ -22,10 +22,10 @@ const messages = {
   ),
   perhapsPd: tr('This needs PD, and whether PD keeps its majority is not known: {why}.'),
   noQuorum: tr('{share} of the Regions have no quorum. {why}'),
-  stays: tr('{share} of the Regions keep fewer copies than they need. {why}'),
-  helped: tr('PD rebuilds all copies that are lost with {failed}. This affects {share} of the Regions.'),
-  nothingMore: tr('No Region loses a copy with {failed}, so it adds nothing to PD’s work.'),
-  nothing: tr('No Region loses a copy with {failed}, so PD has nothing to repair.'),
+  stays: tr('{share} of the Regions keep fewer replicas than they need. {why}'),
+  helped: tr('PD rebuilds all replicas that are lost with {failed}. This affects {share} of the Regions.'),
+  nothingMore: tr('No Region loses a replica with {failed}, so it adds nothing to PD’s work.'),
+  nothing: tr('No Region loses a replica with {failed}, so PD has nothing to repair.'),
 };
 
 /** The state of the Regions after a failure and its repair. */

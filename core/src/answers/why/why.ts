@@ -53,10 +53,10 @@ const messages = {
   overall: tr('Which operators does PD make, and why?'),
   further: tr('After the further failure: {answer}'),
   generatedRegions: tr(
-    'No dump lists all Regions: they are assumed to be where PD’s rules and balancing put them.',
+    'No pd-ctl output lists all Regions: they are assumed to be where PD’s rules and balancing put them.',
   ),
   manyRegions: tr(
-    'Schedulers are explained by the stores’ scores: the dump has too many Regions ({count}) to look at each.',
+    'Schedulers are explained by the stores’ scores: the pd-ctl output has too many Regions ({count}) to look at each.',
   ),
   noStores: tr('The cluster has no store that holds Regions.'),
 };

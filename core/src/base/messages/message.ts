@@ -6,6 +6,7 @@
 import { coverAddresses } from '../secrets/patterns/addresses';
 import { catalogueKey, type Language, translationOf } from './catalogues';
 import { sanitizeLine } from './sanitize';
+import { withSingulars } from './singular';
 
 export type { Language };
 
@@ -108,7 +109,7 @@ export function message(template: Template, args: Arguments = {}): Message {
 export function render(wording: Wording, language: Language): string {
   if (typeof wording === 'string') return sanitizeLine(coverAddresses(wording));
   const { template, args } = wording;
-  const text = translate(template, language);
+  const text = language === 'en' ? withSingulars(template.en, args) : translate(template, language);
   const filledText = text.replace(holePattern, (hole, name: string, at: number) => {
     // A composed text may contain a user's name that looks like a hole, such as `{constructor}`. That name must not
     // match an inherited property of `args`.

@@ -43,7 +43,7 @@ export const textMessages = {
     'There is no anchor `&{name}` that ends before this alias. An alias cannot stand inside its own anchor.',
   ),
   aliasExpansion: tr(
-    'Written out, the aliases up to here hold more than {limit} nodes; from here on they are not followed.',
+    'The aliases up to here expand to more than {limit} YAML nodes, so later aliases are not expanded.',
   ),
   tooDeep: tr('Nested more than {limit} levels deep; this part of the file is not read.'),
   tooLarge: tr('Too large to be checked: {length} characters, the limit is {limit}.'),

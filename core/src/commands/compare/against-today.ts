@@ -15,9 +15,9 @@ import type { OptionFigures } from './option';
 const messages = {
   workload: tr('{name} has another workload than today ({keys}), so its figures are for a different load.'),
   distances: tr(
-    'Today’s files do not say how far apart the machines are. Today’s latency rests on assumed distances, so the difference is no gain or drawback.',
+    'Today’s files do not say how far apart the machines are. Today’s latency rests on assumed distances, so the difference does not count for or against an option.',
   ),
-  farCommits: tr('While a near zone is down, commits may have to wait for the far city.'),
+  farCommits: tr('While a zone of the main city is down, commits may have to wait for the far city.'),
 };
 
 interface Side {

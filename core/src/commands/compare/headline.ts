@@ -27,12 +27,12 @@ const messages = {
   it: trAs('option', 'It'),
   one: tr('{name} {difference}'),
   both: tr('{name} {gain}, but {drawback}'),
-  noWay: tr('has no safe way from today'),
+  noWay: tr('has no safe change plan'),
   nodes: tr('{name} has {nodes}'),
   counted: tr('{count} {component} instead of {before}'),
   objectives: tr('{name} differs only in its objectives'),
   workload: tr('{name} differs only in its workload'),
-  same: tr('{name} has as many nodes as today, and survives the same'),
+  same: tr('{name} has as many nodes as today, and survives the same failures'),
 };
 
 /** Returns the mark of `last`, with its largest gain and its largest drawback. */

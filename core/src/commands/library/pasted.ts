@@ -33,9 +33,9 @@ const messages = {
   noNodes: tr(
     '{paths} names no TiKV or PD. Add the output of `tiup cluster display`, or run `regionwise import` and then `regionwise design` for a new cluster.',
   ),
-  severalPlans: tr('Pasted output takes one plan. Choose one of {paths}.'),
+  severalPlans: tr('Pasted output can be used with only one plan file. Choose one of {paths}.'),
   sectionNotMerged: tr(
-    '`{key}` is taken from {path} alone. To combine it with the pasted output, run `regionwise import` and edit the plan that it writes.',
+    '`{key}` is taken from {path} alone. To combine it with the pasted output, run `regionwise import` and edit the plan file that it writes.',
   ),
   leftOut: tr('{path} was not understood, and this answer leaves it out.'),
 };

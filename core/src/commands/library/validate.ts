@@ -19,7 +19,7 @@ const messages = {
   noFailure: tr(
     'Nothing fails. Set "fail" to a domain such as zone=z1, or "scenario" to the path of a scenario.',
   ),
-  onePlan: tr('`design` reads one plan. Pass the files of today’s cluster as "from".'),
+  onePlan: tr('`design` reads one plan file. Pass the files of today’s cluster as "from".'),
   platformWithFrom: tr('"from" keeps the platform of its topology. Leave out "platform".'),
 };
 

@@ -26,7 +26,7 @@ const messages = {
   lastsLong: tr('The cluster in the files lasts {when}'),
   tooSmall: tr('The cluster in the files is too small today'),
   rebuilds: tr('A lost store can now be rebuilt'),
-  spaceReserved: tr('The added space is kept to rebuild a lost store, so it gains no month'),
+  spaceReserved: tr('The added space is reserved to rebuild a lost store, so the disks last no longer'),
   oldPrice: tr('{cost}, at the price of the old hardware'),
 };
 

@@ -10,9 +10,11 @@ import { componentNames, componentOf } from '../../model/sizing/components';
 import type { Proposal } from '../../workspace/proposal/proposal';
 
 const messages = {
-  standIns: tr('The new machines have stand-ins: {addresses}. Rename each to the machine’s address.'),
+  standIns: tr(
+    'The new machines have placeholder addresses: {addresses}. Replace each with the real address.',
+  ),
   guessed: tr(
-    'The places of {addresses} are guessed from the subnets of stores that leave, so the new files will not show them. State them with the edit `place`.',
+    'The locations of {addresses} are guessed from the subnets of stores that leave, so the new files will not show them. State them with the edit `place`.',
   ),
   removed: tr('These {name} are removed: {addresses}.'),
 };

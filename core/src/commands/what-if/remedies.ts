@@ -42,7 +42,7 @@ import { effectOf, type RemedyOptions } from './effect';
 
 const messages = {
   remains: tr('Regionwise tried more nodes and larger nodes, but this problem remains: {reason}.'),
-  missed: tr('The plan’s objective is missed even with the new nodes: {reason}.'),
+  missed: tr('The objective is missed even with the new nodes: {reason}.'),
   timestamps: tr(
     'No purchase ends the shortage, because one PD hands out all timestamps. Split the workload over several clusters.',
   ),
@@ -53,7 +53,7 @@ const messages = {
   noMemory: tr('{drawback} More memory was not found to help.'),
   noDisks: tr('{drawback} Faster disks were not found to help.'),
   untried: tr(
-    'The order could not be tried on these files. `regionwise design --from` plans a larger cluster.',
+    'The new nodes could not be tried in these files. `regionwise design --from` plans a larger cluster.',
   ),
 };
 

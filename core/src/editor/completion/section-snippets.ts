@@ -32,7 +32,7 @@ const sectionTemplates: readonly Snippet[] = [
   {
     label: tr('server_configs … (location labels)'),
     section: 'server_configs',
-    detail: tr('three copies, spread over the zones'),
+    detail: tr('three replicas, spread over the zones'),
     text: [
       'server_configs:',
       '  pd:',
@@ -78,7 +78,7 @@ const sectionTemplates: readonly Snippet[] = [
   {
     label: tr('tiflash_servers … (two)'),
     section: 'tiflash_servers',
-    detail: tr('columnar copies on two machines'),
+    detail: tr('columnar replicas on two machines'),
     text: [
       'tiflash_servers:',
       `  - host: ${choiceTabStop(1, ['HOST1'])}`,

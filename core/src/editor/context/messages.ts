@@ -12,7 +12,7 @@ const messages = {
   inUse: tr('used {count}×'),
   newHost: tr('new host'),
   hostHas: tr('has {roles}'),
-  hostPlanned: tr('in the plan, no instances yet'),
+  hostPlanned: tr('in the plan file, no instances yet'),
   sameHost: tr('as on {host}'),
   asNeighbours: tr('as on the other instances'),
   next: tr('next in the series'),

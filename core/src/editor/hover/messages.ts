@@ -39,7 +39,7 @@ export const messages = {
   overridesShared: tr('It overrides {value} of `server_configs` (line {line}).'),
   overwritten: tr('Not in force: line {line} has the same key again, and wins.'),
   level: tr('Level {level} of {levels} in `location-labels` ({list}), coarse to fine.'),
-  noLevel: tr('Not in `location-labels`: PD ignores it when it spreads copies.'),
+  noLevel: tr('Not in `location-labels`: PD ignores it when it spreads replicas.'),
   labelKey: tr('Label of stores: says where a store is.'),
   labelOfOtherComponent: tr(
     'Label of this component. With `zone`, TiDB can read from followers nearby; the labels of PD and TiProxy say where they are.',
@@ -47,7 +47,7 @@ export const messages = {
   labelValues: tr('Values: {values}'),
   storesWithLabel: tr('Stores with {label}: {count} · machines: {hosts} · {list}'),
   onHost: tr('On this machine: {list}'),
-  planned: tr('In the plan: {list}'),
+  planned: tr('In the plan file: {list}'),
   version: tr('The version that findings, keys and defaults depend on.'),
   ltsLine: tr('The newest known release of this long-term support line: `{version}`.'),
   noLts: tr('Not a long-term support release. The newest known one: `{version}`.'),

@@ -23,7 +23,7 @@ export interface Hover {
 }
 
 const messages = {
-  fallback: tr('Without it: {text}'),
+  fallback: tr('If not set: {text}'),
   example: tr('Example: {text}'),
 };
 

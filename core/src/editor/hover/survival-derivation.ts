@@ -30,27 +30,27 @@ export interface Example {
 }
 
 const messages = {
-  copies: tr('{replicas} copies of a Region on {stores} stores; a quorum is {quorum} of {placed}.'),
+  copies: tr('{replicas} replicas of a Region on {stores} stores; a quorum is {quorum} of {placed}.'),
   unlabelled: tr(
-    'There are no location labels: PD treats every store as its own place, and each set of {placed} stores is equally likely.',
+    'There are no location labels: PD treats every store as its own failure domain, and each set of {placed} stores is equally likely.',
   ),
   labelled: tr(
-    'location-labels {labels}: copies are spread as evenly as possible over each level, coarse to fine.',
+    'location-labels {labels}: replicas are spread as evenly as possible over each level, coarse to fine.',
   ),
-  isolation: tr('isolation-level {level}: at most one copy in each {level}.'),
+  isolation: tr('isolation-level {level}: at most one replica in each {level}.'),
   cluster: tr('the cluster'),
   sampled: tr(
     'Counted over {count} sample Regions, placed by these rules and balanced by PD’s region scores.',
   ),
-  certainCopies: tr('{domain} holds {fixed} of the {copies} copies in {place}.'),
-  onlyCopy: tr('The copy in {place} is on {domain} with chance {chance}.'),
+  certainCopies: tr('{domain} holds {fixed} of the {copies} replicas in {place}.'),
+  onlyCopy: tr('The replica in {place} is on {domain} with chance {chance}.'),
   possibleExtraCopy: tr(
-    '{domain} holds {fixed} of the {copies} copies in {place}, or one more with chance {chance}.',
+    '{domain} holds {fixed} of the {copies} replicas in {place}, or one more with chance {chance}.',
   ),
   pool: tr(
-    '{failed} of the {stores} stores in {place} fail. They hold x of its copies with chance C({failed}, x) · C({left}, {copies} − x) / C({stores}, {copies}).',
+    '{failed} of the {stores} stores in {place} fail. They hold x of its replicas with chance C({failed}, x) · C({left}, {copies} − x) / C({stores}, {copies}).',
   ),
-  chances: tr('Failed copies of a Region: {chances}.'),
+  chances: tr('Failed replicas of a Region: {chances}.'),
   chance: tr('{gone} with chance {chance}'),
   unavailable: tr('Regions with {breaks} or more have no quorum: {share}.'),
   range: tr('Other placements with equally full stores give between {low} and {high}.'),

@@ -41,7 +41,7 @@ const titles = {
   outOfService: tr('{needs} (+{count} out)'),
   total: tr('{needs} in all'),
   cores: tr('Needs {cores} cores'),
-  noCountIsEnough: tr('No count is enough'),
+  noCountIsEnough: tr('More nodes do not help'),
   limited: tr('Limited by {resource}'),
   cpu: tr('CPU {share}'),
   checking: tr('Counting…'),
@@ -58,7 +58,7 @@ const notes = {
 };
 
 const sentences = {
-  waits: tr('{sentence}. Its Regions stay one copy short until it is back.'),
+  waits: tr('{sentence}. Its Regions stay one replica short until it is back.'),
   noHelp: tr('One node is limited by {resource}, and more nodes do not help.'),
   assumed: tr('This count rests on an assumption: the hardware or the size of the tables is unknown.'),
 };

@@ -9,7 +9,7 @@ import { sizeKeys } from '../../input/formats/plan/other-sizes';
 /** The name of a figure in the result of the `size` command, and the phrase that presents the figure's value. */
 type FigurePhrase = readonly [figure: string, phrase: Template];
 
-const copies: FigurePhrase = ['storage.replicated', tr('{text} in all copies')];
+const copies: FigurePhrase = ['storage.replicated', tr('{text} in all replicas')];
 const onDisk: FigurePhrase = ['storage.provisioned', tr('{text} on the disks')];
 const eachStore: FigurePhrase = ['storage.perStore', tr('{text} on each TiKV')];
 const regions: FigurePhrase = ['regions.count', tr('{text} Regions')];
@@ -17,7 +17,7 @@ const usableSpace: FigurePhrase = [
   'storage.usable',
   tr('{text} of data before compression fit on the disks'),
 ];
-const diskUse: FigurePhrase = ['tikv.diskUse', tr('{text} of TiKV’s disks used, headroom counted')];
+const diskUse: FigurePhrase = ['tikv.diskUse', tr('{text} of TiKV’s disks used, including headroom')];
 const tidbCount: FigurePhrase = ['tidb.count', tr('needs {text} TiDB')];
 const tidbUse: FigurePhrase = ['tidb.use', tr('{text} of what the TiDB servers carry')];
 const tikvUse: FigurePhrase = ['tikv.cpuUse', tr('{text} of TiKV’s cores used')];

@@ -15,13 +15,13 @@ import { hasPrices, type Wish } from './wish';
 const messages = {
   noIsolation: tr('Without `isolation-level: {level}`'),
   twoCopies: tr(
-    'It takes {count} machines for TiKV, and the design has {own}. PD would replace the copies of a lost {level}, but may put two copies into one {level}',
+    'It takes {count} machines for TiKV, and the design has {own}. PD would replace the replicas of a lost {level}, but may put two replicas into one {level}',
   ),
   pd: tr('PD beside TiDB'),
-  saves: tr('It would save up to {cost}, but `sharing` in the plan does not list `pd`'),
+  saves: tr('It would save up to {cost}, but `sharing` in the plan file does not list `pd`'),
   stores: tr('{stores} stores on each {machine}'),
   smaller: tr(
-    'A store would be nearer to the 4 TB that are advised, but `sharing` in the plan does not list `tikv`',
+    'A store would be nearer to the 4 TB that are advised, but `sharing` in the plan file does not list `tikv`',
   ),
 };
 

@@ -43,13 +43,13 @@ const messages = {
   platform: tr('Platform'),
   tiup: tr('TiUP'),
   kubernetes: tr('Kubernetes'),
-  otherSize: tr('Empty: estimated from the plan'),
+  otherSize: tr('Empty: estimated from the plan file'),
   noData: tr('Enter an amount, such as 500 GB.'),
   flashHint: tr('For analytics, such as 500 GB'),
   prices: tr('Prices in USD'),
   ownPrices: tr('Your own machines count instead'),
   layout: tr('Layout'),
-  noTwoCities: tr('Two cities need TiUP, and a plan without `sites`.'),
+  noTwoCities: tr('Two cities need TiUP, and a plan file without `sites`.'),
   machines: tr('Your own machines'),
   machinesHint: tr('Cores, memory, disk and perhaps a price. Put ; between kinds.'),
   badMachine: tr('Write each kind as in 32, 128 GiB, 3.84 TB, 900 USD/month.'),
@@ -144,10 +144,13 @@ const [layoutId, twoCities] = ['objectives.survive', 'two-cities'] as const;
 
 /** Each layout, by the value of `objectives.survive` that leads to it: its name, and what it survives. */
 const layouts = {
-  none: [tr('One copy'), tr('Survives no failure.')],
+  none: [tr('One replica'), tr('Survives no failure.')],
   host: [tr('One zone'), tr('Survives any one machine.')],
   zone: [namedLayouts['three-zones'].title, tr('Survives any one zone.')],
-  [twoCities]: [namedLayouts[twoCities].title, tr('Five copies. Survives any one zone, and the far city.')],
+  [twoCities]: [
+    namedLayouts[twoCities].title,
+    tr('Five replicas. Survives any one zone, or losing the far city.'),
+  ],
   region: [namedLayouts['three-regions'].title, tr('Survives any one region.')],
 } as const;
 

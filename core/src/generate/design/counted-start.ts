@@ -23,7 +23,7 @@ import { readWish } from './wish';
 
 const messages = {
   machines: tr(
-    'The QPS decides the number of machines. Leave out --machines, or add workload.qps to the plan and run `regionwise size`.',
+    'The QPS decides the number of machines. Leave out --machines, or add workload.qps to the plan file and run `regionwise size`.',
   ),
   zones: tr('On Kubernetes, the QPS decides the number of Pods only in three zones or more. Add --zones 3.'),
   cheapest: tr('This is the cheapest cluster. `regionwise design` compares it with a recommended one.'),

@@ -35,10 +35,10 @@ import { type DesignOptions, readWish, survivedLevelOf, type Wish, withPlanChang
 
 const messages = {
   noData: tr(
-    'The amount of data is unknown. Give it with --data 500GB, or as workload.data in a plan. For a size in MySQL, add --data-kind mysql.',
+    'The amount of data is unknown. Give it with --data 500GB, or as workload.data in a plan file. For a size in MySQL, add --data-kind mysql.',
   ),
-  nothing: tr('No design meets the plan'),
-  because: tr('No design meets the plan. {what}: {reason}.'),
+  nothing: tr('No design meets the requirements'),
+  because: tr('No design meets the requirements. {what}: {reason}.'),
 };
 
 export interface Designed {

@@ -56,7 +56,7 @@ const messages = {
   stock: tr('It needs {count} machines of type {machine} in total, but only {available} are available'),
   site: tr('It needs nodes in {zone}, which is not among `sites`'),
   noPrice: tr(
-    'The budget cannot be judged: no machine of `catalogue` is like today’s {role}, and `prices` has none for it',
+    'The budget cannot be checked: no machine of `catalogue` is like today’s {role}, and `prices` has none for it',
   ),
   alike: tr(
     'New nodes are like today’s, in today’s zones. Other machines were not tried, and no node was removed.',
@@ -66,7 +66,7 @@ const messages = {
     'For TiProxy to move sessions, set graceful-wait-before-shutdown of TiDB to {seconds} or more. The design leaves today’s settings alone.',
   ),
   notShared: tr('--from does not use `sharing`.'),
-  droppedKeys: tr('The new plan does not have {keys} of {path}.'),
+  droppedKeys: tr('The new plan file does not have {keys} of {path}.'),
 };
 
 /** Opens today's cluster as a proposal. Refuses files that have errors, or that do not describe exactly one cluster. */

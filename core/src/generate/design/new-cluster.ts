@@ -48,7 +48,7 @@ const messages = {
     'observed.{key} was measured on certain nodes. Give their topology with --from, or remove the key.',
   ),
   oldProxy: tr(
-    'TiProxy needs TiDB v6.5 or later, and the plan has {version}. Raise `version`, or remove `proxy`.',
+    'TiProxy needs TiDB v6.5 or later, and the plan file has {version}. Raise `version`, or remove `proxy`.',
   ),
   sharedMonitoring: tr(
     'Monitoring shares the machine of a TiDB server. For one of its own, list a machine with `for: [monitoring]`.',
@@ -57,18 +57,22 @@ const messages = {
   twice: tr('The zone {zone} occurs twice. Give each site a zone of its own.'),
   zone: tr('A cluster in the zones of `sites`'),
   region: tr('A cluster in the regions of `sites`'),
-  few: tr('A majority outlives any one {level} only with three of them, and `sites` has {count}'),
+  few: tr(
+    'A majority survives the loss of one {level} only if there are at least three, and `sites` has {count}',
+  ),
   fewForPods: tr(
     'On Kubernetes, `design` spreads the Pods over at least three zones, and `sites` has {count}',
   ),
   costsMore: tr('It costs {cost}'),
-  unused: tr('The design does not use {keys} of the plan: it takes machines and prices from `catalogue`.'),
+  unused: tr(
+    'The design does not use {keys} of the plan file: it takes machines and prices from `catalogue`.',
+  ),
   tiflash: tr(
     'The load of analytic queries is unknown, so it does not decide the cores or the number of TiFlash nodes. Give it as `workload.analytics`.',
   ),
   noTiflash: tr('`workload.analytics` does not count, because no table has `tiflash` replicas.'),
   oneReplica: tr(
-    'A table with one TiFlash replica loses its columns when a node fails. Its queries then go to TiKV, or fail.',
+    'A table with one TiFlash replica loses its columnar data when a node fails. Its queries then go to TiKV, or fail.',
   ),
   computePods: tr(
     'TiDB Operator 1 has no settings for Compute Nodes, so they are a second TidbCluster. Try it before you rely on it.',
@@ -77,7 +81,7 @@ const messages = {
     'On Kubernetes, the design does not use `sharing`: the scheduler decides which Pods share a Node.',
   ),
   pods: tr(
-    'Each Pod has a Node of its own, and leaves Kubernetes its share. TiKV requests {cores} cores and {memory}.',
+    'Each Pod has a Node of its own, and leaves room for Kubernetes itself. TiKV requests {cores} cores and {memory}.',
   ),
 };
 

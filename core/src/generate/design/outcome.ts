@@ -26,8 +26,8 @@ const messages = {
   survives: tr('{nodes} survive the loss of any one {level}'),
   survivesShort: tr('{nodes} survive a {level}'),
   carries: tr('{nodes} carry the workload'),
-  add: tr('Add {nodes} to meet the plan'),
-  enough: tr('Today’s nodes meet the plan'),
+  add: tr('Add {nodes} to meet the requirements'),
+  enough: tr('Today’s nodes meet the requirements'),
   priced: tr('{headline}, for {cost}'),
   summary: tr('{headline}. The cluster costs {cost}.'),
   unlikelyToLast: [

@@ -31,7 +31,7 @@ import { simulatingWorst } from './worst-failure';
 
 const messages = {
   futures: tr(
-    'How likely a design lasts comes from {count} samples of the ranges in the plan and in the sizing formulas. The recommended design reaches at least {share}.',
+    'The probability that a design lasts comes from {count} samples of the ranges in the plan file and in the sizing formulas. The recommended design reaches at least {share}.',
   ),
 };
 

@@ -94,7 +94,9 @@ export interface Wish {
 
 const messages = {
   located: tr('{where}: {problem}'),
-  topology: tr('{path} is not a plan. To add nodes to this cluster: regionwise design PLAN --from {path}'),
+  topology: tr(
+    '{path} is not a plan file. To add nodes to this cluster: regionwise design PLAN --from {path}',
+  ),
   rto: tr(
     'A cluster that survives no failure cannot recover in time. Remove objectives.rto, or set objectives.survive to host.',
   ),

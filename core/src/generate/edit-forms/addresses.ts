@@ -19,7 +19,7 @@ import { type EditForm, type Filled, plain, stepFor } from './edit-form';
 const messages = {
   title: tr('New machines'),
   question: tr('What are their addresses? You can paste a list into the first field.'),
-  hint: tr('An empty field keeps its stand-in, and the topology has a warning until you replace it.'),
+  hint: tr('An empty field keeps its placeholder, and the topology has a warning until you replace it.'),
   apply: tr('Write the files'),
   address: tr('Type one IP address or host name, without a port.'),
   surplus: tr(

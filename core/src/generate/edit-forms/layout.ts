@@ -26,7 +26,7 @@ import { roundTrip } from './places';
 
 const messages = {
   where: tr('Where are today’s {count} machines?'),
-  spread: tr('They are in three sites already, or not set up yet. I will sort them.'),
+  spread: tr('They are in three sites already, or not set up yet. I will assign them.'),
   together: tr('They are all in one site. Replace some with machines in two other sites.'),
   far: tr('Which site is far away?'),
   unplaced: tr(

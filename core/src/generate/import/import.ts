@@ -43,7 +43,7 @@ const messages = {
     'There is no node and no table in {sources}. Add the output of `tiup cluster display`, `pd-ctl store` or `kubectl get pods -o wide`.',
   ),
   several: tr('The files are of different clusters: {names}. Import one at a time.'),
-  twice: tr('There are several dumps for {path}. The first is used.'),
+  twice: tr('Several pd-ctl outputs would be saved as {path}. The first is used.'),
   down: tr('These nodes are down, and every answer counts them as down: {nodes}.'),
   count: tr('{count} {name}'),
   table: tr('1 table'),
@@ -55,7 +55,7 @@ const messages = {
     '{path} describes a cluster already, and needs no import. Run `regionwise check {path}` or `regionwise survive {path}`.',
   ),
   plan: tr(
-    '{path} is a plan, and needs no import. Put it beside its topology, or run `regionwise design {path}`.',
+    '{path} is a plan file, and needs no import. Put it beside its topology, or run `regionwise design {path}`.',
   ),
 };
 

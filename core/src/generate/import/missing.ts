@@ -25,7 +25,7 @@ const adviceToImportView = (name: string) => adviceToImport(`SELECT * FROM infor
 const factsToReport = {
   nodes: {
     what: tr('The nodes of a cluster'),
-    how: tr('`regionwise design` finds a cluster for the plan.'),
+    how: tr('`regionwise design` finds a cluster for the workload.'),
     command: 'regionwise design topology.plan.yaml',
   },
   servers: {
@@ -42,7 +42,7 @@ const factsToReport = {
     ...adviceToImport('kubectl get nodes --show-labels'),
   },
   stores: {
-    what: tr('The labels, state and fill of the stores'),
+    what: tr('The labels, state and disk usage of the stores'),
     ...adviceToImport('pd-ctl store'),
   },
   config: {
@@ -64,7 +64,7 @@ const factsToReport = {
   },
   queries: {
     what: tr('The QPS and the growth'),
-    how: tr('Set workload.qps and workload.growth in the plan.'),
+    how: tr('Set workload.qps and workload.growth in the plan file.'),
     command: 'regionwise import --prometheus http://PROMETHEUS:9090 --output . --update',
   },
   settings: {

@@ -28,7 +28,7 @@ const messages = {
     'These files have no rows to measure. Choose the CREATE TABLE statements together with some thousand rows, as INSERT or CSV.',
   ),
   sampled: tr('Rows of {sampled} of {count} tables were sampled.'),
-  withSizes: tr('The data is now given before compression, with the range that the sample leaves.'),
+  withSizes: tr('The data is now given before compression, as a range estimated from the sample.'),
   onlyRatio: tr('The compression is measured for a size {measure}, and fits no other kind of size.'),
   noSizes: tr('For a narrower range, also choose the output of information_schema.TABLES.'),
 };

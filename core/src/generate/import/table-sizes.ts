@@ -28,7 +28,7 @@ const messages = {
     'The sample of {table} gives {sampled}, but its statistics give {reported}. The larger size is used. Check whether the sampled rows are typical: the oldest rows may lack columns that were filled later.',
   ),
   lacksColumns: tr(
-    'The statistics of {tables} count no texts, so their lengths are assumed. Run `ANALYZE TABLE {first} ALL COLUMNS` and read the sizes again, or give a sample of rows.',
+    'The statistics of {tables} leave out the text columns, so their lengths are assumed. Run `ANALYZE TABLE {first} ALL COLUMNS` and read the sizes again, or give a sample of rows.',
   ),
 };
 

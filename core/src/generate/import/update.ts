@@ -18,9 +18,9 @@ export interface PlanUpdate {
 }
 
 const messages = {
-  notYaml: tr('{path} is not a plan in valid YAML, so it was not updated. Run regionwise check on it.'),
+  notYaml: tr('{path} is not a plan file in valid YAML, so it was not updated. Run regionwise check on it.'),
   kept: tr(
-    '{key} was not set to {value}, because the plan has its own {own}. Delete that to use the measured value.',
+    '{key} was not set to {value}, because the plan file has its own {own}. Delete that to use the measured value.',
   ),
 };
 

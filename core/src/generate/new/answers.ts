@@ -33,7 +33,7 @@ const messages = {
   twice: tr('{text} occurs twice.'),
   moreZones: tr('{machines} machines cannot be in {zones} zones.'),
   fewZones: tr(
-    'To lose a zone and keep serving takes three zones: of two, one always holds two of the three copies. With {zones} the cluster can survive the loss of a machine.',
+    'To lose a zone and keep serving takes three zones: with two, one always holds two of the three replicas. With {zones} the cluster can survive the loss of a machine.',
   ),
   fewMachines: tr(
     'To lose a machine and keep serving takes three machines. With {machines} the cluster is good to try things out.',

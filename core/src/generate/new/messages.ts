@@ -13,21 +13,23 @@ const commentTexts = {
     'TiDB to try out. With fewer than three machines the loss of one stops it, and may lose data.',
   ),
   exampleAddresses: tr(
-    'The addresses are examples. Rename Symbol (F2) on one changes it here and in the plan.',
+    'The addresses are examples. Rename Symbol (F2) on one changes it here and in the plan file.',
   ),
   deploy: tr('To deploy it, run these commands and answer y:'),
-  oneCopy: tr('One copy of the data: there is no other machine for a second.'),
-  copies: tr('The copies of all data. A majority of them must survive a failure.'),
-  zoneLevels: tr('PD puts the copies in different zones, and within a zone on different machines.'),
+  oneCopy: tr('One replica of the data: there is no other machine for a second.'),
+  copies: tr('The replicas of each Region. A majority of them must survive a failure.'),
+  zoneLevels: tr('PD puts the replicas in different zones, and within a zone on different machines.'),
   shortLabels: tr(
-    'Close reads need the name "zone". TiDB Operator gives each store and TiDB the zone of its Node.',
+    'Reads from the closest replica need the label "zone". TiDB Operator gives each store and TiDB the zone of its Node.',
   ),
-  rackLevels: tr('PD puts the copies in different racks, and within a rack on different machines.'),
-  hostLevel: tr('PD puts the copies on different machines.'),
+  rackLevels: tr('PD puts the replicas in different racks, and within a rack on different machines.'),
+  hostLevel: tr('PD puts the replicas on different machines.'),
   twoZones: tr(
-    'PD puts the copies on different machines. Zones are left out: one of two always holds two of three copies.',
+    'PD puts the replicas on different machines. Zones are left out: one of two always holds two of three replicas.',
   ),
-  isolation: tr('PD never puts two copies in one place of this level, even while others are down.'),
+  isolation: tr(
+    'PD never puts two replicas in one failure domain of this level, even while others are down.',
+  ),
   sharedMemory: tr('TiKV takes 45 % of the memory by default. Here it shares the machine with TiDB and PD.'),
   acrossRegions: tr('The stores compress their messages, because these travel between regions.'),
   farStore: tr('A far store waits longer before it campaigns, so near stores win elections.'),
@@ -38,19 +40,19 @@ const commentTexts = {
   graceful: tr(
     'Seconds for TiProxy to move the sessions off a server that stops. Keep it above your longest transaction.',
   ),
-  ticdc: tr('They copy the changes. Create the changefeeds once the cluster is up.'),
+  ticdc: tr('TiCDC replicates data changes. Create the changefeeds once the cluster is up.'),
   oneTidb: tr('SQL.'),
   oneStore: tr('The data.'),
   stores: tr('The data. Give each machine a host label of its own.'),
   storesInZones: tr(
-    'The data. All zones have the same number of stores, since each holds a copy of everything.',
+    'The data. All zones have the same number of stores, since each holds a replica of every Region.',
   ),
   severalStores: tr(
     'Each machine runs {stores} stores. A store knows nothing of the others, so each gets its share of the memory, the cores and the disk.',
   ),
   besidePd: tr('A TiDB server beside PD has a memory limit, so that a large query leaves memory for PD.'),
   tiflash: tr(
-    'Columns for analytics. To keep the replicas of a table apart: ALTER TABLE … SET TIFLASH REPLICA 2 LOCATION LABELS {labels};',
+    'Columnar storage for analytics. To keep the replicas of a table apart: ALTER TABLE … SET TIFLASH REPLICA 2 LOCATION LABELS {labels};',
   ),
   bucket: tr(
     'Example endpoint and bucket. This file has no keys: give TiFlash a role with the policy in {policy}.',
@@ -62,18 +64,18 @@ const commentTexts = {
   undeployed: tr(
     'Remove the next line once the cluster runs. Until then, the purchase request lists all machines.',
   ),
-  data: tr('One copy with its indexes, before compression.'),
+  data: tr('One replica with its indexes, before compression.'),
   objective: tr('Any one of these may fail. Regionwise reports what prevents it.'),
   hardware: tr('The machines. Replace these figures with yours: sizes are checked against them.'),
   designed: tr('The machines of the design. Sizes are checked against them.'),
   places: tr('Where the machines without data are. The others have labels in the topology.'),
   zoneNames: tr('Example names. `kubectl get nodes -L topology.kubernetes.io/zone` prints yours.'),
-  spread: tr('Pods of one kind run apart: PD can keep copies apart only where the stores are.'),
+  spread: tr('Pods of one kind run apart: PD can keep replicas apart only where the stores are.'),
   retain: tr('Volumes outlive the cluster that used them.'),
   memoryLimit: tr(
     'TiKV takes 45 % of its limit as block cache. With requests as large, the Node cannot run short of memory.',
   ),
-  failover: tr('No Pods in place of failed ones: the spread would leave them Pending.'),
+  failover: tr('Failed Pods are not replaced: the spread constraints would leave new ones Pending.'),
 };
 
 /** The key of a topology's first comment, by the failure that the cluster survives. */

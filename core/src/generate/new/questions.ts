@@ -44,7 +44,7 @@ export const questions: Readonly<Record<Exclude<keyof StarterRequirements, 'data
     title: tr('In how many zones are they?'),
     choices: [
       choiceWithDetail('1', tr('one data centre, or not sure')),
-      choiceWithDetail('2', tr('one zone would hold two of the three copies')),
+      choiceWithDetail('2', tr('one zone would hold two of the three replicas')),
       choiceWithDetail('3', tr('a whole zone may fail')),
     ].filter(({ value }) => Number(value) <= (machines?.count ?? defaultCopies)),
     suggested: '1',

@@ -21,7 +21,7 @@ import type { PlannedCluster } from './question';
 
 const messages = {
   bySubnet: tr('zones by subnet'),
-  confirm: tr('Write these zones into the plan'),
+  confirm: tr('Write these zones into the plan file'),
   hosts: tr('machines in any zone'),
   sites: tr('Kubernetes nodes in any zone'),
   data: tr('disks {share} full'),

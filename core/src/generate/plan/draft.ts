@@ -10,9 +10,9 @@ import { advisedMachine } from '../../input/formats/plan/advised-machine';
 import { zoneLevel } from './zones';
 
 const messages = {
-  title: tr('Plan for the cluster in {topology}: its workload, objectives and hardware.'),
+  title: tr('Plan file for the cluster in {topology}: its workload, objectives and hardware.'),
   howToUse: tr('To use a line, remove its leading # and replace the example with your value.'),
-  data: tr('with indexes, one copy, before compression'),
+  data: tr('with indexes, one replica, before compression'),
   growth: tr('or an amount, such as 5 GB/day'),
   qps: tr('peak QPS'),
   survive: tr('any one {level} may fail'),

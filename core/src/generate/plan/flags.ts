@@ -41,7 +41,7 @@ const planName = 'topology.plan.yaml';
 
 const messages = {
   located: tr('{where}: {problem}'),
-  noValue: tr('Write KEY=VALUE with a key of the plan, such as hardware.tikv.disk=4TB.'),
+  noValue: tr('Write KEY=VALUE with a key of the plan file, such as hardware.tikv.disk=4TB.'),
   twoSizes: tr('--{size} and --{second} both give the amount of data. Leave out one of them.'),
   noAmount: tr('--data-kind says what --data measures, so it needs --data.'),
 };

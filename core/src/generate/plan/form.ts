@@ -16,7 +16,7 @@ import { priceFields } from './prices';
 import type { Answers, PlannedCluster } from './question';
 import { tiflashFields } from './tiflash-data';
 
-const setByOtherKey = tr('This value comes from another key of the plan. Remove it there.');
+const setByOtherKey = tr('This value comes from another key of the plan file. Remove it there.');
 
 export interface FormOptions {
   /** The path of the plan, and the text that the answers are written into. */

@@ -24,11 +24,11 @@ export const tiflashWords = {
 };
 
 const messages = {
-  raw: tr('The tables with a TiFlash replica: one copy, before compression.'),
+  raw: tr('The tables with a TiFlash replica: one replica, before compression.'),
   replicas: tr('with replicas:'),
   noData: tr('Enter the data of the whole cluster first.'),
-  tooMuch: tr('TiFlash copies a part of the data. Enter at most {data}.'),
-  noTable: tr('The plan has no table {name}. It has {names}.'),
+  tooMuch: tr('TiFlash replicates a part of the data. Enter at most {data}.'),
+  noTable: tr('The plan file has no table {name}. It has {names}.'),
 };
 
 /** The id of the question, and of the form field, for the data in TiFlash. */

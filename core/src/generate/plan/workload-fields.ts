@@ -4,7 +4,7 @@
  */
 
 import { sampleCommands } from '../../answers/actions/sample-commands';
-import { filled, message, tr } from '../../base/messages/message';
+import { filled, message, tr, trAs } from '../../base/messages/message';
 import { numberPattern } from '../../base/units/exact';
 import { parseQuantity } from '../../base/units/parse-quantity';
 import {
@@ -30,7 +30,7 @@ const messages = {
   qpsGrowth: tr('QPS growth'),
   year: tr('a year'),
   survive: tr('Must survive'),
-  none: tr('nothing'),
+  none: trAs('to survive', 'nothing'),
   host: tr('a machine'),
   zone: tr('a zone'),
   region: tr('a region'),

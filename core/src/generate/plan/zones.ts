@@ -27,7 +27,7 @@ import {
 const messages = {
   hosts: tr('In which {level} are the machines of PD and TiDB?'),
   zones: tr('{count} zones'),
-  named: tr('the plan calls them {names}'),
+  named: tr('the plan file calls them {names}'),
   subnet: tr('With the stores of their subnet'),
   inTurn: tr('One {level} after the other'),
   each: tr('Ask for each machine'),

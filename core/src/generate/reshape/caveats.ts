@@ -19,9 +19,9 @@ const messages = {
   // The saved page takes the short form, which has no addresses.
   unplaced: {
     ...tr(
-      'The place of these machines is unknown, so they stay: {addresses}. State their places before the layout, with an edit such as `{edit}`.',
+      'The location of these machines is unknown, so they stay: {addresses}. State their locations before the layout, with an edit such as `{edit}`.',
     ),
-    short: tr('The place of some machines is unknown, so they stay.'),
+    short: tr('The location of some machines is unknown, so they stay.'),
   },
   stray: tr('{address} goes to {stated}, but the stores of its subnet are in {bySubnet}.'),
   oneStray: {

@@ -72,7 +72,7 @@ const messages = {
   noEdit: tr(
     'DR auto-sync, learners and tiers of disks have no edit. Write them into a second topology, and compare the two: `regionwise compare today/ wanted/`.',
   ),
-  role: tr('“{role}” is no component. Use one of: {roles}.'),
+  role: tr('“{role}” is not a component. Use one of: {roles}.'),
 };
 
 const titles = {

@@ -21,7 +21,7 @@ import { changed, described, inTurn, type Step } from './steps';
 
 const messages = {
   ownRules: tr(
-    'Placement rules of your own say where the copies are, and this edit would contradict them. Change those rules by hand.',
+    'Placement rules of your own say where the replicas are, and this edit would contradict them. Change those rules by hand.',
   ),
   notRead: tr(
     '{file} would not be read, because its folder has several clusters or placement rules are off.',
@@ -32,7 +32,7 @@ const messages = {
     'The change plan gives PD the rules in {file}, and the priorities of its members. {script} does that for a new cluster.',
   ),
   dropped: tr(
-    '{file} no longer keeps the leaders in {place}, because that place now has no TiKV or all of them.',
+    '{file} no longer keeps the leaders in {place}, because that location now has no TiKV or all of them.',
   ),
 };
 

@@ -10,10 +10,10 @@ import { described, withNotes } from './steps';
 const messages = {
   noStores: tr('{place} has no TiKV, so it cannot have the leaders.'),
   allStores: tr('All TiKV are in {place}, so the leaders are there already.'),
-  far: tr('{place} is in the far city, whose one copy cannot commit a write without the other city.'),
+  far: tr('{place} is in the far city, whose one replica cannot commit a write without the other city.'),
   noPd: tr('{place} has no PD, so the timestamps still come from elsewhere.'),
   application: tr(
-    'If the application runs in {place}, also set workload.zone. The latency then counts on near leaders.',
+    'If the application runs in {place}, also set workload.zone. The latency then assumes local leaders.',
   ),
 };
 

@@ -39,12 +39,12 @@ export const hardwareKeys = ['cpu', 'memory', 'disk'] as const;
 export type NewHardware = Readonly<Partial<Record<HardwareResource, number>>>;
 
 const messages = {
-  figure: tr('No machine has “{text}”. Write one figure, as in `{example}`.'),
+  figure: tr('“{text}” is not a valid hardware size. Write one value, as in `{example}`.'),
   unknown: tr(
-    'The plan has no {resource} for the old machines. Check that the settings of the new ones fit.',
+    'The plan file has no {resource} for the old machines. Check that the settings of the new ones fit.',
   ),
   price: tr(
-    'The plan’s price of a machine stays the same. Change it under `prices` to see what the new hardware costs.',
+    'The price of a machine in the plan file stays the same. Change it under `prices` to see what the new hardware costs.',
   ),
 };
 

@@ -23,8 +23,10 @@ import { changed, inTurn, type Step } from './steps';
 
 const messages = {
   bound: tr('The manifests bind the Pods to {count} zones by name. Change those names by hand.'),
-  examples: tr('The zones get example names under `sites` in the plan. Replace them with yours.'),
-  unnamed: tr('The Pods are already spread by zone. Name the zones of your Nodes under `sites` in the plan.'),
+  examples: tr('The zones get example names under `sites` in the plan file. Replace them with yours.'),
+  unnamed: tr(
+    'The Pods are already spread by zone. Name the zones of your Nodes under `sites` in the plan file.',
+  ),
   stay: tr(
     'A running Pod stays in the zone of its volume. The figures hold once the change plan has replaced such Pods.',
   ),

@@ -15,7 +15,7 @@ const messages = {
     'The cluster has the level {level} already. Use `place` to correct a machine’s rack, or `move` for a new machine in another one.',
   ),
   dealt: tr(
-    'The machines are dealt out to the racks in the order of the file. Correct any that stands elsewhere.',
+    'The machines are assigned to the racks in turn, in the order of the file. Correct any that is in another rack.',
   ),
 };
 

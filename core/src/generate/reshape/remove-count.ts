@@ -19,8 +19,10 @@ const messages = {
   none: tr('The cluster has no {name}.'),
   noneIn: tr('No {name} is known to be in {place}. Leave out the zone, or state it with the edit `place`.'),
   tooMany: tr('There are not that many {name} to spare. The most is `{edit}`.'),
-  copies: tr('Each copy of the data needs a {name} of its own. The most is `{edit}`.'),
-  noSpare: tr('Each copy of the data needs a {name} of its own, so none can go. Use `{edit}` first.'),
+  copies: tr('Each replica of the data needs a {name} of its own. The most is `{edit}`.'),
+  noSpare: tr(
+    'Each replica of the data needs a {name} of its own, so none can be removed. Use `{edit}` first.',
+  ),
 };
 
 export function removeCount(

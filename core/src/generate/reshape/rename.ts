@@ -16,10 +16,10 @@ export interface RenameEdit {
 }
 
 const messages = {
-  unknown: tr('“{name}” is neither a stand-in nor the value of a label. Use one of: {names}.'),
-  noNames: tr('The cluster has no stand-ins and no labels. Give it zones with the edit `place`.'),
+  unknown: tr('“{name}” is neither a placeholder nor the value of a label. Use one of: {names}.'),
+  noNames: tr('The cluster has no placeholders and no labels. Give it zones with the edit `place`.'),
   realMachine: tr(
-    '{name} is no stand-in, and a node cannot change its address. Use `replace machine={name}`, and rename the new machine.',
+    '{name} is not a placeholder, and a node cannot change its address. Use `replace machine={name}`, and rename the new machine.',
   ),
   ambiguous: tr('Several labels have the value “{name}”. Name one, as in `rename {key}={name} {to}`.'),
 };

@@ -25,9 +25,9 @@ export interface ReplaceEdit extends NewHardware {
 const messages = {
   members: tr('`count` leaves the number of PD alone. Leave it out, and use `add N pd` or `remove N pd`.'),
   fewStores: tr(
-    '{copies} copies need as many TiKV machines. Use `count={count}`, or lower the copies first with `replicas N`.',
+    '{copies} replicas need as many TiKV machines. Use `count={count}`, or lower their number first with `replicas N`.',
   ),
-  stay: tr('No new machine in their place can take {nodes}, so they stay on their machines.'),
+  stay: tr('No new machine in the same location can take {nodes}, so they stay on their machines.'),
 };
 
 /** Reads the words after `replace`. Returns undefined if they have another form. */

@@ -36,10 +36,12 @@ const messages = {
   manifest: tr(
     'A manifest has no single machines, so it takes only `add`, `remove N`, `replicas`, `set` and `layout three-zones`. For any other change, edit a copy and run `regionwise compare today/ wanted/`.',
   ),
-  noHost: tr('An instance has no `host`. Correct that first: `regionwise check` shows the place.'),
+  noHost: tr('An instance has no `host`. Correct that first: `regionwise check` shows the line.'),
   error: tr('{path} would get an error: {error}'),
-  lowered: tr('isolation-level is lowered to {value}, the highest level with a place for each copy.'),
-  cleared: tr('isolation-level is cleared, because no level has a place for each copy.'),
+  lowered: tr(
+    'isolation-level is lowered to {value}, the highest level with a failure domain for each replica.',
+  ),
+  cleared: tr('isolation-level is cleared, because no level has a failure domain for each replica.'),
 };
 
 /**

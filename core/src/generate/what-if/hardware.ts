@@ -28,7 +28,7 @@ const messages = {
   memory: tr('The memory of TiKV differs today. All get the new size.'),
   shrinks: tr('Kubernetes cannot shrink a volume. A running cluster needs new stores for this.'),
   priceUnchanged: tr(
-    'The price of a TiKV machine in the plan stays the same. Change it there to see what other hardware costs.',
+    'The price of a TiKV machine in the plan file stays the same. Change it there to see what other hardware costs.',
   ),
 };
 

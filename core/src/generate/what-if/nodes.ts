@@ -33,12 +33,12 @@ import { overriddenByDump, ownedByTiUP, placeInStoresDump } from './refusals';
 const messages = {
   noCount: tr('Whole machines cannot make {count} {name}. Choose another number.'),
   notEditable: tr(
-    'The nodes of {name} cannot be edited, because their section or the plan’s hosts are an alias or in an unusual style. Edit the files by hand.',
+    'The nodes of {name} cannot be edited, because their section or the plan file’s hosts are an alias or in an unusual style. Edit the files by hand.',
   ),
   overloaded: tr(
-    'The plan has measured {share} of the CPUs of {name}. That load does not fit on {count} of these nodes.',
+    'The plan file gives a measured CPU usage of {share} for {name}. That load does not fit on {count} of these nodes.',
   ),
-  scheduled: tr('The plan’s computeNodes give the number for each hour of the day. Change them there.'),
+  scheduled: tr('The plan file’s computeNodes give the number for each hour of the day. Change them there.'),
 };
 
 /** Returns the control, or undefined if the cluster does not have the component. */

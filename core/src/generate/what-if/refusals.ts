@@ -7,7 +7,7 @@ import type { Cluster } from '../../input/cluster/cluster';
 const messages = {
   meta: tr('TiUP writes meta.yaml itself. Change this in a topology file.'),
   dumped: tr(
-    'The dump {path} gives this value, and it outranks the files. To try another value, copy the files without the dumps.',
+    'The pd-ctl output in {path} gives this value, and it overrides the files. To try another value, copy the files without the pd-ctl output.',
   ),
 };
 

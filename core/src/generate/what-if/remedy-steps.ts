@@ -61,8 +61,8 @@ const drawbacks = {
   stores: tr('PD has to move about {share} of the data to the new stores.'),
   disk: tr('Today’s disks grow in place. A fuller store takes longer to repair.'),
   restart: tr('Each {name} is resized in place, and has to be restarted.'),
-  isolation: tr('A lost {level} is not rebuilt, so the data lacks a copy until it is back.'),
-  preferences: tr('PD moves the copies that are too close together.'),
+  isolation: tr('A lost {level} is not rebuilt, so the data lacks a replica until it is back.'),
+  preferences: tr('PD moves the replicas that are too close together.'),
   caches: tr('More reads go to the disks, and large queries have less memory.'),
   replace: tr('Until you do, a second failure can stop service.'),
 };

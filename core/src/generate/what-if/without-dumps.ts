@@ -24,11 +24,11 @@ import { sizeYaml } from './sizes';
 /** The caveat of an answer for which neither today's cluster nor the proposed one has the dumps. */
 export const withoutDumpsCaveat = message(
   tr(
-    'Before and after have the stores of the files, all up and evenly filled. Other answers follow the dumps until you renew them.',
+    'Both versions assume that the stores in the files are all up and evenly filled. Other answers use the saved pd-ctl output until you refresh it.',
   ),
 );
 
-const moved = tr('The plan gets the data and the disks that the dumps measured.');
+const moved = tr('The plan file gets the data size and the disk sizes from the pd-ctl output.');
 
 /** The controls whose values a dump of the stores overrides. */
 export const dumpedKeys: readonly WhatIfKey[] = [

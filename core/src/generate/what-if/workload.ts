@@ -30,11 +30,11 @@ const messages = {
   yearly: tr('{share} a year'),
   daily: tr('{bytes} a day'),
   range: tr('One value replaces the range of workload.{key}.'),
-  scaled: tr('These measurements of the plan are scaled along: {keys}.'),
-  tables: tr('The tables of the plan keep their sizes, so the data of TiFlash stays the same.'),
-  measuredAt: tr('The plan gets observed.qps, so that the measured use of the CPUs stays that of {qps} QPS.'),
+  scaled: tr('These measurements in the plan file are scaled in proportion: {keys}.'),
+  tables: tr('The tables in the plan file keep their sizes, so the data of TiFlash stays the same.'),
+  measuredAt: tr('The plan file gets observed.qps, to record that the CPU usage was measured at {qps} QPS.'),
   unmeasured: tr(
-    'The measured use of the CPUs is taken to be that of this QPS. Give the QPS of the measurement as observed.qps.',
+    'The CPU usage is assumed to have been measured at this QPS. Give the QPS of the measurement as observed.qps.',
   ),
   growthNeedsData: tr('Growth counts only once the data is known.'),
 };

@@ -20,7 +20,7 @@ const messages = {
 };
 
 export const tooManyNodes = tr(
-  '{path} has {count} nodes of {role}. Regionwise answers for at most {limit} of a component, but `check` reads the file.',
+  '{path} has {count} nodes of {role}. Regionwise handles at most {limit} for a component, but `check` still reads the file.',
 );
 
 /** A count that is too large: its place in a file, and the error message. */

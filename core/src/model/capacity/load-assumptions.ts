@@ -10,12 +10,14 @@ import { usagesWithAllNodes } from './serving-load';
 
 const messages = {
   loadDivision: tr(
-    'The plan’s load applies with all nodes up. TiKV’s reads go to the leaders, and its writes to all copies. TiDB and TiFlash nodes share queries in proportion to their size.',
+    'The load in the plan file applies with all nodes up. TiKV’s reads go to the leaders, and its writes to all replicas. TiDB and TiFlash nodes share queries in proportion to their size.',
   ),
   cpuEstimated: tr(
-    'The CPU use of {scope} is estimated from the queries. To use a measured value, set observed.{key}Cpu in the plan.',
+    'The CPU use of {scope} is estimated from the queries. To use a measured value, set observed.{key}Cpu in the plan file.',
   ),
-  cpuUnchecked: tr('Overload is not checked for the CPU of {scopes}. To check it, set {keys} in the plan.'),
+  cpuUnchecked: tr(
+    'Overload is not checked for the CPU of {scopes}. To check it, set {keys} in the plan file.',
+  ),
 };
 
 const roles = ['tidb', 'tikv', 'tiflash'] as const;

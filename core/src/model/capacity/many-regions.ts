@@ -17,7 +17,7 @@ const thresholds: readonly {
   {
     above: 100_000,
     severity: 'warning',
-    effect: tr('requests take seconds when many of them wake at once'),
+    effect: tr('requests take seconds when many Regions wake at once'),
   },
   {
     above: 50_000,
@@ -27,7 +27,7 @@ const thresholds: readonly {
   {
     above: 30_000,
     severity: 'information',
-    effect: tr('it is time for hibernating or larger Regions, or more stores'),
+    effect: tr('TiKV needs tuning, such as Hibernate Region'),
   },
 ];
 

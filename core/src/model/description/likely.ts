@@ -17,7 +17,7 @@ const messages = {
   ),
   noLevels: tr('PD’s location-labels are unknown. `{command}` shows them.'),
   storeLabels: tr(
-    'The labels of the stores are unknown, so PD may keep copies further apart than is shown here. `{command}` shows them.',
+    'The labels of the stores are unknown, so PD may keep replicas further apart than is shown here. `{command}` shows them.',
   ),
   nodeLabels: tr(
     'The labels of the stores are unknown, and are assumed to be those of their Kubernetes Nodes. `{command}` shows them.',

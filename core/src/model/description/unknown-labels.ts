@@ -15,12 +15,12 @@ import { domainOf, type Node } from './nodes';
 
 const messages = {
   labels: tr(
-    'The labels {labels} come from the Kubernetes Nodes and are unknown, so copies are assumed to be placed without them. `kubectl get nodes --show-labels` shows them. If the manifest spreads the Pods evenly, list the zones under `sites` in the plan.',
+    'The labels {labels} come from the Kubernetes Nodes and are unknown, so replicas are assumed to be placed without them. `kubectl get nodes --show-labels` shows them. If the manifest spreads the Pods evenly, list the zones under `sites` in the plan file.',
   ),
   isolation: tr(
-    'Whether isolation-level {level} leaves places for the missing copies is not known: that depends on the labels of the Kubernetes Nodes, which `kubectl get nodes --show-labels` shows.',
+    'Whether isolation-level {level} allows any store to take the missing replicas is not known: that depends on the labels of the Kubernetes Nodes, which `kubectl get nodes --show-labels` shows.',
   ),
-  supposingAllowed: tr('Suppose that it does. {rebuilt}'),
+  supposingAllowed: tr('The following assumes that it does. {rebuilt}'),
 };
 
 /** Returns the location labels that some TiKV Pod lacks, coarse to fine. Empty if a dump lists the stores. */

@@ -3,16 +3,18 @@ import { tr } from '../../base/messages/message';
 
 export const assumptionTexts = {
   noPlan: tr(
-    'There is no plan next to the topology. The needs of the workload are not known, and the counts are those of the topology.',
+    'There is no plan file next to the topology. The needs of the workload are not known, and the counts are those of the topology.',
   ),
-  noData: tr('The plan gives no data (workload.data): TiKV’s stores are counted as the topology has them.'),
+  noData: tr(
+    'The plan file gives no data size (workload.data), so the number of TiKV stores is taken from the topology.',
+  ),
   noQps: tr(
-    'The plan gives no queries (workload.qps): TiDB servers are counted as in the topology, and cores are not checked.',
+    'The plan file gives no queries (workload.qps), so the number of TiDB servers is taken from the topology, and cores are not checked.',
   ),
   dataFromTables: tr(
-    'The data is the sum of the plan’s tables: rows times row, and about 117 bytes for each index entry.',
+    'The data is the sum of the tables in the plan file: rows times row size, plus about 117 bytes for each index entry.',
   ),
-  dataCounted: tr('Regions and bytes are those that PD counts, not those of the plan.'),
+  dataCounted: tr('The number of Regions and the data size come from PD, not from the plan file.'),
   dataFromRegions: tr('The data is estimated from the measured number of Regions, each full.'),
   startsEmpty: tr('The database starts empty, which counts as 1 MB.'),
   dataFromUse: tr(
@@ -38,10 +40,10 @@ export const assumptionTexts = {
     'objectives.survive: {level} is not a location label of the topology with two values or more. The counts allow for the loss of one machine.',
   ),
   tiflashTables: tr(
-    'The plan does not say which tables have TiFlash replicas (workload.tables[].tiflash). TiFlash is counted as in the topology.',
+    'The plan file does not say which tables have TiFlash replicas (workload.tables[].tiflash). The number of TiFlash nodes is taken from the topology.',
   ),
   tiflashCounted: tr(
-    'TiFlash’s data is what its stores report to PD, not what follows from the plan’s tables.',
+    'TiFlash’s data size is what its stores report to PD, not an estimate from the tables in the plan file.',
   ),
   disaggregated: tr(
     'TiFlash is disaggregated: its data is in S3. Write and Compute Nodes whose load is unknown are counted as in the topology.',
@@ -50,17 +52,17 @@ export const assumptionTexts = {
     'The CPU time of a query is estimated from benchmarks. observed.qps, tidbCpu and tikvCpu replace the estimate.',
   ),
   costPerQuery: tr(
-    'Queries are assumed to cost what those of sysbench do. The range goes up to {most} times that on TiDB, as without prepared statements. workload.costPerQuery narrows it.',
+    'A query is assumed to need as much CPU as a sysbench query. Without prepared statements, TiDB may need up to {most} times that. workload.costPerQuery narrows this range.',
   ),
   autocommit: tr(
-    'Writes are assumed to come six to a transaction. The range includes autocommit, where a write costs about twice as much. workload.autocommit narrows it.',
+    'A transaction is assumed to have six writes. The range includes autocommit, where a write costs about twice as much. workload.autocommit narrows it.',
   ),
   latencyGuide: tr(
-    'TiDB Cloud’s sizing guide multiplies the nodes that the load would fill: by 3 (TiDB) and 4 (TiKV) for a p99 of 100 ms, and by 2 for 300 ms. No measurement checks our p99, so test it under load.',
+    'TiDB Cloud’s sizing guide multiplies the number of nodes needed at full CPU use: by 3 (TiDB) and 4 (TiKV) for a p99 of 100 ms, and by 2 for 300 ms. This p99 estimate has not been checked against measurements, so test it under load.',
   ),
   measuredCpu: tr('By its measured CPU, {role} needs {measured} cores; the model gave {modelled}.'),
   latency: tr(
-    'The p99 is that of one statement on the nodes present, with leaders in every place, no lock conflicts and no waiting for disks. If placement rules keep the leaders near the application, name its zone in workload.zone.',
+    'The p99 is that of one statement on the nodes present, with leaders in every location, no lock conflicts and no waiting for disks. If placement rules keep the leaders near the application, name its zone in workload.zone.',
   ),
   nearLatency: tr(
     'The p99 is that of one statement on the nodes present, with no lock conflicts and no waiting for disks. PD’s leader is taken to be in the application’s zone: give that member the highest leader_priority.',
@@ -84,7 +86,7 @@ export const assumptionTexts = {
     'Components on one machine share its cores, unless they are pinned. New nodes get machines of their own.',
   ),
   equalClasses: tr(
-    'The amount of data under each policy or rule is unknown, and assumed to be equal. Add rows and row to the plan’s tables.',
+    'The amount of data under each policy or rule is unknown, and assumed to be equal. Add `rows` and `row` to the tables in the plan file.',
   ),
   unpriced: tr(
     'The cost leaves out {count} machines that run only other components, such as TiCDC or monitoring. Set prices.node.',
@@ -93,15 +95,15 @@ export const assumptionTexts = {
 
 /** The names of the sources. The `why` command prints one beside each value in a derivation. */
 export const sources = {
-  plan: tr('plan'),
-  converted: tr('plan, with an assumed factor'),
+  plan: tr('plan file'),
+  converted: tr('plan file, with an assumed factor'),
   topology: tr('topology'),
   counted: tr('counted by PD'),
-  measured: tr('measured (plan: observed)'),
-  formulas: tr('plan: formulas'),
+  measured: tr('measured (plan file: observed)'),
+  formulas: tr('plan file: formulas'),
   assumption: tr('assumption of Regionwise'),
-  fewestNodes: tr('the fewest that carry it as it grows, with one failure'),
-  atHorizon: tr('at the horizon'),
+  fewestNodes: tr('the fewest nodes that are enough after growth and one failure'),
+  atHorizon: tr('at the end of the planning period'),
   machines: tr('machines that are needed, shared ones once'),
   rules: tr('placement rules and policies'),
   pd: tr('PD: replication settings'),

@@ -50,7 +50,7 @@ const messages = {
   rejected: tr('Rejected'),
   rejectedContents: tr('what was rejected'),
   reason: tr('{what}: {reason}.'),
-  write: tr('Write the topology and its plan.'),
+  write: tr('Write the topology and its plan file.'),
   choose: tr('Write the files of the recommended design. For another, use --choose {names}.'),
   check: tr('Replace the example addresses and names in {folder} with yours, and check the files.'),
   change: tr('Give the new nodes in {folder} their real addresses, and plan the steps.'),
@@ -60,7 +60,7 @@ const messages = {
   guesses: tr('Smaller guesses'),
   recommendedGuesses: tr('Guesses of the recommended design'),
   guessesContents: tr('smaller guesses'),
-  relax: tr('Change the plan as one of the lines above says.'),
+  relax: tr('Change the plan file as one of the lines above says.'),
 };
 
 /** The number of guessed inputs that are shown as notes, the largest first. The others go into a folded section. */

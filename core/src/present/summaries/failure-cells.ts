@@ -34,7 +34,7 @@ const messages = {
   automatic: tr('automatic'),
   likelyRepair: tr('probably automatic'),
   fills: tr('fills a disk'),
-  together: tr('copies may share a machine'),
+  together: tr('replicas may share a machine'),
   tiflashUnknown: tr('unknown for TiFlash'),
 };
 

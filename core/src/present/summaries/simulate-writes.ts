@@ -31,7 +31,7 @@ const messages = {
   lowNow: tr('low on space from the start'),
   used: tr('{change} on all TiKV'),
   unknown: tr('unknown'),
-  noDisks: tr('set workload.data and the disks in the plan'),
+  noDisks: tr('set workload.data and the disks in the plan file'),
   regions: trAs('column', 'Regions'),
   changes: tr('splits: {splits}, merges: {merges}'),
   catchUp: tr('Catch-up'),

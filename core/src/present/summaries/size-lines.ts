@@ -38,7 +38,7 @@ const messages = {
     'The usual factor of {factor} gives {bytes}: it adds a reserve and ignores compression to {share}.',
   ),
   compressed: tr('This is the usual factor. With compression to {share} and no reserve, it is {bytes}.'),
-  measured: tr('This is measured or set in the plan. The usual factor of {factor} gives {bytes}.'),
+  measured: tr('This is measured or set in the plan file. The usual factor of {factor} gives {bytes}.'),
   counted: tr('This is as PD counts it.'),
   usualCache: tr(
     'The usual rule for memory counts only a block cache of {usual}, or {bytes}. Here it takes {share}.',

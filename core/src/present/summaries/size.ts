@@ -63,7 +63,7 @@ const messages = {
   limit: tr('Limited by'),
   billed: tr('The bill is that of month {month}.'),
   ordered: tr('With the new nodes, the bill is {cost} {currency} a month.'),
-  once: tr('The machines cost {cost} {currency} once, which is in no monthly sum.'),
+  once: tr('The machines cost {cost} {currency} once, which is not in the monthly cost.'),
   later: tr('Start with {nodes}. More are needed from {when}.'),
   some: tr('{more} {name}'),
   cores: tr('{cores} cores'),

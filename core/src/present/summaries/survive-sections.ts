@@ -33,7 +33,7 @@ const messages = {
   policies: tr('the data under each policy or rule'),
   terms: tr('Terms'),
   meanings: tr(
-    'Unavailable Regions have no quorum. Lost Regions have no copy left, and count as unavailable too. Degraded Regions have a quorum, but are missing copies.',
+    'Unavailable Regions have no quorum. Lost Regions have no replica left, and count as unavailable too. Degraded Regions have a quorum, but are missing replicas.',
   ),
 };
 

@@ -21,7 +21,7 @@ const messages = {
   more: tr('{count} more'),
   possible: tr('Possible cause: {causes}'),
   because: tr('{symptom}: {cause}'),
-  unseen: tr('Not seen either: {causes}.'),
+  unseen: tr('Other possible causes: {causes}.'),
   ruledOut: tr('Ruled out: {causes}.'),
   likewise: tr('The same goes for {stores}.'),
   also: tr('{symptom}.'),

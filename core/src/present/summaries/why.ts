@@ -17,14 +17,16 @@ import { causeNotes, storesTable } from './why-symptoms';
 
 const messages = {
   without: tr('without {failed}'),
-  collect: tr('Save the dumps of the running cluster with these commands, and ask again with `--state`.'),
+  collect: tr(
+    'Save the pd-ctl output of the running cluster with these commands, and ask again with `--state`.',
+  ),
   well: tr('Placed as the rules ask'),
   helped: tr('PD is repairing'),
   stuck: tr('Stuck'),
   ofRegions: tr('of the Regions'),
   ofCount: tr('of {count} Regions'),
   share: trAs('of a store', 'Share'),
-  shares: tr('{copies} of the copies, {leaders} of the leaders'),
+  shares: tr('{copies} of the replicas, {leaders} of the leaders'),
   even: tr('an even share is {share}'),
   takesPeers: tr('Takes peers'),
   takesLeaders: tr('Takes leaders'),

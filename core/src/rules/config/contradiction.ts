@@ -10,6 +10,6 @@ export const contradiction: Rule = {
   code: 'config/contradiction',
   severity: 'error',
   onFragments: true,
-  title: tr('Settings that a server does not take together'),
+  title: tr('Settings that a server does not accept together'),
   check: (cluster, context) => refusalsOf('config/contradiction', cluster, context),
 };

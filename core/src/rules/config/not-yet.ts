@@ -15,7 +15,7 @@ const messages = {
   unknown: tr('{program} {version} does not have {key} yet.'),
   later: tr('{program} {version} does not have {key} yet: it came with {since}.'),
   backported: tr(
-    '{program} {version} does not have {key}: {since} brought it to an older line, and a later release to the newer ones.',
+    '{program} {version} does not have {key}: it was backported to {since}, and newer release series got it only in a later version.',
   ),
 } as const;
 

@@ -6,7 +6,7 @@ import { drAutoSyncOf } from './mode';
 export const primaryNoMajority: Rule = {
   code: 'dr-auto-sync/primary-no-majority',
   severity: 'error',
-  title: tr('The primary site alone has no majority of the copies'),
+  title: tr('The primary site alone has no majority of the replicas'),
   check: function* (cluster, context) {
     const mode = drAutoSyncOf(cluster, context);
     const { primaryReplicas, drReplicas } = mode ?? {};

@@ -12,7 +12,7 @@ const minBytesPerSecond = 10e9 / 8;
 export const slowLink: Rule = {
   code: 'dr-auto-sync/slow-link',
   severity: 'information',
-  title: tr('A slow line between the sites of DR auto-sync'),
+  title: tr('A slow network link between the sites of DR auto-sync'),
   check: function* (cluster, context) {
     const mode = drAutoSyncOf(cluster, context);
     if (mode === undefined || context.plan === undefined) return;
@@ -34,6 +34,6 @@ const messages = {
     'A round trip of {value} between the zones: DR auto-sync is made for 1.5 ms or less, and every write waits for it.',
   ),
   bandwidth: tr(
-    'A bandwidth of {value}: DR auto-sync needs 10 Gbit/s or more between the sites, to catch up after a break.',
+    'A bandwidth of {value}: DR auto-sync needs 10 Gbit/s or more between the sites, to catch up after an outage.',
   ),
 } as const;

@@ -7,7 +7,7 @@ import { drAutoSyncOf, drSitesOf, storesOfSite } from './mode';
 export const tooFewStores: Rule = {
   code: 'dr-auto-sync/too-few-stores',
   severity: 'warning',
-  title: tr('A site with fewer stores than copies'),
+  title: tr('A site with fewer stores than replicas'),
   check: function* (cluster, context) {
     const mode = drAutoSyncOf(cluster, context);
     const key = mode?.labelKey?.text;
@@ -18,7 +18,7 @@ export const tooFewStores: Rule = {
       yield {
         at: replicas.at,
         template: tr(
-          '{replicas} replicas in {key}={site}, which has {stores} TiKV: the copies that are missing cannot be placed. Add stores.',
+          '{replicas} replicas in {key}={site}, which has {stores} TiKV: the missing replicas cannot be placed. Add stores.',
         ),
         args: { replicas: replicas.value, key, site: site.text, stores: stores.length },
         related: relatedForFirstFew(stores, ({ head, id }) =>

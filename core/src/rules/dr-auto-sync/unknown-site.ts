@@ -41,7 +41,7 @@ export const unknownSite: Rule = {
 };
 
 const messages = {
-  unset: tr('dr-auto-sync does not say which {key} is `{name}`: that site has no store for PD. Set it.'),
+  unset: tr('dr-auto-sync does not say which {key} is `{name}`: PD finds no store in that site. Set it.'),
   noStores: tr(
     '{name} is {site}, but no TiKV has {key}={site}; there are {values}. PD’s comparison is case-sensitive.',
   ),

@@ -6,7 +6,7 @@ import { podSetsOf } from './pod-sets';
 export const clusterNotHere: Rule = {
   code: 'k8s/cluster-not-here',
   severity: 'information',
-  title: tr('A cluster that no file has'),
+  title: tr('A cluster that no file defines'),
   onFragments: true,
   check: function* (cluster) {
     const { joins, namespace } = cluster.kubernetes ?? {};

@@ -17,7 +17,7 @@ const defaultMaxFailoverCount = 3;
 export const failoverCannotSchedule: Rule = {
   code: 'k8s/failover-cannot-schedule',
   severity: 'information',
-  title: tr('Replacements that cannot be scheduled'),
+  title: tr('Failover Pods that cannot be scheduled'),
   check: function* (cluster) {
     if (cluster.kind !== 'tidbcluster') return;
     for (const set of podSetsOf(cluster, 'pd', 'tikv', 'tidb', 'tiflash')) {
@@ -32,7 +32,7 @@ export const failoverCannotSchedule: Rule = {
       yield {
         at: writtenCount ?? set.countAt,
         template: tr(
-          'When a zone is down, up to {count} replacements are made for {name}, and the spread over {key} leaves them Pending. Set maxFailoverCount: 0, or a larger maxSkew.',
+          'When a zone is down, TiDB Operator creates up to {count} replacement Pods for {name}, and the spread over {key} leaves them Pending. Set maxFailoverCount: 0, or a larger maxSkew.',
         ),
         args: { count, name: set.name, key: zoneSpread.topologyKey },
         fixes: settingFix(set.pods, ['maxFailoverCount'], 0),

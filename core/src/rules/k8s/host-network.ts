@@ -11,7 +11,7 @@ import { podSetsOf, podSetting } from './pod-sets';
 export const hostNetwork: Rule = {
   code: 'k8s/host-network',
   severity: 'information',
-  title: tr('Two clusters on the network of the Nodes'),
+  title: tr('Two clusters that both use hostNetwork'),
   onFragments: true,
   check: function* (thisCluster, context) {
     const reportedValues = new Set<ScalarNode>();

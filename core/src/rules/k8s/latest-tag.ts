@@ -6,7 +6,7 @@ import { podSettingValues } from './pod-sets';
 export const latestTag: Rule = {
   code: 'k8s/latest-tag',
   severity: 'warning',
-  title: tr('A version that moves'),
+  title: tr('A version that is not pinned'),
   onFragments: true,
   check: function* (cluster) {
     const images = ['image', 'baseImage'].flatMap((key) => podSettingValues(cluster, key));
@@ -19,7 +19,7 @@ export const latestTag: Rule = {
       yield {
         at,
         template: tr(
-          '“{tag}” is another build every day: Pods that restart may differ from their neighbours, and TiDB Operator’s checks between versions are off. Name a version.',
+          '“{tag}” is a different build every day: Pods that restart may differ from the others, and TiDB Operator’s checks between versions are off. Name a version.',
         ),
         args: { tag },
         topic: 'k8s/latest-tag',

@@ -16,7 +16,7 @@ export const localVolume: Rule = {
       yield {
         at,
         template: tr(
-          '“{text}” looks like local disks: when a Node is lost, its Pod of {name} stays Pending until you delete its claim, and the data on it is gone. Have enough other copies.',
+          '“{text}” looks like local disks: when a Node is lost, its Pod of {name} stays Pending until you delete its PVC, and the data on it is gone. Keep enough replicas on other Nodes.',
         ),
         args: { text: at.text, name: set.name },
       };

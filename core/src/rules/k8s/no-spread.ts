@@ -75,7 +75,7 @@ function onlyPreferredViolation({ name }: PodSet, at: Place): Violation {
     at,
     severity: 'information',
     template: tr(
-      'This anti-affinity is only a wish: where Nodes are short, several Pods of {name} run on one. To rule that out, use requiredDuringSchedulingIgnoredDuringExecution.',
+      'This anti-affinity is only a preference: if there are too few Nodes, several Pods of {name} run on one. To rule that out, use requiredDuringSchedulingIgnoredDuringExecution.',
     ),
     args: { name },
     topic: 'k8s/no-spread',
@@ -121,9 +121,9 @@ function tikvViolation(cluster: Cluster, set: PodSet): Violation | undefined {
 }
 
 const messageWithLevels = tr(
-  'PD has to isolate copies by {levels}, but nothing keeps the {count} stores apart: all of them, and all copies, may run in one place. Add topologySpreadConstraints for the same keys, or anti-affinity.',
+  'PD has to isolate replicas by {levels}, but nothing keeps the {count} stores apart: all of them, and all replicas, may run in one failure domain. Add topologySpreadConstraints for the same keys, or anti-affinity.',
 );
 
 const messageWithoutLevels = tr(
-  'Nothing keeps the {count} TiKV apart: several may run on one Node, whose loss takes the quorum of Regions. Add topologySpreadConstraints or anti-affinity.',
+  'Nothing keeps the {count} TiKV apart: several may run on one Node, and Regions lose their quorum if it fails. Add topologySpreadConstraints or anti-affinity.',
 );

@@ -10,7 +10,7 @@ const hostnameLabel = 'kubernetes.io/hostname';
 export const oneNode: Rule = {
   code: 'k8s/one-node',
   severity: 'warning',
-  title: tr('One Node runs a majority of PD or of the copies'),
+  title: tr('One Node runs a majority of PD or of a Region’s replicas'),
   check: function* (cluster, context) {
     if (cluster.kubernetes === undefined) return;
     yield* checkPdMembers(context.ofRole('pd'));

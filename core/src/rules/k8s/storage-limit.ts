@@ -60,7 +60,7 @@ function sharedDiskViolation(request: ScalarNode, storageClass: ScalarNode): Vio
 
 const messages = {
   sharedDisk: tr(
-    'Volumes of {class} are folders on a disk of the Node, and their size counts for nothing: TiKV tells PD that it has all of that disk. Set limits.storage to the part of the disk that this store may fill.',
+    'Volumes of {class} are folders on a disk of the Node, and their size is not enforced: TiKV tells PD that it has all of that disk. Set limits.storage to the part of the disk that this store may fill.',
   ),
   limitBelowRequest: tr(
     'TiKV tells PD that it has {limit}, and its volume has {request}: the rest is never used. Make both the same, unless this is intended.',

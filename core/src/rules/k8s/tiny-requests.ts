@@ -18,7 +18,7 @@ const messages = {
     'A request of {text} reserves almost no memory. The Pods start, but a full Node evicts them first. Request what they are expected to use, or their limit: {sizes}.',
   ),
   fix: tr('Request the memory that the Pods need'),
-  same: tr('{name} requests as little.'),
+  same: tr('{name} also requests too little.'),
 };
 
 /**

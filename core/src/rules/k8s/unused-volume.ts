@@ -23,7 +23,7 @@ export const unusedVolume: Rule = {
         yield {
           at: find(map, 'name')?.value ?? head,
           template: tr(
-            '{name} has one data folder, on the volume “{used}”: nothing is written to “{volume}”. Remove it, and let the other one grow.',
+            '{name} has one data folder, on the volume “{used}”: nothing is written to “{volume}”. Remove it, and expand the other one.',
           ),
           args: { name, used: textOf(usedVolume, 'name') ?? '', volume: textOf(map, 'name') ?? '' },
           related: [related(usedName, tr('The volume in use.'))],

@@ -21,12 +21,12 @@ export const updateCodes: readonly Described[] = [
     title: tr('More volumes than the StatefulSet has'),
   },
   { code: 'k8s/storage-claims-removed', severity: 'warning', title: tr('A volume with data is taken out') },
-  { code: 'k8s/storage-claims-reordered', severity: 'warning', title: tr('Volumes that change places') },
+  { code: 'k8s/storage-claims-reordered', severity: 'warning', title: tr('Volumes that are reordered') },
   { code: 'k8s/storage-shrunk', severity: 'warning', title: tr('A reduced volume size') },
   {
     code: 'k8s/data-subdir-changed',
     severity: 'warning',
-    title: tr('Data that is looked for in another folder'),
+    title: tr('A changed data directory'),
   },
   {
     code: 'k8s/config-not-loaded',
@@ -38,14 +38,26 @@ export const updateCodes: readonly Described[] = [
     severity: 'warning',
     title: tr('An address that must not change after the first start'),
   },
-  { code: 'k8s/resize-and-scale', severity: 'warning', title: tr('Growing volumes and Pods at once') },
-  { code: 'k8s/tiflash-scale-in', severity: 'information', title: tr('Fewer TiFlash than a table may want') },
+  {
+    code: 'k8s/resize-and-scale',
+    severity: 'warning',
+    title: tr('Expanding volumes and scaling Pods at once'),
+  },
+  {
+    code: 'k8s/tiflash-scale-in',
+    severity: 'information',
+    title: tr('Fewer TiFlash Pods than a table’s replicas may need'),
+  },
   {
     code: 'k8s/storage-class-changed',
     severity: 'warning',
     title: tr('A new storage class for existing volumes'),
   },
-  { code: 'k8s/policy-moves-nothing', severity: 'information', title: tr('A policy that moves nothing') },
+  {
+    code: 'k8s/policy-moves-nothing',
+    severity: 'information',
+    title: tr('A scheduling policy that moves no existing Pod'),
+  },
   { code: 'k8s/downgrade', severity: 'error', title: tr('A version older than the one that runs') },
   {
     code: 'k8s/region-size-grows',

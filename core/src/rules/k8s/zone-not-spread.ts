@@ -7,7 +7,7 @@ import { podSetsOf } from './pod-sets';
 export const zoneNotSpread: Rule = {
   code: 'k8s/zone-not-spread',
   severity: 'information',
-  title: tr('Zones that PD counts on and the Pods ignore'),
+  title: tr('PD isolates by zone, but the Pods are not spread over zones'),
   needs: ['pd', 'tikv'],
   facts: ['podSpec'],
   check: function* (cluster) {
@@ -27,7 +27,7 @@ export const zoneNotSpread: Rule = {
     yield {
       at: set.countAt,
       template: tr(
-        'PD has to keep copies in different zones ({level}), but nothing spreads the {count} stores over zones: all may run in one. Spread them over the same key.',
+        'PD has to keep replicas in different zones ({level}), but nothing spreads the {count} stores over zones: all may run in one. Spread them over the same key.',
       ),
       args: { level: zoneLevel, count: set.instances.length },
       related: [related(firstConstraint?.at, tr('The constraint.'))],

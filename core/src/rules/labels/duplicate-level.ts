@@ -23,7 +23,7 @@ export const duplicateLevel: Rule = {
           yield {
             at: item,
             template: tr(
-              '{level} is in location-labels already, and has no effect again. Remove it, or write the level that you meant.',
+              '{level} is in location-labels already, and repeating it has no effect. Remove it, or write the level that you meant.',
             ),
             args: { level: item.text },
             fixes: removeItemFix(items, index),

@@ -56,7 +56,7 @@ function storeLabelIfAny(store: Instance, label: Label | undefined): readonly St
 
 const messages = {
   reused: tr(
-    '{count} addresses ({machines}) have {key}: {value} in one place, so PD treats them as one machine. That is right if they are addresses or virtual machines of one physical machine. Otherwise give each its own value.',
+    '{count} addresses ({machines}) have {key}: {value} in one location, so PD treats them as one machine. That is right if they are addresses or virtual machines of one physical machine. Otherwise give each its own value.',
   ),
   other: tr('{machine} has it too.'),
 };

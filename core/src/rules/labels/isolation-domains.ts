@@ -61,7 +61,7 @@ function podDomainCount(cluster: Cluster, context: RuleContext): number | undefi
 
 const messages = {
   tooFewDomains: tr(
-    'isolation-level allows one copy in each {level}, and there are only {count} for {replicas} replicas. Every Region will always lack {missing} of its copies. Add {level}s, or choose a finer level.',
+    'isolation-level allows one replica in each {level}, and there are only {count} for {replicas} replicas. Every Region will always lack {missing} of its replicas. Add {level}s, or choose a finer level.',
   ),
   lower: tr('Lower isolation-level to {value}'),
   clear: tr('Clear isolation-level'),

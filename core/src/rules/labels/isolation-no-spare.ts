@@ -16,7 +16,7 @@ export const isolationNoSpare: Rule = {
     yield {
       at: isolationLevel.at,
       template: tr(
-        'There are {count} {level}s for {replicas} replicas, and isolation-level allows one copy in each. If one fails, Regions keep {left} of {replicas} copies until it is back.',
+        'There are {count} {level}s for {replicas} replicas, and isolation-level allows one replica in each. If one fails, Regions keep {left} of {replicas} replicas until it is back.',
       ),
       args: { count: replicas, level: isolationLevel.value, replicas, left: replicas - 1 },
     };

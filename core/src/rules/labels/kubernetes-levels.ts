@@ -9,13 +9,13 @@ import { countPlace, findSetting, sectionKey } from '../settings';
 
 const messages = {
   spread: tr(
-    'TiKV Pods are spread over {keys}, but PD has no `replication.location-labels`: TiDB Operator labels no store, and PD may put two copies of a Region into one of these places.',
+    'TiKV Pods are spread over {keys}, but PD has no `replication.location-labels`: TiDB Operator labels no store, and PD may put two replicas of a Region into the same failure domain.',
   ),
   moreStoresThanReplicas: tr(
-    'PD has no `replication.location-labels`: TiDB Operator labels none of the {count} stores, and PD may put two copies of a Region on one Node or in one zone.',
+    'PD has no `replication.location-labels`: TiDB Operator labels none of the {count} stores, and PD may put two replicas of a Region on one Node or in one zone.',
   ),
   ownNodes: tr(
-    'PD has no `replication.location-labels`: TiDB Operator labels none of the {count} stores, and PD may put two copies of a Region in one zone.',
+    'PD has no `replication.location-labels`: TiDB Operator labels none of the {count} stores, and PD may put two replicas of a Region in one zone.',
   ),
   constraint: tr('The spread constraint.'),
   stores: tr('The number of stores.'),

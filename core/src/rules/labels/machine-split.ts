@@ -73,7 +73,7 @@ function isWithinMachine(level: string, levels: readonly string[], stores: reado
 
 const messages = {
   split: tr(
-    '{store} has {key}: {value}, but {other} on the same machine ({machine}) has {expected}: PD may put two copies of a Region there.',
+    '{store} has {key}: {value}, but {other} on the same machine ({machine}) has {expected}: PD may put two replicas of a Region there.',
   ),
   other: tr('{other} on the same machine.'),
   set: tr('Set {labels}, as {other} has it'),

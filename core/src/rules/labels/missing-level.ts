@@ -60,7 +60,7 @@ function hasMalformedLabels({ config }: Instance): boolean {
 
 const messages = {
   missingLevels: tr(
-    '{store} has no {levels}: PD treats it as in the same place as every other store. Give it a value.',
+    '{store} has no {levels}: PD treats it as in the same location as every other store. Give it a value.',
   ),
   add: tr('Set {labels}, as {other} has it'),
   example: tr('{store} has {key}: {value}.'),

@@ -31,14 +31,14 @@ const labelsIgnored = tr(
 );
 
 const messages = {
-  suggest: tr('{ignored} Copies of a Region may stand together in one of these places. Set it to {levels}.', {
+  suggest: tr('{ignored} Replicas of a Region may share a failure domain. Set it to {levels}.', {
     ignored: labelsIgnored,
   }),
   suggestForFewStores: tr('{ignored} TiUP refuses labels that it does not list. Set it to {levels}.', {
     ignored: labelsIgnored,
   }),
   noSuggestion: tr(
-    '{ignored} TiUP refuses labels that it does not list. List those that name places, coarse to fine.',
+    '{ignored} TiUP refuses labels that it does not list. List those that name locations, coarse to fine.',
     { ignored: labelsIgnored },
   ),
   set: tr('Set replication.location-labels: {levels}'),

@@ -21,7 +21,7 @@ export const labelsNotAMap: Rule = {
   code: 'labels/not-a-map',
   severity: 'error',
   onFragments: true,
-  title: tr('Labels written as one text'),
+  title: tr('Labels written as a string'),
   check: function* (cluster, context) {
     if (!isTiUP(cluster)) return;
     for (const [role, key] of labelKeysByRole) {

@@ -22,7 +22,7 @@ export const sharedForAll: Rule = {
     yield {
       at: keyPlace(first),
       template: tr(
-        'These labels give all {count} TiKV one place ({values}): PD has nothing to spread copies by. Set them for each store.',
+        'These labels give all {count} TiKV the same location ({values}): PD has nothing to spread replicas by. Set them for each store.',
       ),
       args: {
         count: stores.length,

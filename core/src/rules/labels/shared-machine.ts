@@ -33,15 +33,15 @@ export const sharedMachine: Rule = {
 const newLevel = 'host';
 
 const messages = {
-  addHostLabels: tr('Label every TiKV with its address as host, and tell PD'),
+  addHostLabels: tr('Label every TiKV with its address as host, and set location-labels'),
   noLabels: tr(
-    '{count} TiKV share a machine with another one, and no label says so: PD may put two copies of a Region on one machine. Add `host` labels and `replication.location-labels`.',
+    '{count} TiKV share a machine with another one, and no label says so: PD may put two replicas of a Region on one machine. Add `host` labels and `replication.location-labels`.',
   ),
   tooFewDomains: tr(
-    '{count} TiKV share a machine with another one, and the location labels end at {level}: with {replicas} copies and {domains} of these PD may put two copies on one machine. Add a `host` level.',
+    '{count} TiKV share a machine with another one, and the location labels end at {level}: with {replicas} replicas and {domains} such failure domains, PD may put two replicas on one machine. Add a `host` level.',
   ),
   afterDomainLoss: tr(
-    '{count} TiKV share a machine with another one, and the location labels end at {level}: once a {level} is lost, PD may rebuild two copies of a Region on one machine. Add a `host` level.',
+    '{count} TiKV share a machine with another one, and the location labels end at {level}: once a {level} is lost, PD may rebuild two replicas of a Region on one machine. Add a `host` level.',
   ),
   other: tr('{store} on the same machine.'),
   shared: tr('{store} shares a machine too.'),

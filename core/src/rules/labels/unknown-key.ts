@@ -57,7 +57,7 @@ const cachedForEachStore = rememberedEach<Instance, boolean>();
 
 const messages = {
   unknown: tr(
-    'Label {key} is not among the location-labels ({levels}): TiUP refuses it, and PD does not place copies by it.',
+    'Label {key} is not among the location-labels ({levels}): TiUP refuses it, and PD does not place replicas by it.',
   ),
   misspelt: tr(
     'Label {key} is not among the location-labels ({levels}), and {store} has no {meant}. Did you mean {meant}?',

@@ -54,7 +54,7 @@ const messages = {
     'None of the {count} TiKV has a label, so location-labels isolates nothing. Set `server.labels` on each of them.',
   ),
   withIsolationLevel: tr(
-    'None of the {count} TiKV has a label: with the isolation-level all of them count as one place, and PD adds no copy anywhere. Set `server.labels` on each of them.',
+    'None of the {count} TiKV has a label: with the isolation-level all of them count as one location, and PD adds no replica anywhere. Set `server.labels` on each of them.',
   ),
   notReloaded: tr(
     'PD does not know the labels that the {count} TiKV have in the file: until a restart tells it, location-labels isolates nothing. Run `tiup cluster reload` with `-R tikv`.',

@@ -66,7 +66,7 @@ const noValues: readonly string[] = [];
 
 const messages = {
   mixed: tr(
-    '{key} is {value} on {count} of its instances and {usual} on the others. PD treats them as one location when it spreads copies, but as two for isolation-level and placement rules. Use one spelling.',
+    '{key} is {value} on {count} of its instances and {usual} on the others. PD treats them as one location when it spreads replicas, but as two for isolation-level and placement rules. Use one spelling.',
   ),
   usual: tr('{usual} on {store}.'),
   more: tr('{value} on {store}, too.'),

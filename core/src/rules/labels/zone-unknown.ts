@@ -55,17 +55,17 @@ export const zoneUnknown: Rule = {
 
 const messages = {
   unnamedZones: tr(
-    'The plan asks to survive the loss of a zone, but no file names the zones. List them under `sites` in the plan.',
+    'The plan file asks to survive the loss of a zone, but no file names the zones. List them under `sites` in the plan file.',
   ),
-  listSites: tr('The Nodes are in three zones: list them in the plan'),
+  listSites: tr('The Nodes are in three zones: list them in the plan file'),
   pd: tr(
-    'The {level} of {count} PD is unknown, so the loss of a {level} may stop the cluster. Give their hosts labels in the plan: {instances}.',
+    'The {level} of {count} PD is unknown, so the loss of a {level} may stop the cluster. Give their hosts labels in the plan file: {instances}.',
   ),
   tidb: tr(
-    'The {level} of {count} TiDB is unknown, so the loss of a {level} may stop the cluster. Give their hosts labels in the plan: {instances}.',
+    'The {level} of {count} TiDB is unknown, so the loss of a {level} may stop the cluster. Give their hosts labels in the plan file: {instances}.',
   ),
   both: tr(
-    'The {level} of {count} nodes of PD and TiDB is unknown, so the loss of a {level} may stop the cluster. Give their hosts labels in the plan: {instances}.',
+    'The {level} of {count} nodes of PD and TiDB is unknown, so the loss of a {level} may stop the cluster. Give their hosts labels in the plan file: {instances}.',
   ),
   instance: tr('{instance}'),
 };

@@ -37,10 +37,10 @@ export const farMember: Rule = {
     yield {
       at: member.head,
       template: tr(
-        '{member} is in {place}, whose stores are kept from leading, but it may become PD’s leader itself. Then every timestamp comes from there. Give the near members a higher priority: pd-ctl member leader_priority <name> 5',
+        '{member} is in {place}, whose stores are set to avoid Region leaders, but it may become PD’s leader itself. Then every timestamp comes from there. Give the near members a higher priority: pd-ctl member leader_priority <name> 5',
       ),
       args: { member: member.id, place: remoteName },
-      related: [related(timeoutPlace, tr('Raised here.'))],
+      related: [related(timeoutPlace, tr('The election timeout is raised here.'))],
     };
   },
 };

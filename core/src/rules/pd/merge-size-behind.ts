@@ -18,7 +18,7 @@ const oldDefaultMib = 20;
 export const mergeSizeBehind: Rule = {
   code: 'pd/merge-size-behind',
   severity: 'information',
-  title: tr('Regions split at 256 MiB but merge only below 20'),
+  title: tr('Regions split at 256 MiB but merge only below 20 MiB'),
   check: function* (cluster, context) {
     const { version, running } = cluster;
     if (version.origin === 'default' || !atLeast(version.value, 'v8.4.0')) return;
@@ -34,7 +34,7 @@ export const mergeSizeBehind: Rule = {
         'max-merge-region-size is {size} MiB, as before v8.4, while Regions split at 256 MiB: small ones stay. Set it to 54 (`pd-ctl config set max-merge-region-size 54`) and max-merge-region-keys to 540000.',
       ),
       args: { size: effective.text },
-      related: [related(dumped, tr('What PD obeys.'))],
+      related: [related(dumped, tr('The value that PD uses.'))],
     };
   },
 };

@@ -18,7 +18,7 @@ export const repairOff: Rule = {
   code: 'pd/repair-off',
   severity: 'warning',
   onFragments: true,
-  title: tr('PD never rebuilds a lost copy'),
+  title: tr('PD never rebuilds a lost replica'),
   check: function* (cluster, context) {
     for (const { key, field, offValue, defaultText } of repairSettings) {
       const written = asScalar(findSetting(cluster, context, 'pd', key)[0]?.value);
@@ -29,7 +29,7 @@ export const repairOff: Rule = {
       yield {
         at: written ?? sectionKey(cluster, 'pd'),
         template: tr(
-          '{key} is {off}, so PD never rebuilds the copies of a lost store. Set it back to {usual}.',
+          '{key} is {off}, so PD never rebuilds the replicas of a lost store. Set it back to {usual}.',
         ),
         args: { key, off: String(offValue), usual: defaultText },
         fixes: isChangedInFile

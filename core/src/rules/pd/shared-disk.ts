@@ -21,7 +21,7 @@ const writeHeavyComponents = new Set(['tikv', 'tiflash', 'prometheus', 'pump', '
 export const sharedDisk: Rule = {
   code: 'pd/shared-disk',
   severity: 'information',
-  title: tr('PD on the disk of a busy neighbour'),
+  title: tr('PD shares a disk with a write-heavy component'),
   varyingArgs: ['other'],
   check: function* (cluster, context) {
     const instances = instancesOf(cluster, context);
@@ -56,9 +56,9 @@ function violation(pdDir: UsedDir, busyDir: UsedDir): Violation {
   return {
     at: placeOf(pdDir.instance, 'data_dir'),
     template: tr(
-      'PD’s data ({pd}) is on {disk} like {dir} of {other}, although this machine has other disks: PD waits for the writes of its neighbour. Give PD its own disk.',
+      'PD’s data ({pd}) is on {disk} like {dir} of {other}, although this machine has other disks: PD waits for the writes of that component. Give PD its own disk.',
     ),
     args,
-    related: [related(placeOf(busyDir.instance, 'data_dir'), tr('The neighbour.'))],
+    related: [related(placeOf(busyDir.instance, 'data_dir'), tr('The component on the same disk.'))],
   };
 }

@@ -19,7 +19,7 @@ export const shortDownTime: Rule = {
     yield {
       at: time.at,
       template: tr(
-        'After {time} of silence PD rebuilds a whole store elsewhere: a reboot is enough. Take 10 minutes or more.',
+        'After {time} without heartbeats, PD rebuilds all replicas of a store elsewhere: a reboot is enough to trigger that. Use 10 minutes or more.',
       ),
       args: { time: printDuration(time.value, 'exact') },
     };

@@ -27,7 +27,7 @@ const messages = {
     '{count} of {members} PD members are in {domain}. If it fails, PD has fewer than the {quorum} that it needs, and the whole cluster stops although every Region keeps its quorum. Spread them so that no location holds a majority.',
   ),
   member: tr('{member} in {domain}, too.'),
-  label: tr('A store on the same machine says where it is.'),
+  label: tr('Its location comes from a store on the same machine.'),
 };
 
 /** Reports the coarsest level at which the data survives the loss of a domain but PD does not. */

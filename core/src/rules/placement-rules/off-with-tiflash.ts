@@ -24,7 +24,7 @@ export const offWithTiFlash: Rule = {
     yield {
       at: enablePlacementRules.at,
       template: tr(
-        'enable-placement-rules is false, but TiFlash needs placement rules: they are switched on at run time against this file. Remove the setting.',
+        'enable-placement-rules is false, but TiFlash needs placement rules: they are switched on at run time despite this file. Remove the setting.',
       ),
       related: [related(sectionKey(cluster, 'tiflash'), tr('TiFlash.'))],
       fixes: safeFix(tr('Set it to true'), {}, [{ at: enablePlacementRules.at, newText: 'true' }]),
@@ -35,6 +35,6 @@ export const offWithTiFlash: Rule = {
 
 const messages = {
   running: tr(
-    'PD has placement rules switched off: TiFlash gets no copy. Switch them on with `pd-ctl config placement-rules enable`.',
+    'PD has placement rules switched off: TiFlash gets no replica. Switch them on with `pd-ctl config placement-rules enable`.',
   ),
 } as const;

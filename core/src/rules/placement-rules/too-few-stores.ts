@@ -5,6 +5,6 @@ import type { Rule } from '../rule';
 export const ruleTooFewStores: Rule = {
   code: 'placement-rules/too-few-stores',
   severity: 'error',
-  title: tr('A rule for more peers than stores fit'),
+  title: tr('A rule needs more replicas than there are matching stores'),
   check: (cluster, context) => tooFewStores(cluster, context, 'placement-rules'),
 };

@@ -16,7 +16,7 @@ export const hotDataTooLarge: Rule = {
     yield {
       at: hotData.at,
       template: tr(
-        'The hot data ({hot}) is more than all data ({data}). Give the size of one copy, or a share such as `10 %`.',
+        'The hot data ({hot}) is more than all data ({data}). Give the size of one replica, or a share such as `10 %`.',
       ),
       args: { hot: sizing.print(hotData.value.mid), data: sizing.print(totalData.mid) },
       related: [relatedPlannedData(sizing)],

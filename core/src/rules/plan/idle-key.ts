@@ -26,7 +26,7 @@ const otherWord = tr('This cluster has no level “{level}”. Did you mean {nea
 export const idleKey: Rule = {
   code: 'plan/idle-key',
   severity: 'information',
-  title: tr('A key of the plan that changes no answer'),
+  title: tr('A key of the plan file that changes no answer'),
   check: function* (cluster, context) {
     // A key may seem idle only because another one could not be read, and must then not be offered for removal.
     if (context.plan === undefined || context.plan.unread.length > 0) return;

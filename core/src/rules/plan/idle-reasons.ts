@@ -27,7 +27,7 @@ export const reasons = {
   ),
   noTiflash: tr('{key} changes no answer: the cluster has no TiFlash.'),
   role: tr('{key} changes no answer: the topology has no {name}.'),
-  s3: tr('{key} changes no answer: the plan has no `backups`, and no TiFlash keeps its data in S3.'),
+  s3: tr('{key} changes no answer: the plan file has no `backups`, and no TiFlash keeps its data in S3.'),
   traffic: tr('{key} changes no answer: no store has a label for its zone.'),
   compute: tr('{key} changes no answer: there are no TiFlash Compute Nodes.'),
   survive: tr(
@@ -35,6 +35,6 @@ export const reasons = {
   ),
   level: tr('{key} changes no answer: no store has a label {name}.'),
   noServer: tr('{key} changes no answer: no TiDB server is known to be in the zone {level}.'),
-  noQps: tr('{key} changes no answer: the plan gives no queries (workload.qps).'),
+  noQps: tr('{key} changes no answer: the plan file gives no queries (workload.qps).'),
   noCpu: tr('{key} changes no answer without tidbCpu or tikvCpu, which were measured with it.'),
 };

@@ -8,7 +8,7 @@ import type { Rule } from '../rule';
 
 const messages = {
   conflict: tr(
-    'The plan gives {host} the {key} {planned}, but {instance} has the label {key}={own}. The answers go by that label. Correct the one that is wrong.',
+    'The plan file gives {host} the {key} {planned}, but {instance} has the label {key}={own}. The answers go by that label. Correct the one that is wrong.',
   ),
   rename: tr('Change {value} to {meant}'),
   own: tr('The label of {instance}'),
@@ -18,7 +18,7 @@ export const labelConflict: Rule = {
   code: 'plan/label-conflict',
   severity: 'error',
   onFragments: true,
-  title: tr('The plan contradicts the labels of an instance'),
+  title: tr('The plan file contradicts the labels of an instance'),
   check: function* ({ instances }, { plan }) {
     const reportedPlaces = new Set<unknown>();
     for (const { id, host, labels, plannedDomains } of instances) {

@@ -11,7 +11,7 @@ import type { Rule } from '../rule';
 
 const messages = {
   unstated: tr(
-    'These measurements count as those of the {nodes} in the topology, so each added node would seem to bring its own load. Record the number in observed.nodes.',
+    'These measurements are assumed to come from the {nodes} in the topology, so each added node would seem to bring its own load. Record the number in observed.nodes.',
   ),
   fix: tr('Record the measured nodes: {nodes}'),
 };

@@ -19,7 +19,7 @@ const messages = {
 export const objectiveMissed: Rule = {
   code: 'plan/objective-missed',
   severity: 'warning',
-  title: tr('The cluster misses an objective of its plan'),
+  title: tr('The cluster misses an objective of its plan file'),
   usesSample: true,
   check: function* (cluster, context) {
     for (const { status, objective, cause, at, message: why } of unmetObjectives(cluster, context.plan)) {

@@ -15,7 +15,7 @@ const messages = {
 export const objectiveUnknown: Rule = {
   code: 'plan/objective-unknown',
   severity: 'information',
-  title: tr('An objective of the plan cannot be checked'),
+  title: tr('An objective of the plan file cannot be checked'),
   usesSample: true,
   check: function* (cluster, { plan }) {
     for (const { status, objective, missing, likelyHolds, at, message: why } of unmetObjectives(

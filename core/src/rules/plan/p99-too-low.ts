@@ -14,7 +14,7 @@ import { votersBy } from './voters';
 export const p99TooLow: Rule = {
   code: 'plan/p99-too-low',
   severity: 'warning',
-  title: tr('A latency that no write can have'),
+  title: tr('A latency objective that no write can meet'),
   check: function* (cluster, { plan }) {
     const p99 = plan?.objectives.p99;
     if (plan === undefined || p99?.at === undefined) return;
@@ -26,7 +26,7 @@ export const p99TooLow: Rule = {
     yield {
       at: p99.at,
       template: tr(
-        'No write takes less than {least}: its majority needs a copy in another {level}, a round trip away. The plan wants {wanted} for 99 % of the queries.',
+        'No write takes less than {least}: its majority needs a replica in another {level}, a round trip away. The objective is {wanted} for 99 % of the queries.',
       ),
       args: { least: printQuantity(time.value), level, wanted: printQuantity(p99.value) },
       related: [related(time.at, tr('The round trip.'))],

@@ -10,7 +10,7 @@ import { votersBy } from './voters';
 export const rpoNotKept: Rule = {
   code: 'plan/rpo-not-kept',
   severity: 'warning',
-  title: tr('Writes can be lost, and the plan allows none'),
+  title: tr('Writes can be lost, although the objective is an RPO of 0'),
   check: function* (cluster, context) {
     const { rpo, survive } = context.plan?.objectives ?? {};
     if (context.plan === undefined || rpo?.at === undefined || rpo.value.mid > 0) return;

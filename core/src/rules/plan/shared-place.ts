@@ -13,17 +13,17 @@ import type { Rule } from '../rule';
 
 const messages = {
   pd: tr(
-    'The PD members on {machines} fail together with {domain}, and PD then has no majority. Spread the members over more places.',
+    'The PD members on {machines} fail together with {domain}, and PD then has no majority. Spread the members over more failure domains.',
   ),
   stores: tr(
-    'The TiKV on {machines} fail together with {domain}, and can hold the majority of a Region’s copies. Spread the stores, give them the label {key}, and list it in PD’s location-labels.',
+    'The TiKV on {machines} fail together with {domain}, and can hold the majority of a Region’s replicas. Spread the stores, give them the label {key}, and list it in PD’s location-labels.',
   ),
 };
 
 export const sharedPlace: Rule = {
   code: 'plan/shared-place',
   severity: 'warning',
-  title: tr('The plan puts a majority on one host, or in one rack or zone'),
+  title: tr('The plan file puts a majority on one host, or in one rack or zone'),
   facts: ['locationLabels', 'storeLabels'],
   check: function* (cluster, context) {
     const { plan } = context;

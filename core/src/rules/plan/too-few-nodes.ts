@@ -52,7 +52,7 @@ type IsReported = (component: Component, resource: Order['because']) => boolean;
 export const tooFewNodes: Rule = {
   code: 'plan/too-few-nodes',
   severity: 'warning',
-  title: tr('A component has too few nodes for the plan'),
+  title: tr('A component has too few nodes for the requirements'),
   usesSample: true,
   check: function* (cluster, context) {
     const { plan, clusters } = context;

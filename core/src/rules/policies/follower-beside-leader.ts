@@ -22,7 +22,7 @@ const messages = {
 export const followerBesideLeader: Rule = {
   code: 'policies/follower-beside-leader',
   severity: 'warning',
-  title: tr('A policy that lets followers join the leader'),
+  title: tr('A policy that lets followers share the leader’s failure domain'),
   check: function* (cluster, context) {
     for (const { name, rules, end } of cluster.placement?.policies ?? []) {
       const [leader, followers, ...otherVoters] = rules.filter(({ rule }) => rule.role !== 'learner');

@@ -5,7 +5,7 @@ import type { Rule } from '../rule';
 export const metaRange: Rule = {
   code: 'policies/meta-range',
   severity: 'error',
-  title: tr('A policy for the range meta before the version that applies it'),
+  title: tr('ALTER RANGE meta in a version that does not support it'),
   check: function* ({ version: { value: version }, placement }) {
     const since = isSameLine(version, 'v7.5.0') ? 'v7.5.7' : 'v8.5.3';
     if (atLeast(version, since)) return;

@@ -6,7 +6,7 @@ import type { Rule } from '../rule';
 export const preferencesNotYet: Rule = {
   code: 'policies/preferences-not-yet',
   severity: 'error',
-  title: tr('SURVIVAL_PREFERENCES before the version that knows them'),
+  title: tr('SURVIVAL_PREFERENCES in a version that does not support it'),
   check: function* ({ version, placement }) {
     if (atLeast(version.value, survivalPreferencesSince)) return;
     const [first, ...others] = (placement?.policies ?? []).flatMap(({ survivalPreferences }) =>

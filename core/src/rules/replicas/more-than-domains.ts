@@ -31,9 +31,9 @@ export const moreThanDomains: Rule = {
 
 const messages = {
   noSpareCopy: tr(
-    'With {replicas} replicas in {count} {level}s, one {level} holds up to {held} copies of a Region. Any one {level} may fail. Regions lose their quorum if a machine elsewhere fails with it.',
+    'With {replicas} replicas in {count} {level}s, one {level} holds up to {held} replicas of a Region. Any one {level} may fail. Regions lose their quorum if a machine elsewhere fails with it.',
   ),
   spareCopy: tr(
-    'With {replicas} replicas in {count} {level}s, one {level} holds up to {held} copies of a Region. Any one {level} may fail. Regions can lose their quorum if two fail.',
+    'With {replicas} replicas in {count} {level}s, one {level} holds up to {held} replicas of a Region. Any one {level} may fail. Regions can lose their quorum if two fail.',
   ),
 };

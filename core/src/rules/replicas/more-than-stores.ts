@@ -32,10 +32,10 @@ export const moreThanStores: Rule = {
 
 const messages = {
   written: tr(
-    '{replicas} replicas need {replicas} TiKV, but the cluster has {stores}: every Region lacks {missing} of its copies. Add stores, or use fewer replicas.',
+    '{replicas} replicas need {replicas} TiKV, but the cluster has {stores}: every Region lacks {missing} of its replicas. Add stores, or use fewer replicas.',
   ),
   byDefault: tr(
-    'PD’s default of {replicas} replicas needs {replicas} TiKV, but the cluster has {stores}: every Region lacks {missing} of its copies. Add stores, or set `max-replicas: 1` on a trial cluster.',
+    'PD’s default of {replicas} replicas needs {replicas} TiKV, but the cluster has {stores}: every Region lacks {missing} of its replicas. Add stores, or set `max-replicas: 1` on a trial cluster.',
   ),
   stores: tr('{stores} TiKV.'),
 };

@@ -64,12 +64,12 @@ export const tooFewDomains: Rule = {
 
 const messages = {
   tooFewDomains: tr(
-    'The stores are in only {count} {level}s ({domains}). One of them has {held} of the {replicas} copies of a Region. If it fails, such Regions lose their quorum. Add another {level}.',
+    'The stores are in only {count} {level}s ({domains}). One of them has {held} of the {replicas} replicas of a Region. If it fails, such Regions lose their quorum. Add another {level}.',
   ),
   unevenStores: tr(
-    'The {level} {largest} holds {held} of the {replicas} copies of a Region, because the others have too few stores. If it fails, such Regions lose their quorum. Add stores to the other {level}s.',
+    'The {level} {largest} holds {held} of the {replicas} replicas of a Region, because the others have too few stores. If it fails, such Regions lose their quorum. Add stores to the other {level}s.',
   ),
-  plan: tr('The plan asks to survive the loss of one.'),
+  plan: tr('The plan file asks to survive the loss of one.'),
   replicas: tr('{replicas} replicas.'),
   domain: tr('{domain}: {count} TiKV.'),
 };

@@ -17,7 +17,7 @@ const minReportedRatio = 1.2;
 export const unequalDomains: Rule = {
   code: 'replicas/unequal-domains',
   severity: 'information',
-  title: tr('Failure domains of unequal size, each with a copy of everything'),
+  title: tr('Failure domains of unequal size, each with a replica of every Region'),
   check: function* (cluster, context) {
     const { locations } = context;
     const domains = topPlacementLevel(cluster, context)?.domains;
@@ -55,10 +55,10 @@ function diskBytesOf({ stores }: Domain): number | undefined {
 
 const messages = {
   unequal: tr(
-    '{small} fills up first: it has {few} TiKV and {large} has {many}, but each holds one of the {replicas} copies of every Region. With disks of equal size, the rest of {large} stays empty.',
+    '{small} fills up first: it has {few} TiKV and {large} has {many}, but each holds one of the {replicas} replicas of every Region. With disks of equal size, the rest of {large} stays empty.',
   ),
   bytes: tr(
-    '{small} fills up first: it has disks of {few} and {large} of {many}, but each holds one of the {replicas} copies of every Region. The rest of {large} stays empty.',
+    '{small} fills up first: it has disks of {few} and {large} of {many}, but each holds one of the {replicas} replicas of every Region. The rest of {large} stays empty.',
   ),
   largeBytes: tr('{large}: {many}.'),
   large: tr('{large}: {many} TiKV.'),

@@ -35,6 +35,6 @@ const messages = {
     'The block cache of {cache} does not fit into memory_limit ({limit}): TiKV is killed once it has filled up. {wanted} ({usual} %) is the usual size.',
   ),
   tooLittleLeft: tr(
-    'The block cache takes {share} % of memory_limit ({limit}), and TiKV needs the rest and more under load. {wanted} ({usual} %) is the usual size.',
+    'The block cache takes {share} % of memory_limit ({limit}), and the rest may be too little for TiKV under load. {wanted} ({usual} %) is the usual size.',
   ),
 };

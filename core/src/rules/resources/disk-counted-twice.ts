@@ -13,7 +13,7 @@ import { isTiUP, settingOf } from '../settings';
 export const diskCountedTwice: Rule = {
   code: 'resources/disk-counted-twice',
   severity: 'warning',
-  title: tr('Several TiKV tell PD of one disk'),
+  title: tr('Several TiKV report the same disk to PD'),
   varyingArgs: ['store', 'other'],
   check: function* (cluster, context) {
     const { plan } = context;

@@ -31,7 +31,7 @@ export const lowSpaceAhead: Rule = {
     if (month === undefined || month === 0) return;
     yield {
       at: sectionKey(cluster, 'tikv'),
-      template: tr('The disks reach {share} in about {time}. PD then puts no more copies on them.'),
+      template: tr('The disks reach {share} in about {time}. PD then puts no more replicas on them.'),
       args: {
         time: unhashed(printDuration(month * monthMs)),
         share: printShare(cluster.replication.lowSpaceRatio.value),

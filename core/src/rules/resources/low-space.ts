@@ -30,7 +30,7 @@ export const lowSpace: Rule = {
               'The {data} do not fit: these stores hold {fits} before PD counts them as {share} full and places nothing more. Add stores or disks.',
             )
           : tr(
-              'The planned {data} do not fit: these stores hold {fits} ({low}–{high} by how well they compress) before PD counts them as {share} full and places nothing more. Add stores or disks.',
+              'The planned {data} do not fit: these stores hold {fits} ({low}–{high} depending on compression) before PD counts them as {share} full and places nothing more. Add stores or disks.',
             ),
       args: {
         data: dataAmount(data.mid, unit),

@@ -15,17 +15,17 @@ import { clusterSizingOf, dataFitsToday, relatedPlannedData } from './sized';
 
 const messages = {
   'no-room': tr(
-    'If {failure} is lost, PD cannot rebuild all of its copies: the other {name} disks would pass {ratio}. Add nodes or disks. For planned work, raise `max-store-down-time`.',
+    'If {failure} is lost, PD cannot rebuild all of its replicas: the other {name} disks would pass {ratio}. Add nodes or disks. For planned work, raise `max-store-down-time`.',
   ),
   'fills-disk': tr(
-    'If {failure} is lost, the repair fills a {name} disk to {ratio}, where PD stops filling it. PD rebuilds a copy where it is furthest from the others, so a few stores get most copies. Add nodes or disks.',
+    'If {failure} is lost, the repair fills a {name} disk to {ratio}, where PD stops filling it. PD rebuilds a replica where it is furthest from the others, so a few stores get most of them. Add nodes or disks.',
   ),
 };
 
 export const noRoomAfterLoss: Rule = {
   code: 'resources/no-room-after-loss',
   severity: 'warning',
-  title: tr('The others have no room for what one machine holds'),
+  title: tr('No room to rebuild the replicas of a lost machine'),
   usesSample: true,
   check: function* (cluster, context) {
     const sizing = clusterSizingOf(cluster, context);

@@ -22,7 +22,7 @@ export const unequalDisks: Rule = {
     yield {
       at: smallest.head,
       template: tr(
-        '{small} has {least} and {large} has {most}: the small disks fill first. Give them disks of one size, or weights.',
+        '{small} has {least} and {large} has {most}: the small disks fill first. Give them disks of one size, or set store weights.',
       ),
       args: { small: smallest.id, least: print(smallest), large: largest.id, most: print(largest) },
       related: [related(largest.head, tr('The largest.'))],

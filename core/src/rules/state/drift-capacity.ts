@@ -38,6 +38,8 @@ export const driftCapacity: Rule = {
 
 const messages = {
   less: tr('{id} has {found} and not {planned}: it is short of space sooner than planned.'),
-  more: tr('{id} has {found} and not {planned}: is the plan old, or does another store count the same disk?'),
+  more: tr(
+    '{id} has {found} and not {planned}: is the plan file out of date, or does another store count the same disk?',
+  ),
   store: tr('Store {id} of PD.'),
 };

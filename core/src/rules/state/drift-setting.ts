@@ -20,7 +20,7 @@ const outrankedKeys = ['replication.max-replicas', 'replication.isolation-level'
 export const driftSetting: Rule = {
   code: 'state/drift-setting',
   severity: 'warning',
-  title: tr('PD obeys another setting than the file’s'),
+  title: tr('A setting of the running PD differs from the file'),
   check: function* (cluster) {
     const config = cluster.running?.state.config;
     if (cluster.running === undefined || config === undefined) return;
@@ -115,8 +115,8 @@ const messages = {
   ),
   restart: tr('PD runs with {key} {found}, not the file’s {wanted}: reload PD to apply the file.'),
   unwritten: tr(
-    'PD obeys {key} {found}, which the file does not have: it was set while the cluster ran. Write it here too.',
+    'PD uses {key} {found}, which the file does not have: it was set while the cluster ran. Write it here too.',
   ),
-  inPd: tr('What PD obeys.'),
+  inPd: tr('The value that PD uses.'),
   usePdValue: tr('Write PD’s value {found}'),
 };

@@ -14,7 +14,7 @@ export const driftStoreUnlisted: Rule = {
       if (store === undefined) continue;
       yield {
         at: sectionKey(cluster, instance.role),
-        template: tr('PD has a store {id} ({state}) that the file does not list; it is counted in.'),
+        template: tr('PD has a store {id} ({state}) that the file does not list; the answers include it.'),
         args: { id: instance.id, state: store.state },
         related: [related(store.at, tr('Store {id} of PD.'), { id: store.id })],
       };

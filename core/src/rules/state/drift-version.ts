@@ -31,7 +31,7 @@ export const driftVersion: Rule = {
     yield {
       at: statedVersion.at ?? sectionKey(cluster, 'tikv'),
       template: tr(
-        'The stores run {found}, and this says {version}. If the file is old, correct it; PD lets no store go back.',
+        'The stores run {found}, and this says {version}. If the file is old, correct it; PD does not let a store be downgraded.',
       ),
       args: { found: runningVersion, version: statedVersion.value },
       fixes: choiceFix(tr('Change it to {version}'), { version: runningVersion }, edits),

@@ -7,7 +7,7 @@ import { related } from '../messages';
 import type { Rule } from '../rule';
 
 const messages = {
-  full: tr('{id} is {used} full: beyond {ratio} PD puts no more copies there. Add stores, or make room.'),
+  full: tr('{id} is {used} full: beyond {ratio} PD puts no more replicas there. Add stores, or make room.'),
   refusing: tr(
     '{id} is {used} full and refuses writes: TiKV keeps the rest in reserve (storage.reserve-space). Drop or truncate tables that nobody needs, and add stores or larger disks.',
   ),
@@ -44,7 +44,7 @@ export const stateLowSpace: Rule = {
           used: printShare(usedShare),
           ratio: printShare(replication.lowSpaceRatio.value),
         },
-        related: [related(available.at, tr('What is free.'))],
+        related: [related(available.at, tr('The free space.'))],
       };
     }
   },

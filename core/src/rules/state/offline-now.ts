@@ -14,7 +14,9 @@ import type { Rule } from '../rule';
 const messages = {
   offline: tr('Data is offline now. {cause} {advice}'),
   possible: tr('Data may be offline now. {cause} {advice}'),
-  advice: tr('Bring back what can still start, and scale in nothing. `regionwise why` prints the recovery.'),
+  advice: tr(
+    'Start the failed nodes if you can, and do not scale in any node. `regionwise why` prints the recovery steps.',
+  ),
   down: tr('{id} does not answer either.'),
 };
 

@@ -68,7 +68,7 @@ export const storeNotUp: Rule = {
 };
 
 const markedTemplate = tr(
-  '{id} is assumed to be leaving: TiUP writes this mark at a scale-in. If `tiup cluster display` shows Tombstone, prune the store. If it shows Up, give a dump of `pd-ctl store` with --state.',
+  '{id} is assumed to be leaving: TiUP writes this mark at a scale-in. If `tiup cluster display` shows Tombstone, prune the store. If it shows Up, give the output of `pd-ctl store` with --state.',
 );
 
 const dumpedStateTemplate = tr('Store {id}: {state}.');
@@ -82,7 +82,7 @@ interface StateMessage {
 const stuckMessage: StateMessage = {
   severity: 'warning',
   template: tr(
-    '{id} is Offline and stays so: {up} other stores are up, and {copies} copies are needed. Add a store, or cancel the removal.',
+    '{id} is Offline and stays so: {up} other stores are up, and {copies} replicas are needed. Add a store, or cancel the removal.',
   ),
 };
 
@@ -90,7 +90,7 @@ const stuckMessage: StateMessage = {
 const outageMessage: StateMessage = {
   severity: 'warning',
   template: tr(
-    '{id} does not answer, and its state is {state}. PD cannot rebuild its copies in Regions without a quorum.',
+    '{id} does not answer, and its state is {state}. PD cannot rebuild its replicas in Regions without a quorum.',
   ),
 };
 
@@ -99,17 +99,19 @@ const messages: Readonly<Record<RunningStoreState, StateMessage | undefined>> = 
   Up: undefined,
   Disconnected: {
     severity: 'warning',
-    template: tr('{id} is Disconnected: PD has not heard of it for 20 s. Its copies count as failed.'),
+    template: tr(
+      '{id} is Disconnected: PD has had no heartbeat from it for 20 s. Its replicas count as failed.',
+    ),
   },
   Down: {
     severity: 'warning',
     template: tr(
-      '{id} is Down: PD rebuilds its copies elsewhere, as far as there is room. Its copies count as failed.',
+      '{id} is Down: PD rebuilds its replicas elsewhere, as far as there is room. Its replicas count as failed.',
     ),
   },
   Offline: {
     severity: 'information',
-    template: tr('{id} is Offline: it gives its Regions to the other stores and then leaves.'),
+    template: tr('{id} is Offline: it moves its Regions to the other stores and then leaves.'),
   },
   Tombstone: {
     severity: 'information',

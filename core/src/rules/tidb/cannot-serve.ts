@@ -9,7 +9,7 @@ import { configMaps, isTiUP, scalarSetting } from '../settings';
 
 const messages = {
   noDdl: tr(
-    'DDL is switched off on every TiDB, so no CREATE or ALTER statement ends. Leave it on for at least one TiDB.',
+    'DDL is switched off on every TiDB, so no CREATE or ALTER statement finishes. Leave it on for at least one TiDB.',
   ),
   notRoot: tr(
     'TiDB starts with skip-grant-table only as root, and TiUP runs it as {user}. Remove the setting.',

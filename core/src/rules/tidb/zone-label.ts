@@ -66,16 +66,16 @@ const messages = {
     '{server} has no label zone, but other TiDB have one: with closest-replicas it still reads from leaders in any zone. Set `labels.zone`.',
   ),
   planned: tr(
-    'The plan reads from {read}, but {server} has no label zone: it reads from leaders in any zone. Set `labels.zone`.',
+    'The workload reads from {read}, but {server} has no label zone: it reads from leaders in any zone. Set `labels.zone`.',
   ),
   noLevel: tr(
-    'The plan asks for reads from the closest replicas, but this has no effect: TiDB finds them by the label zone, which is not in location-labels.',
+    'The plan file asks for reads from the closest replicas, but this has no effect: TiDB finds them by the label zone, which is not in location-labels.',
   ),
   labelUnused: tr(
     'TiDB has the label zone, but PD’s location-labels have no zone: closest-replicas does nothing.',
   ),
   levels: tr('The location labels.'),
-  plan: tr('The plan.'),
+  plan: tr('Set here in the plan file.'),
   other: tr('Another TiDB has it.'),
 };
 

@@ -51,7 +51,7 @@ function commonDisk(one: Instance, other: Instance): string | undefined {
 
 const messages = {
   machine: tr(
-    '{tiflash} and {tikv} are on one machine (pairs like this: {count}): large queries of TiFlash slow TiKV down. Give TiFlash its own machines, or limits.',
+    '{tiflash} and {tikv} are on one machine (pairs like this: {count}): large queries of TiFlash slow TiKV down. Give TiFlash its own machines, or resource limits.',
   ),
   disk: tr(
     '{tiflash} and {tikv} are on one machine and keep their data on {disk} (pairs like this: {count}): large queries slow TiKV down, and both fill one disk. Give TiFlash its own machines, or at least its own disks.',

@@ -21,7 +21,7 @@ export const diskTooSmall: Rule = {
     yield {
       at: sectionKey(cluster, 'tiflash'),
       template: tr(
-        'The planned TiFlash replicas take {needed}; {count} nodes have room for {room} before PD stops placing. Add nodes or disks.',
+        'The planned TiFlash replicas take {needed}; {count} nodes have room for {room} before PD stops placing replicas. Add nodes or disks.',
       ),
       args: { needed: sizing.print(neededBytes), count: nodes.length, room: sizing.print(usableBytes) },
       related: [relatedPlannedData(sizing)],

@@ -8,7 +8,7 @@ import { disaggregatedNodes } from './disaggregation';
 export const noComputeHours: Rule = {
   code: 'tiflash/no-compute-hours',
   severity: 'warning',
-  title: tr('Hours in which nobody answers queries'),
+  title: tr('Hours without a Compute Node to answer queries'),
   check: function* (cluster, context) {
     // The plan's `computeNodes` is a daily schedule: the number of Compute Nodes (`replicas`) in each period.
     const periodWithoutNodes = context.plan?.computeNodes.find(({ replicas }) => replicas === 0);
@@ -19,7 +19,7 @@ export const noComputeHours: Rule = {
       yield {
         at: pair.key,
         template: tr(
-          'From {from} to {to} o’clock the plan has no Compute Node, and this setting allows TiDB no other place to read from: every query on a table fails. Keep one, or add tikv.',
+          'From {from} to {to} o’clock the plan file has no Compute Node, and this setting allows TiDB no other engine to read from: every query on a table fails. Keep one, or add tikv.',
         ),
         args: { from: periodWithoutNodes.from, to: periodWithoutNodes.to },
         related: [related(periodWithoutNodes.at, tr('The hours.'))],

@@ -34,7 +34,7 @@ export const replicasExceedNodes: Rule = {
       yield {
         at: storingNodeCount === 0 ? sectionKey(cluster, 'tikv') : sectionKey(cluster, 'tiflash'),
         template: tr(
-          'The plan has {wanted} TiFlash replicas of {table}, but there are {nodes} TiFlash nodes.',
+          'The plan file has {wanted} TiFlash replicas of {table}, but there are {nodes} TiFlash nodes.',
         ),
         args: { wanted: tiflash.value, table: name?.value ?? '–', nodes: storingNodeCount },
         related: [related(tiflash.at, tr('The planned replicas.'))],

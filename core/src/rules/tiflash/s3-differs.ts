@@ -14,7 +14,7 @@ export const s3Differs: Rule = {
   code: 'tiflash/s3-differs',
   severity: 'error',
   onFragments: true,
-  title: tr('TiFlash nodes of one cluster with different places on S3'),
+  title: tr('TiFlash nodes of one cluster with different S3 locations'),
   varyingArgs: ['store'],
   check: function* (cluster, context) {
     const nodes = disaggregatedNodes(cluster, context);

@@ -12,7 +12,7 @@ import { disaggregatedNodes } from './disaggregation';
 export const s3SharedRoot: Rule = {
   code: 'tiflash/s3-shared-root',
   severity: 'error',
-  title: tr('Two clusters in one place on S3'),
+  title: tr('Two clusters with the same S3 location'),
   check: function* (cluster, context) {
     const directory = s3DirectoryOf(cluster, context);
     if (directory === undefined) return;
@@ -25,7 +25,7 @@ export const s3SharedRoot: Rule = {
       yield {
         at: directory.at,
         template: tr(
-          'Cluster {other} ({path}) uses the same place on S3 (bucket {bucket}): each treats the files of the other as garbage. Give every cluster its own root.',
+          'Cluster {other} ({path}) uses the same S3 location (bucket {bucket}): each treats the files of the other as garbage. Give every cluster its own root.',
         ),
         args: { other: other.name, path: other.path, bucket: directory.bucket },
         related: [related(otherDirectory.at, tr('The other cluster.'))],

@@ -8,7 +8,7 @@ export const s3Version: Rule = {
   code: 'tiflash/s3-version',
   severity: 'error',
   onFragments: true,
-  title: tr('Disaggregated TiFlash before it is ready'),
+  title: tr('Disaggregated TiFlash in a version that does not fully support it'),
   check: function* (cluster, context) {
     const { value: version, at: versionAt, origin } = cluster.version;
     const [firstNode] = disaggregatedNodes(cluster, context);

@@ -16,7 +16,7 @@ export const serviceAddr: Rule = {
   code: 'tiflash/service-addr',
   severity: 'error',
   onFragments: true,
-  title: tr('flash.service_addr of a version that does not fit'),
+  title: tr('flash.service_addr does not fit the TiFlash version'),
   check: function* (cluster, context) {
     const [firstPod] = context.ofRole('tiflash');
     if (cluster.kind !== 'tidbcluster' || firstPod === undefined) return;

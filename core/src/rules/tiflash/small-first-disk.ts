@@ -33,7 +33,7 @@ export const smallFirstDisk: Rule = {
       yield {
         at: dirsPlace(instance),
         template: tr(
-          'The first directory of {id} is on {path}, with {share} % of what its disks hold: TiFlash takes in new data there, and stops when it is full. Name a disk with 10 % or more first.',
+          'The first directory of {id} is on {path}, which has {share} % of its disk space: TiFlash writes new data there, and stops when it is full. List a disk with 10 % or more first.',
         ),
         args: {
           id: idOf(instance),

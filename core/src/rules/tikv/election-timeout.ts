@@ -32,7 +32,7 @@ export const electionTimeout: Rule = {
       yield {
         at: scalar,
         template: tr(
-          '{store} waits at least {seconds} s before it campaigns: where it has the only copy that can lead, the Region is unavailable that long. Use 50 and 60 ticks for a distant store.',
+          '{store} waits at least {seconds} s before it campaigns: where it has the only replica that can lead, the Region is unavailable that long. Use 50 and 60 ticks for a distant store.',
         ),
         args: { store: store.id, seconds },
         related: [related(tickInterval, tr('The length of a tick.'))],

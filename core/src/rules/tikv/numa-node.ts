@@ -80,7 +80,7 @@ function* missingNodeViolations(bindings: readonly NumaBinding[]): Iterable<Viol
       at,
       template: messages.missing,
       args: { node: highestNode, host: store.host?.value ?? '', count: numaNodes.value },
-      related: [related(numaNodes.at, tr('The plan.'))],
+      related: [related(numaNodes.at, tr('Set here in the plan file.'))],
     };
   }
 }
@@ -121,7 +121,7 @@ const messages = {
     '{count} of {all} TiKV on {host} are bound to NUMA node {node}: they compete for it while the other nodes are idle. Spread them.',
   ),
   missing: tr(
-    '{host} has {count} NUMA nodes in the plan, counted from 0: there is no node {node}, and TiKV does not start.',
+    '{host} has {count} NUMA nodes in the plan file, counted from 0: there is no node {node}, and TiKV does not start.',
   ),
   other: tr('{store}, too.'),
 };

@@ -53,7 +53,7 @@ const messages = {
     '{engine} is experimental and does not work with {other}. Use raft-kv; once the cluster has data, the engine cannot be changed.',
   ),
   experimental: tr(
-    '{engine} is experimental: it cannot be left once the cluster has data, and TiFlash, Titan and online unsafe recovery do not work with it.',
+    '{engine} is experimental: it cannot be changed once the cluster has data, and TiFlash, Titan and online unsafe recovery do not work with it.',
   ),
   other: tr('{name} is used here.'),
 } as const;

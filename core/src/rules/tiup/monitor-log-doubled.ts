@@ -27,7 +27,7 @@ export const monitorLogDoubled: Rule = {
     yield {
       at: deployDir,
       template: tr(
-        'The exporters’ logs go to {dir}, as the deploy directory is relative. Write it from the root, or set monitored.log_dir to log.',
+        'The exporters’ logs go to {dir}, as the deploy directory is relative. Use an absolute path, or set monitored.log_dir to log.',
       ),
       fixes: monitored === undefined ? [] : settingFix(monitored, ['log_dir'], 'log'),
       args: { dir: textOf(expandRelativeDirs(context.topology()).monitored, 'log_dir') },

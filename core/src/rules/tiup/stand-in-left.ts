@@ -14,9 +14,9 @@ import { deferredFix, related, removalFix } from '../messages';
 import type { Rule } from '../rule';
 
 const messages = {
-  inEntry: tr('{address} still has the stand-in {name} in its labels or fields. Rename that too.'),
+  inEntry: tr('{address} still has the placeholder {name} in its labels or fields. Rename that too.'),
   inPlan: tr(
-    'The plan still lists the stand-in {name}, which no node has. If {address} is that machine, rename it in the plan too.',
+    'The plan file still lists the placeholder {name}, which no node has. If {address} is that machine, rename it in the plan file too.',
   ),
   fix: tr('Rename {name} to {address} everywhere'),
 };
@@ -25,7 +25,7 @@ export const standInLeft: Rule = {
   code: 'tiup/stand-in-left',
   severity: 'warning',
   onFragments: true,
-  title: tr('A stand-in that was replaced only in part'),
+  title: tr('A placeholder that was replaced only in part'),
   check: function* (cluster, context) {
     const { plan, byHost } = context;
     const inEntries = leftInEntries(cluster);

@@ -4,9 +4,9 @@ import { related, relatedForFirstFew } from '../messages';
 import type { Rule } from '../rule';
 
 const messages = {
-  one: tr('{name} is a stand-in for a new machine. Rename it to the machine’s address before you deploy.'),
+  one: tr('{name} is a placeholder for a new machine. Rename it to the machine’s address before you deploy.'),
   several: tr(
-    '{count} new machines still have stand-ins, starting with {name}. Rename each to the machine’s address before you deploy.',
+    '{count} new machines still have placeholder addresses, starting with {name}. Rename each to the machine’s address before you deploy.',
   ),
 };
 

@@ -32,7 +32,9 @@ export const tildeDir: Rule = {
 };
 
 const messages = {
-  tilde: tr('{field} {dir} is not the home: TiUP creates a directory named ~. Write the whole path.'),
+  tilde: tr(
+    '{field} {dir} is not the home directory: TiUP creates a directory named ~. Write the whole path.',
+  ),
   home: tr('Write {home} for ~'),
 };
 

@@ -12,7 +12,7 @@ const modes = {
 export const unknownMode: Rule = {
   code: 'tiup/unknown-mode',
   severity: 'error',
-  title: tr('A way of working that TiUP does not know'),
+  title: tr('An ssh_type or systemd_mode that TiUP does not know'),
   check: function* (cluster, context) {
     const global = topologySectionOf(cluster, context, 'global');
     for (const field of ['ssh_type', 'systemd_mode'] as const) {

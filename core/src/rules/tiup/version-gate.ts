@@ -26,7 +26,7 @@ const messages = {
 export const versionGate: Rule = {
   code: 'tiup/version-gate',
   severity: 'error',
-  title: tr('Not there yet in this version'),
+  title: tr('A feature that this version does not have yet'),
   check: onTopology(function* (topology, version) {
     const args = { version };
     const sharedCdcConfig = mapAt(topology.root, 'server_configs', 'cdc');

@@ -8,7 +8,7 @@ import { printShare } from '../../base/units/print';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
 
-const template = tr('After that, {share} of the Regions have two copies on one machine.');
+const template = tr('After that, {share} of the Regions have two replicas on one machine.');
 
 /** Returns true if a Region has several voters on one machine. A learner beside a voter does not endanger the quorum. */
 export function sharesMachine({ storeById }: Description, { peers }: Region): boolean {

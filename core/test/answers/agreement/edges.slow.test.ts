@@ -38,12 +38,12 @@ describe('the repair while the last store is Offline', () => {
     ['isolation keeps it, and there is no spare', { zones: [1, 2, 1], isolation: true }, 'blocked'],
     ['isolation keeps it, and it fails', { zones: [2, 2, 1], isolation: true, at: 4 }, 'blocked'],
     [
-      'a policy keeps it, and another of its rules loses a copy',
+      'a policy keeps it, and another of its rules loses a replica',
       { zones: [3, 2], policy: 'primary' },
       'heals',
     ],
     [
-      'the dump counts copies for which the policy has no store, and each disk just holds all 784 GiB',
+      'the dump counts replicas for which the policy has no store, and each disk just holds all 784 GiB',
       {
         zones: [2, 1, 1],
         policy: 'primary',

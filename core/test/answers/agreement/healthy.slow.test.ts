@@ -33,13 +33,13 @@ const rows: readonly (readonly [title: string, layout: Layout, marks: Marks])[] 
     { check: 'plan/too-few-nodes', size: 'nodes failed, tiflash warning', loss: 'tiflash warning' },
   ],
   [
-    'three zones of two stores: a repair sends all copies of one to the other, 50 + 50 %',
+    'three zones of two stores: a repair sends all replicas of one to the other, 50 + 50 %',
     { zones: [2, 2, 2] },
     { check: 'resources/no-room-after-loss', size: 'nodes warning, repair warning', loss: 'repair warning' },
   ],
   ['the same at 35 %', { zones: [2, 2, 2], full: 35 }, tick],
   [
-    'the hybrid cluster: only the other store of a machine can take a lost store’s copies and keep them apart',
+    'the hybrid cluster: only the other store of a machine can take a lost store’s replicas and keep them apart',
     { zones: [3], storesEach: 2, tidbMemory: '30G' },
     { check: 'resources/no-room-after-loss', size: 'nodes failed, repair warning', loss: 'repair warning' },
   ],

@@ -13,7 +13,7 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     fill: 0.2,
     dump: { other: 0.2, last: 'Up' },
   },
-  'the copies of a lost store go to the other store on its disk': {
+  'the replicas of a lost store go to the other store on its disk': {
     zones: [2, 2, 1, 1],
     storesPerMachine: 2,
     replicas: 5,
@@ -50,7 +50,7 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     objective: 'host',
     pick: 1279857721,
   },
-  'the dump shows more copies in one zone than PD would leave there': {
+  'the dump shows more replicas in one zone than PD would leave there': {
     zones: [3, 1, 1],
     storesPerMachine: 2,
     replicas: 5,
@@ -69,7 +69,7 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     tidb: [0, 0],
     pick: 2147483623,
   },
-  'a full store has fewer copies than PD would give it': {
+  'a full store has fewer replicas than PD would give it': {
     zones: [2, 2, 1, 1],
     replicas: 5,
     fill: 0.4,
@@ -100,7 +100,7 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     fill: 0.37,
     dump: { other: 0.05, last: 'Offline' },
   },
-  'isolation-level allows too few copies, so PD never empties an Offline store': {
+  'isolation-level allows too few replicas, so PD never empties an Offline store': {
     zones: [3, 2, 2],
     replicas: 5,
     isolation: true,
@@ -169,7 +169,7 @@ const rare: Readonly<Record<string, Partial<Realistic>>> = {
     pick: 664768098,
     placement: 'leader',
   },
-  'isolation-level allows too few copies in the zones of the Pods': {
+  'isolation-level allows too few replicas in the zones of the Pods': {
     platform: 'kubernetes',
     replicas: 5,
     isolation: true,

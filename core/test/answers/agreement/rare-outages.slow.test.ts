@@ -103,7 +103,7 @@ describe('an outage that is too rare for the sample', () => {
     const safety = survive(files, { down: ['host=a1', 'host=b1', 'host=c1'] });
     assert.match(
       safety.ok ? (safety.result.safety?.sentence ?? '') : safety.problem,
-      /even if nothing else fails, .* have no copy left/,
+      /even if nothing else fails, .* have no replica left/,
     );
     for (const host of [1, 2, 3]) assertNear(run(fail('0 s', 'a1', `b${host}`), files).end, pair, 0.5);
     assert.ok(run(fail('0 s', 'a1', 'b1', 'c1'), files).lost > 0);

@@ -59,7 +59,7 @@ table('a change of hardware', [
     ['10.0.1.11', '10.0.2.12'],
   ],
   [
-    'a smaller disk needs a copy of the data',
+    'a smaller disk needs a replica of the data',
     planned(''),
     planned('disk: 500 GB'),
     ['copy the data to the smaller disk', 'tiup stop'],
@@ -103,7 +103,7 @@ table('a change of hardware', [
     ['step 2'],
   ],
   [
-    'a machine with two copies of a Region cannot stop',
+    'a machine with two replicas of a Region cannot stop',
     planned('', unlabelled),
     planned('cpu: 32', unlabelled),
     ['refused: While 10.0.1.1 is stopped'],

@@ -9,7 +9,7 @@ const policy = 'CREATE PLACEMENT POLICY p PRIMARY_REGION="r" REGIONS="r" FOLLOWE
 
 table('a change of rules and labels', [
   [
-    'a bundle leaves the groups that no file has',
+    'a bundle leaves the groups that no file defines',
     ruled([bundle([rule('default', 3)])]),
     ruled([bundle(perZone, 5)]),
     ['rule-bundle save --partial', 'rollback: pd-ctl config placement-rules rule-bundle save --partial'],

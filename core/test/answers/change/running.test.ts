@@ -81,7 +81,7 @@ table('a dead machine', [
     [
       'tiup scale-in -N 10.0.3.1:2379 --force',
       'pd_servers',
-      'risk: No dump shows the state of 10.0.3.1:2379',
+      'risk: No pd-ctl output shows the state of 10.0.3.1:2379',
     ],
     ['leader transfer'],
   ],
@@ -108,13 +108,13 @@ table('a dead machine', [
     'may have a member that stays, so no other one joins',
     running({ '10.0.3.1': dead }),
     adding('pd_servers', 'host: 10.0.4.1', storeReplaced),
-    ['refused: No dump shows whether 10.0.3.1:2379 is up', '`pd-ctl health`'],
+    ['refused: No pd-ctl output shows whether 10.0.3.1:2379 is up', '`pd-ctl health`'],
   ],
   [
     'may have a store that stays, so no other one leaves',
     withHealth(beside({}), '10.0.3.1'),
     without('10.0.1.2'),
-    ['refused: No dump shows whether 10.0.3.1:20160 is up', '`pd-ctl store`'],
+    ['refused: No pd-ctl output shows whether 10.0.3.1:20160 is up', '`pd-ctl store`'],
   ],
 ]);
 
@@ -153,7 +153,7 @@ table('a node that only a dump has', [
     'stays',
     running(extra),
     tuned(),
-    ['tiup reload', 'risk: Only the dumps have 10.0.1.7'],
+    ['tiup reload', 'risk: Only the pd-ctl output has 10.0.1.7'],
     ['scale-in', 'prune'],
   ],
   [
@@ -167,7 +167,7 @@ table('a node that only a dump has', [
     'stays if it is a PD member',
     fourMembers,
     tuned(),
-    ['risk: Only the dumps have 10.0.4.1:2379'],
+    ['risk: Only the pd-ctl output has 10.0.4.1:2379'],
     ['scale-in'],
   ],
   [
@@ -272,7 +272,7 @@ for (const [name, manifest] of Object.entries({ v1, v2 })) {
       'a Pod that only the dump has stays',
       pods(3, {}, {}, {}, {}),
       manifest('v8.5.2', 3),
-      ['Only the dumps have'],
+      ['Only the pd-ctl output has'],
       ['replicas'],
     ],
     [

@@ -38,17 +38,17 @@ describe('the answer to a failure describes its worst lasting state', () => {
     [
       fail('zone=z2,zone=z3/host=twin'),
       '✕ Half of the data is offline',
-      'z2 and twin (z3) hold two of its three copies. Nothing is lost as long as one of them can start again.',
+      'z2 and twin (z3) hold two of its three replicas. Nothing is lost as long as one of them can start again.',
     ],
     [
       `${fail('zone=z3')}, ${fail('store=a1:20160', '2 min')}, { at: 22 min, heal: zone=z3 }`,
       '✕ Half of the data is offline for 21 min',
-      'z3 and a1:20160 hold two of its three copies. Nothing is lost as long as one of them can start again.',
+      'z3 and a1:20160 hold two of its three replicas. Nothing is lost as long as one of them can start again.',
     ],
     [
       fail('store=a1:20160,store=a2:20160,store=b2:20160'),
       '✕ Half of the data is offline',
-      'a1:20160, a2:20160 and b2:20160 hold two of its three copies. Nothing is lost as long as they can start again.',
+      'a1:20160, a2:20160 and b2:20160 hold two of its three replicas. Nothing is lost as long as they can start again.',
     ],
     [
       fail('pd=pd1,pd=pd2'),
@@ -89,7 +89,7 @@ describe('the answer to a failure describes its worst lasting state', () => {
   });
 
   for (const [expect, headline] of [
-    ['{ degraded: "< 10 %" }', '50 % of the Regions lack a copy (expected < 10 %)'],
+    ['{ degraded: "< 10 %" }', '50 % of the Regions lack a replica (expected < 10 %)'],
     ['{ repair.endsMs: "< 5 min" }', 'The repair is never done (expected < 5 min)'],
   ] as const)
     it(`says what happened in place of ${expect}`, () => {

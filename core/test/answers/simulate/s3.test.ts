@@ -141,7 +141,7 @@ describe('the loss of S3', () => {
     [['at: 0 s, fail: s3', 'at: 1 h, fail: s3'], /s3 is still down/],
     [['at: 0 s, fail: s3, how: slowDisk'], /only fail as a whole/],
     [['at: 0 s, fail: machine=10.0.1.1, how: { partition: { to: s3 } }'], /only fail as a whole/],
-    [['at: 0 s, do: restart, store: s3'], /S3 is no node/],
+    [['at: 0 s, do: restart, store: s3'], /S3 is not a node/],
   ] as const) {
     it(`is a mistake in a scenario: ${events.join('; ')}`, () => {
       assert.match(JSON.stringify(check(filesOf({}, events), options)), says);

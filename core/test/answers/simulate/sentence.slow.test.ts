@@ -72,7 +72,7 @@ describe('the cause of an outage', () => {
     it(name, () => {
       const { verdict, outage } = simulated([`0 s, ${events[0]}`, `15 s, ${events[1]}`]);
       const { sentence, cause = '' } = verdict;
-      assert.equal(cause.startsWith('The restart takes down another copy'), isRestart, sentence);
+      assert.equal(cause.startsWith('The restart takes down another replica'), isRestart, sentence);
       assert.ok(sentence.includes(cause));
       assert.equal(outage?.toMs === null, isFailure, sentence);
     });

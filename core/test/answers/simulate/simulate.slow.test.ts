@@ -52,7 +52,7 @@ describe('simulate', () => {
     assert.equal(result.repair?.bytes, 0);
     assert.match(
       result.verdict.sentence,
-      /100 % of the Regions stay one copy short.*isolation-level zone forbids/,
+      /100 % of the Regions stay one replica short.*isolation-level zone forbids/,
     );
     assert.equal(result.verdict.ok, true);
   });
@@ -78,12 +78,12 @@ describe('simulate', () => {
   });
 
   for (const [fail, what] of [
-    ['host=z1h2', 'have all their copies again'],
-    ['host=z1h2,host=z2h2', 'have all their copies again, except those without a quorum'],
+    ['host=z1h2', 'have all their replicas again'],
+    ['host=z1h2,host=z2h2', 'have all their replicas again, except those without a quorum'],
   ] as const) {
     it(`reports which Regions are intact after ${fail}`, () => {
       const { events } = play(zoned(3, 3), fail, { untilMs: 7 * 24 * 60 * minute }, tb);
-      const told = events.filter((event) => event.what.startsWith('have all their copies'));
+      const told = events.filter((event) => event.what.startsWith('have all their replicas'));
       assert.deepEqual(
         told.map((event) => event.what),
         [what],
@@ -171,7 +171,7 @@ describe('simulate', () => {
       const { verdict, client } = play(elsewhere(role), 'zone=z1');
       assert.equal(verdict.ok, true);
       assert.match(verdict.sentence, says);
-      assert.match(verdict.sentence, /Add labels to the hosts in the plan\./);
+      assert.match(verdict.sentence, /Add labels to the hosts in the plan file\./);
       // It may have failed: the range covers both.
       assert.ok(client.recoveredMs !== null && client.recoveredMs.high >= 30_000);
     });
@@ -187,7 +187,7 @@ describe('simulate', () => {
     assert.ok(stores.every(({ fullAtMs }) => fullAtMs === null));
     assert.match(
       verdict.sentence,
-      /There is room for all copies if the disks are at most 5\d(?:\.\d)? % full/,
+      /There is room for all replicas if the disks are at most 5\d(?:\.\d)? % full/,
     );
     assert.equal(repair?.range?.endsMs.high, null);
   });

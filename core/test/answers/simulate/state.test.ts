@@ -126,7 +126,7 @@ describe('a simulation that starts from dumps', () => {
       result.stores.map(({ before }) => before.usedBytes / gib),
       [300, 300, 300, 300],
     );
-    assert.match(result.assumptions.join('\n'), /No dump of Regions was given/);
+    assert.match(result.assumptions.join('\n'), /The output of `pd-ctl region` was not given/);
   });
 
   it('obeys the limits in PD’s dump', () => {

@@ -119,7 +119,7 @@ describe('the headline', () => {
       answer.ok ? answer.result.outcome.headline : '',
       /^Does each TiKV have a disk of its own\? If not, add 6/,
     );
-    assert.match(answer.ok ? (answer.result.notes?.[0] ?? '') : '', /^No TiKV has to be ordered if/);
+    assert.match(answer.ok ? (answer.result.notes?.[0] ?? '') : '', /^No TiKV has to be bought if/);
   });
 
   it('names the cause if no count helps, and the present figures stay', () => {

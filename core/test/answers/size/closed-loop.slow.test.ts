@@ -158,7 +158,7 @@ function assertOrderIsEnough(shape: Shape, { hotGb, coldGb, qps, level }: Worklo
 }
 
 const rare: Readonly<Record<string, readonly [Shape, Workload]>> = {
-  'the repair puts two copies on one machine': [
+  'the repair puts two replicas on one machine': [
     { tikv: [2, 3, 2], storesPerMachine: 2, cold: [1, 1, 1], sql: tiers },
     { hotGb: 3016, coldGb: 2562, qps: 1000, level: 'host' },
   ],

@@ -66,7 +66,7 @@ spec:
 describe('TiKV stores needed', () => {
   const rows: readonly (readonly [why: string, shape: Shape, plan: string, count: number])[] = [
     // Three copies on three stores: nothing is rebuilt.
-    ['three copies fill three stores', { tikv: 3 }, used(0.7), 3],
+    ['three replicas fill three stores', { tikv: 3 }, used(0.7), 3],
     // 4 × 0.7 = 2.8 TB; three that are left take 3 × 0.79 = 2.37, four 3.16.
     ['a lost store of four is rebuilt on the others', { tikv: 4 }, used(0.7), 5],
     [
@@ -86,7 +86,7 @@ describe('TiKV stores needed', () => {
     ['a fuller one', { tikv: 6, zones: 3 }, `objectives: { survive: zone }\n${used(0.6)}`, 9],
     // Each zone has one copy, 1.2 TB; a single store of a zone cannot take that alone.
     [
-      'an isolated zone makes its copies again itself',
+      'an isolated zone makes its replicas again itself',
       { tikv: 6, zones: 3, isolated: true },
       `objectives: { survive: zone }\n${used(0.6)}`,
       9,

@@ -60,10 +60,10 @@ describe('the worked example', () => {
       '  On each TiKV store: 900 GB = storage_provisioned / stores',
       '    Storage to provide: 2.7 TB = storage_replicated * textbook_space_factor * textbook_reserve_factor',
       '      Data in all replicas: 1.5 TB = data * replicas',
-      '        Data, one copy before compression: 500 GB (plan)',
+      '        Data, one replica before compression: 500 GB (plan)',
       '        Replicas: 3 (topology)',
-      '      Space amplification, by the text: 1.5 (TiDB capacity-planning text: raw × replicas × 1.5 × 1.2)',
-      '      Reserve, by the text: 1.2 (TiDB capacity-planning text: raw × replicas × 1.5 × 1.2)',
+      '      Space amplification in the textbook profile: 1.5 (TiDB capacity-planning text: raw × replicas × 1.5 × 1.2)',
+      '      Reserve in the textbook profile: 1.2 (TiDB capacity-planning text: raw × replicas × 1.5 × 1.2)',
       '    TiKV stores: 3 (topology)',
       '  Headroom: 20 % (plan)',
     ]);

@@ -22,9 +22,9 @@ describe('the counts of a dump outrank the best placement', () => {
     ['equal zones', {}, [450, 450, 450, 450, 450, 450], 0],
     ['zones that differ by a few moving copies', {}, [460, 455, 450, 445, 440, 450], 0],
     ['unequal stores in equal zones', {}, [800, 100, 450, 450, 300, 600], 0],
-    ['a third of the Regions have two copies in z1', {}, [600, 600, 450, 450, 300, 300], 0.33],
+    ['a third of the Regions have two replicas in z1', {}, [600, 600, 450, 450, 300, 300], 0.33],
     ['z3 is new and empty', {}, [675, 675, 675, 675, 0, 0], 0.5],
-    ['isolation-level leaves copies out instead', { isolation: true }, [450, 450, 450, 450, 300, 300], 0],
+    ['isolation-level leaves replicas out instead', { isolation: true }, [450, 450, 450, 450, 300, 300], 0],
     ['equal stores on 3 + 1 + 1 machines', { zones: [3, 1, 1] }, [540, 540, 540, 540, 540], 0.8],
     ['the same machines, as PD leaves them', { zones: [3, 1, 1] }, [300, 300, 300, 900, 900], 0],
   ];

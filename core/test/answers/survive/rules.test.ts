@@ -58,7 +58,7 @@ describe('survive: data under placement rules', () => {
     ]);
     assert.equal(
       failure(result, 'zone=z1/host=h1').healing.reason,
-      'For 2 voters on stores with zone=z1, spread by zone, host: 1 of 2 copies remain: there is no store \
+      'For 2 voters on stores with zone=z1, spread by zone, host: 1 of 2 replicas remain: there is no store \
 for the others.',
     );
   });
@@ -70,7 +70,7 @@ for the others.',
       return [unavailable, range.high, heals, healing.reason];
     };
     const none = (copies: number, replicas: number) =>
-      `${copies} of ${replicas} copies remain: there is no store for the others.`;
+      `${copies} of ${replicas} replicas remain: there is no store for the others.`;
     // Six stores: with five copies one is spare, with six none is, though each rule by itself has stores enough.
     assert.deepEqual(host({ count: 3 }, { count: 2 }).slice(0, 3), [0, 0, true]);
     // If the spare store is in z3, the second rule cannot use it, and PD frees no other store for a lost copy.

@@ -37,12 +37,12 @@ describe('survive: two stores on each of three machines', () => {
     ]);
     assert.equal(
       failure(result, 'host=m1').healing.reason,
-      'There is no spare machine. After 30 min, PD rebuilds the missing copies on machines that already \
-have a copy of the Region, so that the loss of one more machine takes two copies.',
+      'There is no spare machine. After 30 min, PD rebuilds the missing replicas on machines that already \
+have a replica of the Region, so that one more machine failure loses two replicas.',
     );
     assert.equal(
       result.verdict,
-      'Survives the loss of any one host. After the loss of one host, the repair can put two copies on one machine. It does not survive the loss of host m1 and host m2: 100 % of the Regions are unavailable.',
+      'Survives the loss of any one host. After the loss of one host, the repair can put two replicas on one machine. It does not survive the loss of host m1 and host m2: 100 % of the Regions are unavailable.',
     );
   });
 
@@ -113,8 +113,8 @@ describe('survive: three zones', () => {
         outcome: 'blocked',
         copies: 2,
         reason:
-          'isolation-level zone allows one copy in each zone, and only 2 are left for 3 copies. PD \
-cannot rebuild the rest, so 2 of 3 copies remain.',
+          'isolation-level zone allows one replica in each zone, and only 2 are left for 3 replicas. PD \
+cannot rebuild the rest, so 2 of 3 replicas remain.',
       },
     );
     assert.equal(failure(result, 'zone=z1/host=z1h2').heals, true);
@@ -150,7 +150,7 @@ cannot rebuild the rest, so 2 of 3 copies remain.',
     const result = survive(zoned(3, 2, pdConfig));
     assert.match(table(result, 'zone')[0] ?? '', /unavailable 0 %.*blocked, 2 copies/);
     assert.ok(
-      result.assumptions.includes('Only 3 of 5 copies of a Region have a place, even without a failure.'),
+      result.assumptions.includes('Only 3 of 5 replicas of a Region can be placed, even without a failure.'),
     );
   });
 
@@ -308,7 +308,7 @@ describe('survive: what the file does not say', () => {
   it('a cluster beyond the limits is refused with a message', () => {
     const result = survive(zoned(3, 1, { 'replication.max-replicas': 1000 }));
     assert.deepEqual(result.levels, []);
-    assert.equal(result.verdict, 'A Region has 1000 copies. Survival can be calculated only for 1 to 31.');
+    assert.equal(result.verdict, 'A Region has 1000 replicas. Survival can be calculated only for 1 to 31.');
   });
 });
 

@@ -126,7 +126,7 @@ describe('“Can I take this down now?”', () => {
 
 describe('a failure', () => {
   for (const [fail, companions, next] of [
-    ['host=c2', [], 'Bring back c2:20160. Otherwise the rebuilt copies take up space on the other stores.'],
+    ['host=c2', [], 'Bring back c2:20160. Otherwise the rebuilt replicas take up space on the other stores.'],
     ['host=a1,host=c1', [], 'Bring back PD on a1:2379 and c1:2379. Nothing else works without its majority.'],
     ['zone=a', ['The changefeeds move to b2.'], 'Bring back zone a.'],
     [

@@ -74,7 +74,7 @@ describe('the gains and drawbacks of an option', () => {
   const rows: readonly (readonly [Partial<OptionFigures>, string, hasWay?: false])[] = [
     [
       { costPerMonth: 1099, writeMs: exactly(9.1), untilMonth: 22 },
-      '✓ B has as many nodes as today, and survives the same',
+      '✓ B has as many nodes as today, and survives the same failures',
     ],
     [{ costPerMonth: 1100, untilMonth: 23 }, '✓ B lasts 3 months longer, but costs 10 % more'],
     [{ costPerMonth: 2000, writeMs: exactly(30) }, '✓ B writes in 30 ms instead of 10 ms'],
@@ -83,7 +83,7 @@ describe('the gains and drawbacks of an option', () => {
       { losses: lossesOf('machine ✓, zone ✓, 2 machine ✕') },
       '▲ B no longer survives the loss of two machines',
     ],
-    [{ costPerMonth: 500 }, '▲ B costs 50 % less, but has no safe way from today', false],
+    [{ costPerMonth: 500 }, '▲ B costs 50 % less, but has no safe change plan', false],
   ];
   for (const [changed, headline, ok = true] of rows)
     it(`make the headline ${headline}`, () => {

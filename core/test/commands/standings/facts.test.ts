@@ -156,7 +156,7 @@ describe('the standing of facts, in the files that an import has written', () =>
 describe('two parts of PD’s settings', () => {
   const rows: [string, (parts: InputFile[]) => InputFile[]][] = [
     ['imported', (parts) => written(display(), ...parts)],
-    ['in a folder of dumps', (parts) => [topology, ...parts.map(inState)]],
+    ['in a folder of pd-ctl output', (parts) => [topology, ...parts.map(inState)]],
   ];
   for (const [what, files] of rows) {
     it(`both count, ${what}, in either order`, () => {

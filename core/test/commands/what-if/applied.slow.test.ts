@@ -114,7 +114,7 @@ describe('What if, once it is applied', function () {
           assert.ok(after?.every((line) => !/[\r\n]/.test(line)));
           // The sample's comment on the isolation of zones must go exactly if that setting goes.
           const isStale = (line: string) =>
-            line.includes('# A copy that cannot be placed in a zone') &&
+            line.includes('# A replica that cannot be placed in a zone') &&
             !after?.join().includes('isolation-level: zone');
           assert.deepEqual(after?.filter(isStale), []);
           const kept =

@@ -11,8 +11,8 @@ const flat = topology({ stores: [1, 1, 2, 2, 3, 3].map((machine) => `10.0.0.${ma
 describe('the derivation of an answer', () => {
   it('is the hypergeometric distribution if no store has labels', () => {
     assert.deepEqual(deriveFailure(survivalModels(describedBy(flat)).main, ['machine=10.0.0.1'], 'en'), [
-      '2 of the 6 stores in the cluster fail. They hold x of its copies with chance C(2, x) · C(4, 3 − x) / C(6, 3).',
-      'Failed copies of a Region: 0 with chance 1/5, 1 with chance 3/5, 2 with chance 1/5.',
+      '2 of the 6 stores in the cluster fail. They hold x of its replicas with chance C(2, x) · C(4, 3 − x) / C(6, 3).',
+      'Failed replicas of a Region: 0 with chance 1/5, 1 with chance 3/5, 2 with chance 1/5.',
       'Regions with 2 or more have no quorum: 20 %.',
       'Other placements with equally full stores give between 0 % and 50 %.',
     ]);
@@ -25,9 +25,9 @@ describe('the derivation of an answer', () => {
       'en',
     );
     assert.deepEqual(steps, [
-      'The copy in z1 is on z1h1 (z1) with chance 1/3.',
-      'The copy in z2 is on z2h1 (z2) with chance 1/3.',
-      'Failed copies of a Region: 0 with chance 4/9, 1 with chance 4/9, 2 with chance 1/9.',
+      'The replica in z1 is on z1h1 (z1) with chance 1/3.',
+      'The replica in z2 is on z2h1 (z2) with chance 1/3.',
+      'Failed replicas of a Region: 0 with chance 4/9, 1 with chance 4/9, 2 with chance 1/9.',
       'Regions with 2 or more have no quorum: 11.1 %.',
       'Other placements with equally full stores give between 0 % and 33.3 %.',
     ]);
@@ -42,8 +42,8 @@ describe('the derivation of an answer', () => {
     const result = toEnd(surviving(cluster, { language: 'en' }));
     const { placement, example } = derivationOf(cluster, result, 'en');
     assert.deepEqual(placement, [
-      '3 copies of a Region on 6 stores; a quorum is 2 of 3.',
-      'There are no location labels: PD treats every store as its own place, and each set of 3 stores is \
+      '3 replicas of a Region on 6 stores; a quorum is 2 of 3.',
+      'There are no location labels: PD treats every store as its own failure domain, and each set of 3 stores is \
 equally likely.',
     ]);
     assert.deepEqual(example?.domains, ['machine=10.0.0.1']);

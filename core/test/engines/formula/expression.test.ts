@@ -117,8 +117,8 @@ describe('expressions', () => {
       'There is no function evaluate; the functions are min, max, ceil, floor, round, abs, sqrt',
     ],
     ['min(1)', '1', 'min takes 2+, not 1 values'],
-    ['2^100', '100', 'An exponent is a whole number from -64 to 64, as written'],
-    ['2^a', 'a', 'An exponent is a whole number from -64 to 64, as written'],
+    ['2^100', '100', 'An exponent must be a literal whole number from -64 to 64'],
+    ['2^a', 'a', 'An exponent must be a literal whole number from -64 to 64'],
     ['5 GB ^ 2', '5 GB', 'Put parentheses around the value: it is unclear what the exponent applies to'],
     ['５ + 1', '５', ''],
   ];

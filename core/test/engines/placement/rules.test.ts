@@ -130,7 +130,7 @@ describe('a rule that PD is given', () => {
       { stores: [] },
       'taken',
     ],
-    ['may ask for more copies than stores', { count: 99 }, {}, 'taken'],
+    ['may ask for more replicas than stores', { count: 99 }, {}, 'taken'],
   ];
   for (const [what, draft, changes, expected] of rows) {
     it(what, () => {

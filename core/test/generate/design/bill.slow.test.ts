@@ -87,7 +87,12 @@ describe('the bill of a design', () => {
     ['3,000 rows of 1 kB a second', gets, 'mean_load: 100 %', 2],
     ['half of them on average', gets, 'mean_load: 50 %', 1],
     ['the QPS of the horizon', `${gets}, qpsGrowth: 200 %/year`, 'mean_load: 100 %', 6],
-    ['two copies of all new data, at any mean load', `${gets}, growth: 8.64 GB/day`, 'mean_load: 50 %', 1.2],
+    [
+      'two replicas of all new data, at any mean load',
+      `${gets}, growth: 8.64 GB/day`,
+      'mean_load: 50 %',
+      1.2,
+    ],
     [
       'reads of 10 % scans',
       'reads: 100 %, data: 100 GB, qps: 3k',

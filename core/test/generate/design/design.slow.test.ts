@@ -189,7 +189,7 @@ describe('design', () => {
     it('leaves a cluster unchanged if it is enough for its own plan', () => {
       const today = designed(workload + zone + catalogue).files;
       const { result, files } = designed(today[1]?.text ?? '', { from: today });
-      assert.equal(result.outcome.headline, 'Today’s nodes meet the plan');
+      assert.equal(result.outcome.headline, 'Today’s nodes meet the requirements');
       assert.equal(files[0]?.text, today[0]?.text);
     });
 

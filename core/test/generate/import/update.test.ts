@@ -85,7 +85,7 @@ describe('updatePlan', () => {
   it('refuses a plan that is not valid YAML', () => {
     const update = updatePlan('a.plan.yaml', 'workload: [\n', qps);
     assert.ok('template' in update);
-    assert.match(render(update, 'en'), /a.plan.yaml is not a plan in valid YAML/);
+    assert.match(render(update, 'en'), /a.plan.yaml is not a plan file in valid YAML/);
   });
 });
 

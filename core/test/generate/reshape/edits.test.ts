@@ -108,7 +108,7 @@ describe('edits that cannot be made', () => {
     [today, 'grow 3', /no such edit.*add \[N\] ROLE/],
     [today, 'add 0 tikv', /from 1 to 500/],
     [today, 'add -1 tikv', /from 1 to 500/],
-    [today, 'add 2 mysql', /“mysql” is no component/],
+    [today, 'add 2 mysql', /“mysql” is not a component/],
     [today, 'add tikv floor=2', /floor/],
     [today, 'replicas', /Write it as `replicas N`/],
     [today, 'replicas 2.5', /whole number/],

@@ -99,7 +99,7 @@ describe('the forms of the tab Design', () => {
     ['zones', `machine ${kv}: update`, { memory: '' }, /^memory: This needs a value/],
     ['zones', 'machine machine=10.9.9.9', {}, /no longer has this part/],
     ['zones', 'constructor', {}, /no longer has this part/],
-    ['zones', 'role tikv: replace', { count: '2' }, /^count: 3 copies need/],
+    ['zones', 'role tikv: replace', { count: '2' }, /^count: 3 replicas need/],
     ['zones', 'place zone=z1: set', { name: 'Z2' }, /^name: .*already/],
     ['zones', 'link zone: set', { trip: '3 GB' }, /^trip: /],
     ['hybrid', 'layout three-zones: set', {}, /^where: Choose/],

@@ -126,7 +126,7 @@ type Drawn = typeof draws extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** The reasons for which a drawn edit may be refused. Any other is a fault. */
 const fairRefusals =
-  /has no |is not a (kind|location)|no location labels|at least one|has the level|no nodes outside|there already|far city|replicas need \d+ TiKV, but|can never be placed|copies need|a TiKV of its own|number of PD alone|on S3 already|neither a stand-in|manifests have no/;
+  /has no |is not a (kind|location)|no location labels|at least one|has the level|no nodes outside|there already|far city|replicas need \d+ TiKV, but|can never be placed|replicas need|a TiKV of its own|number of PD alone|on S3 already|neither a placeholder|manifests have no/;
 
 /** Returns the files in their style, and those of the drawn edits that can be made one after the other. */
 function prepared({ shape, style, seed, edits: wanted }: Drawn) {

@@ -158,8 +158,8 @@ describe('layouts', () => {
 
 describe('a comment on a setting that an edit changes', () => {
   const rows = [
-    ['# One copy in each zone.\n    replication.isolation-level: zone', false],
-    ['replication.max-replicas: 3 # three copies', false],
+    ['# One replica in each zone.\n    replication.isolation-level: zone', false],
+    ['replication.max-replicas: 3 # three replicas', false],
     ['# 三副本\n    replication.max-replicas: 3', false],
     ['# Use 3 or 5.\n    replication.max-replicas: 3', true],
     ['# Ask the DBA first (OPS-3).\n    replication.max-replicas: 3', true],

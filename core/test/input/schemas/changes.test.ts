@@ -157,7 +157,7 @@ describe('how a setting changes, in its hover', () => {
     ['tikv', 'coprocessor.region-split-size', /can be made online/],
     ['tikv', 'server.grpc-concurrency', /needs a restart of TiKV/],
     ['tikv', 'rocksdb.defaultcf.num-levels', /files depend on .* A restart can raise it/],
-    ['tiflash', 'storage.s3.bucket', /stays at the old place/],
+    ['tiflash', 'storage.s3.bucket', /stays at the old location/],
     ['tidb', 'new_collations_enabled_on_first_bootstrap', /only when a cluster is created/],
     ['ticdc', 'gc-ttl', /needs a restart .* may depend on/],
     ['pd', 'schedule.leader-schedule-limit', /pd-ctl/],

@@ -80,7 +80,7 @@ describe('the room for a repair', () => {
           const isFilled = cluster.stores.some(
             (_, place) => !lost.includes(place) && world.isFull(place) && !before.isFull(place),
           );
-          assert.ok(!isFilled, `a disk fills, and ${lacking.length} Regions lack a copy`);
+          assert.ok(!isFilled, `a disk fills, and ${lacking.length} Regions lack a replica`);
         },
       ),
       { numRuns: 60, seed: 1 },

@@ -34,7 +34,7 @@ const busy = breach('load', 'warning', 'busy');
 describe('the state of a failure', () => {
   const cases: readonly (readonly [FailureState, string, Partial<FailureResult>])[] = [
     ['ok', 'all is there', {}],
-    ['ok', 'copies wait for their zone', { heals: false }],
+    ['ok', 'replicas wait for their zone', { heals: false }],
     ['ok', 'only the repair lacks room', breach('repair', 'warning', 'no-room')],
     ['warning', 'the rest is busy', busy],
     ['unknown', 'nobody knows where PD stands', breach('pd', 'unknown', 'no-majority')],
@@ -48,7 +48,7 @@ describe('the state of a failure', () => {
       { service: { ...down, pd: 'lost' }, ...breach('pd', 'failed', 'no-majority') },
     ],
     ['outage', 'no TiDB is left', { service: { ...down, tidb: 0 }, ...breach('tidb', 'failed', 'no-tidb') }],
-    ['loss', 'some Regions have no copy', { lost: 0.1, ...breach('quorums', 'failed', 'data-lost') }],
+    ['loss', 'some Regions have no replica', { lost: 0.1, ...breach('quorums', 'failed', 'data-lost') }],
   ];
   for (const [state, why, change] of cases) {
     it(`${state}: ${why}`, () => assert.equal(failureState(failure(change)), state));

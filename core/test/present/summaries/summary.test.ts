@@ -68,7 +68,7 @@ describe('the summary of survive', () => {
         'two hosts | ✕ outage: PD loses its majority | ✕ impossible | 10.0.1.99 + 10.0.2.99',
         'two TiKV hosts | ✕ 25 % of data down | ✕ impossible | ',
       ],
-      'Add the zone of 3 PD and 3 TiDB to the plan, as labels of their hosts.',
+      'Add the zone of 3 PD and 3 TiDB to the plan file, as labels of their hosts.',
     ],
   ];
   for (const [name, setup, rows, next] of cases) {

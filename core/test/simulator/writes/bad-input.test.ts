@@ -23,7 +23,7 @@ describe('a scenario with writes is refused at its line', () => {
       'events: [{ at: 0 s, do: set, config: { tidb_gc_life_time: 5m } }]',
       /at least 10m/,
     ],
-    ['a plan without writes', 'writes: plan', /The plan has no writes/],
+    ['a plan without writes', 'writes: plan', /The plan file has no writes/],
     ['eleven years', 'until: 11 years\nevents: [{ at: 0 s, do: drop, table: orders }]', /10 years/],
     [
       'a year without writes',

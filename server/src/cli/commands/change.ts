@@ -47,8 +47,8 @@ export const change: Command = {
     },
   ],
   exits: {
-    clean: tr('there is a plan, or nothing to do'),
-    findings: tr('something is refused, or no order is safe'),
+    clean: tr('there is a change plan, or nothing to do'),
+    findings: tr('something is refused, or no order of steps is safe'),
   },
   run,
 };

@@ -42,7 +42,7 @@ export const check: Command = {
   examples: [
     {
       line: 'regionwise check topology.yaml',
-      about: tr('one file, with its plan and base next to it'),
+      about: tr('one file, with its plan file and base file next to it'),
     },
     {
       line: 'regionwise check . --format sarif',

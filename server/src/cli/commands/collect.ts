@@ -16,7 +16,7 @@ const defaultFolder = 'state';
 export const collect: Command = {
   name: 'collect',
   operands: '[PATH…]',
-  about: tr('print the commands that dump the state of a running cluster, for --state'),
+  about: tr('print the commands that save the state of a running cluster, for --state'),
   examples: [
     {
       line: 'regionwise collect topology.yaml',
@@ -24,7 +24,7 @@ export const collect: Command = {
     },
     {
       line: 'regionwise collect topology.yaml | sh',
-      about: tr('save the dumps in the folder `state`'),
+      about: tr('save the pd-ctl output in the folder `state`'),
     },
   ],
   flags: [
@@ -32,7 +32,7 @@ export const collect: Command = {
       name: 'to',
       type: 'text',
       placeholder: 'DIR',
-      about: tr('the folder for the dumps (default: {defaultFolder})', { defaultFolder }),
+      about: tr('the folder for the pd-ctl output (default: {defaultFolder})', { defaultFolder }),
     },
     formatFlag('text', 'json'),
     clusterFlag,

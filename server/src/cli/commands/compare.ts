@@ -38,7 +38,7 @@ const nothingToWrite = tr(
 );
 
 const notFaithful = tr(
-  'The written files cannot state all that today’s dumps or other clusters on these machines add, so their own answers may differ. Give them to `compare` or `change` together with today’s files.',
+  'The written files cannot include all that is known from pd-ctl output or from other clusters on these machines, so their own answers may differ. Give them to `compare` or `change` together with today’s files.',
 );
 
 const planning = tr('Planning the change…');

@@ -45,7 +45,7 @@ const wishFlags: readonly Flag[] = [
     type: 'text',
     values: builtInCatalogues,
     placeholder: 'NAME',
-    about: tr('built-in machines in place of the plan’s: generic (relative costs) or aws (list prices)'),
+    about: tr('built-in machines in place of the plan file’s: generic (relative costs) or aws (list prices)'),
   },
   {
     name: 'platform',
@@ -75,7 +75,7 @@ export const design: Command = {
     },
     {
       line: 'regionwise design shop.plan.yaml --output shop',
-      about: tr('with the catalogue, sites and budget of a plan'),
+      about: tr('with the catalogue, sites and budget of a plan file'),
     },
     {
       line: 'regionwise design shop.plan.yaml --from topology.yaml',
@@ -89,7 +89,7 @@ export const design: Command = {
       short: 'o',
       type: 'text',
       placeholder: 'DIR',
-      about: tr('write the topology and its plan into this folder; existing files are not overwritten'),
+      about: tr('write the topology and its plan file into this folder; existing files are not overwritten'),
     },
     {
       name: 'choose',
@@ -103,8 +103,8 @@ export const design: Command = {
     allFlag,
   ],
   exits: {
-    clean: tr('a design meets the plan'),
-    findings: tr('no design meets the plan'),
+    clean: tr('a design meets the requirements'),
+    findings: tr('no design meets the requirements'),
   },
   run,
 };

@@ -25,7 +25,7 @@ const messages = {
 export const importCluster: Command = {
   name: 'import',
   operands: '[FILE…]',
-  about: tr('write a topology and its plan from pasted output, a schema or a running cluster'),
+  about: tr('write a topology and plan file from pasted output, a schema or a running cluster'),
   examples: [
     {
       line: 'tiup cluster display prod | regionwise import - --output prod',

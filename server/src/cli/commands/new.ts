@@ -78,7 +78,7 @@ const answerFlags: readonly Flag[] = [
 export const newCluster: Command = {
   name: 'new',
   operands: '',
-  about: tr('create a topology that is ready to deploy, and its plan'),
+  about: tr('create a topology that is ready to deploy, and its plan file'),
   examples: [
     {
       line: 'regionwise new --machines 9 --zones 3 --output topology.yaml',
@@ -97,7 +97,7 @@ export const newCluster: Command = {
       type: 'text',
       placeholder: 'FILE',
       about: tr(
-        'write the topology to this file, and its plan next to it; existing files are not overwritten',
+        'write the topology to this file, and its plan file next to it; existing files are not overwritten',
       ),
     },
     formatFlag('text', 'json'),

@@ -100,7 +100,7 @@ export const simulate: Command = {
     {
       name: 'writes',
       type: 'switch',
-      about: tr('the plan’s writes and growth go on; without a failure, a year is simulated'),
+      about: tr('the workload’s writes and growth go on; without a failure, a year is simulated'),
     },
     allFlag,
     clusterFlag,
@@ -111,7 +111,7 @@ export const simulate: Command = {
     htmlFlag,
   ],
   exits: {
-    clean: tr('service returns by itself, and every objective of the plan is met'),
+    clean: tr('service returns by itself, and every objective is met'),
     findings: tr(
       'service does not return by itself, writes are refused, an operation does not finish, or an objective or expectation is missed',
     ),

@@ -18,9 +18,9 @@ import { horizonFlag, readHorizonFlag } from '../time-flag';
 import { readWorkloadFlags, workloadFlags } from '../workload-flags';
 
 const messages = {
-  chooseWithoutRequest: tr('--choose says which remedy to request. Add --format markdown.'),
+  chooseWithoutRequest: tr('--choose says which option to request. Add --format markdown.'),
   deployedWithoutRequest: tr('--deployed says what has been bought already. Add --format markdown.'),
-  noRemedy: tr('This cluster has no remedy of the kind {kind}. Leave out --choose.'),
+  noRemedy: tr('This cluster has no option of the kind {kind}. Leave out --choose.'),
   noFigure: tr('no figure "{name}"{near}'),
   didYouMean: tr('. Did you mean {near}?'),
 } as const;
@@ -29,7 +29,7 @@ const messages = {
 export const size: Command = {
   name: 'size',
   operands: 'PATH…',
-  about: tr('calculate how many machines the plan needs, and what limits them'),
+  about: tr('calculate how many machines the workload needs, and what limits them'),
   examples: [
     {
       line: 'regionwise size topology.yaml',
@@ -37,7 +37,7 @@ export const size: Command = {
     },
     {
       line: 'regionwise size topology.yaml --data 2TB --qps 20k --growth 30%',
-      about: tr('without a plan'),
+      about: tr('without a plan file'),
     },
     {
       line: 'regionwise size topology.yaml --horizon 3y',
@@ -67,7 +67,7 @@ export const size: Command = {
       type: 'text',
       values: remedyKinds,
       placeholder: 'KIND',
-      about: tr('the remedy of the purchase request: setting, nodes, machines or objective'),
+      about: tr('the option in the purchase request: setting, nodes, machines or objective'),
     },
     {
       name: 'deployed',

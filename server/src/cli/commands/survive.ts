@@ -49,7 +49,7 @@ export const survive: Command = {
       type: 'text',
       repeatable: true,
       placeholder: 'DOMAIN',
-      about: tr('what has failed already, with no copy rebuilt yet, such as zone=z2; can be repeated'),
+      about: tr('what has failed already, with no replica rebuilt yet, such as zone=z2; can be repeated'),
     },
     {
       name: 'require',

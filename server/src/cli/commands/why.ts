@@ -37,11 +37,11 @@ export const why: Command = {
     },
     {
       line: 'regionwise why topology.yaml --region "1*,2,3+down"',
-      about: tr('a Region by its stores, or by its id in the dump'),
+      about: tr('a Region by its stores, or by its id in PD'),
     },
     {
       line: 'regionwise why topology.yaml --region 4711 --store 5 --state dumps/',
-      about: tr('does its next copy go there?'),
+      about: tr('does its next replica go there?'),
     },
   ],
   flags: [
@@ -56,7 +56,7 @@ export const why: Command = {
       type: 'text',
       placeholder: 'REGION',
       about: tr(
-        'explain this Region: its id in the dump, or its stores, with a star after the leader’s: "1*,2,3+down"; @GROUP chooses the range of a rule group',
+        'explain this Region: its id in PD, or its stores, with a star after the leader’s: "1*,2,3+down"; @GROUP chooses the range of a rule group',
       ),
     },
     {
@@ -76,7 +76,7 @@ export const why: Command = {
     formatFlag('text', 'json'),
   ],
   exits: {
-    clean: tr('PD can place every copy of the Regions in question'),
+    clean: tr('PD can place every replica of the Regions in question'),
     findings: tr('something is stuck'),
   },
   run,

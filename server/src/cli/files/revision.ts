@@ -13,7 +13,7 @@ import type { Terminal } from '../terminal';
 import { type InputSet, readInput } from './read';
 
 const notInGit = tr(
-  '{operand} is no file, and git cannot show it: {reason}. Give the old file itself, or REVISION:PATH in a checkout that has this history.',
+  '{operand} is not a file, and git cannot show it: {reason}. Give the old file itself, or REVISION:PATH in a checkout that has this history.',
 );
 
 const danglingLink = tr(

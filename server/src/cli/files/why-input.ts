@@ -11,7 +11,7 @@ import { isDumpFolder } from './state';
 
 const messages = {
   nothing: tr(
-    'why needs a topology, a folder of dumps or --pd URL. It also reads a paste: pd-ctl store | regionwise why -',
+    'why needs a topology, a folder of pd-ctl output or --pd URL. It also reads a paste: pd-ctl store | regionwise why -',
   ),
   severalStates: tr('The state of the cluster can come from only one place. Choose one of {sources}.'),
 };

@@ -36,7 +36,7 @@ export const messages = {
   notBootstrapped: tr(
     'The cluster at {address} is not bootstrapped: no TiKV has joined it yet. Start TiKV first.',
   ),
-  noPlan: tr('Cannot read {path} ({reason}). --update needs the plan of an earlier import.'),
+  noPlan: tr('Cannot read {path} ({reason}). --update needs the plan file of an earlier import.'),
   otherCluster: tr('{path} belongs to a different cluster than this PD. Import into a new folder.'),
   updated: tr('Updated {path}'),
   repeatedRegions: tr(

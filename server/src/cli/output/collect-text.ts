@@ -3,7 +3,7 @@ import { type Language, message, render, sanitizeLine, tr, translate } from '#co
 import type { CollectResult } from '#core/model';
 
 const messages = {
-  header: tr('Dumps of {cluster} for `regionwise … --state {folder}`. These commands only read.'),
+  header: tr('Save the state of {cluster} for `regionwise … --state {folder}`. These commands only read.'),
   unnamedCluster: tr('a TiDB cluster'),
   setVariables: tr('No file gives these: set them first, such as {name}=….'),
 };

@@ -7,7 +7,7 @@ export const reportWrittenMessage = tr('The report is in {path}: {url}');
 /** The messages in the printed answers. */
 export const outputMessages = {
   also: tr('also'),
-  moreRelated: tr('further places: {count}'),
+  moreRelated: tr('further locations: {count}'),
   emptyFile: tr('{path} is empty, or has comments only, so there is nothing to check.'),
   sameInLines: tr('the same in lines {lines}'),
   fix: tr('fix'),
@@ -21,7 +21,7 @@ export const outputMessages = {
   notUnderstood: tr('{path} was not understood.'),
   moreNotUnderstood: tr('Other files that were not understood: {count}.'),
   supportedFormats: tr(
-    'Regionwise reads TiUP topologies, TiDB Operator manifests, plans, scenarios, placement rules,\nand pd.toml, tikv.toml, tidb.toml and tiflash.toml. Without a topology, it also reads schemas\nand the output of tiup cluster display, pd-ctl, kubectl get and information_schema.',
+    'Regionwise reads TiUP topologies, TiDB Operator manifests, plan files, scenarios, placement rules,\nand pd.toml, tikv.toml, tidb.toml and tiflash.toml. Without a topology, it also reads schemas\nand the output of tiup cluster display, pd-ctl, kubectl get and information_schema.',
   ),
   files: tr('in {files}'),
   foreignFiles: tr('{files} not of a TiDB cluster'),

@@ -13,7 +13,7 @@ import { topologyForCommand } from './topology';
 const messages = {
   which: tr('Where is the deployed version?'),
   none: tr(
-    'No deployed version was found. Commit it to git, or put TiUP’s meta.yaml or a folder `state` with PD’s dumps beside this file.',
+    'No deployed version was found. Commit it to git, or put TiUP’s meta.yaml or a folder `state` with pd-ctl output beside this file.',
   ),
 };
 

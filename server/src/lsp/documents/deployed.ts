@@ -16,13 +16,15 @@ import { folderUri } from './folders';
 const messages = {
   revision: tr('the last commit'),
   file: tr('what TiUP has deployed'),
-  dumps: tr('the dumps of PD'),
+  dumps: tr('the saved pd-ctl output'),
   noGit: tr(
-    'Git is used only for files on a disk, in a folder that you trust. Compare with a file or with dumps instead.',
+    'Git is used only for files on a disk, in a folder that you trust. Compare with a file or with saved pd-ctl output instead.',
   ),
-  notInGit: tr('Git cannot show this file at {at}: {reason}. Compare with a file or with dumps instead.'),
+  notInGit: tr(
+    'Git cannot show this file at {at}: {reason}. Compare with a file or with saved pd-ctl output instead.',
+  ),
   unreadable: tr('{path} is missing, unreadable or too large.'),
-  noDumps: tr('{path} has no dumps. Save the output of `pd-ctl store` there as store.json.'),
+  noDumps: tr('{path} has no pd-ctl output. Save the output of `pd-ctl store` there as store.json.'),
 };
 
 /**

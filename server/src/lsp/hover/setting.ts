@@ -17,19 +17,19 @@ interface ReplicationSetting {
 const settings: Readonly<Record<string, ReplicationSetting>> = {
   'max-replicas': {
     meaning: tr(
-      'Number of copies that PD keeps of each Region. A Region serves while a majority of them is up: 3 copies survive the loss of one, 5 of two. An even number survives no more than the odd number below it.',
+      'Number of replicas that PD keeps of each Region. A Region serves while a majority of them is up: 3 replicas survive the loss of one, 5 of two. An even number survives no more than the odd number below it.',
     ),
     effectiveValue: (replication) => replication.maxReplicas,
   },
   'location-labels': {
     meaning: tr(
-      'The keys of the failure domains, coarse to fine. PD spreads the copies of a Region over different values of the first key where it can, then of the next. PD knows only the levels named here; each store must carry a label for each of them.',
+      'The keys of the failure domains, coarse to fine. PD spreads the replicas of a Region over different values of the first key where it can, then of the next. PD knows only the levels named here; each store must carry a label for each of them.',
     ),
     effectiveValue: (replication) => replication.locationLabels,
   },
   'isolation-level': {
     meaning: tr(
-      'The level on which two copies of a Region must never share a failure domain: one of the location labels. When a domain of that level is lost and no other is free, PD does not restore its copies. Empty: best effort.',
+      'The level on which two replicas of a Region must never share a failure domain: one of the location labels. When a domain of that level is lost and no other is free, PD does not restore its replicas. Empty: best effort.',
     ),
     effectiveValue: (replication) => replication.isolationLevel,
   },

@@ -22,7 +22,7 @@ const messages: Readonly<Record<MenuWord, Template>> = {
   bringBack: tr('choose it to bring it back'),
   several: tr('Several parts, or another kind of failure…'),
   whichParts: tr('Which parts fail together?'),
-  tickOne: tr('Tick at least one part, then press Enter.'),
+  tickOne: tr('Select at least one part, then press Enter.'),
   nothingElse: tr('Nothing else'),
   how: tr('What kind of failure?'),
   asTyped: tr('as typed'),

@@ -21,10 +21,10 @@ import { languageOf, type Session } from '../session';
 import { type PlanFile, planFileOf } from './new-plan';
 
 const messages = {
-  broken: tr('{path} cannot be read as a plan. Correct it first.'),
+  broken: tr('{path} cannot be read as a plan file. Correct it first.'),
   complete: tr('There is nothing to ask. To change a value, edit {path}.'),
   unanswered: tr('No value was given, so nothing was written.'),
-  title: tr('Plan for the cluster in {name}.'),
+  title: tr('Plan file for the cluster in {name}.'),
 };
 
 /** The change that writes the answers into a plan. */

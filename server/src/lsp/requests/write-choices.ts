@@ -7,12 +7,12 @@ import { failureParts } from './failure-parts';
 
 const messages = {
   peak: tr('This failure at peak load…'),
-  needs: tr('needs {key} in the plan'),
+  needs: tr('needs {key} in the plan file'),
   allData: tr('All data'),
   evenly: tr('spread evenly'),
   table: tr('table'),
-  noTables: tr('to load one table, set workload.tables in the plan'),
-  rate: tr('How fast? One copy with its indexes, before compression'),
+  noTables: tr('to load one table, set workload.tables in the plan file'),
+  rate: tr('How fast? One replica with its indexes, before compression'),
   duration: tr('For how long?'),
 };
 

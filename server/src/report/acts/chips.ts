@@ -13,7 +13,7 @@ const messages = {
   assumed: tr('Assumed:'),
   confirmZones: tr('Confirm the zones by subnet'),
   sample: tr('Measure from sample rows…'),
-  addToPlan: tr('Add to the plan…'),
+  addToPlan: tr('Add to the plan file…'),
 };
 
 /** The number of chips that fit in one row. */

@@ -13,8 +13,8 @@ import { copyRequestLabel, purchaseRequest } from '../purchase-request';
 import { reasonBlocks } from '../summary';
 import { savingCard } from './saving';
 
-const label = tr('Remedies');
-const pendingLabel = tr('The deployed cluster lacks these, so they must be ordered:');
+const label = tr('Capacity options');
+const pendingLabel = tr('The deployed cluster lacks these, so they must be bought:');
 
 export const remedyStyle = `
 .remedies { display: grid; gap: 6px; }

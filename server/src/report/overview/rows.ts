@@ -46,7 +46,7 @@ const messages = {
   whatIf: tr('What if'),
   bill: tr('Bill'),
   above: tr('See above'),
-  unjudged: tr('Not judged until the files are corrected'),
+  unjudged: tr('Not assessed until the files are corrected'),
   carriesUpTo: tr('Takes up to {most}'),
   carriesUpToWithToday: tr('Takes up to {most}. Today: {today}'),
   noLoad: tr('No data size and no QPS are given yet'),

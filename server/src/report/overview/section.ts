@@ -18,8 +18,8 @@ import { nextSteps, verdictHeading } from '../summary';
 import { leadOf, type TabHeadlines } from './lead';
 import { answerRows } from './rows';
 
-const pendingLabel = tr('What must still be ordered');
-const remediesLabel = tr('Remedies and the purchase request');
+const pendingLabel = tr('What must still be bought');
+const remediesLabel = tr('Options and the purchase request');
 
 export function overviewSection(
   cluster: ClusterReport,

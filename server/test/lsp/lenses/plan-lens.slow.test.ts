@@ -78,7 +78,7 @@ describe('language server: the lenses of a plan', () => {
   it('have no tick above a finding about the reserve or about growth', async () => {
     const rows = [
       ['data: 2.2 TB', /^objectives: ▲ If [\d.]+ fails, z1 needs [\d.]+ % of its disk space/],
-      ['data: 1 TB, growth: 200 %/year', /^objectives: ▲ Holds today, but capacity runs short$/],
+      ['data: 1 TB, growth: 200 %/year', /^objectives: ▲ Enough today, but capacity runs short$/],
       ['data: 1 TB', /^objectives: ✓ /],
     ] as const;
     for (const [workload, expected] of rows) {
@@ -167,7 +167,7 @@ describe('language server: the lenses of a plan', () => {
       return (Object(found?.contents).value ?? '').split('\n\n');
     };
     const rows: readonly (readonly [what: string, said: RegExp])[] = [
-      ['data:', /^Here: 1\.5 TB in all copies, 733 GB \(.*\) on the disks, 122 GB \(.*\) on each TiKV/],
+      ['data:', /^Here: 1\.5 TB in all replicas, 733 GB \(.*\) on the disks, 122 GB \(.*\) on each TiKV/],
       ['qps:', /^Here: needs 2 \(2–3\) TiDB, 16\.3 % \(.*\) of what the TiDB servers carry/],
       ['survive', /^✓ Survives the loss of any one host$/],
       ['p99', /^✕ p99 of about .*, wanted 5 ms$/],

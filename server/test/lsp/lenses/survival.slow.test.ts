@@ -109,7 +109,7 @@ describe('language server: survival', () => {
     const position = client.position(uri, 'server_configs');
     const hover = await client.ask<Hover | null>('textDocument/hover', uri, { position });
     const text = JSON.stringify(hover?.contents ?? '');
-    assert.match(text, /3 copies of a Region on 6 stores; a quorum is 2/);
+    assert.match(text, /3 replicas of a Region on 6 stores; a quorum is 2/);
     assert.match(text, /server_configs.*\*\*\? Probably survives the loss of any one zone\*\*/);
     assert.match(text, /\| one zone&emsp; \| \? probably stays up.*How it is calculated.*with chance 1\/2/);
   });

@@ -67,7 +67,7 @@ describe('language server: alternatives and the proposal', () => {
 
   it('marks an unknown edit, and a remedy that the files do not need', async () => {
     files.set(listUri, '{"alternatives": [{"name": "a", "remedy": "objective", "edits": ["paint it"]}]}');
-    assert.match(textOf(await tab('', 'drawing')), /Its remedy is left out.*“paint it” is left out/);
+    assert.match(textOf(await tab('', 'drawing')), /Its capacity fix is left out.*“paint it” is left out/);
   });
 
   it('names a list that it cannot read, and never overwrites it', async () => {

@@ -99,7 +99,7 @@ describe('language server: the tab Design and Refactor', () => {
     });
 
   const refactorings = [
-    ['10.0.1.1\n', 'Replace this machine with a like one', 6, /10\.0\.1\.1\n/],
+    ['10.0.1.1\n', 'Replace this machine with an identical one', 6, /10\.0\.1\.1\n/],
     ['10.0.1.1\n', 'Move this machine to z2', 6, /10\.0\.1\.1\n/],
     ['10.0.1.1\n', 'Remove this machine', 5, /10\.0\.1\.1\n/],
     ['replication.isolation-level', 'Keep 5 replicas', 6, /isolation-level: zone/],

@@ -99,7 +99,7 @@ describe('language server: designs', () => {
     const none = await search(`${plan}sites: [{ zone: a }, { zone: b }]\n`);
     assert.ok('html' in none);
     assert.deepEqual(none.designs, []);
-    assert.match(none.html, /No design meets the plan.*With three zones/s);
+    assert.match(none.html, /No design meets the requirements.*With three zones/s);
   });
 
   it('offers Design… in a plan without a topology at once, and the cost of an objective later', async () => {

@@ -26,7 +26,7 @@ describe('language server: a second import', () => {
     const { html } = (await paste(display)).page;
     assert.match(
       textOf(html),
-      /Still missing .* fill of the stores tiup ctl:\S+ pd -u \S+ store Copy command Paste PD’s/,
+      /Still missing .* disk usage of the stores tiup ctl:\S+ pd -u \S+ store Copy command Paste PD’s/,
     );
   });
 

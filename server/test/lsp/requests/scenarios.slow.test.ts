@@ -137,7 +137,7 @@ describe('language server: scenarios', () => {
 
   it('says why it cannot simulate', async () => {
     assert.match((await play({ scenario: uriOf('no.scenario.yaml') })).problem ?? '', /was not found/);
-    assert.match((await play({ fail: 'zone=z1', how: 'fire' })).problem ?? '', /no kind of failure/);
+    assert.match((await play({ fail: 'zone=z1', how: 'fire' })).problem ?? '', /not a kind of failure/);
     assert.match((await play({ operation: 'scaleIn', store: 'x:1' })).problem ?? '', /x:1/);
   });
 

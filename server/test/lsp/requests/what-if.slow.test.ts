@@ -122,7 +122,7 @@ describe('language server: What if', () => {
     const change = await client.request<ChangeAnswer>('regionwise/change', { uri, rollout: answer.rollout });
     assert.match(
       'html' in change ? textOf(change.html) : change.problem,
-      /before Apply →.*still have stand-ins.*1\. Add 3 TiKV/,
+      /before Apply →.*still have placeholder addresses.*1\. Add 3 TiKV/,
     );
     assert.deepEqual(await apply(uri, { tikv: 9 }), { message: 'The files have these values already.' });
   });

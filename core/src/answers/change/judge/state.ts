@@ -34,7 +34,7 @@ export const stateJudge = rememberedPair((runbook: Runbook, checker: Checker): S
 });
 
 const missingLabel = tr(
-  '{store} has no label {level}, so PD cannot keep its copies apart from others on that level.',
+  '{store} has no label {level}, so PD cannot keep its replicas apart from others on that level.',
 );
 
 /**

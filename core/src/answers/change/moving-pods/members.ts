@@ -38,7 +38,7 @@ const tooFewMembers: RefusalKind = {
   reason: tr(
     'The Pods of PD must be replaced to follow the new {key}, and with fewer than three members PD cannot spare one.',
   ),
-  instead: tr('Give PD three replicas in the new file. You can scale it in afterwards.'),
+  instead: tr('Give PD three Pods in the new file. You can scale it in afterwards.'),
 };
 
 /** The fewest members that keep a majority while one is away. */

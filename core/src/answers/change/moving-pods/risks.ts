@@ -13,7 +13,7 @@ const risks = {
     'A restart does not move the volumes of {subject}, so the Pods are replaced. If they already run where the new {key} wants them, the patch alone is enough.',
   ),
   twice: tr(
-    'The data of {subject} is copied twice, because the new file keeps the name of the object. To copy it once, give the new {key} to a second TidbCluster or group, and set the old replicas to 0.',
+    'The data of {subject} is copied twice, because the new file keeps the name of the object. To copy it once, give the new {key} to a second TidbCluster or group, and scale the old one to 0 Pods.',
   ),
   unknownInZone: tr(
     'The kind of the volumes of {subject} is unknown. Local and zonal ones need these steps. For volumes that every zone reaches, a restart is enough.',

@@ -18,7 +18,7 @@ export const awaitStores: Pick<StepKind, 'title' | 'before' | 'ifSkipped'> = {
 
 const messages = {
   assumed: tr(
-    '`tiup cluster display` shows {names} as Pending Offline or Tombstone. If it shows Up, the scale-in was cancelled: plan again with a dump of `pd-ctl store`.',
+    '`tiup cluster display` shows {names} as Pending Offline or Tombstone. If it shows Up, the scale-in was cancelled: plan again with the output of `pd-ctl store`.',
   ),
   byTiup: tr(
     '`tiup cluster display` shows {names} as Pending Offline or Tombstone. If it shows only Offline, the store was deleted with pd-ctl: scale it in with TiUP now, or prune will skip it.',

@@ -28,12 +28,12 @@ const drainStep: StepKind = {
   ifSkipped: tr(
     'If a new store dies during the removal, PD may have no store on which to repair its Regions.',
   ),
-  undo: tr('Restore the weights. PD then moves copies back.'),
+  undo: tr('Restore the weights. PD then moves replicas back.'),
   minutes: 1,
 };
 
 const assumedWeights = tr(
-  'No dump gives today’s weights, so the plan assumes 1. If the first two commands show others, note them for the rollback.',
+  'No saved pd-ctl output gives today’s weights, so the steps assume 1. If the first two commands show others, note them for the rollback.',
 );
 
 /** Returns true if these instances are TiKV under TiUP, and the change both adds and removes such stores. */

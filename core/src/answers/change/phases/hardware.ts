@@ -29,7 +29,7 @@ const amounts: Readonly<Record<HardwareResource, Template>> = {
 };
 
 const keepsOldHardware = tr(
-  'The machines keep their hardware, and the plan describes a cluster that does not exist.',
+  'The machines keep their hardware, and the plan file describes a cluster that does not exist.',
 );
 
 const byHand = tr(
@@ -91,7 +91,7 @@ const localVolumes = tr(
 
 const conditions = {
   downTime: tr(
-    'The machine is back within {time}. After that, PD rebuilds its copies elsewhere (max-store-down-time).',
+    'The machine is back within {time}. After that, PD rebuilds its replicas elsewhere (max-store-down-time).',
   ),
   copyData: tr('A disk cannot shrink, so copy the data to the smaller disk while the nodes are stopped.'),
 };

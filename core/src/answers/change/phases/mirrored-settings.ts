@@ -33,7 +33,7 @@ const staysLocked = tr(
 );
 
 const outranked: RefusalKind = {
-  reason: tr('Placement rules decide the copies, so a new {subject} alone changes nothing.'),
+  reason: tr('Placement rules control the replicas, so a new {subject} alone changes nothing.'),
   instead: tr('Change count or isolation_level in the file of the rules too.'),
 };
 

@@ -25,12 +25,12 @@ const resetStep: StepKind = {
   ...preferStep,
   title: tr('Reset the leader priorities of PD'),
   waitFor: tr('pd-ctl member shows no leader_priority.'),
-  ifSkipped: tr('PD’s leader stays in a place that the rules no longer prefer.'),
+  ifSkipped: tr('PD’s leader stays in a location that the rules no longer prefer.'),
   minutes: 1,
 };
 
 const unknownPlace = tr(
-  'The place of {names} is not certain, so this plan sets no priority there. Run `pd-ctl member leader_priority NAME {priority}` for each member near the leaders of TiKV, and give the others 0.',
+  'The location of {names} is not certain, so this change plan sets no priority there. Run `pd-ctl member leader_priority NAME {priority}` for each member near the leaders of TiKV, and give the others 0.',
 );
 
 /** Returns true if members leave PD and join again. PD keeps a priority by the member's id, so they lose theirs. */

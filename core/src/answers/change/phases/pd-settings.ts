@@ -28,7 +28,7 @@ const recordStep: StepKind = {
   title: tr('Write PD’s new settings into the deployed topology'),
   before: [],
   waitFor: tr('The change is saved, and all PD members are Up.'),
-  ifSkipped: tr('The cluster works, but its topology says something else than what is in force.'),
+  ifSkipped: tr('The cluster works, but its topology differs from the settings in effect.'),
   undo: tr('Write the old values.'),
   minutes: 1,
 };

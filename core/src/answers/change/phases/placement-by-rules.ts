@@ -35,27 +35,27 @@ import { isUp } from './waves';
 
 const fenceStep: StepKind = {
   ...rulesStep,
-  title: tr('Keep today’s copies out of {places}'),
+  title: tr('Keep today’s replicas out of {places}'),
   ifSkipped: tr(
-    'PD moves copies and leaders there as soon as the stores join, and must move them back later.',
+    'PD moves replicas and leaders there as soon as the stores join, and must move them back later.',
   ),
 };
 
 const fillSitesStep: StepKind = {
   ...rulesStep,
-  title: tr('Add the copies in {places}'),
-  ifSkipped: tr('PD adds all new copies in any order, so one zone may hold half the voters of a Region.'),
+  title: tr('Add the replicas in {places}'),
+  ifSkipped: tr('PD adds all new replicas in any order, so one zone may hold half the voters of a Region.'),
 };
 
 const shrinkOthersStep: StepKind = {
   ...rulesStep,
-  title: tr('Change the copies outside {places}'),
-  ifSkipped: tr('PD drops the copies in any order, so one zone may hold half the voters of a Region.'),
+  title: tr('Change the replicas outside {places}'),
+  ifSkipped: tr('PD drops the replicas in any order, so one zone may hold half the voters of a Region.'),
 };
 
 const emptySitesStep: StepKind = {
   ...rulesStep,
-  title: tr('Take the copies out of {places}'),
+  title: tr('Take the replicas out of {places}'),
   ifSkipped: tr('PD keeps a rule until it is deleted, so these stores would never become empty.'),
 };
 
@@ -67,7 +67,7 @@ const removeAndGrowStep: StepKind = {
     tr('Run the commands without a pause. The stores may stay full until the rules change.'),
   ],
   waitFor: tr(
-    'The state of {names} is Tombstone, and no Region lacks a copy. Switch nothing off before that.',
+    'The state of {names} is Tombstone, and no Region lacks a replica. Switch nothing off before that.',
   ),
   undo: tr('While the stores are Offline, apply the old rules, and cancel the deletion of all of them.'),
   minutes: 4,

@@ -13,7 +13,7 @@ export const rulesStep: StepKind = {
   title: tr('Change the placement rules and policies'),
   before: [allHealthy, tr('You have saved today’s rules (pd-ctl config placement-rules rule-bundle load).')],
   waitFor: tr('pd-ctl config placement-rules show has the new rules.'),
-  ifSkipped: tr('Copies and leaders stay where the old rules put them.'),
+  ifSkipped: tr('Replicas and leaders stay where the old rules put them.'),
   undo: tr('Apply the old rules and policies. PD then moves the data back.'),
   minutes: 2,
 };
@@ -24,14 +24,14 @@ const nothingLeftToMove = tr(
 
 const risks = {
   missingFile: tr(
-    'This plan removes today’s placement rules or policies, because their file is missing beside {path}. To keep them, copy the file there.',
+    'This change plan removes today’s placement rules or policies, because their file is missing beside {path}. To keep them, copy the file there.',
   ),
   database: tr('The policy of the database {name} applies only to tables that are created later.'),
   inherited: tr(
     'Tables that were created in {name} keep its old policy, and TiDB does not drop a policy that is in use. Find them with SHOW PLACEMENT, and give each another policy or DEFAULT first.',
   ),
   unsized: tr(
-    'It is not known how much of {name} moves with its policy. The time and the fill of the disks may be far off.',
+    'It is not known how much of {name} moves with its policy. The time and the disk usage may be far off.',
   ),
 };
 

@@ -22,7 +22,9 @@ const relabelStep: StepKind = {
   ...restartStep,
   title: tr('Change the labels of {nodes}'),
   waitFor: tr('pd-ctl store shows the new labels.'),
-  ifSkipped: tr('PD takes stores without a label to be in one place, and cannot keep copies apart by it.'),
+  ifSkipped: tr(
+    'PD treats stores without a label as being in one location, and cannot keep replicas apart by that label.',
+  ),
 };
 
 const labelOnlineStep: StepKind = {

@@ -10,7 +10,7 @@ import type { Runbook } from '../runbook';
 import { policyOptionsText, ruleTexts, writtenRules } from '../state';
 
 const keepsDefault = tr(
-  'A list of rules is added to PD’s own, so pd/default stays and its copies add up with the others. To replace it, write a bundle for the group pd.',
+  'A list of rules is added to PD’s own, so pd/default stays and its replicas add up with the others. To replace it, write a bundle for the group pd.',
 );
 
 /**

@@ -60,7 +60,7 @@ const removeStoresStep: StepKind = {
 const removeStorePodsStep: StepKind = {
   ...removeStoresStep,
   waitFor: tr('The stores are Tombstone and their Pods are gone. The operator removes one at a time.'),
-  undo: tr('Wait until the scale-in has ended, then raise replicas again.'),
+  undo: tr('Wait until the scale-in has ended, then raise the number of Pods again.'),
 };
 
 const removeGroupStoresStep: StepKind = {
@@ -102,7 +102,7 @@ const newStoresProven = tr(
   'The new stores serve well. An empty store becomes Tombstone within seconds, and cannot be taken back then.',
 );
 
-const noOtherWave = tr('No other wave is running: a Region can have copies in both.');
+const noOtherWave = tr('No other wave is running: a Region can have replicas in both.');
 
 /** Adds the steps that remove instances of one role from the cluster. */
 export function addScaleInSteps(runbook: Runbook, instances: readonly Instance[]): void {

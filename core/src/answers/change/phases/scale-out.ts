@@ -26,7 +26,7 @@ export const addServersStep: StepKind = {
 const addStoresStep: StepKind = {
   ...addServersStep,
   waitFor: tr('The state of {names} is Up, and the number of Regions there has stopped rising.'),
-  undo: tr('Scale them in again. PD then moves their copies back.'),
+  undo: tr('Scale them in again. PD then moves their replicas back.'),
 };
 
 /** The addition of TiDB or TiProxy, to which applications connect. */

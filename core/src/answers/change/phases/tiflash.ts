@@ -19,7 +19,7 @@ const lowerReplicasStep: StepKind = {
   waitFor: tr(
     'No table in information_schema.tiflash_replica has more than {most}. Lower any other that the query lists.',
   ),
-  ifSkipped: tr('A TiFlash store that leaves stays Offline for ever: its copies have nowhere to go.'),
+  ifSkipped: tr('A TiFlash store that leaves stays Offline for ever: its replicas have nowhere to go.'),
   undo: tr('Set the old numbers again. The tables are then replicated anew.'),
   effect: tr('Queries on a table without replicas run on TiKV, or fail if they are bound to TiFlash.'),
   minutes: 2,
@@ -29,22 +29,22 @@ const raiseReplicasStep: StepKind = {
   title: tr('Give the tables their TiFlash replicas'),
   before: [tr('All TiFlash nodes are Up.')],
   waitFor: tr('information_schema.tiflash_replica shows AVAILABLE 1 and PROGRESS 1 for each table.'),
-  ifSkipped: tr('TiFlash gets none of these copies, and queries cannot use them.'),
+  ifSkipped: tr('TiFlash gets none of these replicas, and queries cannot use them.'),
   undo: tr('Set the old numbers again.'),
   minutes: 2,
 };
 
 const tooFew: RefusalKind = {
   reason: tr(
-    'The plan wants {replicas} TiFlash replicas of {subject}, and only {nodes} TiFlash nodes would hold data.',
+    'The plan file asks for {replicas} TiFlash replicas of {subject}, and only {nodes} TiFlash nodes would hold data.',
   ),
   instead: tr(
-    'Keep {replicas} nodes, or write tiflash: {nodes} in the plan. ALTER TABLE … SET TIFLASH REPLICA {nodes} is then the first step.',
+    'Keep {replicas} nodes, or write tiflash: {nodes} in the plan file. ALTER TABLE … SET TIFLASH REPLICA {nodes} is then the first step.',
   ),
 };
 
 const noTables = tr(
-  'No plan names the tables in TiFlash (workload.tables), so the time to move their data is not counted.',
+  'No plan file names the tables in TiFlash (workload.tables), so the time to move their data is not counted.',
 );
 
 const replicasQuery =

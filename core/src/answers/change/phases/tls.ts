@@ -45,7 +45,7 @@ const refusals = {
   },
   dead: {
     reason: tr('{subject} is down. TiUP must reach every machine to switch TLS.'),
-    instead: tr('Bring it back first, or replace it. Then take new dumps.'),
+    instead: tr('Bring it back first, or replace it. Then save the pd-ctl output again.'),
   },
 } satisfies Record<string, RefusalKind>;
 

@@ -16,10 +16,10 @@ const messages = {
     'TiFlash serves no query until its replicas are built anew in {to}. Meanwhile TiKV takes those queries, and sends all data of the tables again. Give the replicas back also to tables that no step names.',
   ),
   onlyComputeNodes: tr(
-    'These files have only Compute Nodes. They find data in the new place only once the Write Nodes have moved there.',
+    'These files have only Compute Nodes. They find data in the new location only once the Write Nodes have moved there.',
   ),
   leftOver: tr(
-    'No step deletes the objects in {from}. Delete them once the new replicas are available, unless {to} is another address of the same place.',
+    'No step deletes the objects in {from}. Delete them once the new replicas are available, unless {to} is another address of the same location.',
   ),
 };
 

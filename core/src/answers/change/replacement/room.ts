@@ -14,7 +14,7 @@ import type { Runbook } from '../runbook';
 
 const messages = {
   total: tr(
-    'The copies take {bytes}, but the {count} TiKV after the change hold only {room}: {limit} of {capacity} (low-space-ratio).',
+    'The replicas take {bytes}, but the {count} TiKV after the change hold only {room}: {limit} of {capacity} (low-space-ratio).',
   ),
   store: tr('{store} would fill to {fill} of {capacity}, and low-space-ratio allows {limit}.'),
 };

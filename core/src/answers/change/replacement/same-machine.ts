@@ -27,7 +27,7 @@ const refusals = {
 } satisfies Record<string, RefusalKind>;
 
 const unknownMemory = tr(
-  'The old and the new TiKV run together on {machines}, and no file gives the memory. By default, each takes up to 75 % of it. Set hardware.tikv.memory in the plan.',
+  'The old and the new TiKV run together on {machines}, and no file gives the memory. By default, each takes up to 75 % of it. Set hardware.tikv.memory in the plan file.',
 );
 
 const sharedSettings = 'server_configs > tikv';

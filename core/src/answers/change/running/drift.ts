@@ -11,25 +11,25 @@ import type { Phase, RefusalKind } from '../runbook';
 
 const risks = {
   unlisted: tr(
-    'Only the dumps have {names}. This plan keeps them, and a restart or an upgrade may skip them. To remove them, add them to the old file.',
+    'Only the pd-ctl output has {names}. This change plan keeps them, and a restart or an upgrade may skip them. To remove them, add them to the old file.',
   ),
   tombstone: tr(
-    'Both files have {names}, but PD shows Tombstone. This plan does not count on them. To deploy them again, prune them and take them out of the old file.',
+    'Both files have {names}, but PD shows Tombstone. This change plan does not count on them. To deploy them again, prune them and take them out of the old file.',
   ),
   offline: tr(
-    'The new file keeps {names}, but PD shows Offline and moves their data away. This plan does not stop that.',
+    'The new file keeps {names}, but PD shows Offline and moves their data away. This change plan does not stop that.',
   ),
   marked: tr(
-    'The new file keeps {names}, but the old one has `offline: true` there, so they are assumed to be leaving. This plan does not stop that. If their scale-in was cancelled, give a dump of `pd-ctl store` with --state.',
+    'The new file keeps {names}, but the old one has `offline: true` there, so they are assumed to be leaving. This change plan does not stop that. If their scale-in was cancelled, give the output of `pd-ctl store` with --state.',
   ),
 };
 
 const unlistedPods: RefusalKind = {
   reason: tr(
-    'The dumps have {subject}, and the old manifest does not. A new number of replicas could remove Pods that this change does not name.',
+    'The pd-ctl output has {subject}, and the old manifest does not. Changing the replicas field could remove Pods that this change does not name.',
   ),
   instead: tr(
-    'Take the old manifest from `kubectl get -o yaml`. If a failover has added the Pods, end it first. Then take new dumps.',
+    'Take the old manifest from `kubectl get -o yaml`. If a failover has added the Pods, end it first. Then save the pd-ctl output again.',
   ),
 };
 

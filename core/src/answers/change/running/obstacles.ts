@@ -19,32 +19,36 @@ const refusals = {
     reason: tr(
       '{subject} is down. A restart, a scale-in or fewer replicas could now cost Regions their quorum.',
     ),
-    instead: tr('Bring it back first, or scale it in as a change of its own. Then take new dumps.'),
+    instead: tr(
+      'Bring it back first, or scale it in as a change of its own. Then save the pd-ctl output again.',
+    ),
   },
   deadPd: {
     reason: tr(
       'The PD member {subject} is down. A restart or a change of members could now cost PD its majority.',
     ),
-    instead: tr('Bring it back first, or replace it as a change of its own. Then take new dumps.'),
+    instead: tr(
+      'Bring it back first, or replace it as a change of its own. Then save the pd-ctl output again.',
+    ),
   },
   maybeDead: {
     reason: tr(
-      'No dump shows whether {subject} is up, and another node of its machine is down. The safe order depends on that.',
+      'No pd-ctl output shows whether {subject} is up, and another node of its machine is down. The safe order depends on that.',
     ),
-    instead: tr('Save the output of `pd-ctl {dump}` as {dump}.json beside the other dumps.'),
+    instead: tr('Save the output of `pd-ctl {dump}` as {dump}.json beside the other pd-ctl output.'),
   },
   offline: {
     reason: tr(
       '{subject} is still Offline. Two stores of one Region would leave together, and volumes do not grow meanwhile.',
     ),
-    instead: tr('Wait until it is Tombstone, then take new dumps.'),
+    instead: tr('Wait until it is Tombstone, then save the pd-ctl output again.'),
   },
   marked: {
     reason: tr(
       '{subject} has `offline: true`, so it is assumed to be leaving. Two stores of one Region would leave together.',
     ),
     instead: tr(
-      'Give a dump of `pd-ctl store` with --state. If the store is leaving, take it out of the new file.',
+      'Give the output of `pd-ctl store` with --state. If the store is leaving, take it out of the new file.',
     ),
   },
   alreadyMember: {
@@ -53,7 +57,7 @@ const refusals = {
   },
   newerThanFile: {
     reason: tr(
-      '{subject} runs {found}, and the old file says {stated}. Nodes could restart in a version that this plan has not checked.',
+      '{subject} runs {found}, and the old file says {stated}. Nodes could restart in a version that this change plan has not checked.',
     ),
     instead: tr(
       'If an upgrade to {found} broke off, finish it first, as a change of its own. If the file is old, correct its version.',

@@ -8,22 +8,24 @@ import { checkDriftedNodes } from './drift';
 import { reportedStoreVersions, statedVersion } from './store-versions';
 
 const downgrade: RefusalKind = {
-  reason: tr('The dump shows {found} on {subject}. For them {to} is a downgrade, and TiDB supports none.'),
+  reason: tr(
+    'The pd-ctl output shows {found} on {subject}. For them {to} is a downgrade, and TiDB supports none.',
+  ),
   instead: tr(
     'Write {found} or a later version into the new file. That also finishes an upgrade that broke off.',
   ),
 };
 
 const otherVersion = tr(
-  'The dump shows {found} on {names}, and the files say {stated}. This plan does not change that.',
+  'The pd-ctl output shows {found} on {names}, and the files say {stated}. This change plan does not change that.',
 );
 
 const risks = {
   presumedDead: tr(
-    'No dump shows the state of {names}. This plan counts them as down, like the other nodes of their machine.',
+    'No pd-ctl output shows the state of {names}. This change plan counts them as down, like the other nodes of their machine.',
   ),
   maybeDead: tr(
-    'No dump shows the state of {names}, and other nodes of their machine are down. If the machine is dead, replace these too: TiUP must reach every machine.',
+    'No pd-ctl output shows the state of {names}, and other nodes of their machine are down. If the machine is dead, replace these too: TiUP must reach every machine.',
   ),
 };
 

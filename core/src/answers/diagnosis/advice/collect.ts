@@ -20,7 +20,7 @@ export interface DumpCommand {
 
 const descriptions = {
   store: tr('Stores: which ones are up, how full they are, their labels and weights.'),
-  config: tr("PD's settings in force."),
+  config: tr('PD’s settings in effect.'),
   members: tr('PD members: their names and addresses.'),
   health: tr('Which PD members are alive.'),
   paused: tr('Schedulers that are paused.'),

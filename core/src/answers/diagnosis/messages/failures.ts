@@ -18,7 +18,7 @@ export const checkerFailureMessages: Readonly<Record<FailureCode, Template>> = {
   'mismatched-peers': tr('the peers do not fit together'),
   'no-leader': tr('the Region has no leader'),
   'no-peer': tr('there is no peer on that store'),
-  'no-plan': tr('no order of steps leads there'),
+  'no-plan': tr('no sequence of steps leads to that placement'),
   'no-rule': tr('no rule applies to the Region'),
   'no-step': tr('nothing would change'),
   'no-valid-leader': tr('none of the resulting peers may lead'),

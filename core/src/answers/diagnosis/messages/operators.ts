@@ -15,8 +15,8 @@ const stepTemplates = {
   ChangePeerV2Enter: tr('enter joint consensus: {promote} become voters, {demote} learners'),
   ChangePeerV2Leave: tr('leave joint consensus'),
   BecomeWitness: tr('make the peer on {to} a witness'),
-  BecomeNonWitness: tr('make the witness on {to} a full copy'),
-  BatchSwitchWitness: tr('switch witnesses: {promote} become witnesses, {demote} full copies'),
+  BecomeNonWitness: tr('make the witness on {to} a full replica'),
+  BatchSwitchWitness: tr('switch witnesses: {promote} become witnesses, {demote} full replicas'),
   MergeRegion: tr('merge Region {from} into Region {to}'),
   SplitRegion: tr('split at {count} keys'),
 } as const;

@@ -83,7 +83,7 @@ export function reasonMessage(blocked: BlockedNeed, explainer: Explainer): Messa
 /** The messages for the reasons that need no figures. */
 export const plainReasons = {
   'every-store-has-one': tr(
-    'Every store already has a peer of the Region. Another copy needs another store.',
+    'Every store already has a peer of the Region. Another replica needs another store.',
   ),
   'no-leader': tr(
     'PD cannot repair a Region without a quorum. Bring its stores back, or use unsafe recovery if they are gone for good.',

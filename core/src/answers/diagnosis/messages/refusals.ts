@@ -33,9 +33,9 @@ const templates: Readonly<Record<RefusalCode, Template>> = {
   'special-use': tr('it is kept for a special use (label specialUse={specialUse})'),
   'label-constraint': tr('its labels ({labels}) do not fit the rule ({constraints})'),
   engine: tr('it runs another engine ({engine})'),
-  isolation: tr('{place} has a copy already, and isolation-level {isolationLevel} forbids a second'),
-  'location-worse': tr('the copies would be closer together'),
-  'location-not-better': tr('the copies would not be further apart'),
+  isolation: tr('{place} has a replica already, and isolation-level {isolationLevel} forbids a second'),
+  'location-worse': tr('the replicas would be closer together'),
+  'location-not-better': tr('the replicas would not be further apart'),
   'rule-fit': tr('the rules would fit less well: isolation {replacedScore} instead of {isolationScore}'),
   'no-leader-peer': tr('it has no peer that could lead'),
   'region-pending': tr('a peer of the Region is pending'),
@@ -53,7 +53,7 @@ const specialTemplates = {
   exclusive: tr('its label {exclusive} is exclusive, and the rule does not name it'),
   gathering: tr('{pausedBy} gathers leaders there, and no other scheduler sends one'),
   nobodyToBeApartFrom: tr(
-    'no copy counts for the rule yet: under an isolation-level PD then refuses every store',
+    'the rule has no replica yet, and with an isolation-level PD then refuses every store',
   ),
 };
 

@@ -20,13 +20,13 @@ const messages = {
   back: tr('TiFlash queries succeed again after {time}.'),
   backlog: tr('A Write Node gathers {bytes} before S3 returns.'),
   overflows: tr('A Write Node’s disk is full before S3 returns.'),
-  behind: tr('The Write Nodes may never catch up: the plan’s writes take all their cores.'),
+  behind: tr('The Write Nodes may never catch up: the workload’s writes take all their cores.'),
   warm: tr(
     'Compute Nodes fetch {bytes} from S3 into cold caches. Queries are slower until that is done, after {time}.',
   ),
   cold: tr('Compute Nodes must fetch {bytes} into cold caches once S3 returns.'),
   noHotData: tr(
-    'Queries are slower until cold caches have filled from S3. To see how long, give the plan `workload.hotData` and the tables with TiFlash replicas.',
+    'Queries are slower until cold caches have filled from S3. To see how long, add `workload.hotData` and the tables with TiFlash replicas to the plan file.',
   ),
 };
 
@@ -35,11 +35,11 @@ const assumptionTemplates = {
     'All TiFlash queries count as failing without S3, although some may find all their files cached.',
   ),
   writes: tr(
-    'The Write Nodes share the plan’s writes of today evenly. Other writes of a scenario are left out.',
+    'The Write Nodes share the current writes of the plan file evenly. Other writes of a scenario are left out.',
   ),
   cores: tr('A Write Node is assumed to have {low} to {high} cores to catch up with.'),
   moves: tr(
-    'TiFlash’s copies are moved as if S3 were there. A real Write Node stops when it cannot upload one.',
+    'TiFlash’s replicas are moved as if S3 were there. A real Write Node stops when it cannot upload one.',
   ),
   hot: tr('The hot data is assumed to be spread evenly over all tables and Regions, and to be read at once.'),
 };

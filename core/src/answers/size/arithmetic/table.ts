@@ -27,8 +27,8 @@ const messages = {
   within: tr('{use}, and the limit is {limit}'),
   noneLeft: tr('no node is left'),
   busiest: tr('{name}, all up: {sum}.'),
-  busiestAfter: tr('{name}, less one {lost}: {sum}.'),
-  split: tr('A node’s share of the writes is that of the copies. Reads go to the leaders.'),
+  busiestAfter: tr('{name}, after one {lost} is lost: {sum}.'),
+  split: tr('Each node takes writes in proportion to its replicas. Reads go to the leaders.'),
   jump: tr(
     '{count} TiKV keep no room for a repair, because PD has nowhere to rebuild. More stores need that room.',
   ),

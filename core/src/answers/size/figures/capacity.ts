@@ -23,7 +23,7 @@ const titles = {
   present: tr('Nodes in the topology'),
 };
 
-const usableSource = tr('PD: one copy of a Region for each failure domain; unequal disks fill unequally');
+const usableSource = tr('PD: one replica of a Region for each failure domain; unequal disks fill unequally');
 
 /** Returns the figure for the data that fits, with `suffix` appended to its name. Undefined if disks are unknown. */
 export function usableFigure(context: FigureContext, sheet: Sheet, suffix: string): Figure | undefined {

@@ -15,8 +15,8 @@ import { bytesIn, type DiskPart, lazyBytes } from '../../../model/sizing/disk/pa
 import { computedDerivation, type FigureContext, figure, statedDerivation } from './figure';
 
 const totalTitles = {
-  disk: tr('Space needed on the disk at the horizon'),
-  s3: tr('Space needed in S3 at the horizon'),
+  disk: tr('Disk space needed at the end of the planning period'),
+  s3: tr('Space needed in S3 at the end of the planning period'),
 };
 
 /**

@@ -29,7 +29,7 @@ const terms = {
   mysql: tr(
     '{total} ÷ {count} (replicas) ÷ {factor} (bytes on disk for a byte in MySQL) = {bytes} in MySQL.',
   ),
-  copies: tr('{left} ÷ {count} (copies) ÷ {factor} (bytes on disk for a byte of data) = {total}.'),
+  copies: tr('{left} ÷ {count} (replicas) ÷ {factor} (bytes on disk for a byte of data) = {total}.'),
   perCore: tr('{left} × {qps} QPS a core = {total} QPS.'),
 };
 

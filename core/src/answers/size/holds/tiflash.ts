@@ -25,7 +25,9 @@ const messages = {
   replicas: tr('The number of TiFlash replicas is assumed to be {count} for each table.'),
   bucket: tr('S3: {bytes} for each TB of tables'),
   bucketShort: tr('S3: {bytes} a TB'),
-  bucketSum: tr('1 TB × {count} (copies) × {factor} (bytes in S3 for a byte of data, estimated) = {bytes}.'),
+  bucketSum: tr(
+    '1 TB × {count} (replicas) × {factor} (bytes in S3 for a byte of data, estimated) = {bytes}.',
+  ),
   caches: tr('Caches: {bytes}'),
   noCache: tr('No cache'),
   cacheSum: tr(

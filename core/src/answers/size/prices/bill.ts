@@ -21,9 +21,9 @@ export { followsHardware };
 
 const messages = {
   list: tr('AWS list prices for {region}, on demand, as of {date}.'),
-  overridden: tr('Where the plan states a price, that one is used.'),
+  overridden: tr('Where the plan file states a price, that one is used.'),
   unknownDisks: tr('Disks of unknown size are not included.'),
-  plan: tr('The prices are those of the plan.'),
+  plan: tr('The prices come from the plan file.'),
 };
 
 /** For each service, the name of the sizing formula that gives its cost. */

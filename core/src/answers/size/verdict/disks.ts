@@ -20,7 +20,7 @@ const messages = {
   huge: tr('Each store needs a disk of at least {size}, more than the advised 4 TB'),
   each: tr('Each {name} needs a disk of at least {size}'),
   one: tr('{scope} needs a disk of at least {size}'),
-  ask: tr('The size of some disks is unknown. Give it in the plan as {keys}.'),
+  ask: tr('The size of some disks is unknown. Give it in the plan file as {keys}.'),
   smallFirst: tr(
     'TiFlash {id} can use only {usable} of its {all}: its first disk, {path}, has {size}. Put a disk with 10 % of the total first before you add nodes.',
   ),

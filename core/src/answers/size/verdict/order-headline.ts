@@ -22,7 +22,7 @@ const messages = {
   named: tr('{more} {name}'),
   total: tr('{more} {name} ({total} in all)'),
   redundancy: tr('redundancy'),
-  formula: tr('the plan’s formula'),
+  formula: tr('the plan file’s formula'),
 };
 
 /** The nodes of one component to add in one month. */

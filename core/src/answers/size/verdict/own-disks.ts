@@ -14,7 +14,7 @@ const question = {
   short: tr('Does each TiKV have its own disk?'),
 };
 
-const note = tr('No TiKV has to be ordered if each has a disk of its own. Then list them under `disks`.');
+const note = tr('No TiKV has to be bought if each has a disk of its own. Then list the disks under `disks`.');
 
 /** Returns the question as a headline and as a note, or undefined if its answer changes no order. */
 export function ownDisksQuestion(

@@ -25,14 +25,14 @@ const messages = {
   disks: tr('{count} disks'),
   down: tr('the nodes that are down'),
   sentence: tr('{text}.'),
-  noRepair: tr('The outage of a year needs `failures.repair`, the time that a failure lasts.'),
-  noLevel: tr('The year leaves out `failures.{key}`, because the files show no such locations.'),
+  noRepair: tr('The estimate of yearly downtime needs `failures.repair`, the time that a failure lasts.'),
+  noLevel: tr('The yearly downtime leaves out `failures.{key}`, because the files show no such locations.'),
   staysDown: tr('The nodes that are down now count as down for the whole year.'),
   unlocated: tr(
-    'The outage of a year may be shorter: a node of unknown location counts as lost with every location.',
+    'The yearly downtime may be shorter: a node of unknown location counts as lost with every location.',
   ),
-  assumedData: tr('The outage of a year depends on the time to rebuild lost copies, {assuming}.'),
-  tooMany: tr('The outage of a year may be shorter: so many failures overlap that not all were judged.'),
+  assumedData: tr('The yearly downtime depends on the time to rebuild lost replicas, {assuming}.'),
+  tooMany: tr('The yearly downtime may be shorter: so many failures overlap that not all were evaluated.'),
 };
 
 const causeTexts = {

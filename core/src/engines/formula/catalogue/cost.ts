@@ -56,7 +56,7 @@ max(new_data * growth_factor - write_rate * load_factor * mean_load, 0 B/s)',
     expression: 'billed_traffic * traffic_price',
     title: tr('Price of the traffic between zones'),
     explanation: tr(
-      'Copies written to other zones, and queries whose leader is in another zone than their TiDB.',
+      'Writes to replicas in other zones, and queries whose leader is in another zone than their TiDB.',
     ),
     source: derivedSource,
   },

@@ -37,9 +37,9 @@ const textbookSource = 'TiDB capacity-planning text: raw × replicas × 1.5 × 1
 
 /** The titles of the figures that the profiles compute in different ways. */
 const titles = {
-  copies: tr('All copies on the disks of TiKV'),
-  liveData: tr('Live data in all copies'),
-  oldVersions: tr('Old versions in all copies'),
+  copies: tr('All replicas on the disks of TiKV'),
+  liveData: tr('Live data in all replicas'),
+  oldVersions: tr('Old versions in all replicas'),
   tiflash: tr('Live data in all TiFlash replicas'),
 } as const;
 
@@ -75,7 +75,7 @@ export const textbookDiskFormulas: readonly Formula[] = [
     unit: 'B',
     expression: 'storage_provisioned',
     title: titles.copies,
-    explanation: tr('The text counts no Raft log.'),
+    explanation: tr('The textbook profile does not count the Raft log.'),
     source: textbookSource,
   },
   {
@@ -83,7 +83,7 @@ export const textbookDiskFormulas: readonly Formula[] = [
     unit: 'B',
     expression: 'stored_copies / (textbook_space_factor * textbook_reserve_factor)',
     title: titles.liveData,
-    explanation: tr('The copies without the factors of the text.'),
+    explanation: tr('The TiKV replicas without the factors of the textbook profile.'),
     source: textbookSource,
   },
   {
@@ -91,7 +91,7 @@ export const textbookDiskFormulas: readonly Formula[] = [
     unit: 'B',
     expression: 'tiflash_storage / (textbook_space_factor * textbook_reserve_factor)',
     title: titles.tiflash,
-    explanation: tr('The replicas without the factors of the text.'),
+    explanation: tr('The replicas without the factors of the textbook profile.'),
     source: textbookSource,
   },
 ];
@@ -103,15 +103,17 @@ export const physicalDiskFormulas: readonly Formula[] = [
     unit: 'B',
     expression: 'max(storage_provisioned - raft_log * stores, 0 B)',
     title: titles.copies,
-    explanation: tr('What moves with the Regions. Each store has its Raft log besides.'),
+    explanation: tr('The data that moves with the Regions. Each store also has its own Raft log.'),
     source: derivedSource,
   },
   {
     name: 'growing_copies',
     unit: 'B',
     expression: 'stored_copies * data / (data + mvcc_garbage)',
-    title: tr('The part of the copies that grows with the data'),
-    explanation: tr('Old versions follow the writes. TiKV’s reserved file follows the size of the disk.'),
+    title: tr('The part of the replicas that grows with the data'),
+    explanation: tr(
+      'Old versions depend on the write rate. TiKV’s placeholder file depends on the size of the disk.',
+    ),
     source: derivedSource,
   },
   {
@@ -120,7 +122,7 @@ export const physicalDiskFormulas: readonly Formula[] = [
     expression: 'stored_copies * data / (data + mvcc_garbage) / max(space_amplification, 1)',
     title: titles.liveData,
     explanation: tr(
-      'The compressed copies, without old versions and without what compaction has not dropped.',
+      'The compressed replicas, without old versions and without what compaction has not dropped.',
     ),
     source: derivedSource,
   },
@@ -216,7 +218,7 @@ export const physicalDiskFormulas: readonly Formula[] = [
     expression: 'changefeed_traffic * changefeed_stop / changefeed_nodes',
     title: tr('Changes that a TiCDC node sorts on disk'),
     explanation: tr(
-      'All changes wait there while the sink is away. The documentation advises 500 GB or more.',
+      'All changes wait there while the sink is unavailable. The documentation advises 500 GB or more.',
     ),
     source: `TiDB documentation: ticdc-server-config; ${requirementsSource}`,
   },

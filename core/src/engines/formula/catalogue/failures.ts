@@ -11,7 +11,9 @@ export const failureFormulas: readonly Formula[] = [
     unit: '/year',
     expression: 'failures_of_all',
     title: tr('Expected failures'),
-    explanation: tr('The total for all machines, disks and failure domains, from the plan’s rate for each.'),
+    explanation: tr(
+      'The total for all machines, disks and failure domains, from their failure rates in the plan file.',
+    ),
     source: derivedSource,
   },
   {

@@ -9,7 +9,7 @@ export const hotDataInputs: readonly Input[] = [
   {
     name: 'hot_data',
     unit: 'B',
-    title: tr('Hot data, one copy before compression'),
+    title: tr('Hot data, one replica before compression'),
   },
   {
     name: 'hot_data_share',
@@ -19,7 +19,7 @@ export const hotDataInputs: readonly Input[] = [
   {
     name: 'read_copies',
     unit: 'factor',
-    title: tr('Copies of a Region that are read'),
+    title: tr('Replicas of a Region that are read'),
   },
   {
     name: 'read_stores',

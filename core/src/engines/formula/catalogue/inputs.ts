@@ -12,7 +12,7 @@ const inputList: readonly Input[] = [
   {
     name: 'data',
     unit: 'B',
-    title: tr('Data, one copy before compression'),
+    title: tr('Data, one replica before compression'),
   },
   { name: 'replicas', unit: 'count', title: tr('Replicas') },
   { name: 'stores', unit: 'count', title: tr('TiKV stores') },
@@ -20,7 +20,7 @@ const inputList: readonly Input[] = [
   {
     name: 'cpu_skew',
     unit: 'factor',
-    title: tr('The busiest CPU against the mean'),
+    title: tr('CPU use of the busiest node, relative to the mean'),
   },
   {
     name: 'zones',
@@ -36,7 +36,7 @@ const inputList: readonly Input[] = [
   {
     name: 'low_space_ratio',
     unit: 'share',
-    title: tr('Fill at which PD places nothing more'),
+    title: tr('Disk usage at which PD stops placing replicas'),
   },
   { name: 'reserve_share', unit: 'share', title: tr('Free space at which TiKV refuses writes') },
   { name: 'region_size', unit: 'B', title: tr('Region size') },
@@ -96,7 +96,7 @@ const inputList: readonly Input[] = [
   {
     name: 'tikv_for_disk',
     unit: 'count',
-    title: tr('TiKV stores that hold all copies with one failure'),
+    title: tr('TiKV stores that hold all replicas with one failure'),
   },
   {
     name: 'tikv_for_load',
@@ -106,7 +106,7 @@ const inputList: readonly Input[] = [
   {
     name: 'tiflash_for_disk',
     unit: 'count',
-    title: tr('TiFlash nodes that hold all copies with one failure'),
+    title: tr('TiFlash nodes that hold all replicas with one failure'),
   },
   {
     name: 'tiflash_for_load',
@@ -119,7 +119,7 @@ const inputList: readonly Input[] = [
   { name: 'object_bytes', unit: 'B', title: tr('Data in S3') },
   { name: 's3_price', unit: 'USD/GB/month', title: tr('Price of S3') },
   // "Crossing" traffic goes from one zone to another.
-  { name: 'crossing_share', unit: 'share', title: tr('Share of copies and leaders in another zone') },
+  { name: 'crossing_share', unit: 'share', title: tr('Share of replicas and leaders in another zone') },
   {
     name: 'crossing_reads',
     unit: 'share',
@@ -133,7 +133,7 @@ const inputList: readonly Input[] = [
   {
     name: 'failures_of_all',
     unit: '/year',
-    title: tr('Failures of all machines and places'),
+    title: tr('Failures of all machines and failure domains'),
   },
   { name: 'repair_time', unit: 'h', title: tr('Time of a repair') },
   { name: 'machine_price', unit: 'USD/h', title: tr('Price of the machines') },

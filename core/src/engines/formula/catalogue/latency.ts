@@ -21,7 +21,7 @@ export const latencyFormulas: readonly Formula[] = [
     'latency_error',
     calibration.latencyError,
     tr('Error of the latency model'),
-    tr('Of the 95th percentile, on machines that the fit has not seen.'),
+    tr('Measured for the 95th percentile, on machines that were not used to fit the model.'),
   ),
   {
     name: 'tail_factor',
@@ -29,7 +29,7 @@ export const latencyFormulas: readonly Formula[] = [
     // `coefficients.tail` is the share by which the 95th percentile exceeds the mean. The exponent extends that to
     // the 99th: 2.326 and 1.645 are the 99th and 95th percentiles of the standard normal distribution.
     expression: `${((1 + coefficients.tail) ** (2.326 / 1.645)).toFixed(2)} * release_factor * latency_error`,
-    title: tr('From the mean to the 99th percentile'),
+    title: tr('Ratio of the 99th percentile to the mean'),
     explanation: tr('The reports give the 95th percentile. A log-normal tail is assumed beyond it.'),
     source: fittedSource,
   },
@@ -47,8 +47,8 @@ export const latencyFormulas: readonly Formula[] = [
     // Batches grow with the load, so `coefficients.batching` keeps the queue finite as CPU use nears 100 %. From 100 %
     // on, the expression divides by zero on purpose, so that the latency has no value.
     expression: `busiest_cpu_use / (busiest_cpu_use < 1 ? 1 + ${coefficients.batching} - busiest_cpu_use : 0)`,
-    title: tr('Queue before the CPUs'),
-    explanation: tr('It holds up to full use. Beyond that, queues grow without end.'),
+    title: tr('Length of the CPU queue'),
+    explanation: tr('This applies below 100 % CPU use. Beyond that, queues grow without limit.'),
     source: fittedSource,
   },
   {
@@ -56,7 +56,7 @@ export const latencyFormulas: readonly Formula[] = [
     unit: 'ms',
     expression: 'replicas > 1 ? commit_trip : 0 ms',
     title: tr('Round trip from a leader to its majority'),
-    explanation: tr('Some leaders have no majority in their own place.'),
+    explanation: tr('Some leaders have no majority in their own location.'),
     source: assumedSource,
   },
   {
@@ -64,7 +64,7 @@ export const latencyFormulas: readonly Formula[] = [
     unit: 'count',
     expression: 'major_version < 5 ? 2 : 1',
     title: tr('Phases of a commit that the client waits for'),
-    explanation: tr('With async commit, the second phase follows the answer.'),
+    explanation: tr('With async commit, the second phase runs after the reply to the client.'),
     source: latencyBreakdownSource,
   },
   {
@@ -95,7 +95,9 @@ export const latencyFormulas: readonly Formula[] = [
     unit: 'ms',
     expression: 'write_share > 0.01 ? max(read_latency, write_latency) : read_latency',
     title: tr('Latency of 99 % of the queries'),
-    explanation: tr('That of the slowest class with more than 1 % of the queries.'),
+    explanation: tr(
+      'The latency of the slowest kind of statement that makes up more than 1 % of the queries.',
+    ),
     source: derivedSource,
   },
 ];

@@ -19,9 +19,7 @@ export const nodeCountFormulas: readonly Formula[] = [
     unit: 'count',
     expression: 'tidb_for_load',
     title: tr('TiDB servers needed'),
-    explanation: tr(
-      'So many that the load is carried with one server, or one failure domain, lost; at least two.',
-    ),
+    explanation: tr('Enough to carry the load with one server, or one failure domain, lost; at least two.'),
     source: 'TiDB documentation: hardware-and-software-requirements (at least 2)',
   },
   {
@@ -30,7 +28,7 @@ export const nodeCountFormulas: readonly Formula[] = [
     expression: 'tikv_for_disk',
     title: tr('TiKV stores for the data'),
     explanation: tr(
-      'PD must find room for the copies of a lost store without filling a disk beyond the headroom.',
+      'PD must find room for the replicas of a lost store without filling a disk beyond the headroom.',
     ),
     source: 'PD: replication.isolation-level, schedule.low-space-ratio',
   },
@@ -55,7 +53,9 @@ export const nodeCountFormulas: readonly Formula[] = [
     unit: 'count',
     expression: '3',
     title: tr('PD members needed'),
-    explanation: tr('Three members in separate places keep their majority after the loss of one place.'),
+    explanation: tr(
+      'Three members in separate failure domains keep their majority after the loss of one domain.',
+    ),
     source: 'TiDB documentation: hardware-and-software-requirements (at least 3)',
   },
   {

@@ -20,7 +20,7 @@ export const regionFormulas: readonly Formula[] = [
     expression: { low: '50 %', mid: '100 %', high: '100 %' },
     title: tr('Fill of a Region'),
     explanation: tr(
-      'A Region that has just split is half full. The middle value counts full Regions, as the texts do.',
+      'A Region that has just split is half full. The middle value counts full Regions, as TiDB’s guides do.',
     ),
     source: 'TiKV: coprocessor.region-split-size',
   },

@@ -156,7 +156,7 @@ export const serverMemoryFormulas: readonly Formula[] = [
     unit: 's',
     expression: { low: '10 s', mid: '1 min', high: '5 min' },
     title: tr('Time that a change stays in TiCDC’s memory'),
-    explanation: tr('It is pulled, sorted, decoded and sent, and Go frees its copies late.'),
+    explanation: tr('It is pulled, sorted, decoded and sent, and Go frees that memory late.'),
     source: assumedSource,
   },
   {

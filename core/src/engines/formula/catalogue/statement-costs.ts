@@ -44,7 +44,9 @@ export const statementCostFormulas: readonly Formula[] = [
     unit: 'share',
     expression: { low: '0 %', mid: '0 %', high: '100 %' },
     title: tr('Share of the writes in autocommit'),
-    explanation: tr('Each of them is a transaction of its own. workload.autocommit of the plan replaces it.'),
+    explanation: tr(
+      'Each of them is a transaction of its own. workload.autocommit in the plan file replaces this estimate.',
+    ),
     source: assumedSource,
   },
   {
@@ -100,7 +102,7 @@ function errorFormulasOf(role: 'tidb' | 'tikv', displayName: string): Formula[] 
       calibration.cpuError,
       tr('Error of the model of {name}’s CPU', { name: displayName }),
       tr(
-        'On machines that the fit has not seen. The middle is cautious: nine of ten published clusters carry the load that it allows.',
+        'Measured on machines that were not used to fit the model. The middle value is cautious: nine of ten published clusters carry the load that it allows.',
       ),
     ),
     fittedError(
@@ -130,9 +132,9 @@ function costFormulasOf(role: 'tidb' | 'tikv', displayName: string): Formula[] {
       name: `${role}_query_factor`,
       unit: 'factor',
       expression: constantExpression(queryFactors.unknown[role]),
-      title: tr('{name}’s work for a query, against sysbench', { name: displayName }),
+      title: tr('{name}’s CPU cost of a query, relative to sysbench', { name: displayName }),
       explanation: tr(
-        'Applications take more than benchmarks, most of all without prepared statements. workload.costPerQuery of the plan narrows it.',
+        'Applications need more CPU than benchmarks, especially without prepared statements. workload.costPerQuery in the plan file narrows the range.',
       ),
       source: role === 'tidb' ? 'TiDB documentation: performance-tuning-practices' : assumedSource,
     },
@@ -142,7 +144,7 @@ function costFormulasOf(role: 'tidb' | 'tikv', displayName: string): Formula[] {
       expression: `(1 - scans_of_reads) * ${role}_point_cost + scans_of_reads * ${role}_range_cost * scan_factor`,
       title: costTitle(tr('a read')),
       explanation: tr(
-        'Reads of unknown kind count as ten point gets for every four scans of 100 rows. The plan’s statements replace this mix.',
+        'Reads of unknown kind count as ten point gets for every four scans of 100 rows. workload.statements in the plan file replaces this mix.',
       ),
       source: 'sysbench: oltp_read_only',
     },
@@ -163,7 +165,9 @@ function costFormulasOf(role: 'tidb' | 'tikv', displayName: string): Formula[] {
 read_share * ${role}_read_cost) * mix_factor * ${role}_query_factor + write_share * ${role}_write_cost) * \
 (1 + ${coefficients.idleCores} cores / ${role}_node_cores) * release_factor * ${role}_cpu_error`,
       title: costTitle(tr('a query')),
-      explanation: tr('The mix of the plan. Small nodes get less done with each core.'),
+      explanation: tr(
+        'Weighted by the workload’s mix of statements. Small nodes get less done with each core.',
+      ),
       source: derivedSource,
     },
     {
@@ -179,7 +183,7 @@ read_share * ${role}_read_cost) * mix_factor * ${role}_query_factor + write_shar
       unit: 'cores',
       expression: `${role}_cores_modelled`,
       title: tr('Cores that {name} needs', { name: displayName }),
-      explanation: tr('observed.{role}Cpu of the plan replaces the model.', { role }),
+      explanation: tr('observed.{role}Cpu in the plan file replaces the model.', { role }),
       source: derivedSource,
     },
   ];

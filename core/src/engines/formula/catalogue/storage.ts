@@ -12,12 +12,12 @@ export const engineInputs: readonly Input[] = [
   {
     name: 'steady_space',
     unit: 'factor',
-    title: tr('All files against the live data, at rest'),
+    title: tr('Size of all files relative to the live data, at steady state'),
   },
   {
     name: 'codec_loss',
     unit: 'share',
-    title: tr('Saving lost against Zstandard'),
+    title: tr('Compression savings lost, compared with Zstandard'),
   },
   {
     name: 'log_file_size',
@@ -51,7 +51,7 @@ export const sharedStorageFormulas: readonly Formula[] = [
     unit: 'B',
     expression: 'data * replicas',
     title: tr('Data in all replicas'),
-    explanation: tr('Every Region has as many copies as replication.max-replicas says.'),
+    explanation: tr('Every Region has as many replicas as replication.max-replicas says.'),
     source: 'PD: replication.max-replicas',
   },
   {
@@ -77,7 +77,9 @@ export const sharedStorageFormulas: readonly Formula[] = [
     unit: 'B',
     expression: 'disk_class',
     title: tr('Disk of a TiKV store'),
-    explanation: tr('No plan and no topology states the disk: the next class that fits.'),
+    explanation: tr(
+      'Neither the plan file nor the topology gives the disk size, so the smallest class that fits is assumed.',
+    ),
     source: derivedSource,
   },
 ];
@@ -88,15 +90,15 @@ export const textbookStorageFormulas: readonly Formula[] = [
     name: 'tuned_space',
     unit: 'factor',
     expression: '1',
-    title: tr('TiKV’s space against its defaults'),
-    explanation: tr('The text counts no settings.'),
+    title: tr('TiKV’s disk space relative to the default settings'),
+    explanation: tr('The textbook profile ignores the settings.'),
     source: derivedSource,
   },
   {
     name: 'textbook_space_factor',
     unit: 'factor',
     expression: '1.5',
-    title: tr('Space amplification, by the text'),
+    title: tr('Space amplification in the textbook profile'),
     explanation: tr(
       'Compaction and old versions of rows, as TiDB’s capacity-planning text counts them; compression is left out.',
     ),
@@ -106,7 +108,7 @@ export const textbookStorageFormulas: readonly Formula[] = [
     name: 'textbook_reserve_factor',
     unit: 'factor',
     expression: '1.2',
-    title: tr('Reserve, by the text'),
+    title: tr('Reserve in the textbook profile'),
     explanation: tr('A fifth more for what is not planned.'),
     source: 'TiDB capacity-planning text: raw × replicas × 1.5 × 1.2',
   },
@@ -114,8 +116,8 @@ export const textbookStorageFormulas: readonly Formula[] = [
     name: 'disk_per_byte',
     unit: 'factor',
     expression: 'textbook_space_factor * textbook_reserve_factor',
-    title: tr('Disk for each byte of a copy'),
-    explanation: tr('Both factors of the text.'),
+    title: tr('Disk for each byte of a replica'),
+    explanation: tr('The product of the two factors of the textbook profile.'),
     source: 'TiDB capacity-planning text',
   },
   {
@@ -153,7 +155,7 @@ export const physicalStorageFormulas: readonly Formula[] = [
     name: 'tuned_space',
     unit: 'factor',
     expression: tunedSpaceExpression,
-    title: tr('TiKV’s space against its defaults'),
+    title: tr('TiKV’s disk space relative to the default settings'),
     explanation: tr('TiKV’s compression, levels and Titan do not apply to TiFlash.'),
     source: derivedSource,
   },
@@ -205,14 +207,14 @@ export const physicalStorageFormulas: readonly Formula[] = [
     unit: 'B',
     expression: 'write_rate * (gc_life_time + gc_lag)',
     title: tr('Old versions kept'),
-    explanation: tr('What was overwritten and not yet collected, one copy.'),
+    explanation: tr('Data that was overwritten and not yet removed by GC, in one replica.'),
     source: 'TiDB documentation: garbage-collection',
   },
   {
     name: 'disk_per_byte',
     unit: 'factor',
     expression: 'compression_ratio * space_amplification',
-    title: tr('Disk for each byte of a copy'),
+    title: tr('Disk for each byte of a replica'),
     explanation: tr('Compressed, with what compaction leaves behind.'),
     source: derivedSource,
   },
@@ -231,7 +233,7 @@ export const physicalStorageFormulas: readonly Formula[] = [
       'max(min(peers_per_store * 0.75 * region_size, raft_engine_purge_threshold), 2 * log_file_size)',
     title: tr('Raft log of a store'),
     explanation: tr(
-      'Each peer keeps at most three quarters of a Region’s size, all together what Raft Engine allows. The open files of its two queues count as full.',
+      'Each peer keeps at most three quarters of a Region’s size, and Raft Engine limits the total. The open files of its two queues count as full.',
     ),
     source:
       'TiKV: raftstore.raft-log-gc-size-limit, raft-engine.purge-threshold; raft-engine: pipe.rs, total_size',
@@ -257,15 +259,17 @@ export const physicalStorageFormulas: readonly Formula[] = [
     unit: 'B',
     expression: '1 GiB',
     title: tr('Placeholder file, at least'),
-    explanation: tr('A fifth of the 5 GiB that storage.reserve-space is at least.'),
+    explanation: tr('A fifth of 5 GiB, the minimum of storage.reserve-space.'),
     source: 'TiKV: storage.reserve-space',
   },
   {
     name: 'fill_limit',
     unit: 'share',
     expression: 'min(1 - headroom, low_space_ratio, 1 - reserve_share)',
-    title: tr('Fill to plan for'),
-    explanation: tr('The plan’s headroom, and never beyond the fill at which PD stops to place replicas.'),
+    title: tr('Disk usage to plan for'),
+    explanation: tr(
+      'It leaves the headroom free, and never exceeds the disk usage at which PD stops placing replicas.',
+    ),
     source: 'PD: schedule.low-space-ratio',
   },
   {
@@ -273,7 +277,7 @@ export const physicalStorageFormulas: readonly Formula[] = [
     unit: 'share',
     expression: 'fill_limit - placeholder_share',
     title: tr('Part of a disk that data may take'),
-    explanation: tr('Up to the fill limit, without the placeholder file.'),
+    explanation: tr('The limit of disk usage, minus the placeholder file.'),
     source: 'PD: schedule.low-space-ratio; TiKV: storage.reserve-space',
   },
   {
@@ -281,7 +285,7 @@ export const physicalStorageFormulas: readonly Formula[] = [
     unit: 'B',
     expression: 'max(storage_per_store / usable_share, (storage_per_store + placeholder_least) / fill_limit)',
     title: tr('Disk of a store, with headroom'),
-    explanation: tr('So large that data and the placeholder file stay below the fill limit.'),
+    explanation: tr('Large enough to keep the data and the placeholder file below the limit of disk usage.'),
     source: 'PD: schedule.low-space-ratio; TiKV: storage.reserve-space',
   },
 ];

@@ -16,7 +16,7 @@ export const tiflashInputs: readonly Input[] = [
   {
     name: 'tiflash_replicas',
     unit: 'factor',
-    title: tr('TiFlash replicas, the mean by data'),
+    title: tr('TiFlash replicas, weighted by data size'),
   },
 ];
 
@@ -50,7 +50,9 @@ export const tiflashFormulas: readonly Formula[] = [
     unit: 'factor',
     expression: { low: '0.28', mid: '1', high: '3.5' },
     title: tr('Error of the CPU time of analytic queries'),
-    explanation: tr('Benchmark results differ by this factor. It applies equally to all queries of a plan.'),
+    explanation: tr(
+      'Benchmark results differ by this factor. It applies equally to all queries of the workload.',
+    ),
     source: benchmarksSource,
   },
   {
@@ -92,7 +94,7 @@ export const tiflashFormulas: readonly Formula[] = [
     unit: 'B',
     expression: 'tiflash_storage / tiflash_replicas',
     title: tr('One TiFlash replica, on disks or in S3'),
-    explanation: tr('Of the tables to which the plan gives TiFlash replicas.'),
+    explanation: tr('Only the tables that have TiFlash replicas in the plan file count.'),
     source: derivedSource,
   },
   {

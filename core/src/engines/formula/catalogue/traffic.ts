@@ -46,7 +46,7 @@ export const trafficFormulas: readonly Formula[] = [
     unit: 'B',
     expression: 'indexed_row_bytes',
     title: tr('Bytes that a write statement adds'),
-    explanation: tr('Row and index entries. If the plan has observed.ingest, that is used instead.'),
+    explanation: tr('Row and index entries. If the plan file has observed.ingest, that is used instead.'),
     source: assumedSource,
   },
   {
@@ -54,7 +54,7 @@ export const trafficFormulas: readonly Formula[] = [
     unit: 'B/s',
     expression: 'max(qps * write_share * write_bytes, new_data)',
     title: tr('Bytes written per second'),
-    explanation: tr('One copy, before compression. It is at least the growth of the data.'),
+    explanation: tr('One replica, before compression. It is at least the growth of the data.'),
     source: derivedSource,
   },
   {
@@ -69,7 +69,7 @@ export const trafficFormulas: readonly Formula[] = [
     name: 'scan_bytes',
     unit: 'B',
     expression: { low: '1.8 kB', mid: '11.5 kB', high: '140 kB' },
-    title: tr('Answer of a range scan'),
+    title: tr('Result size of a range scan'),
     explanation: tr(
       'A scan returns less than it reads. The CPU model is fitted to four scans: three return one column of 100 rows (15 kB), and one returns a sum. The low and high values are for 10 and 1,000 rows.',
     ),
@@ -79,7 +79,7 @@ export const trafficFormulas: readonly Formula[] = [
     name: 'scan_rows',
     unit: 'factor',
     expression: 'min(max(scan_bytes / row_bytes, 1), 100)',
-    title: tr('The same in whole rows'),
+    title: tr('Result size of a range scan, in whole rows'),
     explanation: tr('At least one row, and at most the hundred that it reads.'),
     source: derivedSource,
   },
@@ -88,7 +88,9 @@ export const trafficFormulas: readonly Formula[] = [
     unit: 'factor',
     expression: { low: '1', mid: '1 + (scan_rows - 1) * scans_of_reads', high: 'scan_rows' },
     title: tr('Rows that a read of unknown kind returns'),
-    explanation: tr('Between a point get and a scan. The plan’s statements narrow it.'),
+    explanation: tr(
+      'Between a point get and a scan. workload.statements in the plan file narrows the range.',
+    ),
     source: assumedSource,
   },
   {
@@ -96,7 +98,7 @@ export const trafficFormulas: readonly Formula[] = [
     unit: 'B',
     expression: 'row_bytes * (point_share + write_share + scan_rows * range_share + rows_read * read_share)',
     title: tr('Bytes that a query moves'),
-    explanation: tr('A row, or the answer of a scan.'),
+    explanation: tr('A row, or the result of a scan.'),
     source: derivedSource,
   },
   {
@@ -105,7 +107,7 @@ export const trafficFormulas: readonly Formula[] = [
     expression: 'qps * query_bytes',
     title: tr('What TiDB sends, and receives'),
     explanation: tr(
-      'All servers together. What comes from TiKV goes on to the client, in the other direction of the line.',
+      'All servers together. What comes from TiKV goes on to the client, in the other direction of the network link.',
     ),
     source: derivedSource,
   },
@@ -114,7 +116,7 @@ export const trafficFormulas: readonly Formula[] = [
     unit: 'B/s',
     expression: 'tidb_traffic + write_rate * (replicas - 1)',
     title: tr('What TiKV sends'),
-    explanation: tr('To TiDB, and to the other copies.'),
+    explanation: tr('To TiDB, and to the other replicas.'),
     source: derivedSource,
   },
   {
@@ -124,7 +126,7 @@ export const trafficFormulas: readonly Formula[] = [
       'crossing_share * (tidb_traffic * crossing_reads + write_rate * (replicas + crossing_writes))',
     title: tr('Traffic between zones'),
     explanation: tr(
-      'With three equal zones, two of three copies are outside the leader’s zone, and two of three leaders are outside the TiDB server’s zone.',
+      'With three equal zones, two of three replicas are outside the leader’s zone, and two of three leaders are outside the TiDB server’s zone.',
     ),
     source: derivedSource,
   },
@@ -194,7 +196,7 @@ export const trafficFormulas: readonly Formula[] = [
     expression: '0 %',
     title: tr('Share of the writes that are inserts'),
     explanation: tr(
-      'The growth is inserted in any case. A table whose old rows are deleted takes more inserts than its growth shows.',
+      'Data growth always counts as inserts. A table whose old rows are deleted takes more inserts than its growth shows.',
     ),
     source: assumedSource,
   },
@@ -202,7 +204,7 @@ export const trafficFormulas: readonly Formula[] = [
     name: 'hot_region_rows',
     unit: '/s',
     expression: { low: '10000/1 s', mid: '25000/1 s', high: '200000/1 s' },
-    title: tr('Rows that one Region takes'),
+    title: tr('Write limit of one Region, in rows'),
     explanation: tr(
       'No ceiling is published. The middle value is the highest rate that a public test reached with a rising key. Measure yours and override it.',
     ),
@@ -212,7 +214,7 @@ export const trafficFormulas: readonly Formula[] = [
     name: 'hot_region_bytes',
     unit: 'B/s',
     expression: { low: '10 MB/s', mid: '50 MB/s', high: '200 MB/s' },
-    title: tr('Bytes that one Region takes'),
+    title: tr('Write limit of one Region, in bytes'),
     explanation: tr(
       'One thread applies the log of a Region. No ceiling is published: measure yours and override it.',
     ),
@@ -232,7 +234,7 @@ export const trafficFormulas: readonly Formula[] = [
     unit: 'share',
     expression: { low: '5 %', mid: '20 %', high: '100 %' },
     title: tr('Reads outside the hottest data'),
-    explanation: tr('With random keys all of them; most applications read what is new again and again.'),
+    explanation: tr('With random keys, these are all reads. Most applications read recent data repeatedly.'),
     source: assumedSource,
   },
   {
@@ -255,8 +257,8 @@ export const trafficFormulas: readonly Formula[] = [
     name: 'earlier_miss_share',
     unit: 'share',
     expression: 'modelled_miss_share',
-    title: tr('The same estimate for the time when the hit rate was measured'),
-    explanation: tr('Other caches and other amounts of data follow the model from that point.'),
+    title: tr('Estimated miss rate when the hit rate was measured'),
+    explanation: tr('For other sizes of cache or data, the model extrapolates from that measurement.'),
     source: derivedSource,
   },
   {
@@ -264,7 +266,7 @@ export const trafficFormulas: readonly Formula[] = [
     unit: 'share',
     expression: 'modelled_miss_share',
     title: tr('Share of the reads that miss the block caches'),
-    explanation: tr('If the plan has observed.cacheHitRate, that is used instead of the estimate.'),
+    explanation: tr('If the plan file has observed.cacheHitRate, that is used instead of the estimate.'),
     source: derivedSource,
   },
   {

@@ -12,7 +12,7 @@ import { type Wish, withPlanChanges } from '../wish';
 
 const messages = {
   compression: tr(
-    'The data shrinks to {share} on disk (formulas.compression_ratio), so all copies take {own} today. With `profile: textbook`, the capacity-planning text asks for {textbook}.',
+    'The data shrinks to {share} on disk (formulas.compression_ratio), so all replicas take {own} today. With `profile: textbook`, the fixed rules of thumb give {textbook}.',
   ),
   noGrowth: tr('Neither the data nor the QPS grows. Give workload.growth and workload.qpsGrowth if they do.'),
   wideTraffic: tr(

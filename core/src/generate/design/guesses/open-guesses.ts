@@ -54,14 +54,14 @@ const uncertainInputs: readonly UncertainInput[] = [
     names: ['tidb_query_factor', 'tikv_query_factor'],
     print: printNumber,
     applies: ({ costPerQuery }) => costPerQuery === undefined,
-    template: tr('A query costs as in sysbench ({key}). At {high} times that, {effect}.'),
+    template: tr('Queries use as much CPU as in sysbench ({key}). At {high} times that, {effect}.'),
   },
   {
     key: 'observed.tidbCpu',
     names: ['tidb_query_factor'],
     print: printNumber,
     applies: ({ costPerQuery }) => costPerQuery !== undefined,
-    template: tr('Queries cost {mid} times as much as in sysbench ({key}). At {high} times, {effect}.'),
+    template: tr('Queries use {mid} times as much CPU as in sysbench ({key}). At {high} times, {effect}.'),
   },
   {
     key: 'formulas.compression_ratio',

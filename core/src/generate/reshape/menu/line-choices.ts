@@ -34,7 +34,7 @@ const titles = {
   placeMachine: tr('Say where this machine is…'),
   placeRole: tr('Say where the {name} machines are…'),
   placeAll: tr('Say where all machines are…'),
-  replaceLike: tr('Replace this machine with a like one'),
+  replaceLike: tr('Replace this machine with an identical one'),
   replaceMachine: tr('Replace this machine with other hardware…'),
   replaceRole: tr('Replace the {name} machines…'),
   address: tr('Enter this machine’s address…'),
@@ -45,7 +45,7 @@ const titles = {
 const prompts = {
   place: tr('Type the name of the {level:term}. Further labels, such as rack=r2, may follow.'),
   places: tr(
-    'In which {level:term} are the machines today? Several names are dealt out in the order of the file.',
+    'In which {level:term} are the machines today? Several names are assigned in turn, in the order of the file.',
   ),
   hardware: tr('Leave it empty to keep the present value.'),
   count: tr('Type how many.'),

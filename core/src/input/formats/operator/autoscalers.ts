@@ -11,7 +11,7 @@ import { manifestRisk } from './problem';
 
 const messages = {
   statefulSet: tr(
-    'TiDB Operator sets the replicas of {name} itself, from its TidbCluster, so the two undo each other’s work again and again. Remove the autoscaler, and change “replicas” in the TidbCluster.',
+    'TiDB Operator sets the number of Pods of {name} itself, from its TidbCluster, so the two undo each other’s work again and again. Remove the autoscaler, and change “replicas” in the TidbCluster.',
   ),
   stores: tr(
     '{kind} {name} holds data and does not support autoscaling. Scaling stores moves Regions for hours, which adds load, and PD members must not change with the load. Autoscale TiDB instead, and scale this group by hand.',

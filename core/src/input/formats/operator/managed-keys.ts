@@ -22,7 +22,7 @@ import { dataVolume } from './resources';
 import { itemsOf, textOf } from './validate/component';
 
 const managedKeyMessage = tr(
-  '“{key}” is TiDB Operator’s to set: it refuses a configuration that has it, and the instance never starts. Remove it.',
+  '“{key}” is managed by TiDB Operator, which refuses a configuration that has it, and the instance never starts. Remove it.',
 );
 
 const removalTitle = tr('Remove {key}');

@@ -4,14 +4,16 @@ import { tr } from '../../../base/messages/message';
 
 export const messages = {
   cutOff: tr(
-    'This dump breaks off before its end, and nothing of it is used. Take it again with `{command}`.',
+    'This pd-ctl output breaks off before its end, so it is not used. Save it again with `{command}`.',
   ),
-  invalidJson: tr('This is not valid JSON, and the file is not used. Take the dump again with `{command}`.'),
+  invalidJson: tr(
+    'This is not valid JSON, and the file is not used. Save the output again with `{command}`.',
+  ),
   errorReply: tr(
-    'This is not a dump but a message of pd-ctl: “{text}”. Take the dump again with `{command}`.',
+    'This file has no data, only a message of pd-ctl: “{text}”. Save the output again with `{command}`.',
   ),
   binary: tr(
-    'This file is binary, for example an archive. Unpack it, or take the dump again with `{command}`.',
+    'This file is binary, for example an archive. Unpack it, or save the output again with `{command}`.',
   ),
   notBootstrapped: tr(
     'PD answered “{text}”: no TiKV has joined it yet. Start TiKV, or ask the PD of the right cluster, and run `{command}` again.',
@@ -20,27 +22,27 @@ export const messages = {
     'PD answered “{text}”: it has no leader. If that lasts, most PD members are down or cut off. Bring them back, and run `{command}` again.',
   ),
   noReports: tr(
-    'No store has reported to this PD leader yet, so the dump does not show which stores are alive. Check that TiKV runs and can reach PD, wait a minute, and run `{command}` again.',
+    'No store has reported to this PD leader yet, so the output does not show which stores are alive. Check that TiKV runs and can reach PD, wait a minute, and run `{command}` again.',
   ),
-  emptyFile: tr('This dump is empty. Take it again with `{command}`.'),
+  emptyFile: tr('This pd-ctl output is empty. Save it again with `{command}`.'),
   emptyList: tr('PD lists nothing here: nothing of the file is used. Was it taken from the right cluster?'),
   otherDump: tr(
     'The name of this file says output of `{wanted}`, but it contains that of `{command}` and is read as such.',
   ),
   singleItemReply: tr(
-    'This is the answer for one store or Region only, and is not used. Take all with `{command}`.',
+    'This output shows only one store or Region, and is not used. List them all with `{command}`.',
   ),
   noDump: tr('This is not a known output of pd-ctl, and is not used. Expected the output of `{command}`.'),
-  twice: tr('There are two dumps of this kind: {other} is used.'),
+  twice: tr('Two files have this kind of pd-ctl output: {other} is used.'),
   differ: tr(
-    'This dump contradicts {other}. The settings of that one are used, and the worse state of each node.',
+    'This pd-ctl output contradicts {other}. The settings come from that file, and each node gets the worse of its two states.',
   ),
   countMismatch: tr(
-    '`count` says {count}, but {found} are listed: this is a part only, and shares made from it are wrong. Take it again with `{command}`.',
+    '`count` says {count}, but {found} are listed: this is only a part, so percentages computed from it are wrong. Save it again with `{command}`.',
   ),
   sameStore: tr('Store {id} is listed twice; the later entry is used.'),
   sameRegion: tr(
-    '{count} Regions are listed more than once, the first of them {id}; each counts once. PD was changing while it was asked: take it again with `{command}`.',
+    '{count} Regions are listed more than once, the first of them {id}; each counts once. The Regions changed while PD listed them. Save the output again with `{command}`.',
   ),
   sameAddress: tr(
     'Stores {one} and {other} have the same address {address}: PD counts two, but one process answers. The old one must become Tombstone and be removed (`pd-ctl store delete {one}`, then `store remove-tombstone`).',
@@ -51,15 +53,17 @@ export const messages = {
   // This phrase fills `{what}` in `badValue`.
   size: tr('a size'),
   unknownState: tr(
-    '`{key}` of {address} is missing or unknown, so the node may be down. Take the dump again with `{command}`.',
+    '`{key}` of {address} is missing or unknown, so the node may be down. Save the output again with `{command}`.',
   ),
   needsStores: tr(
-    'This dump refers to stores only by number. It is not used without the output of `pd-ctl store`.',
+    'This file refers to stores only by ID. It is not used without the output of `pd-ctl store`.',
   ),
   unknownStore: tr(
-    '{count} peers are on store {store}, which `{command}` does not list: they count as gone. Take both dumps at one time.',
+    '{count} peers are on store {store}, which `{command}` does not list: they count as gone. Save both outputs at the same time.',
   ),
-  noCluster: tr('None of the {count} clusters in these files has the stores of this dump: it is not used.'),
+  noCluster: tr(
+    'None of the {count} clusters in these files has the stores of this pd-ctl output: it is not used.',
+  ),
 };
 
 export const dumpCode = {

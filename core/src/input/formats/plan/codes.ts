@@ -4,7 +4,7 @@ import type { Described } from '../../../base/findings/described';
 import { tr } from '../../../base/messages/message';
 
 export const planCodeDescriptions: readonly Described[] = [
-  { code: 'plan/unknown-key', severity: 'error', title: tr('A key that plans do not have') },
+  { code: 'plan/unknown-key', severity: 'error', title: tr('A key that plan files do not have') },
   {
     code: 'plan/wrong-type',
     severity: 'error',

@@ -18,7 +18,7 @@ const messages = {
   noRate: tr('This query adds no load. Add `perHour`, or a deadline as `within`'),
   deadline: tr('No number of TiFlash nodes can promise less than a second. Write `within: 1 s` or more'),
   sum: tr('The statements add up to {sum}, not to 100 %'),
-  reads: tr('reads is {reads}, but the statements read {sum}; leave one of them out'),
+  reads: tr('reads is {reads}, but the reads in statements add up to {sum}; leave one of them out'),
 };
 
 /** The tolerance for rounding in a sum of shares. A share is a fraction from 0 to 1. */

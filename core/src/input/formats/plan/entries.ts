@@ -32,7 +32,7 @@ export interface PlanEntry {
 const placeholderPattern = /(["']?)REGIONWISE_VALUE_(\d+)\1/g;
 
 const blockedPathMessage = tr(
-  '{key} cannot be written: the plan has an alias, a list or a single value above it. Edit the plan there.',
+  '{key} cannot be written: its parent in the plan file is an alias, a list or a single value. Edit it by hand.',
 );
 
 /**

@@ -26,7 +26,7 @@ const messages = {
   unknown: {
     plain: tr('There is no formula “{name}”. `regionwise size` lists the names'),
     near: tr('There is no formula “{name}”; did you mean “{near}”?'),
-    input: tr('“{name}” comes from the plan or the topology and is not a formula; change it there'),
+    input: tr('“{name}” comes from the plan file or the topology and is not a formula; change it there'),
   },
   shape: tr('Expected a number, an expression or {low, mid, high}'),
 } as const satisfies Readonly<Record<string, Template | Readonly<Record<string, Template>>>>;

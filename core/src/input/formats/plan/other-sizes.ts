@@ -129,7 +129,7 @@ export const dataMeasures = {
     ),
     dataPerByte: exactly(1),
     regionBytesPerByte: exactly(1),
-    assumption: tr('workload.data counts the indexes too: one copy, before compression.'),
+    assumption: tr('workload.data counts the indexes too: one replica, before compression.'),
   },
 } as const satisfies Record<SizeKind, DataMeasure>;
 

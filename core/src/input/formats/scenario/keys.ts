@@ -50,7 +50,7 @@ export const scenarioMetrics: readonly {
     name: 'downtime',
     dimension: 'duration',
     description: tr(
-      'The longest interruption that applications see. `objectives.rto` in the plan limits the same time.',
+      'The longest interruption that applications see. `objectives.rto` in the plan file limits the same time.',
     ),
   },
   {
@@ -68,17 +68,17 @@ export const scenarioMetrics: readonly {
   {
     name: 'lost',
     dimension: 'share',
-    description: tr('Share of Regions without any copy.'),
+    description: tr('Share of Regions without any replica.'),
   },
   {
     name: 'degraded',
     dimension: 'share',
-    description: tr('Share of Regions with fewer copies than wanted.'),
+    description: tr('Share of Regions with fewer replicas than configured.'),
   },
   {
     name: 'usedShare',
     dimension: 'share',
-    description: tr('Fill of the store that `store` names.'),
+    description: tr('Disk usage of the store that `store` names.'),
   },
   {
     name: 'repair.startsMs',
@@ -112,7 +112,7 @@ const eventKeys: readonly KeySpec[] = [
   {
     path: 'events[].at',
     type: durationType,
-    description: tr('When, from the start.'),
+    description: tr('The time of the event, counted from the start of the simulation.'),
     example: '45 min',
   },
   {
@@ -148,7 +148,7 @@ const eventKeys: readonly KeySpec[] = [
   {
     path: 'events[].how.partition.to',
     type: { kind: 'text' },
-    description: tr('The other side.'),
+    description: tr('The other side of the partition.'),
     example: 'zone=z2',
   },
   {
@@ -229,7 +229,7 @@ const expectationKeys: readonly KeySpec[] = [
   {
     path: 'expect',
     type: { kind: 'list' },
-    description: tr('What must hold; the command fails where one does not.'),
+    description: tr('The expectations to check. The command fails if one is not met.'),
   },
   {
     path: 'expect[]',
@@ -254,13 +254,13 @@ const expectationKeys: readonly KeySpec[] = [
   {
     path: 'expect[].from',
     type: durationType,
-    description: tr('From when on it must hold.'),
+    description: tr('The time from which the expectation must hold.'),
     example: '30 s',
   },
   {
     path: 'expect[].at',
     type: { kind: 'text', pattern: /^(end|[0-9].*)$/ },
-    description: tr('When it must hold: a time, or `end`.'),
+    description: tr('When the expectation must hold: a time, or `end`.'),
     example: 'end',
   },
   {
@@ -288,7 +288,9 @@ const scenarioKeys: readonly KeySpec[] = [
   {
     path: 'state',
     type: { kind: 'map' },
-    description: tr('The cluster at the start; default: from the plan or dumps.'),
+    description: tr(
+      'The state of the cluster at the start. By default, it comes from the plan file or the saved pd-ctl output.',
+    ),
   },
   {
     path: 'state.fill',
@@ -300,7 +302,7 @@ const scenarioKeys: readonly KeySpec[] = [
   {
     path: 'state.regions',
     type: { kind: 'quantity', dimension: 'count', min: '1', max: '1e10', interval: false },
-    description: tr('Regions of the cluster.'),
+    description: tr('The number of Regions in the cluster.'),
     example: '20000',
   },
   ...eventKeys,

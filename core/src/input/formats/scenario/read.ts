@@ -46,7 +46,7 @@ const messages = {
   ),
   noTime: tr('An event needs `at`: when it happens'),
   noKind: tr('An event needs one of `fail`, `heal` and `do`'),
-  severalKinds: tr('An event does one thing; make two of it'),
+  severalKinds: tr('An event can do only one thing; split it into two events'),
   badTime: tr('“{text}” is not a time; write `45 min` or `end`'),
   noMetric: tr('An expectation names downtime or one of {known}'),
   badDomain: tr('“{text}” is not a failure domain; write its path, such as zone=z3 or machine=10.0.1.5'),

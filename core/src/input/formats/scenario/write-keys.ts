@@ -7,14 +7,16 @@ export const writeKeys: readonly KeySpec[] = [
     path: 'events[].table',
     type: { kind: 'text' },
     description: tr(
-      'A table of the plan’s `workload.tables`. Without it, `do: write` spreads evenly over all data.',
+      'A table from `workload.tables` in the plan file. Without it, `do: write` spreads evenly over all data.',
     ),
     example: 'orders',
   },
   {
     path: 'events[].rate',
     type: { kind: 'quantity', dimension: 'byteRate', min: '1 B/s', max: '1 TB/s', interval: false },
-    description: tr('New rows for `do: write`: one copy with its indexes, before compression.'),
+    description: tr(
+      'The rate at which `do: write` adds rows and their indexes, for one replica before compression.',
+    ),
     example: '20 MB/s',
   },
   {
@@ -38,7 +40,9 @@ export const writeKeys: readonly KeySpec[] = [
   {
     path: 'writes',
     type: { kind: 'word', words: ['plan'] },
-    description: tr('With `plan`, the plan’s writes and growth go on during the whole simulation.'),
+    description: tr(
+      'With `plan`, the writes and growth of the plan file continue during the whole simulation.',
+    ),
     example: 'plan',
   },
 ];
@@ -48,7 +52,7 @@ export const writeMetrics = [
   {
     name: 'accepted',
     dimension: 'share',
-    description: tr('The share of all offered bytes that is accepted.'),
+    description: tr('The share of the attempted writes that the cluster accepts, in bytes.'),
   },
   {
     name: 'written',
@@ -58,12 +62,12 @@ export const writeMetrics = [
   {
     name: 'hottest',
     dimension: 'share',
-    description: tr('The share of the writes that the busiest store leads.'),
+    description: tr('The share of the writes that go to leaders on the busiest store.'),
   },
   {
     name: 'regions',
     dimension: 'count',
-    description: tr('Regions of the cluster.'),
+    description: tr('The number of Regions in the cluster.'),
   },
   {
     name: 'writes.lowSpaceMs',

@@ -81,8 +81,8 @@ export const messages = {
   tooLarge: tr('“{text}” is larger than anything that exists; the limit is {most}. Is the unit correct?'),
   intervalKey: tr('An interval has the keys low, mid and high, not “{key}”'),
   intervalMissing: tr('An interval needs low, mid and high; {missing} is missing'),
-  intervalMixed: tr('low, mid and high must measure the same'),
-  intervalOrder: tr('low, mid and high must not fall: {low}, {mid}, {high}'),
+  intervalMixed: tr('low, mid and high must be the same kind of quantity'),
+  intervalOrder: tr('low, mid and high must be in ascending order: {low}, {mid}, {high}'),
   unknownKey: {
     plain: tr('“{key}” is not a key of {where}; the keys are {known}'),
     near: tr('“{key}” is not a key of {where}; did you mean “{near}”?'),
@@ -95,8 +95,8 @@ export const messages = {
   badInteger: tr('Expected a whole number from {min} to {max}, not “{text}”'),
   badBoolean: tr('Expected true or false, not “{text}”'),
   badComparison: tr('“{text}” is not an expectation; write an operator and a value, such as "< {example}"'),
-  wantedMap: tr('{where} is a map of keys, not this'),
-  wantedList: tr('{where} is a list (“- …” or “[…]”), not this'),
-  wantedScalar: tr('{where} is one value, not a map or list'),
+  wantedMap: tr('{where} must be a map of keys and values'),
+  wantedList: tr('{where} must be a list (“- …” or “[…]”)'),
+  wantedScalar: tr('{where} must be one value, not a map or list'),
   empty: tr('“{key}” has no value; an example: {example}'),
 } as const;

@@ -12,7 +12,11 @@ const settingsKeys: readonly KeySpec[] = [
     type: { kind: 'list' },
     description: tr('Findings to silence below this folder.'),
   },
-  { path: 'ignore[]', type: { kind: 'map' }, description: tr('One of them.') },
+  {
+    path: 'ignore[]',
+    type: { kind: 'map' },
+    description: tr('One finding, or one family of findings, to silence.'),
+  },
   {
     path: 'ignore[].code',
     type: { kind: 'text', pattern: /^[a-z0-9-]+\/(?:[a-z0-9-]+|\*)$/ },
@@ -23,7 +27,9 @@ const settingsKeys: readonly KeySpec[] = [
     path: 'ignore[].path',
     // A relative path without `..` and without backslashes.
     type: { kind: 'text', pattern: /^(?!\/)(?!(?:.*\/)?\.\.(?:\/|$))[^\\]+$/ },
-    description: tr('Files, seen from this folder: `staging/`, `*.scale-out.yaml`, `prod/**/topology.yaml`.'),
+    description: tr(
+      'The files in which to silence it, relative to this folder: `staging/`, `*.scale-out.yaml`, `prod/**/topology.yaml`.',
+    ),
     fallback: '**',
     example: 'staging/',
   },
@@ -42,7 +48,7 @@ const settingsKeys: readonly KeySpec[] = [
   {
     path: 'failOn',
     type: { kind: 'word', words: ['error', 'warning', 'information', 'hint', 'never'] },
-    description: tr('The severity from which on the command ends with exit code 1.'),
+    description: tr('The lowest severity that makes the command end with exit code 1.'),
     fallback: 'error',
   },
   {

@@ -37,7 +37,7 @@ export const messages = {
   uneven: tr(
     'The data grew unevenly since {since}, as after a bulk load or a cleanup. Check workload.growth.',
   ),
-  machinesDiffer: tr('The machines differ in {key}: from {least} to {most}. The plan has the smallest.'),
+  machinesDiffer: tr('The machines differ in {key}: from {least} to {most}. The plan file has the smallest.'),
   partial: tr(
     'Prometheus answered with only a part of its data ({reason}). The measured values may be too low. Import again when all its sources are up.',
   ),

@@ -19,7 +19,7 @@ const messages = {
   otherColumns: tr('{where}: The columns are not those of the table. A CSV or TSV needs a header.'),
   lacks: tr('{where}: The rows lack the column {column}.'),
   value: tr('{where}: A value does not fit the type of the column {column}.'),
-  order: tr('{where}: After ALTER TABLE, an INSERT must name its columns. Dump with --complete-insert.'),
+  order: tr('{where}: After ALTER TABLE, an INSERT must name its columns. Export with --complete-insert.'),
   type: tr('The type {type} of the column {column} is not supported.'),
   expression: tr('An index on an expression is not supported.'),
   noRoom: tr('Too few of its rows were kept, because the memory for samples goes to the largest files.'),

@@ -18,7 +18,7 @@ const messages = {
     '{path} is of no known kind, or has rows that fit no single table. Rows need a header and the table’s CREATE TABLE. Name the file after the table.',
   ),
   unmatched: tr('Some rows in {path} are not measured, because their CREATE TABLE is missing.'),
-  unused: tr('The size of {tables} keeps its wide range. {reason}'),
+  unused: tr('The size of {tables} remains a rough estimate with a wide range. {reason}'),
   leftOut: tr('Rows of {table} that were left out of the sample: {count}. {reason}'),
   unread: tr(
     '{path} is not read from line {line} on, because it is too long or a quote is not closed. Tables after that line are missing.',

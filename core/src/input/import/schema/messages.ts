@@ -3,9 +3,9 @@
 import { tr } from '../../../base/messages/message';
 
 export const messages = {
-  notClosed: tr('The statement `{start}` is never closed. Copy or dump the schema again, to its end.'),
+  notClosed: tr('The statement `{start}` is never closed. Copy or export the schema again, to its end.'),
   noEnd: tr(
-    'The dump lacks its last line, “Dump completed”, so tables may be missing. Dump the schema again.',
+    'The SQL dump lacks its last line, “Dump completed”, so tables may be missing. Export the schema again.',
   ),
   notApplied: tr('{where}: `{start}` was not applied. {reason}'),
   partlyApplied: tr('{where}: `{start}` was not applied in full. {reason}'),

@@ -19,7 +19,7 @@ const messages = {
     'The sizes have several rows for {tables}. They are added up, as for partitions or for tables of several databases.',
   ),
   compressed: tr(
-    'The sizes of compressed tables, such as {table}, are too small. Put their size before compression into the plan.',
+    'The sizes of compressed tables, such as {table}, are too small. Put their size before compression into the plan file.',
   ),
 };
 

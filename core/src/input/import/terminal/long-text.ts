@@ -5,7 +5,7 @@ import type { ImportResult } from '../inventory';
 import { importProblem } from './block';
 
 const tooManyLines = tr(
-  'The text has more than {limit} lines. Dump a schema with `mysqldump --no-data`, and read Regions with --pd or --state.',
+  'The text has more than {limit} lines. Export a schema with `mysqldump --no-data`, and read Regions with --pd or --state.',
 );
 
 /** The maximum number of lines in a text. Even 256 MiB of `pd-ctl region` output have fewer. */

@@ -31,7 +31,7 @@ export const procedureExplanations: Readonly<Record<Procedure, Template>> = {
     'A rolling restart cannot set or remove {subject}: nodes with and without TLS cannot talk to each other.',
   ),
   'tiflash-bucket': tr(
-    'A restart alone cannot change {subject}: TiFlash’s data stays at the old place in S3.',
+    'A restart alone cannot change {subject}: TiFlash’s data stays at the old location in S3.',
   ),
   'ticdc-architecture': tr(
     'A restart alone cannot change {subject}: all TiCDC nodes must switch together, while the changefeeds are paused.',

@@ -16,7 +16,7 @@ const meanings: Readonly<Record<string, Template>> = {
   'spec.pd': tr('PD: places Regions, gives out timestamps.'),
   'spec.tikv': tr('TiKV: stores the rows.'),
   'spec.tidb': tr('TiDB: takes SQL and keeps no data.'),
-  'spec.tiflash': tr('TiFlash: columnar copies for analytics.'),
+  'spec.tiflash': tr('TiFlash: columnar replicas for analytics.'),
   'spec.ticdc': tr('TiCDC: carries changes to other systems.'),
   'spec.tiproxy': tr('TiProxy: spreads connections over TiDB.'),
   'spec.pump': tr('Pump of the old binlog; TiCDC takes its place.'),

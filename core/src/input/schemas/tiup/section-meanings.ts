@@ -18,10 +18,10 @@ const meanings: Readonly<Record<string, Template>> = {
   ),
   tidb_servers: tr('TiDB: takes SQL and keeps no data; any number of them, in more than one failure domain.'),
   tikv_servers: tr(
-    'TiKV: stores the rows. Each Region has its copies on different stores; the labels say which of them fail together.',
+    'TiKV: stores the rows. Each Region has its replicas on different stores; the labels say which of them fail together.',
   ),
   tiflash_servers: tr(
-    'TiFlash: columnar copies for analytics, coupled or, on S3, split into Write and Compute Nodes.',
+    'TiFlash: columnar replicas for analytics, coupled or, on S3, split into Write and Compute Nodes.',
   ),
   tiproxy_servers: tr('TiProxy: spreads connections over TiDB and moves them without breaking them.'),
   tso_servers: tr('PD’s service for timestamps, run as a separate process.'),

@@ -75,8 +75,8 @@ export function diskPartsReader(
 
 /** The titles of a store's two shares, followed by the source to cite for each. */
 const titles = {
-  held: tr('This store’s share of all copies'),
-  repair: tr('Share of all copies that a failure adds to it'),
+  held: tr('This store’s share of all replicas'),
+  repair: tr('Share of all replicas that a failure adds to this store'),
   placeholder: tr('Placeholder file'),
   reserveSpace: tr('A fifth of TiKV’s storage.reserve-space, and at least 1 % of the disk'),
   placement: tr('PD’s placement, by the labels, the rules and the sizes of the disks'),

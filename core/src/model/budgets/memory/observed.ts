@@ -33,7 +33,9 @@ const sentences: Readonly<Record<MemoryUse['standing'], Template>> = {
   below: tr(
     '{name} uses {observed} of memory, less than expected ({low} to {high}). Its caches may not be full yet.',
   ),
-  unknown: tr('{name} uses {observed} of memory. To judge that, give `hardware.{role}.memory`.'),
+  unknown: tr(
+    '{name} uses {observed} of memory. To check whether that is normal, give `hardware.{role}.memory`.',
+  ),
 };
 
 const messages = {

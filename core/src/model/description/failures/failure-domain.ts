@@ -34,7 +34,7 @@ export const builtInDomainKinds = ['machine', 'store', 'pd', 'tidb', 'tiflash', 
 const messages = {
   ambiguous: tr('Several things have the name “{value}”. Choose one: {known}.'),
   noZones: tr(
-    'The zones of the Pods are unknown. Spread the Pods by zone in the manifest, and list the zones under `sites` in the plan.',
+    'The zones of the Pods are unknown. Spread the Pods by zone in the manifest, and list the zones under `sites` in the plan file.',
   ),
   noBucket: tr(
     'This cluster has no S3 to lose: only TiFlash with `flash.disaggregated_mode` keeps its data in a bucket. Fail another part, such as {example}.',

@@ -56,10 +56,10 @@ export function formulaPart(name: DiskPartName, sheet: Sheet, formula: string): 
 }
 
 const growthTitles = {
-  data: tr('Growth of the data until the horizon'),
-  stored: tr('Growth of the stored bytes until the horizon'),
-  regions: tr('Growth of the Regions until the horizon'),
-  queries: tr('Growth of the queries until the horizon'),
+  data: tr('Growth of the data over the planning period'),
+  stored: tr('Growth of the stored bytes over the planning period'),
+  regions: tr('Growth of the Regions over the planning period'),
+  queries: tr('Growth of the queries over the planning period'),
 } as const satisfies Readonly<Record<GrowingQuantity, Template>>;
 
 /**

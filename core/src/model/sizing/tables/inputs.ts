@@ -16,7 +16,9 @@ const messages = {
   hotRowId: tr(
     'Inserts into {table} all go to its last Region, since its hidden row IDs rise. SHARD_ROW_ID_BITS spreads them.',
   ),
-  unsized: tr('Tables without rows and row, such as {table}, share the data that the other tables leave.'),
+  unsized: tr(
+    'Tables without `rows` and `row`, such as {table}, share the data that is not in the other tables.',
+  ),
 };
 
 /**

@@ -13,12 +13,12 @@ interface Reason {
 const noMatch: Reason = { block: 'waits', why: tr('no other store matches the placement rules') };
 const noPd: Reason = { block: 'impossible', why: tr('PD has no majority') };
 const noQuorum: Reason = { block: 'impossible', why: tr('PD cannot repair a Region without a quorum') };
-const unknownReason: Reason = { block: 'waits', why: tr('PD finds no store for the copies') };
+const unknownReason: Reason = { block: 'waits', why: tr('PD finds no store for the replicas') };
 
 /** The reasons, by the code with which the simulation reports them. */
 const reasonsByCode: Readonly<Record<string, Reason>> = {
-  'isolation-level': { block: 'waits', why: tr('isolation-level allows no other place for the copies') },
-  'too-few-stores': { block: 'waits', why: tr('no store is left for the missing copies') },
+  'isolation-level': { block: 'waits', why: tr('isolation-level allows no other location for the replicas') },
+  'too-few-stores': { block: 'waits', why: tr('no store is left for the missing replicas') },
   'low-space': { block: 'no-room', why: tr('the disks that are left are too full') },
   'label-constraint': noMatch,
   'rule-fit': noMatch,

@@ -17,7 +17,7 @@ const messages = {
     'The default block caches of {count} TiKV take {share} % of the memory of {host}, whatever its size (machines like it: {machines}). Set `storage.block-cache.capacity` to at most {each} % of the memory each.',
   ),
   limits: tr(
-    'Each TiKV shares its machine with TiDB, and their default limits add up to at least {share} % of any memory. Give the memory in the plan to get values that fit.',
+    'Each TiKV shares its machine with TiDB, and their default limits add up to at least {share} % of any memory. Give the memory in the plan file to get values that fit.',
   ),
 };
 

@@ -9,9 +9,11 @@ import type { Description } from '../../../model/description/describe';
 import type { DataChange } from './script';
 
 const messages = {
-  noTables: tr('The plan has no tables. Describe {table} under `workload.tables`.'),
-  unknown: tr('The plan has no table {table}. Use one of {names}, or add it to `workload.tables`.'),
-  noWrites: tr('The plan has no writes. Give it `workload.growth`, `workload.qps` or `observed.ingest`.'),
+  noTables: tr('The plan file has no tables. Describe {table} under `workload.tables`.'),
+  unknown: tr('The plan file has no table {table}. Use one of {names}, or add it to `workload.tables`.'),
+  noWrites: tr(
+    'The plan file has no writes. Give it `workload.growth`, `workload.qps` or `observed.ingest`.',
+  ),
   dropped: tr('{table} has been dropped by this time. Move the event before the drop.'),
 };
 

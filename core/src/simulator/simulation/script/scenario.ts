@@ -39,8 +39,8 @@ const messages = {
   late: tr('This comes after `until`, so it is not simulated. Raise `until`.'),
   tooFar: tr('Without writes, at most {days} days are simulated. Lower `until`, or add `writes: plan`.'),
   needs: tr('`do: {action}` needs `{key}`.'),
-  noStore: tr('{subject} is no store. `do: recover` takes the TiKV and TiFlash stores that are lost.'),
-  noNode: tr('S3 is no node. Only `fail` and `heal` take `s3`.'),
+  noStore: tr('{subject} is not a store. `do: recover` takes the TiKV and TiFlash stores that are lost.'),
+  noNode: tr('S3 is not a node. Only `fail` and `heal` take `s3`.'),
   nothingNew: tr('{file} has no node that the cluster lacks.'),
 };
 

@@ -103,7 +103,7 @@ table('a rollback that a change would be refused is not printed', [
     'too few zones would be left',
     isolated(2),
     store(3, '', isolated(2)),
-    ['no rollback: ', 'isolation-level zone allows one copy'],
+    ['no rollback: ', 'isolation-level zone allows one replica'],
     ['tiup scale-in'],
   ],
   [
@@ -130,7 +130,7 @@ describe('the answer on a rollback', () => {
         [4, 3],
       ],
     );
-    assert.match(noRollback[1]?.reason ?? '', /^Once step 3 has ended, .* never takes back a Tombstone/);
+    assert.match(noRollback[1]?.reason ?? '', /^Once step 3 has ended, .* not once it is Tombstone/);
     assert.match(steps[2]?.undo ?? '', /the rollbacks of earlier steps no longer apply/);
   });
 

@@ -34,7 +34,7 @@ describe('a state between two sound ends is a risk', () => {
     ],
     ['four PD members, although no end survives a zone', fivePd, oneTidb, 'pd/zone-majority'],
     [
-      'a policy has fewer copies while a machine has two stores',
+      'a policy has fewer replicas while a machine has two stores',
       policy(4, twin),
       policy(2, base),
       'survive host',

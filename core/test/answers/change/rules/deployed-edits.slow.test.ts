@@ -60,7 +60,7 @@ function hasFewCopies(files: readonly InputFile[]): boolean {
 function isReal(reason: string, today: readonly InputFile[], wanted: readonly InputFile[]): boolean {
   const { stores, view } = describedIn(wanted);
   if (/cannot hold \d replicas/.test(reason)) return stores.length < view.config.replication.maxReplicas;
-  return /too few copies to spare one|is stopped/.test(reason) && [today, wanted].every(hasFewCopies);
+  return /too few replicas to spare one|is stopped/.test(reason) && [today, wanted].every(hasFewCopies);
 }
 
 function assertHasWay(way: string, today: InputFile[], wanted: InputFile[]): void {

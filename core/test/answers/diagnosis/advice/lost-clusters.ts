@@ -51,7 +51,7 @@ export const rows: readonly (readonly [string, string, string, Loss, RegExp])[] 
   ],
   ['a quorum', zoned(3, 2), 'host=z1h2,host=z2h2', 'quorums', /last writes/],
   ['a quorum and one member', zoned(3, 2), 'host=z1h1,host=z2h2', 'quorums', /last writes/],
-  ['all copies of some Regions', zoned(3, 2), 'host=z1h2,host=z2h2,host=z3h2', 'copies', /from a backup/],
+  ['all replicas of some Regions', zoned(3, 2), 'host=z1h2,host=z2h2,host=z3h2', 'copies', /from a backup/],
   ['two zones', zoned(3, 2), 'zone=z1,zone=z2', 'quorums', /last writes/],
   ['the primary site', twoSites, 'zone=z1', 'quorums', /DR_STATE says sync/],
   ['everything', zoned(3, 2), 'zone=z1,zone=z2,zone=z3', 'copies', /after the backup are lost/],

@@ -25,7 +25,7 @@ interface Row {
 
 const rows: readonly Row[] = [
   {
-    what: 'two of six unlabelled stores hold both of three copies with chance C(4,1)/C(6,3)',
+    what: 'two of six unlabelled stores hold both of three replicas with chance C(4,1)/C(6,3)',
     of: flat(6),
     fail: [0, 1],
     copies: 3,
@@ -39,7 +39,7 @@ const rows: readonly Row[] = [
     chances: [4 / 9, 4 / 9, 1 / 9],
   },
   {
-    what: 'two hosts of one zone never hold two copies',
+    what: 'two hosts of one zone never hold two replicas',
     of: zones(3, 3, 3),
     fail: [0, 1],
     copies: 3,
@@ -60,7 +60,7 @@ const rows: readonly Row[] = [
     chances: [0, 0, 0, 2 / 3, 1 / 3],
   },
   {
-    what: 'three copies in two zones: a zone has one or two',
+    what: 'three replicas in two zones: a zone has one or two',
     of: zones(3, 3),
     fail: [0, 1, 2],
     copies: 3,
@@ -74,7 +74,7 @@ const rows: readonly Row[] = [
     chances: [0, 1],
   },
   {
-    what: 'four stores beside two and two: one copy a zone all the same',
+    what: 'four stores beside two and two: one replica a zone all the same',
     of: zones(4, 2, 2),
     fail: [0, 4],
     copies: 3,
@@ -88,7 +88,7 @@ const rows: readonly Row[] = [
     chances: [0, 0, 1],
   },
   {
-    what: 'an isolation level allows one copy a zone: three of five are placed',
+    what: 'an isolation level allows one replica a zone: three of five are placed',
     of: zones(2, 2, 2),
     fail: [0, 1],
     copies: 5,
@@ -135,7 +135,7 @@ const rows: readonly Row[] = [
     chances: [0, 1 / 2, 1 / 2],
   },
   {
-    what: 'and two to the isolation level, so that one place holds two copies',
+    what: 'and two to the isolation level, so that one place holds two replicas',
     of: [
       ['z1', 'a'],
       ['Z1', 'b'],

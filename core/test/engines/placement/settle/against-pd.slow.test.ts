@@ -29,7 +29,7 @@ describe('a simulation of PD until nothing moves', () => {
       assert.equal(play.restlessRegions, 0, cluster.name);
       const { view, regions } = play.settled;
       const unsatisfied = regions.filter((region) => !isRegionSatisfied(fitRegion(view, region)));
-      const expected = cluster.name === 'one copy in each of two zones at most' ? regions.length : 0;
+      const expected = cluster.name === 'one replica in each of two zones at most' ? regions.length : 0;
       assert.equal(unsatisfied.length, expected, cluster.name);
       // No more repairs than copies to place and to move.
       const copies = Math.max(...regions.map(({ peers }) => peers.length));

@@ -111,12 +111,12 @@ export const smallClusters: readonly SmallCluster[] = [
     [50, 50, 100, 33.3, 33.3, 33.3],
   ),
   small(
-    'one copy in each of four zones at most',
+    'one replica in each of four zones at most',
     { stores: z(1, 1, 2, 2, 3, 3, 4, 4), labels: zoneAndHost, isolation: 'zone' },
     [37.5, 37.5, 37.5, 37.5, 37.5, 37.5, 37.5, 37.5],
   ),
   small(
-    'one copy in each of two zones at most',
+    'one replica in each of two zones at most',
     { stores: z(1, 1, 2, 2), labels: zoneAndHost, isolation: 'zone' },
     [50, 50, 50, 50],
   ),
@@ -133,7 +133,7 @@ export const smallClusters: readonly SmallCluster[] = [
     [50, 50, 50, 50, 50, 50],
   ),
   small(
-    'two copies in z1, one each in z2 and z3',
+    'two replicas in z1, one each in z2 and z3',
     {
       stores: threeTwos,
       labels: zoneAndHost,

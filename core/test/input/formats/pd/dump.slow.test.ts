@@ -129,15 +129,15 @@ describe('pd-ctl region', () => {
 
 describe('a file of a folder of dumps', () => {
   const rows: readonly (readonly [path: string, text: string, said: RegExp | undefined])[] = [
-    ['store.json', '', /^This dump is empty/],
+    ['store.json', '', /^This pd-ctl output is empty/],
     ['store.json', '{}', /^PD lists nothing here/],
     ['region.json', '{"count": 0, "regions": []}', /^PD lists nothing here/],
     [
       'store.json',
       'Failed to get store: [500] not bootstrapped\n',
-      /^This is not a dump but .*Failed to get store/,
+      /^This file has no data, only .*Failed to get store/,
     ],
-    ['store.json', '{"count": 1, "stores": [{"store": {"id": 1', /^This dump breaks off/],
+    ['store.json', '{"count": 1, "stores": [{"store": {"id": 1', /^This pd-ctl output breaks off/],
     ['store.json', '{"count": 1, "stores": [{id: 1}]}', /^This is not valid JSON/],
     ['region.json', '{"count": 1, "regions": []} x', /^This is not valid JSON/],
     [
@@ -146,7 +146,7 @@ describe('a file of a folder of dumps', () => {
         .replace('"stores":[', '"stores":[')
         .replace(/^.*"stores":\[/, '')
         .slice(0, -2),
-      /^This is the answer for one store/,
+      /^This output shows only one store/,
     ],
     ['store.json', '{"hot": true}', /^This is not a known output of pd-ctl/],
     ['config.json', store({}), /^The name of this file says output of `pd-ctl config show all`/],

@@ -161,7 +161,7 @@ correct? [70 %]',
     ['workload: {data: [1 GB]}', ['plan/bad-quantity: [1 GB]: Expected a quantity, such as 500 GB']],
     [
       'workload: {data: {low: 2 GB, mid: 1 GB, high: 3 GB}}',
-      ['plan/bad-interval: 2 GB: low, mid and high must not fall: 2 GB, 1 GB, 3 GB'],
+      ['plan/bad-interval: 2 GB: low, mid and high must be in ascending order: 2 GB, 1 GB, 3 GB'],
     ],
     [
       'workload: {data: {low: 1 GB, high: 3 GB}}',
@@ -175,11 +175,8 @@ correct? [70 %]',
       'workload: {data: {low: 1 GB, mid: 2 s, high: 3 GB}}',
       ['plan/wrong-dimension: 2 s: “2 s” is another kind of quantity; expected a value such as 500 GB'],
     ],
-    ['workload: 5 GB', ['plan/wrong-type: 5 GB: workload is a map of keys, not this']],
-    [
-      'workload: {tables: {name: a}}',
-      ['plan/wrong-type: {name: a}: tables is a list (“- …” or “[…]”), not this'],
-    ],
+    ['workload: 5 GB', ['plan/wrong-type: 5 GB: workload must be a map of keys and values']],
+    ['workload: {tables: {name: a}}', ['plan/wrong-type: {name: a}: tables must be a list (“- …” or “[…]”)']],
     ['workload: {data: }', ['plan/bad-value: data: “data” has no value; an example: 500 GB']],
     [
       'workload: {replicaRead: closest-replica}',
@@ -200,7 +197,9 @@ correct? [70 %]',
     ],
     [
       'workload: {reads: 50 %, statements: {pointGet: 70 %, write: 30 %}}',
-      ['plan/bad-value: 50 %: reads is 50 %, but the statements read 70 %; leave one of them out'],
+      [
+        'plan/bad-value: 50 %: reads is 50 %, but the reads in statements add up to 70 %; leave one of them out',
+      ],
     ],
     ['hosts: {a: {numa: two}}', ['plan/bad-value: two: Expected a whole number from 1 to 64, not “two”']],
     [
@@ -212,7 +211,7 @@ correct? [70 %]',
     [
       'formulas: {data: 5 GB}',
       [
-        'plan/unknown-formula: data: “data” comes from the plan or the topology and is not a formula; \
+        'plan/unknown-formula: data: “data” comes from the plan file or the topology and is not a formula; \
 change it there',
       ],
     ],

@@ -74,7 +74,7 @@ export function reportAction(
 
 const answersWrittenTexts = {
   done: tr('Your answers are in {files}.'),
-  open: tr('Open the Plan'),
+  open: tr('Open Plan File'),
 };
 
 /** Returns the next question about keys of the plan, or the edit that writes the answers. */
@@ -117,7 +117,7 @@ function fixAction(target: ActionTarget, { path, code, digest }: FixAction): Rep
 }
 
 const standInsText = tr(
-  'The new machines in {files} have stand-ins. Rename each to the machine’s address with F2.',
+  'The new machines in {files} have placeholder addresses. Rename each to the real address with F2.',
 );
 
 /**
@@ -135,7 +135,7 @@ function orderAction(target: ActionTarget, { digest }: OrderAction): ReportActio
 
 const zonesWrittenTexts = {
   done: tr('The zones by subnet are in {files}. Correct any that is wrong.'),
-  open: tr('Open the Plan'),
+  open: tr('Open Plan File'),
 };
 
 /** Returns the edit of the chip *zones by subnet*, which writes the guessed zones of machines into the plan. */

@@ -13,7 +13,7 @@ export const sampleByCommand = tr(
   'Run `regionwise import` on a schema and a sample of rows. Then copy `data` and `formulas` from its plan file into yours.',
 );
 
-const texts = { done: tr('The measurement is in {files}.'), open: tr('Open the Plan') };
+const texts = { done: tr('The measurement is in {files}.'), open: tr('Open Plan File') };
 
 /** Returns the edit that writes the measurement of the files into the plan. */
 export function sampleAction(target: ActionTarget, { files }: SampleAction): ReportActionAnswer {

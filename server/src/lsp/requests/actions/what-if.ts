@@ -16,9 +16,9 @@ const messages = {
     'The new machines have placeholders. Give them their addresses, and plan the change again before you run a command.',
   ),
   same: tr('The files have these values already.'),
-  workload: tr('Only the workload in the plan has changed, so there is nothing to roll out.'),
+  workload: tr('Only the workload in the plan file has changed, so there is nothing to roll out.'),
   plan: tr(
-    'Only the plan has changed, and no machine is known to differ from it, so there is nothing to roll out.',
+    'Only the plan file has changed, and no machine is known to differ from it, so there is nothing to roll out.',
   ),
 };
 

@@ -8,7 +8,7 @@ import type { Draft } from '../../../protocol/draft';
 import { type AlternativeRow, misfitsOf, titlesOf } from '../../../report/compare/alternatives';
 
 const messages = {
-  noRemedy: tr('Its remedy is left out, because today’s files no longer have that remedy.'),
+  noRemedy: tr('Its capacity fix is left out, because that fix no longer applies to today’s files.'),
   copy: tr('This copy does not follow today’s files. To remove it, delete the folder {folder}.'),
 };
 

@@ -20,7 +20,7 @@ const messages = {
   ),
   lookAtPeers: tr('Check which peers of the Regions without a quorum are down. All stores are up.'),
   copiesMissing: tr('Bring back {stores}.'),
-  copiesRebuilt: tr('Bring back {stores}. Otherwise the rebuilt copies take up space on the other stores.'),
+  copiesRebuilt: tr('Bring back {stores}. Otherwise the rebuilt replicas take up space on the other stores.'),
   otherStores: tr('Do not stop or remove another store before that.'),
   tidb: tr('Bring back at least one TiDB server.'),
 };

@@ -25,7 +25,7 @@ const messages = {
   store: tr('Only if the volume of {nodes} is lost for good, delete the store in PD.'),
   pod: tr('Wait for the state Tombstone, then delete the claim and the Pod of {nodes}.'),
   needsStore: tr(
-    'PD needs another store for the copies: a failover Pod, or one more replica. Until then it refuses, or the store stays Offline.',
+    'PD needs another store for the replicas: a failover Pod, or one more Pod from a scale-out. Until then it refuses, or the store stays Offline.',
   ),
   failover: tr('The Pod returns as an empty store. A failover Pod stays until you set recoverFailover.'),
   find: tr(

@@ -37,7 +37,7 @@ const messages = {
     'Only if {stores} can never start again, move all voters to the surviving stores and let them commit on their own.',
   ),
   moveVotersAfterRecovery: tr(
-    'Move all voters to the surviving stores, so that PD can rebuild the missing copies.',
+    'Move all voters to the surviving stores, so that PD can rebuild the missing replicas.',
   ),
   policies: tr(
     'Save the old placement rules first. Placement policies that name the lost site need ALTER PLACEMENT POLICY once TiDB serves.',
@@ -46,7 +46,7 @@ const messages = {
     'After that recovery, replace {nodes}. Write the new machines into replacements.yaml first.',
   ),
   newPods: tr('After that recovery, let Kubernetes recreate {nodes} with empty volumes.'),
-  morePd: tr('After that recovery, raise the replicas of PD to the old number.'),
+  morePd: tr('After that recovery, scale PD back to its old number of Pods.'),
   skipLiveNodes: tr('Leave out nodes that can still start, or their data is deleted.'),
 };
 

@@ -74,13 +74,13 @@ const settingRemedies: readonly Remedy[] = [
   },
   {
     reason: 'low-space-ratio',
-    title: tr('Set low-space-ratio back to its default, so that {stores} can take more copies.'),
+    title: tr('Set low-space-ratio back to its default, so that {stores} can take more replicas.'),
     commands: () => [setPdSetting('schedule.low-space-ratio', '0.8')],
     warning: tr('Skip this if the rest of the disk is needed for something else.'),
   },
   {
     reason: 'rules-off',
-    title: tr('Enable placement rules, so that PD places copies on TiFlash.'),
+    title: tr('Enable placement rules, so that PD places replicas on TiFlash.'),
     commands: () => [setPdSetting('replication.enable-placement-rules', 'true')],
     warning: skipIfIntended,
   },

@@ -8,9 +8,9 @@ import type { TroubledStore } from '../trouble';
 import { leavingStores } from '../trouble';
 
 const messages = {
-  add: tr('Add a store. No other store can take the copies that are left on {stores}.'),
-  addTiflash: tr('Or add a TiFlash node to take the copies that are left on {stores}.'),
-  doNotForce: tr('Do not stop it or scale it in with --force. Its copies are still needed.'),
+  add: tr('Add a store. No other store can take the replicas that are left on {stores}.'),
+  addTiflash: tr('Or add a TiFlash node to take the replicas that are left on {stores}.'),
+  doNotForce: tr('Do not stop it or scale it in with --force. Its replicas are still needed.'),
   forceInVain: tr('Do not scale it in with --force. PD would still wait for it.'),
   cancel: tr('Or keep {stores}, and cancel its removal.'),
   tooLate: tr('This does not work once the store is Tombstone.'),

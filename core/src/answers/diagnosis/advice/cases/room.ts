@@ -20,14 +20,14 @@ const textsByReason: Readonly<Partial<Record<ObstacleReason, StepTexts>>> = {
     unless: tr('Do not delete data files or raise low-space-ratio. A store stops when its disk is full.'),
   },
   'too-few-stores': {
-    title: tr('Add a store. There are fewer stores than copies.'),
+    title: tr('Add a store. There are fewer stores than replicas.'),
     unless: tr('Do not scale in a store before that.'),
   },
   'isolation-level': {
     title: tr(
-      'Add a store in the {level} that lacks its copy, or in a new {level}. Each other one has a copy already.',
+      'Add a store in the {level} that lacks its replica, or in a new {level}. Each other one has a replica already.',
     ),
-    unless: tr('Do not turn off isolation-level, or one {level} can hold two copies.'),
+    unless: tr('Do not turn off isolation-level, or one {level} can hold two replicas.'),
   },
   'label-constraint': {
     title: tr('Add a store with the labels that {rule} asks for.'),

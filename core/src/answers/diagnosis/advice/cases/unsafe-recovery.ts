@@ -24,14 +24,14 @@ import { liveTidbServers } from './pd-rebuild';
 
 const messages = {
   online: tr(
-    'Only if {stores} can never start again, let PD rebuild the Regions from the copies that are left. {loss} Then wait until PD knows all Regions again, which can take 6 min.',
+    'Only if {stores} can never start again, let PD rebuild the Regions from the replicas that are left. {loss} Then wait until PD knows all Regions again, which can take 6 min.',
   ),
   lastWrites: tr('The last writes may be lost.'),
   lossUnderDrAutoSync: tr(
     'If DR_STATE says sync, no committed write is lost. Otherwise the writes since it left sync may be lost, and transactions may be incomplete.',
   ),
   emptyRegions: tr(
-    'The last writes may be lost. Regions without any copy come back empty, so restore their tables from a backup.',
+    'The last writes may be lost. Regions without any replica come back empty, so restore their tables from a backup.',
   ),
   canReturn: tr(
     'Do not do this while one of them can still start, because PD never accepts it again. Name all lost stores in one command.',
@@ -43,10 +43,10 @@ const messages = {
     'Only if {stores} can never start again, stop all other TiKV stores, so that tikv-ctl can rebuild the Regions. {loss}',
   ),
   stayLost: tr(
-    'The last writes may be lost. Regions without any copy stay unavailable. Create them again, empty, with `tikv-ctl recreate-region`, and restore their tables from a backup.',
+    'The last writes may be lost. Regions without any replica stay unavailable. Create them again, empty, with `tikv-ctl recreate-region`, and restore their tables from a backup.',
   ),
   onEach: tr('Run this on the machine of each stopped store, with its data directory.'),
-  skipNoStore: tr('Do not skip a store, or the copies disagree on which stores are gone.'),
+  skipNoStore: tr('Do not skip a store, or the replicas disagree on which stores are gone.'),
   start: tr('Start the stores again.'),
   check: tr('Check each affected table, and rebuild indexes that do not match their rows.'),
 };

@@ -12,7 +12,7 @@ const messages: Record<'dotted' | 'more', Template> = {
   dotted: tr(
     'TiDB Operator 1.x reads no dotted keys in TOML: with {key} it cannot read this config, nor any list that the cluster is in. Write [{table}] and {name} below it.',
   ),
-  more: tr('Dotted too.'),
+  more: tr('This key is dotted too.'),
 };
 
 /**

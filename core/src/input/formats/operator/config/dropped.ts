@@ -77,7 +77,7 @@ export function keptConfig(node: YamlNode | undefined, component: ConfigComponen
 
 const messages: Record<'dropped' | 'otherName' | 'rename' | 'more', Template> = {
   dropped: tr(
-    'TiDB Operator drops {key}: of a config that is a map it keeps old fields only, and no dotted keys. Write the config as text (config: |) in TOML.',
+    'TiDB Operator drops {key}: if config is a YAML map, it keeps only legacy fields, and no dotted keys. Write the config as text (config: |) in TOML.',
   ),
   otherName: tr('TiDB Operator drops {key}: in a config that is a map, this setting is called {field}.'),
   rename: tr('Rename {key} to {field}'),

@@ -35,16 +35,16 @@ const messages = {
     '{where} no longer mounts the volume “{name}” at the same path, so the Pods cannot find its data. Keep its name and its mountPath.',
   ),
   reordered: tr(
-    '{where} holds the same volumes in another order. The place in the list is the identity: data0 would become what data1 was. Put them back in order.',
+    '{where} holds the same volumes in another order. A volume is identified by its position in the list: data0 would become what data1 was. Put them back in order.',
   ),
   shrunk: tr(
     'The volume shrinks from {before} to {text}. Kubernetes cannot shrink it: the Pods that are there keep their size, new ones get the small one. Keep the size.',
   ),
   tiflash: tr(
-    'This removes “tiflash” while it has replicas: TiDB Operator then ignores it, its Pods and stores stay, and PD still places Regions there. Remove the TiFlash replicas of all tables, scale it to 0, wait until the stores are gone, then remove it.',
+    'This removes “tiflash” while it has Pods: TiDB Operator then ignores it, its Pods and stores stay, and PD still places Regions there. Remove the TiFlash replicas of all tables, scale it to 0, wait until the stores are gone, then remove it.',
   ),
   component: tr(
-    'This removes “{name}” while it has replicas: TiDB Operator then ignores it, and its Pods and volumes stay. Set “replicas: 0” and let it scale in first.',
+    'This removes “{name}” while it has Pods: TiDB Operator then ignores it, and its Pods and volumes stay. Set “replicas: 0” and let it scale in first.',
   ),
   subDirectory: tr(
     '“dataSubDir” of {name} changes: the Pods restart one by one on an empty folder, and each comes back without its data. Keep the old value.',

@@ -18,7 +18,7 @@ import type { Component } from './component';
 /** The consequence, which fills `{stops}` in each of the following messages. */
 const consequence = tr('so TiDB Operator stops working on the cluster');
 const absolutePathMessage = tr(
-  '“{text}” must be a path inside the volume, {stops}. Write it without a leading “/”.',
+  '“{text}” is not a relative path inside the volume, {stops}. Write it without a leading “/”.',
 );
 const parentPathMessage = tr('“{text}” leaves the volume by “..”, {stops}. Write a path inside it.');
 const badDurationMessage = tr('“{text}” is not a positive Go duration, {stops}. Write 30m or 1h30m.');

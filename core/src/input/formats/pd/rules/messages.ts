@@ -14,10 +14,10 @@ export const messages = {
   notAnObject: tr('This must be an object { … }: PD refuses the whole file.'),
   role: tr('No role “{role}”: PD knows voter, leader, follower and learner, in lowercase letters.'),
   noRole: tr('A rule needs `role`: voter, leader, follower or learner. PD refuses it without one.'),
-  count: tr('count is {count}, and PD refuses a rule for no peer. Write 1 or more.'),
+  count: tr('count is {count}, and PD refuses a rule that places no peer. Write 1 or more.'),
   noCount: tr('A rule needs `count`, how many peers it places; without one it is 0, and PD refuses that.'),
   deletes: tr(
-    'count is 0: `pd-ctl config placement-rules save` takes that as the order to delete this rule.',
+    'count is 0: `pd-ctl config placement-rules save` takes that as a request to delete this rule.',
   ),
   skipped: tr('count is {count}: `pd-ctl config placement-rules save` silently ignores the rule.'),
   manyLeaders: tr(
@@ -25,7 +25,7 @@ export const messages = {
   ),
   noId: tr('A rule without {key} is refused by PD. Give it one.'),
   groupMismatch: tr(
-    'This rule says the group {own}, its bundle {bundle}: PD refuses that. Leave group_id out, or write the same.',
+    'This rule has the group {own}, but its bundle has {bundle}: PD refuses that. Leave group_id out, or make the two equal.',
   ),
   hex: tr('{key} is not a hexadecimal text: it has {fault}. Take it as `pd-ctl` or `tidb-ctl` prints it.'),
   // This phrase and the next fill `{fault}` in `hex`.

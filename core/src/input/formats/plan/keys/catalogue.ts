@@ -18,19 +18,19 @@ export const catalogueKeySpecs: readonly KeySpec[] = [
     path: 'catalogue',
     type: { kind: 'list', words: builtInCatalogues },
     description: tr(
-      'The machines from which a design chooses: a list, `generic` for built-in machines with relative costs, or `aws` for EC2 with list prices.',
+      'The machine types from which `design` chooses: a list, `generic` for built-in machines with relative costs, or `aws` for EC2 with list prices.',
     ),
     fallback: 'generic',
   },
   {
     path: 'catalogue[]',
     type: { kind: 'map' },
-    description: tr('One kind of machine.'),
+    description: tr('One machine type that `design` may choose.'),
   },
   {
     path: 'catalogue[].name',
     type: { kind: 'text' },
-    description: tr('Name of the machine.'),
+    description: tr('Name of the machine type.'),
     example: 'large',
   },
   // Reuse the general keys of a machine, with another description of `disk`.
@@ -40,7 +40,9 @@ export const catalogueKeySpecs: readonly KeySpec[] = [
       spec.path.endsWith('disk')
         ? {
             ...spec,
-            description: tr('The data disk of the machine. Without one, it runs only TiDB or TiProxy.'),
+            description: tr(
+              'Size of the machine’s data disk. A machine without one runs only TiDB or TiProxy.',
+            ),
           }
         : spec,
     ),
@@ -51,7 +53,7 @@ export const catalogueKeySpecs: readonly KeySpec[] = [
       ...spec,
       path: spec.path.replace('.disks[]', ''),
       description: spec.path.endsWith('iops')
-        ? tr('Operations per second of the data disk.')
+        ? tr('I/O operations per second (IOPS) of the data disk.')
         : tr('Bytes that the data disk reads or writes per second.'),
     })),
   {
@@ -70,20 +72,22 @@ export const catalogueKeySpecs: readonly KeySpec[] = [
   {
     path: 'catalogue[].for[]',
     type: { kind: 'word', words: sizedRoles },
-    description: tr('A component.'),
+    description: tr('The name of a component, such as `tikv`.'),
     example: 'tikv',
   },
   {
     path: 'catalogue[].available',
     type: { kind: 'integer', min: 0, max: 1_000_000 },
-    description: tr('How many such machines there are, for all components together. By default, any number.'),
+    description: tr(
+      'How many machines of this type are available, for all components together. By default, any number.',
+    ),
     example: '12',
   },
   {
     path: 'environment',
     type: { kind: 'word', words: environments },
     description: tr(
-      'What a designed cluster is for. With `test`, it may take the small machines that TiDB documents for tests, and monitoring shares a machine.',
+      'Whether `design` sizes a cluster for production or for tests. With `test`, it may choose the small machines that TiDB documents for tests, and monitoring shares a machine.',
     ),
     fallback: 'production',
     example: 'test',
@@ -98,7 +102,7 @@ export const catalogueKeySpecs: readonly KeySpec[] = [
   {
     path: 'sharing[]',
     type: { kind: 'word', words: ['pd', 'tikv'] },
-    description: tr('A component.'),
+    description: tr('The name of a component, such as `tikv`.'),
     example: 'pd',
   },
 ];

@@ -33,36 +33,40 @@ const utilizationKeys: readonly KeySpec[] = [
   {
     path: 'observed.qps',
     type: quantityUpTo('rate', '1000000000'),
-    description: tr('QPS while the CPU use was measured; `workload.qps` if left out.'),
+    description: tr('The QPS at the time when the CPU use was measured. The default is `workload.qps`.'),
     example: '8000',
   },
   {
     path: 'observed.tidbCpu',
     type: shareType,
-    description: tr('CPU use of the TiDB servers: a share of all their cores.'),
+    description: tr('Measured CPU use of the TiDB servers, as a percentage of all their cores.'),
     example: '45 %',
   },
   {
     path: 'observed.tikvCpu',
     type: shareType,
-    description: tr('CPU use of the TiKV stores: a share of all their cores.'),
+    description: tr('Measured CPU use of the TiKV stores, as a percentage of all their cores.'),
     example: '60 %',
   },
   {
     path: 'observed.cpuSkew',
     type: { kind: 'map' },
-    description: tr('CPU use of the busiest node, divided by the mean.'),
+    description: tr('CPU use of the busiest node of each component, divided by the mean of its nodes.'),
   },
   ...(['tikv', 'tidb'] as const).map((role) => ({
     path: `observed.cpuSkew.${role}`,
     type: { ...countUpTo('1000'), min: '1', interval: false },
-    description: tr('For {name}.', { name: roleName(role) }),
+    description: tr('CPU use of the busiest {name} node, divided by the mean of that component’s nodes.', {
+      name: roleName(role),
+    }),
     example: '1.5',
   })),
   {
     path: 'observed.tiflashCpu',
     type: shareType,
-    description: tr('CPU use of TiFlash: a share of all its cores. With S3, of the Compute Nodes.'),
+    description: tr(
+      'Measured CPU use of TiFlash, as a percentage of all its cores. In disaggregated mode, count only the Compute Nodes.',
+    ),
     example: '55 %',
   },
   {
@@ -84,7 +88,9 @@ const measuredOnKeys: readonly KeySpec[] = [
   {
     path: 'observed.nodes',
     type: { kind: 'map' },
-    description: tr('On how many nodes the measurements were made. Later nodes share that load.'),
+    description: tr(
+      'The number of nodes when the values in `observed` were measured. Nodes that are added later share that load.',
+    ),
   },
   ...measuredRoles.map(
     (role): KeySpec => ({
@@ -92,34 +98,40 @@ const measuredOnKeys: readonly KeySpec[] = [
       type: { kind: 'integer', min: 1, max: 100_000 },
       description:
         role === 'tiflash'
-          ? tr('Measured TiFlash nodes. With S3, the Compute Nodes.')
-          : tr('Measured {name} nodes.', { name: roleName(role) }),
+          ? tr(
+              'The number of TiFlash nodes during the measurements. In disaggregated mode, count only the Compute Nodes.',
+            )
+          : tr('The number of {name} nodes during the measurements.', { name: roleName(role) }),
       example: role === 'tikv' ? '6' : '3',
     }),
   ),
   {
     path: 'observed.cores',
     type: { kind: 'map' },
-    description: tr('The cores that the measured nodes had, if the hardware has changed since.'),
+    description: tr(
+      'The total cores of each component during the measurements. Set this if the hardware has changed since.',
+    ),
   },
   ...measuredRoles.map((role) => ({
     path: `observed.cores.${role}`,
     type: { ...countUpTo('10000000'), min: '0.1', interval: false },
-    description: tr('Cores of all measured {name} nodes together.', { name: roleName(role) }),
+    description: tr('The total cores of all {name} nodes during the measurements.', { name: roleName(role) }),
     example: '96',
   })),
   {
     path: 'observed.blockCaches',
     type: { ...bytesUpTo('10 PB'), context: 'memory', interval: false },
     description: tr(
-      'All block caches together when `cacheHitRate` was measured, if they have changed since.',
+      'The total size of all block caches when `cacheHitRate` was measured. Set this if it has changed since.',
     ),
     example: '130 GiB',
   },
   {
     path: 'observed.replicas',
     type: { ...countUpTo('100'), min: '1', interval: false },
-    description: tr('Copies of a Region during the measurements, if that number has changed since.'),
+    description: tr(
+      'The number of replicas of a Region during the measurements. Set this if it has changed since.',
+    ),
     example: '3',
   },
 ];
@@ -129,30 +141,30 @@ export const observedKeySpecs: readonly KeySpec[] = [
   {
     path: 'observed',
     type: { kind: 'map' },
-    description: tr('What was measured on the cluster. It overrides the model.'),
+    description: tr('Values measured on the running cluster. They replace the model’s estimates.'),
   },
   {
     path: 'observed.regions',
     type: countUpTo('1e12'),
-    description: tr('Regions of the cluster.'),
+    description: tr('The number of Regions in the cluster.'),
     example: '41000',
   },
   {
     path: 'observed.storeUsed',
     type: { ...bytesUpTo('10 PB'), or: 'share' },
-    description: tr('What one TiKV store uses, as the mean over the stores: bytes, or a share of its disk.'),
+    description: tr('The mean disk space that a TiKV store uses, in bytes or as a percentage of its disk.'),
     example: '610 GiB',
   },
   {
     path: 'observed.ingest',
     type: byteRateType,
-    description: tr('Bytes written by the application: one copy, before compression.'),
+    description: tr('The rate at which the application writes data, for one replica before compression.'),
     example: '40 GB/day',
   },
   {
     path: 'observed.cacheHitRate',
     type: shareType,
-    description: tr('Share of the data blocks that TiKV finds in its block cache, at the peak.'),
+    description: tr('The hit rate of TiKV’s block cache for data blocks, at peak load.'),
     example: '97 %',
   },
   ...utilizationKeys,
@@ -161,7 +173,7 @@ export const observedKeySpecs: readonly KeySpec[] = [
     path: `observed.${role}Memory`,
     type: { ...bytesUpTo('1 PB'), context: 'memory' as const, interval: false },
     description: tr(
-      'Resident memory of the {name} process that uses most. The sizing says whether that is normal.',
+      'Resident memory of the {name} process that uses the most. `size` says whether that is normal.',
       { name: roleName(role) },
     ),
     example: role === 'tikv' ? '38 GiB' : '4 GiB',
@@ -176,13 +188,15 @@ export const objectiveKeySpecs: readonly KeySpec[] = [
   {
     path: 'objectives',
     type: { kind: 'map' },
-    description: tr('What the cluster must keep to.'),
+    description: tr(
+      'The objectives that the cluster must meet, such as the failure to survive and the longest downtime.',
+    ),
   },
   {
     path: 'objectives.survive',
     type: { kind: 'text', pattern: levelPattern },
     description: tr(
-      'The level at which the cluster must survive any one failure: a location label such as `zone`, or `host`.',
+      'The kind of failure domain whose loss the cluster must survive: a location label such as `zone`, or `host`.',
     ),
     example: 'zone',
   },
@@ -190,7 +204,7 @@ export const objectiveKeySpecs: readonly KeySpec[] = [
     path: 'objectives.repair',
     type: { kind: 'word', words: repairWays },
     description: tr(
-      'With `in-place`, the disks keep room for PD to rebuild the lost copies. With `replace`, you replace what is lost, and no room is kept.',
+      'How lost replicas are repaired. With `in-place`, the remaining disks keep room for PD to rebuild them. With `replace`, you replace the failed machines, and no room is kept.',
     ),
     fallback: 'in-place',
     example: 'replace',
@@ -204,7 +218,7 @@ export const objectiveKeySpecs: readonly KeySpec[] = [
   {
     path: 'objectives.rpo',
     type: durationUpTo('1 year'),
-    description: tr('Time whose writes may be lost.'),
+    description: tr('The longest period of recent writes that may be lost in a failure.'),
     example: '0',
   },
   {
@@ -216,13 +230,13 @@ export const objectiveKeySpecs: readonly KeySpec[] = [
   {
     path: 'objectives.p99',
     type: durationUpTo('1 h'),
-    description: tr('Latency of 99 % of the queries.'),
+    description: tr('The latency within which 99 % of the queries must finish.'),
     example: '50 ms',
   },
   {
     path: 'objectives.headroom',
     type: { ...shareType, max: '90 %', interval: false },
-    description: tr('Space to keep free on the disks.'),
+    description: tr('The percentage of disk space to keep free.'),
     fallback: '20 %',
     example: '20 %',
   },
@@ -240,7 +254,7 @@ export const sizingMethodKeySpecs: readonly KeySpec[] = [
     path: 'profile',
     type: { kind: 'word', words: [...profiles].reverse() },
     description: tr(
-      'physical: compression, amplification and reserves as the engines have them. textbook: the factors 1.5 × 1.2 of TiDB’s capacity-planning text. `size --all` prints both.',
+      'The set of sizing formulas. `physical` models the compression, amplification and reserves of the storage engines. `textbook` uses the factors 1.5 × 1.2 of TiDB’s capacity-planning text. `size --all` prints both.',
     ),
     fallback: 'physical',
     example: 'physical',
@@ -248,14 +262,14 @@ export const sizingMethodKeySpecs: readonly KeySpec[] = [
   {
     path: 'formulas',
     type: { kind: 'map' },
-    description: tr(
-      'Formulas of the sizing, overridden by name with a number, an expression or an interval.',
-    ),
+    description: tr('Overrides sizing formulas by name, each with a number, an expression or an interval.'),
   },
   {
     path: 'formulas.*',
     type: { kind: 'formula' },
-    description: tr('An expression of the formula’s dimension.'),
+    description: tr(
+      'The number, expression or interval that replaces the sizing formula of this name. It must be the same kind of quantity.',
+    ),
     example: '1.4',
   },
 ];
@@ -265,12 +279,14 @@ export const backupKeySpecs: readonly KeySpec[] = [
   {
     path: 'backups',
     type: { kind: 'map' },
-    description: tr('What BR keeps in object storage. `prices.s3` gives its price.'),
+    description: tr(
+      'The backups that BR keeps in object storage. `prices.s3` gives the price of that storage.',
+    ),
   },
   {
     path: 'backups.snapshots',
     type: { kind: 'integer', min: 1, max: 10_000 },
-    description: tr('How many full snapshots are kept.'),
+    description: tr('How many full snapshot backups are kept.'),
     fallback: '1',
     example: '7',
   },

@@ -23,14 +23,14 @@ export function machineKeysAt(path: string): KeySpec[] {
     {
       path: `${path}.disk`,
       type: { ...bytesUpTo('10 PB'), min: '1 MB', interval: false },
-      description: tr('The one data disk of the machine; `disks` lists several.'),
+      description: tr('Size of the machine’s data disk. For several disks, use `disks`.'),
       example: '1.5 TB',
     },
     {
       path: `${path}.disks`,
       type: { kind: 'list' },
       description: tr(
-        'The data disks of the machine. `[{ iops: 20000 }]` states the speed alone, for a size that stands elsewhere.',
+        'The data disks of the machine. If the size is given elsewhere, you can give the speed alone, as in `[{ iops: 20000 }]`.',
       ),
     },
     {
@@ -41,7 +41,7 @@ export function machineKeysAt(path: string): KeySpec[] {
     {
       path: `${path}.disks[].path`,
       type: { kind: 'text', pattern: /^\/.*$/ },
-      description: tr('Where it is mounted. An instance uses the disk whose path its data_dir begins with.'),
+      description: tr('The mount point of the disk. An instance uses the disk that contains its data_dir.'),
       example: '/data1',
     },
     {
@@ -53,19 +53,19 @@ export function machineKeysAt(path: string): KeySpec[] {
     {
       path: `${path}.disks[].iops`,
       type: { kind: 'quantity', dimension: 'rate', min: '0', max: '100000000', interval: false },
-      description: tr('Operations per second.'),
+      description: tr('I/O operations per second (IOPS) of the disk.'),
       example: '20000',
     },
     {
       path: `${path}.disks[].bandwidth`,
       type: { ...byteRateType, interval: false },
-      description: tr('Bytes read or written per second.'),
+      description: tr('Bytes that the disk can read or write per second.'),
       example: '500 MB/s',
     },
     {
       path: `${path}.numa`,
       type: { kind: 'integer', min: 1, max: 64 },
-      description: tr('NUMA nodes of the machine.'),
+      description: tr('The number of NUMA nodes of the machine.'),
       example: '2',
     },
   ];

@@ -4,6 +4,7 @@
  */
 
 import { sizedRoles } from '../../../../base/facts/hardware';
+import { roleName } from '../../../../base/facts/roles';
 import { tr } from '../../../../base/messages/message';
 import type { KeySpec } from '../../schema/key-spec';
 import { machineKeysAt } from './machine';
@@ -14,13 +15,17 @@ export const machineKeySpecs: readonly KeySpec[] = [
   {
     path: 'proxy',
     type: { kind: 'word', words: ['tiproxy'] },
-    description: tr('Clients connect through TiProxy. `size` and `design` then count its nodes.'),
+    description: tr(
+      'Set this if clients connect through TiProxy. `size` and `design` then compute how many TiProxy nodes are needed.',
+    ),
     example: 'tiproxy',
   },
   {
     path: 'hardware',
     type: { kind: 'map' },
-    description: tr('Machines by component; `default` for the others.'),
+    description: tr(
+      'The hardware of each component’s machines. `default` applies to the components that are not listed.',
+    ),
   },
   ...['default', ...sizedRoles].flatMap((role) => [
     {
@@ -28,15 +33,15 @@ export const machineKeySpecs: readonly KeySpec[] = [
       type: { kind: 'map' } as const,
       description:
         role === 'default'
-          ? tr('The machine of every component that has no other.')
-          : tr('The machine of a {role} node.', { role }),
+          ? tr('The hardware of every component that has no entry of its own in `hardware`.')
+          : tr('The hardware of a machine that runs {role}.', { role: roleName(role) }),
     },
     ...machineKeysAt(`hardware.${role}`),
   ]),
   {
     path: 'hosts',
     type: { kind: 'map' },
-    description: tr('Machines by their address, as the topology writes it.'),
+    description: tr('The location and hardware of individual machines, by their address in the topology.'),
   },
   {
     path: 'hosts.*',
@@ -47,7 +52,7 @@ export const machineKeySpecs: readonly KeySpec[] = [
     path: 'hosts.*.labels',
     type: { kind: 'map' },
     description: tr(
-      'Where the machine is. This also places PD, TiDB and TiProxy, which have no labels of their own.',
+      'The location labels of the machine, such as its zone. They also apply to PD, TiDB and TiProxy, which have no labels of their own.',
     ),
   },
   {
@@ -61,10 +66,14 @@ export const machineKeySpecs: readonly KeySpec[] = [
     path: 'sites',
     type: { kind: 'list' },
     description: tr(
-      'The zones in which machines may stand. A design chooses among them. Pods that a manifest spreads evenly by zone are placed in them.',
+      'The zones that are available to the cluster. `design` chooses among them. Pods that a manifest spreads evenly by zone are assumed to run in them.',
     ),
   },
-  { path: 'sites[]', type: { kind: 'map', orName: true }, description: tr('One zone, or only its name.') },
+  {
+    path: 'sites[]',
+    type: { kind: 'map', orName: true },
+    description: tr('One available zone: its name, or a map with `zone` and `region`.'),
+  },
   {
     path: 'sites[].zone',
     type: { kind: 'text' },
@@ -74,7 +83,7 @@ export const machineKeySpecs: readonly KeySpec[] = [
   {
     path: 'sites[].region',
     type: { kind: 'text' },
-    description: tr('Its region. Needed if the region is a location label.'),
+    description: tr('The geographic region of the zone. It is needed if the region is a location label.'),
     example: 'us-east-1',
   },
 ];
@@ -83,30 +92,30 @@ export const networkKeySpecs: readonly KeySpec[] = [
   {
     path: 'network',
     type: { kind: 'map' },
-    description: tr('Round trips and bandwidth between the machines.'),
+    description: tr('Network round-trip times and bandwidth between the machines.'),
   },
   {
     path: 'network.host',
     type: durationUpTo('1 min'),
-    description: tr('Round trip between machines of one zone.'),
+    description: tr('Round-trip time between machines of one zone.'),
     example: '0.2 ms',
   },
   {
     path: 'network.zone',
     type: durationUpTo('1 min'),
-    description: tr('Round trip between zones.'),
+    description: tr('Round-trip time between zones.'),
     example: '1 ms',
   },
   {
     path: 'network.region',
     type: durationUpTo('1 min'),
-    description: tr('Round trip between regions.'),
+    description: tr('Round-trip time between geographic regions.'),
     example: '30 ms',
   },
   {
     path: 'network.bandwidth',
     type: { ...byteRateType, context: 'network' },
-    description: tr('Bandwidth of a machine.'),
+    description: tr('Network bandwidth of one machine.'),
     example: '10 Gbit/s',
   },
 ];
@@ -115,42 +124,44 @@ export const failureKeySpecs: readonly KeySpec[] = [
   {
     path: 'failures',
     type: { kind: 'map' },
-    description: tr('Expected failures of one domain, by level, and how long a repair takes.'),
+    description: tr(
+      'How often a disk, machine, rack, zone or region is expected to fail, and how long it stays down.',
+    ),
   },
   {
     path: 'failures.repair',
     type: durationUpTo('1 year'),
-    description: tr('Time until what failed is replaced or back.'),
+    description: tr('The time until failed hardware is replaced or is back in service.'),
     example: '4 h',
   },
   {
     path: 'failures.host',
     type: frequencyType,
-    description: tr('Failures of one machine a year.'),
+    description: tr('Expected failures of one machine per year.'),
     example: '0.02/year',
   },
   {
     path: 'failures.zone',
     type: frequencyType,
-    description: tr('Failures of one zone a year.'),
+    description: tr('Expected failures of one zone per year.'),
     example: '0.001/year',
   },
   {
     path: 'failures.rack',
     type: frequencyType,
-    description: tr('Failures of one rack a year.'),
+    description: tr('Expected failures of one rack per year.'),
     example: '0.01/year',
   },
   {
     path: 'failures.region',
     type: frequencyType,
-    description: tr('Failures of one region a year.'),
+    description: tr('Expected failures of one geographic region per year.'),
     example: '0.0001/year',
   },
   {
     path: 'failures.disk',
     type: frequencyType,
-    description: tr('Failures of one disk a year.'),
+    description: tr('Expected failures of one disk per year.'),
     example: '0.01/year',
   },
 ];
@@ -165,7 +176,7 @@ export const priceKeySpecs: readonly KeySpec[] = [
     path: 'prices.list',
     type: { kind: 'word', words: ['aws'] },
     description: tr(
-      'Prices machines by their hardware, traffic and S3 from this list, in USD. A stated price overrides it.',
+      'A built-in price list, in USD, for machines (by their hardware), traffic and S3. Your own prices override it.',
     ),
     example: 'aws',
   },
@@ -175,8 +186,8 @@ export const priceKeySpecs: readonly KeySpec[] = [
       type: { ...nodePriceType, or: 'oneTimePrice', anyCurrency: true },
       description:
         role === 'node'
-          ? tr('Price of any node. Without a period, it is paid once.')
-          : tr('Price of a {role} node. It overrides `node`.', { role }),
+          ? tr('The default price of one node. A price without a period such as `/month` is paid once.')
+          : tr('Price of a {role} node. It overrides `prices.node`.', { role: roleName(role) }),
       example: '1.2 USD/h',
     }),
   ),
@@ -198,28 +209,28 @@ export const scheduleKeySpecs: readonly KeySpec[] = [
   {
     path: 'schedule',
     type: { kind: 'map' },
-    description: tr('What runs at which hours.'),
+    description: tr('The daily schedule of components whose number of nodes changes during the day.'),
   },
   {
     path: 'schedule.computeNodes',
     type: { kind: 'list' },
-    description: tr('TiFlash Compute Nodes by the hour of the day.'),
+    description: tr('The number of TiFlash Compute Nodes that run in each period of the day.'),
   },
   {
     path: 'schedule.computeNodes[]',
     type: { kind: 'map' },
-    description: tr('Some hours of the day.'),
+    description: tr('One period of the day, with its number of Compute Nodes.'),
   },
   {
     path: 'schedule.computeNodes[].hours',
     type: { kind: 'text', pattern: /^([01]?\d|2[0-4])\s*-\s*([01]?\d|2[0-4])$/ },
-    description: tr('From one hour to another, of 0–24.'),
+    description: tr('The hours at which the period starts and ends, from 0 to 24.'),
     example: '6-24',
   },
   {
     path: 'schedule.computeNodes[].replicas',
     type: { kind: 'integer', min: 0, max: 10_000 },
-    description: tr('Compute Nodes in these hours.'),
+    description: tr('The number of Compute Nodes that run in this period.'),
     example: '4',
   },
 ];

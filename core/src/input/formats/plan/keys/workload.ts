@@ -9,13 +9,13 @@ const dataAndQueryKeys: readonly KeySpec[] = [
   {
     path: 'workload',
     type: { kind: 'map' },
-    description: tr('What the cluster has to hold and to answer.'),
+    description: tr('The data that the cluster must store and the queries that it must serve.'),
   },
   {
     path: 'workload.data',
     type: bytesUpTo(),
     description: tr(
-      'Keys and values of rows and indexes: one replica, before compression. For a running cluster, give `sizeOnDisk` instead.',
+      'The size of the keys and values of all rows and indexes, for one replica before compression. For a running cluster, give `sizeOnDisk` instead.',
     ),
     example: '500 GB',
   },
@@ -39,7 +39,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
     path: 'workload.sizeOnDisk',
     type: bytesUpTo(),
     description: tr(
-      'In place of `data`: what all TiKV stores of a cluster with three replicas use together. Before compression, the data is assumed to be 0.48–1.5 times that.',
+      'In place of `data`: the total used disk space of all TiKV stores, in a cluster with three replicas. Before compression, the data is assumed to be 0.48–1.5 times that.',
     ),
     example: '700 GB',
   },
@@ -48,7 +48,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
     // `or` names a second accepted dimension.
     type: { ...shareType, or: 'bytes' },
     description: tr(
-      'The data that is read often: a share of all data, or bytes of one copy before compression. It counts in whole blocks, so scattered hot rows make all data hot.',
+      'The data that is read often: a percentage of all data, or bytes of one replica before compression. It counts in whole blocks, so scattered hot rows make all data hot.',
     ),
     example: '10 %',
   },
@@ -56,7 +56,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
     path: 'workload.growth',
     type: { ...growthType, or: 'byteRate' },
     description: tr(
-      'Growth of the data: a share that compounds in its own period, or bytes a day of one copy before compression.',
+      'How fast the data grows: a compound rate such as `20 %/year`, or bytes per day for one replica before compression.',
     ),
     example: '20 %/year',
   },
@@ -69,7 +69,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
   {
     path: 'workload.qpsGrowth',
     type: growthType,
-    description: tr('Growth of the queries: a share that compounds in its own period.'),
+    description: tr('How fast the QPS grows, as a compound rate such as `30 %/year`.'),
     fallback: '0 %/year',
     example: '30 %/year',
   },
@@ -91,7 +91,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
     path: 'workload.cdc',
     type: { ...quantityUpTo('rate', '1000000000'), words: ['all'] },
     description: tr(
-      'Row changes per second that TiCDC reads. `all` means one row per write. The rate grows with the queries. `size` and `design` then count TiCDC nodes.',
+      'Row changes per second that TiCDC reads. `all` means one row per write. The rate grows with the queries. `size` and `design` then compute how many TiCDC nodes are needed.',
     ),
     example: '20000',
   },
@@ -105,31 +105,33 @@ const dataAndQueryKeys: readonly KeySpec[] = [
   {
     path: 'workload.statements',
     type: { kind: 'map' },
-    description: tr('Shares of statements, finer than `reads`; together 100 %.'),
+    description: tr(
+      'The mix of point gets, range scans and writes, in more detail than `reads`. The shares must add up to 100 %.',
+    ),
   },
   {
     path: 'workload.statements.pointGet',
     type: shareType,
-    description: tr('Share of reads by primary or unique key.'),
+    description: tr('Share of the queries that read by primary or unique key.'),
     example: '60 %',
   },
   {
     path: 'workload.statements.rangeScan',
     type: shareType,
-    description: tr('Share of scans over ranges of rows.'),
+    description: tr('Share of the queries that scan a range of rows.'),
     example: '10 %',
   },
   {
     path: 'workload.statements.write',
     type: shareType,
-    description: tr('Share of writes.'),
+    description: tr('Share of the queries that write.'),
     example: '30 %',
   },
   {
     path: 'workload.costPerQuery',
     type: { kind: 'word', words: costsPerQuery },
     description: tr(
-      'How much CPU a query takes. `simple` is like sysbench. `typical` is an application whose prepared statements hit the plan cache. `heavy` is one whose statements are planned or prepared anew each time. Without it, the range covers all three.',
+      'How much CPU a query takes. `simple` is like sysbench. `typical` is an application whose prepared statements hit the plan cache. `heavy` is one whose statements are planned or prepared anew each time. If this key is not set, the range of the estimate covers all three.',
     ),
     example: 'typical',
   },
@@ -137,7 +139,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
     path: 'workload.autocommit',
     type: shareType,
     description: tr(
-      'Share of the writes that are a transaction of their own. Such a write takes about twice the CPU. Without it, the middle is 0 % and the range goes up to 100 %.',
+      'Share of the writes that run in autocommit, each as its own transaction. Such a write takes about twice the CPU. If this key is not set, the estimate assumes 0 %, and its range covers up to 100 %.',
     ),
     example: '50 %',
   },
@@ -155,7 +157,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
         'learner',
       ],
     },
-    description: tr('Where reads go, as tidb_replica_read has it.'),
+    description: tr('Which replicas serve reads. Use the value of the system variable tidb_replica_read.'),
     fallback: 'leader',
     example: 'closest-replicas',
   },
@@ -163,7 +165,7 @@ const dataAndQueryKeys: readonly KeySpec[] = [
     path: 'workload.zone',
     type: { kind: 'text', pattern: /^[A-Za-z0-9][-A-Za-z0-9_.]*$/ },
     description: tr(
-      'The zone in which the application runs. It uses the TiDB servers there while any is up, and a design keeps the leaders there.',
+      'The zone in which the application runs. It uses the TiDB servers there while any is up, and `design` keeps the leaders there.',
     ),
     example: 'z1',
   },
@@ -174,13 +176,13 @@ const tableKeys: readonly KeySpec[] = [
     path: 'workload.tables',
     type: { kind: 'list' },
     description: tr(
-      'The large tables. Their sum is used if `data` is not given, unless the stores are measured to hold more.',
+      'The large tables. Their total size is used if `data` is not given, unless the stores are measured to hold more.',
     ),
   },
   {
     path: 'workload.tables[]',
     type: { kind: 'map' },
-    description: tr('A table.'),
+    description: tr('One large table, with its size, primary key and TiFlash replicas.'),
   },
   {
     path: 'workload.tables[].name',
@@ -191,13 +193,15 @@ const tableKeys: readonly KeySpec[] = [
   {
     path: 'workload.tables[].size',
     type: bytesUpTo(),
-    description: tr('In place of `rows` and `row`: the table with its indexes, one copy before compression.'),
+    description: tr(
+      'In place of `rows` and `row`: the size of the table with its indexes, for one replica before compression.',
+    ),
     example: '2 TB',
   },
   {
     path: 'workload.tables[].rows',
     type: countUpTo('1e15'),
-    description: tr('Rows of the table.'),
+    description: tr('The number of rows in the table.'),
     example: '2e9',
   },
   {
@@ -215,7 +219,9 @@ const tableKeys: readonly KeySpec[] = [
   {
     path: 'workload.tables[].keyType',
     type: { kind: 'word', words: ['bigint', 'bigint_unsigned', 'other'] },
-    description: tr('The type of the primary key. `other` cannot become AUTO_RANDOM.'),
+    description: tr(
+      'The type of the primary key. A key of the type `other` cannot be changed to AUTO_RANDOM.',
+    ),
     fallback: 'bigint',
     example: 'other',
   },
@@ -223,7 +229,7 @@ const tableKeys: readonly KeySpec[] = [
     path: 'workload.tables[].clustered',
     type: { kind: 'boolean' },
     description: tr(
-      'Whether rows are stored by their primary key. If not, the key is one more index, and rows get rising IDs.',
+      'Whether the primary key is a clustered index. If not, it is one more index, and rows get increasing hidden IDs.',
     ),
     fallback: 'true',
     example: 'false',
@@ -231,21 +237,21 @@ const tableKeys: readonly KeySpec[] = [
   {
     path: 'workload.tables[].indexes',
     type: { kind: 'integer', min: 0, max: 512 },
-    description: tr('Secondary indexes of the table.'),
+    description: tr('The number of secondary indexes of the table.'),
     fallback: '0',
     example: '2',
   },
   {
     path: 'workload.tables[].partitions',
     type: { kind: 'integer', min: 1, max: 8192 },
-    description: tr('Partitions of the table.'),
+    description: tr('The number of partitions of the table.'),
     fallback: '1',
     example: '16',
   },
   {
     path: 'workload.tables[].tiflash',
     type: { kind: 'integer', min: 0, max: 32 },
-    description: tr('TiFlash replicas of the table.'),
+    description: tr('The number of TiFlash replicas of the table.'),
     fallback: '0',
     example: '1',
   },
@@ -256,15 +262,19 @@ const analyticsKeys: readonly KeySpec[] = [
     path: 'workload.analytics',
     type: { kind: 'list' },
     description: tr(
-      'The queries that run in TiFlash, one entry for each kind. They give the count of its nodes.',
+      'The queries that run in TiFlash, one entry for each kind. They determine how many TiFlash nodes are needed.',
     ),
   },
-  { path: 'workload.analytics[]', type: { kind: 'map' }, description: tr('One kind of query.') },
+  {
+    path: 'workload.analytics[]',
+    type: { kind: 'map' },
+    description: tr('One kind of query that runs in TiFlash.'),
+  },
   {
     path: 'workload.analytics[].rows',
     type: countUpTo('1e15'),
     description: tr(
-      'Rows that one query scans, in all its tables. Its CPU time is then known to a factor of 3.5.',
+      'The number of rows that one query scans, in all its tables. The CPU time estimated from it may be off by a factor of 3.5.',
     ),
     example: '1e9',
   },
@@ -272,7 +282,7 @@ const analyticsKeys: readonly KeySpec[] = [
     path: 'workload.analytics[].costPerQuery',
     type: { kind: 'word', words: costsPerQuery },
     description: tr(
-      '`simple` is a filter with sums. `typical` has joins or many groups. `heavy` joins several large tables, or has millions of groups.',
+      'How much CPU the query takes per row. `simple` is a filter with sums. `typical` has joins or many groups. `heavy` joins several large tables, or has millions of groups.',
     ),
     fallback: 'typical',
     example: 'simple',
@@ -281,20 +291,22 @@ const analyticsKeys: readonly KeySpec[] = [
     path: 'workload.analytics[].cpuTime',
     type: durationUpTo('10000 h'),
     description: tr(
-      'In place of `rows`: the measured time of one query alone × the cores of all nodes that ran it.',
+      'In place of `rows`: the CPU time of one query. Run it alone, and multiply its duration by the cores of all nodes that ran it.',
     ),
     example: '120 s',
   },
   {
     path: 'workload.analytics[].perHour',
     type: countUpTo('1e9'),
-    description: tr('Queries in the busiest hour. They grow with `qpsGrowth`.'),
+    description: tr('The number of queries of this kind in the busiest hour. It grows with `qpsGrowth`.'),
     example: '600',
   },
   {
     path: 'workload.analytics[].atOnce',
     type: { kind: 'integer', min: 1, max: 100_000 },
-    description: tr('How many of these queries must finish together in `within`.'),
+    description: tr(
+      'How many queries of this kind run at once. All must finish in the time that `within` gives.',
+    ),
     fallback: '1',
     example: '2',
   },
@@ -302,7 +314,7 @@ const analyticsKeys: readonly KeySpec[] = [
     path: 'workload.analytics[].within',
     type: { ...durationUpTo('1000 h'), interval: false },
     description: tr(
-      'The time in which these queries must finish, also after the failure of `objectives.survive`.',
+      'The time in which queries of this kind must finish, even after the failure that `objectives.survive` names.',
     ),
     example: '30 s',
   },
