@@ -39,7 +39,7 @@ const replacedWords: readonly (readonly [RegExp, string])[] = [
   [/\bqueries a second\b/i, 'QPS'],
   [/\bcomes? about\b/i, 'is calculated'],
   [
-    /(?:\{\}|\d|\b(?:a|the|its|their|all|no|one|two|three|each|every|of|more|fewer|missing|lost)) cop(?:y|ies)\b(?! of (?:PD’s data|(?:the|a|your) (?:file|topology)))/i,
+    /(?:\{\}|\d|\b(?:(?<!edit |change )a|the|its|their|all|no|one|two|three|each|every|of|more|fewer|missing|lost)) cop(?:y|ies)\b(?! of (?:PD’s data|(?:the|a|your) (?:file|topology)))/i,
     'replica',
   ],
   [/\b(?:a|the|this|your|its|no) plan\b(?! (?:file|cache))/i, 'plan file, or change plan'],

@@ -129,7 +129,10 @@ describe('an answer says what it covers', () => {
   });
 
   it('if a name stands for several racks', () => {
-    assert.match(`${resultOf(simulate(files, { fail: 'rack=r2' })).remarks}`, /3 places.*zone=sh-1\/rack=r2/);
+    assert.match(
+      `${resultOf(simulate(files, { fail: 'rack=r2' })).remarks}`,
+      /3 locations.*zone=sh-1\/rack=r2/,
+    );
   });
 
   it('if a node of unknown rack is in another zone', () => {

@@ -4,7 +4,7 @@ import { withoutKeyRemarks } from '#server/report/sentences';
 
 describe('the words of a page', () => {
   for (const [edit, title] of [
-    ['set network.region=8 ms', 'Round-trip time between geographic regions: 8 ms'],
+    ['set network.region=8 ms', 'Round trip between regions: 8 ms'],
     ['set objectives.survive=zone', 'Must survive the loss of one zone'],
     ['set workload.zone=z1', 'Application in z1'],
     ['set hardware.tikv.cpu=32', 'TiKV with 32 cores'],

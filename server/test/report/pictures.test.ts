@@ -39,7 +39,7 @@ describe('the drawing', () => {
     [
       'has the roles inside a shared machine',
       three,
-      /3 shared machines.* z1 1 copy · leads h1-1 PD TiDB TiKV z2/,
+      /3 shared machines.* z1 1 replica · leads h1-1 PD TiDB TiKV z2/,
     ],
     ['groups machines by rack', withRacks, /r1 h1-1 PD TiDB TiKV r2 h1-2 z2/],
     [
@@ -57,12 +57,12 @@ describe('the drawing', () => {
     [
       'gives the mean of uneven copies',
       withSetting(topologyText(3, 2), 'replication.max-replicas: 5'),
-      /z1 about 1\.7 copies/,
+      /z1 about 1\.7 replicas/,
     ],
     [
       'shows a zone that rejects leaders',
       withSetting(three, 'label-property: { reject-leader: [{ key: zone, value: z3 }] }'),
-      /z2 1 copy · leads.*z3 1 copy · no leaders/,
+      /z2 1 replica · leads.*z3 1 replica · no leaders/,
     ],
     ['counts no copies if a store lacks its zone', three.replace('zone: "z3", ', ''), /^(?!.* cop(y|ies))/],
     [
@@ -109,7 +109,7 @@ describe('the drawing', () => {
     [
       'draws the cities that PD ignores',
       inCities.replace('[region, ', '['),
-      /east.*z1 1 copy.*west.*▲ PD ignores these regions when/,
+      /east.*z1 1 replica.*west.*▲ PD ignores these regions when/,
     ],
     [
       'draws no ignored zone that has all stores',

@@ -31,7 +31,7 @@ table('an upgrade that broke off', [
     'goes to no older version',
     halfway(at('v7.5.6')),
     at('v8.1.2'),
-    ['refused: The dump shows v8.5.1 on 10.0.1.1'],
+    ['refused: The pd-ctl output shows v8.5.1 on 10.0.1.1'],
   ],
   ['goes to no older patch', halfway(at('v7.5.6')), at('v8.5.0'), ['refused', 'v8.5.0 is a downgrade']],
   ['is run again', halfway(at('v7.5.6')), base, ['tiup upgrade v8.5.1']],
@@ -41,7 +41,7 @@ table('an upgrade that broke off', [
     'is named where nothing changes',
     halfway(at('v7.5.6')),
     at('v7.5.6'),
-    ['risk: The dump shows v8.5.1'],
+    ['risk: The pd-ctl output shows v8.5.1'],
     ['tiup'],
   ],
   [
@@ -54,7 +54,7 @@ table('an upgrade that broke off', [
     'is not made up from stores that are all behind',
     running({}, base, { version: '8.5.0' }),
     tuned(),
-    ['tiup reload', 'risk: The dump shows v8.5.0'],
+    ['tiup reload', 'risk: The pd-ctl output shows v8.5.0'],
     ['tiup upgrade'],
   ],
   [

@@ -62,7 +62,7 @@ describe('a figure that cannot be read', () => {
     const { plans } = openWorkspace(threeZones(healthy.replace('500 GB', 'much')));
     const rows = [...plans].flatMap(([cluster, plan]) => sizeLenses(cluster, plan, 'en'));
     const titles = rows.flatMap(({ figures }) => figures.flatMap((figure) => figure.titles));
-    assert.deepEqual(titles, Array(2).fill('? Cannot read line 1 of the plan'));
+    assert.deepEqual(titles, Array(2).fill('? Cannot read plan file line 1'));
   });
 });
 

@@ -110,7 +110,7 @@ describe('TiKV stores needed', () => {
     assert.equal(tikv?.because, 'disk-space');
     assert.match(
       result.answer,
-      /^Order 7 more TiKV with 10 cores, 64 GiB and 1 TB each, for a total of 12 TiKV\. From month \d+, the other disks have no room to rebuild the data of a failed store\.$/,
+      /^Buy 7 more TiKV with 10 cores, 64 GiB and 1 TB each, for a total of 12 TiKV\. From month \d+, the other disks have no room to rebuild the data of a failed store\.$/,
     );
   });
 });

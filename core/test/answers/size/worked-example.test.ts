@@ -60,12 +60,12 @@ describe('the worked example', () => {
       '  On each TiKV store: 900 GB = storage_provisioned / stores',
       '    Storage to provide: 2.7 TB = storage_replicated * textbook_space_factor * textbook_reserve_factor',
       '      Data in all replicas: 1.5 TB = data * replicas',
-      '        Data, one replica before compression: 500 GB (plan)',
+      '        Data, one replica before compression: 500 GB (plan file)',
       '        Replicas: 3 (topology)',
       '      Space amplification in the textbook profile: 1.5 (TiDB capacity-planning text: raw × replicas × 1.5 × 1.2)',
       '      Reserve in the textbook profile: 1.2 (TiDB capacity-planning text: raw × replicas × 1.5 × 1.2)',
       '    TiKV stores: 3 (topology)',
-      '  Headroom: 20 % (plan)',
+      '  Headroom: 20 % (plan file)',
     ]);
   });
 

@@ -70,7 +70,7 @@ describe('What if on a running cluster', () => {
       const whatIf = whatIfOn(files);
       const edits = whatIf.changes({ tikv: 9 });
       if (!edits.ok) {
-        assert.match(render(edits.problem, 'en'), /^The dump state\/store.json gives this value/);
+        assert.match(render(edits.problem, 'en'), /^The pd-ctl output in state\/store.json gives this value/);
         assert.equal(disks, 'refused');
         return;
       }

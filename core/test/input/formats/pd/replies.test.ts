@@ -128,7 +128,7 @@ describe('replies of PD', () => {
     const rules = { path: 'state/rules.json', text: JSON.stringify(bundles) };
     const dump = { path: 'state/store.json', text: storeDump(threeStores) };
     const answer = survive([{ path: 'topology.yaml', text: topologyOf() }, dump, rules]);
-    assert.match(JSON.stringify(answer), /"replicas":1,.*dumps \(store, placement-rules\)/);
+    assert.match(JSON.stringify(answer), /"replicas":1,.*pd-ctl output \(store, placement-rules\)/);
   });
 
   for (const [entry, address] of [
