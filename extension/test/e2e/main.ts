@@ -66,18 +66,7 @@ const walks = {
 };
 
 /** The walks of the main jobs, and those of fixed bugs that show only in a real editor. */
-const usualWalks = [
-  journey,
-  outcomes,
-  palette,
-  following,
-  lenses,
-  bare,
-  editHint,
-  closedFiles,
-  purchases,
-  firstMinute,
-];
+const usualWalks = [journey, outcomes, palette, lenses, bare, editHint, closedFiles, firstMinute];
 
 async function main(): Promise<void> {
   const names = process.argv.slice(2);

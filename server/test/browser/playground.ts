@@ -115,7 +115,6 @@ export async function playground(browser: Browser, tally: Tally): Promise<void> 
     await page.goBack();
     await verdict(page, /z3 .* h7 h8 h9 /);
   });
-  // In the usual run, the editor's walk `design` tries this page.
   if (isExhaustive) await designs(page, tally, (expected) => verdict(page, expected));
   await acts(page, tally, () => report(page));
   await tally.step('pasted output becomes a cluster, or says why not', () => pasteOutput(page));

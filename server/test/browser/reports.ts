@@ -27,7 +27,7 @@ const colourful = ['samples/three-zones', 'samples/six-stores', 'samples/one-sto
 
 export async function reports(browser: Browser, tally: Tally): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1400, height: 1000 } });
-  const folders = partOf(samples, samples.length, { keeps: (folder) => colourful.includes(folder) });
+  const folders = partOf(samples, samples.length, { keeps: (folder) => folder === 'samples/three-zones' });
   for (const [at, folder] of folders.entries()) {
     await tally.step(`${folder}: what is clicked is what fails, and everybody can read it`, async () => {
       const files = filesIn(folder);

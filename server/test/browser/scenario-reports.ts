@@ -54,7 +54,7 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
       );
     });
   }
-  await tally.step(
+  await tally.fullRunStep(
     'two scenarios side by side can be read by everybody, and events lead to their lines',
     async () => {
       await show('en', 'scenarios', 'maintenance', 'host-fails');
@@ -64,7 +64,7 @@ export async function scenarioReports(browser: Browser, tally: Tally): Promise<v
       assert.deepEqual(await problemsOf(page, true), []);
     },
   );
-  await tally.step('a rising key beside a random one: only the first makes a store hot', async () => {
+  await tally.fullRunStep('a rising key beside a random one: only the first makes a store hot', async () => {
     await show('en', 'writes', 'auto-increment', 'auto-random');
     const hotCells = await page
       .locator('.sides .heat .chart')

@@ -2,11 +2,13 @@
  * Printed kubectl commands against a real API server: `npm run test:kubernetes [-- PATTERN]`. It needs etcd,
  * kube-apiserver and kubectl on PATH, and TiDB Operator's CRDs in $CASES/vectors/crds.
  */
+
 import { strict as assert } from 'node:assert';
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Tally } from '../../../tools/ci/tally';
+import { partOf } from '../../../tools/mocha/runs';
 import { ApiServer } from './api-server';
 import { checks } from './checks';
 
@@ -29,8 +31,12 @@ async function main(): Promise<void> {
     await server.run('kubectl create -R -f "$CRDS"', { variables: { CRDS: crds } });
     await server.run('kubectl wait crd --all --for=condition=Established --timeout=60s');
     const tally = new Tally('kubernetes');
-    for (const [name, check] of checks(server))
-      if (new RegExp(process.argv[2] ?? '').test(name)) await tally.step(name, check);
+    const pattern = process.argv[2];
+    const chosen =
+      pattern === undefined
+        ? partOf(checks(server), 4, { keeps: ([name]) => name.includes('secret') })
+        : checks(server).filter(([name]) => new RegExp(pattern).test(name));
+    for (const [name, check] of chosen) await tally.step(name, check);
     tally.close();
   } finally {
     await server.stop();
