@@ -16,6 +16,10 @@ export type Hazard =
   | 'login'
   /** Which reads and writes succeed. */
   | 'requests'
+  /** When TiKV slows down or stops writes. */
+  | 'throttling'
+  /** Whether every statement is logged. */
+  | 'logging'
   /** Whether stored data is kept and stays correct. */
   | 'data'
   /** Which Secrets a Pod can use. */
@@ -30,6 +34,8 @@ export type HazardOwner = ConfigComponent | 'tiup' | 'operator';
 type Entry = readonly [hazard: Hazard, isHarmless?: (values: ChangedValues) => boolean | undefined];
 
 const raised = (values: ChangedValues) => matchesDirection('raised', values);
+/** An unset trigger follows `storage.flow-control.l0-files-threshold`, which is 20 by default. */
+const raisedFromL0Default = ({ before = '20', after = '20' }: ChangedValues) => raised({ before, after });
 const firstSet = (values: ChangedValues) => matchesDirection('first-set', values);
 const stillSet = ({ after }: ChangedValues) => Boolean(after);
 const cleared = ({ after }: ChangedValues) => !after;
@@ -75,6 +81,7 @@ const tidbRows = (): ChangeRows<Entry> => [
     token-limit performance.max-txn-ttl status.grpc-max-send-msg-size`,
     ['requests', raised],
   ],
+  ['instance.tidb_general_log', ['logging', switchedOff]],
   ['repair-mode', ['requests', switchedOff]],
   [
     `repair-table-list isolation-read.engines alter-primary-key enable-table-lock enable-enum-length-limit
@@ -110,6 +117,10 @@ const tikvRows = (): ChangeRows<Entry> => [
     '*.wal-recovery-mode raft-engine.recovery-mode raftstore.use-delete-range rocksdb.enable-unordered-write',
     ['data'],
   ],
+  // Without flow control, RocksDB stalls the writes itself, which also blocks Raft.
+  ['storage.flow-control.enable', ['throttling', switchedOn]],
+  ['storage.flow-control.*-threshold storage.flow-control.*-limit', ['throttling', raised]],
+  ['**.level0-slowdown-writes-trigger **.level0-stop-writes-trigger', ['throttling', raisedFromL0Default]],
   // These settings can make TiKV stop itself.
   [
     'panic-when-unexpected-key-or-data raftstore.dev-assert raftstore.consistency-check-interval',

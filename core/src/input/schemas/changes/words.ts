@@ -57,6 +57,12 @@ export const hazardExplanations: Readonly<Record<Hazard, Template>> = {
   requests: tr(
     'A change of {subject} can make reads, writes or DDL fail that work today. Try it with your applications first.',
   ),
+  throttling: tr(
+    'A change of {subject} can make TiKV throttle or stall writes under today’s load. Try it on one store first.',
+  ),
+  logging: tr(
+    'With {subject}, TiDB logs every statement, which slows queries and can fill the disk. Switch it off again soon.',
+  ),
   data: tr('A change of {subject} can lose data, or give wrong results. Take a backup first.'),
   secret: tr(
     'A change of {subject} takes a Secret from the Pods. Check that they can still pull their images, start and connect.',
