@@ -14,6 +14,8 @@ import { call } from './commands/library/call';
 import { linkFiles } from './commands/library/link-files';
 import { withOneEntryPerSource } from './commands/library/origins';
 import { withPasted, withPastedSteps } from './commands/library/pasted';
+import { inOwnFiles } from './commands/library/set-findings';
+import { withSetKeys } from './commands/library/set-keys';
 import { plainSize, sizeLazily } from './commands/library/size';
 import type {
   ChangeOptions,
@@ -62,7 +64,11 @@ export function check(files: readonly InputFile[], options: CheckOptions = {}): 
     withPasted(
       files,
       { ...validOptions, isCheck: true },
-      (preparedFiles) => ({ ok: true, result: checkFiles(preparedFiles, validOptions) }),
+      (preparedFiles) =>
+        withSetKeys(preparedFiles, { ...validOptions, isCheck: true }, (edited) => ({
+          ok: true,
+          result: inOwnFiles(checkFiles(edited, validOptions), preparedFiles, edited),
+        })),
       // A pasted file may have become several files, or none. This gives the result one entry for each input file.
       withOneEntryPerSource,
     ),
@@ -72,7 +78,9 @@ export function check(files: readonly InputFile[], options: CheckOptions = {}): 
 /** Reports which failures a cluster survives, and the impact of the others. */
 export function survive(files: readonly InputFile[], options: SurviveOptions = {}): Outcome<SurviveResult> {
   return call('survive', [files], options, (validOptions) =>
-    withPasted(files, validOptions, (preparedFiles) => surviveFiles(preparedFiles, validOptions)),
+    withPasted(files, validOptions, (preparedFiles) =>
+      withSetKeys(preparedFiles, validOptions, (edited) => surviveFiles(edited, validOptions)),
+    ),
   );
 }
 
@@ -81,12 +89,16 @@ export function simulate(files: readonly InputFile[], options: SimulateOptions):
   return options?.scenario === undefined
     ? call('failure', [files], options, (validOptions) =>
         withPastedSteps(files, validOptions, (preparedFiles, onStep) =>
-          simulateFailure(preparedFiles, { seed: 1, how: 'crash', fail: '', ...validOptions, onStep }),
+          withSetKeys(preparedFiles, validOptions, (edited) =>
+            simulateFailure(edited, { seed: 1, how: 'crash', fail: '', ...validOptions, onStep }),
+          ),
         ),
       )
     : call('scenario', [files], options, (validOptions) =>
         withPastedSteps(files, validOptions, (preparedFiles, onStep) =>
-          simulateScenario(preparedFiles, { ...validOptions, onStep }),
+          withSetKeys(preparedFiles, validOptions, (edited) =>
+            simulateScenario(edited, { ...validOptions, onStep }),
+          ),
         ),
       );
 }
@@ -100,7 +112,7 @@ export function size(files: readonly InputFile[], options: SizeOptions = {}): Ou
 export function why(files: readonly InputFile[], options: WhyOptions = {}): Outcome<WhyResult> {
   return call('why', [files], options, (validOptions) =>
     withPasted(files, { ...validOptions, isWhy: true }, (preparedFiles) =>
-      explain(preparedFiles, validOptions),
+      withSetKeys(preparedFiles, validOptions, (edited) => explain(edited, validOptions)),
     ),
   );
 }
@@ -138,7 +150,11 @@ export function change(
   options: ChangeOptions = {},
 ): Outcome<ChangeResult> {
   return call('change', [today, wanted], options, (validOptions) =>
-    planChange({ today: linkFiles(today), wanted: linkFiles(wanted) }, validOptions),
+    withSetKeys(linkFiles(today), validOptions, (before) =>
+      withSetKeys(linkFiles(wanted), { ...validOptions, inheritsPlan: true }, (after) =>
+        planChange({ today: before, wanted: after }, validOptions),
+      ),
+    ),
   );
 }
 

@@ -1,7 +1,8 @@
 /** Generates the reference pages of the plan's and the scenario's keys from the tables that validate those files. */
 import { planTree } from '#core/input/formats/plan/keys';
 import { scenarioTree } from '#core/input/formats/scenario/keys';
-import type { KeyNode, KeySpec } from '#core/input/formats/schema/key-spec';
+import { exampleOf } from '#core/input/formats/schema/example';
+import { descendants, type KeyNode, type KeySpec } from '#core/input/formats/schema/key-spec';
 
 /** The keys that repeat an earlier row. `notes` describes them in one sentence. */
 const repeated = [
@@ -21,14 +22,6 @@ const notes: Readonly<Record<string, string>> = {
   hardware: `${components} take the keys of \`default\`.`,
   hosts: 'A host also takes the keys of `hardware.default`.',
   prices: `${components} override \`node\` for one component.`,
-};
-
-/** The name that replaces `*` in an example, by the path of its parent key. */
-const wildcardNames: Readonly<Record<string, string>> = {
-  hosts: '10.0.1.1',
-  'hosts.*.labels': 'zone',
-  formulas: 'space_amplification',
-  'events[].config': 'schedule.max-store-down-time',
 };
 
 /** Returns the Markdown that lists the keys of a plan. */
@@ -77,12 +70,6 @@ function section(name: string, node: KeyNode): string {
   return [`## \`${name}\``, about.join(' '), ...table].join('\n\n');
 }
 
-function descendants(node: KeyNode | undefined): KeyNode[] {
-  return node === undefined
-    ? []
-    : [node, ...[...node.children.values(), node.wildcard, node.item].flatMap(descendants)];
-}
-
 function meaningOf({ description, type, fallback }: KeySpec): string {
   const words = type.kind === 'word' ? ` One of ${type.words.map((word) => `\`${word}\``).join(', ')}.` : '';
   return `${description.en}${words}${fallback === undefined ? '' : ` Default: \`${fallback}\`.`}`;
@@ -91,12 +78,4 @@ function meaningOf({ description, type, fallback }: KeySpec): string {
 /** Returns the example of a value. A map or a list has none, because the rows of its keys follow. */
 function exampleCell({ spec }: KeyNode): string {
   return spec?.example === undefined ? '' : `\`${spec.example}\``;
-}
-
-/** Returns an example in YAML's flow style. The example of a map has only its first key. */
-function exampleOf({ spec, item, wildcard, children }: KeyNode): string {
-  if (spec?.example !== undefined) return spec.example;
-  if (item !== undefined) return `[${exampleOf(item)}]`;
-  if (wildcard !== undefined) return `{ ${wildcardNames[spec?.path ?? '']}: ${exampleOf(wildcard)} }`;
-  return `{ ${[...children].slice(0, 1).map(([key, child]) => `${key}: ${exampleOf(child)}`)} }`;
 }

@@ -14,6 +14,14 @@ export { findPath } from './formats/keys';
 export { withUnnamedZones } from './formats/operator/domains';
 export { balancers, type DumpKind, dumpKindByContent, jsonStart, kindByName } from './formats/pd/kind';
 export { isBrokenPlan, withPlanKey } from './formats/plan/edit';
+export {
+  describePlanKey,
+  type KeyEntry,
+  type KeyHelp,
+  listPlanKeys,
+  similarPlanKeys,
+} from './formats/plan/key-help';
+export { planKeyAt } from './formats/plan/key-paths';
 export { builtInCatalogues, environments } from './formats/plan/keys/catalogue';
 export { dataKindNames, dataMeasures, sizeKinds } from './formats/plan/other-sizes';
 export type { Plan } from './formats/plan/plan';

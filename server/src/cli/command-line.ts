@@ -4,6 +4,6 @@ export function commandLine(words: readonly string[]): string {
 }
 
 /** Quotes a word for a POSIX shell if it has special characters. */
-function quoteForShell(word: string): string {
+export function quoteForShell(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -11,14 +11,15 @@ const helpMessages = {
   flags: tr('Flags'),
   examples: tr('Examples'),
   codes: tr('Exit codes'),
-  clean: tr('nothing found at or above --fail-on'),
-  findings: tr('findings, or an objective missed'),
+  clean: tr('the command gave its answer, which may still be ▲ or ✕'),
+  findings: tr('a check failed; the help of each command says whether and when it exits with 1'),
   unusable: tr('arguments or input that cannot be used'),
   more: tr('`regionwise help COMMAND` describes one command.'),
+  plan: tr('`regionwise help plan` lists the keys of a plan file.'),
 } as const;
 
 /** The maximum width of a help line in columns, unless a single word is longer. */
-const maxLineWidth = 110;
+export const maxLineWidth = 110;
 
 /** Returns the text of `regionwise --help`. */
 export function programHelp(commands: readonly Command[], style: Style, language: Language): string {
@@ -41,6 +42,7 @@ export function programHelp(commands: readonly Command[], style: Style, language
     ...exitCodeLines(helpMessages, style, language),
     '',
     translate(helpMessages.more, language),
+    translate(helpMessages.plan, language),
   ];
   return `${lines.join('\n')}\n`;
 }
@@ -79,7 +81,7 @@ export function flagSyntax({ name, short, placeholder }: Flag): string {
 }
 
 /** Lays out pairs as two indented columns, and wraps the right one. The indent and the gap take 4 characters. */
-function twoColumnLines(rows: readonly (readonly [string, string])[]): string[] {
+export function twoColumnLines(rows: readonly (readonly [string, string])[]): string[] {
   const leftWidth = Math.max(0, ...rows.map(([left]) => width(left)));
   return rows.flatMap(([left, right]) =>
     wrapped(right, maxLineWidth - leftWidth - 4).map(

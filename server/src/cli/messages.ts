@@ -29,7 +29,9 @@ export const cliMessages = {
   ),
   stateNoFolder: tr('{path}: --state needs a folder with the output of pd-ctl (store.json, config.json, …)'),
   emptyFolder: tr('{path}: no *.yaml or *.yml file in this folder'),
-  noRule: tr('there is no page for "{code}". `regionwise explain` lists the codes that have one.'),
+  noRule: tr(
+    'there is no page for "{code}". `regionwise explain` lists the codes that have one. `regionwise help plan` lists the keys of a plan file.',
+  ),
   noRuleNear: tr('there is no page for "{code}". Did you mean {near}?'),
   tooManyOperands: tr('one {what} at a time, got {count}'),
   noCluster: tr('{path}: no topology of a TiDB cluster here'),

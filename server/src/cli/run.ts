@@ -1,10 +1,12 @@
 /** This module finds the command in the arguments of `regionwise`, and runs it or prints the help. */
 
 import { type Message, message, nearest, render, withoutUrlSecrets } from '#core/base';
+import { planKeyAt } from '#core/input';
 import { version } from '../version';
 import { readArguments } from './arguments';
 import { type Command, isRefusal, type Refusal, refuse } from './command';
 import { commands } from './commands';
+import { explain } from './commands/explain';
 import { type ExitCode, exitCode } from './exit';
 import { harmOfOutputs } from './files/protected';
 import { expandWildcards } from './files/spelling';
@@ -87,21 +89,24 @@ function runWithoutCommand(argv: readonly string[], terminal: Terminal): ExitCod
   return isHelpRequested ? exitCode.clean : exitCode.unusable;
 }
 
-function runHelp(argv: readonly string[], terminal: Terminal): ExitCode | Refusal {
+async function runHelp(argv: readonly string[], terminal: Terminal): Promise<ExitCode | Refusal> {
+  // `explain` prints the keys of a plan file, also as JSON.
+  const topic = argv[indexOfCommand(argv)] ?? '';
+  if (topic === 'plan' || planKeyAt(topic.split(/[.[]/, 1))) return runCommand(explain, argv, terminal);
   const parsed = readArguments('help', commonFlags, argv);
   if (isRefusal(parsed)) return parsed;
   const [name] = parsed.operands;
   if (name === undefined) return runWithoutCommand(['--help', ...argv], terminal);
   const command = commands.find((candidate) => candidate.name === name);
-  if (command === undefined) return refuseUnknownCommand(name);
+  if (command === undefined) return refuseUnknownCommand(name, 'plan');
   const outputStyle = createStyle(colorChoice(parsed.flags.text('color')), terminal);
   terminal.out(commandHelp(command, outputStyle, languageOf(argv, terminal.env)));
   return exitCode.clean;
 }
 
-function refuseUnknownCommand(command: string): Refusal {
+function refuseUnknownCommand(command: string, otherWord = 'help'): Refusal {
   const visibleNames = commands.filter(({ hidden }) => hidden !== true).map(({ name }) => name);
-  const similarName = nearest(command, [...visibleNames, 'help']);
+  const similarName = nearest(command, [...visibleNames, otherWord]);
   if (similarName === undefined) return refuse(message(cliMessages.unknownCommand, { command }));
   return refuse(message(cliMessages.unknownCommandNear, { command, near: similarName }));
 }

@@ -15,6 +15,16 @@ export const dataKindFlag: Flag = {
   ),
 };
 
+export const setFlag: Flag = {
+  name: 'set',
+  type: 'text',
+  repeatable: true,
+  placeholder: 'KEY=VALUE',
+  about: tr(
+    'set a key of the plan file for this run, such as workload.reads=90%; `regionwise help plan` lists the keys',
+  ),
+};
+
 export const workloadFlags: readonly Flag[] = [
   {
     name: 'data',
@@ -58,13 +68,7 @@ export const workloadFlags: readonly Flag[] = [
     placeholder: 'LEVEL',
     about: tr('the loss that it must survive: host, rack, zone or region (default: host)'),
   },
-  {
-    name: 'set',
-    type: 'text',
-    repeatable: true,
-    placeholder: 'KEY=VALUE',
-    about: tr('set any key of the plan, such as workload.reads=90%'),
-  },
+  setFlag,
 ];
 
 /** Returns the text of each workload flag, by the flag's name. */
@@ -89,6 +93,10 @@ const settingsByFlag: Readonly<Record<string, string>> = {
   latency: 'objectives.p99=20ms',
   p99: 'objectives.p99=20ms',
   rto: 'objectives.rto=1min',
+  data: 'workload.data=2TB',
+  qps: 'workload.qps=20k',
+  growth: 'workload.growth=30%',
+  survive: 'objectives.survive=zone',
   tps: 'workload.qps=20k',
 };
 

@@ -88,7 +88,7 @@ const cases: readonly Case[] = [
   { args: 'why template.yaml', code: 2, says: /is a template/ },
   { args: 'survive manifest.yaml', code: 2, says: /is a template, and `\{\{ \.Release\.Name \}\}`/ },
   { args: 'survive named.yaml', code: 0, says: /Survives the loss of any one zone/ },
-  { args: 'check template.yaml', code: 0, says: /1 information in 1 file/ },
+  { args: 'check template.yaml', code: 0, says: /1 note in 1 file/ },
   { args: 'survive large.yaml', code: 2, says: /large\.yaml: 9 MiB is more than the 8 MiB/ },
   { args: 'check large.yaml', code: 2, says: /large\.yaml: 9 MiB is more than the 8 MiB/ },
   { args: 'size planned.yaml', code: 2, says: /planned\.plan\.yaml: 9 MiB is more than the 8 MiB/ },

@@ -8,6 +8,7 @@ import { keepsRepairRoom } from '../../input/formats/plan/plan';
 import { overfullDisks } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
 import type { Cause } from '../../model/results/breach-result';
+import { stopsService } from '../../model/results/service';
 import { type Assumption, type Check, trouble } from '../../model/results/verdict';
 import {
   loadAssumption,
@@ -120,6 +121,12 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
       };
     }
     const headlines = headlinesOf(breach, loss);
+    // A loss that stops the whole cluster beats another of its level that takes only a part of the data offline.
+    const isOutdone =
+      breach.cause === 'offline' &&
+      breach.amount < 1 &&
+      !stopsService(loss.after.service) &&
+      losses.some((other) => other.weight === weight && stopsService(other.after.service));
     // The weight decides which condition provides the verdict's headline. Only an outage keeps its weight, so it beats
     // an overload. A busy node gets -1, so other warnings, such as a blocked repair, beat it.
     return {
@@ -128,7 +135,7 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
       trouble: {
         status: breach.status,
         headlines,
-        weight: breach.cause === 'busy' ? -1 : isOutage(breach) ? weight : 0,
+        weight: breach.cause === 'busy' ? -1 : isOutage(breach) && !isOutdone ? weight : 0,
       },
     };
   });

@@ -213,7 +213,7 @@ function dumpsWithNodes(files: readonly InputFile[]): InputFile[] {
 }
 
 /** Returns true for an obvious topology. Most runs have one, and then need no import. */
-function isPlainTopology({ path, text }: InputFile): boolean {
+export function isPlainTopology({ path, text }: InputFile): boolean {
   return /\.ya?ml$/i.test(path) && /^(?:(?:pd|tikv)_servers:|kind: TidbCluster$)/m.test(text);
 }
 

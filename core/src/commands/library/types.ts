@@ -21,6 +21,11 @@ export interface CommonOptions {
   readonly clusterVersion?: string | undefined;
 }
 
+export interface SetOptions {
+  /** Values that override the plan file for this call, such as `workload.qps=9000`. */
+  readonly set?: readonly string[] | undefined;
+}
+
 export interface ClusterOptions extends CommonOptions {
   /** The name or path of a cluster, if the files hold several. */
   readonly cluster?: string | undefined;
@@ -42,14 +47,14 @@ export interface ProgressOptions<Result = never> {
   readonly onStep?: StepCallback<Result> | undefined;
 }
 
-export interface CheckOptions extends CommonOptions {
+export interface CheckOptions extends SetOptions, CommonOptions {
   /** Today's date, such as `2027-06-30`. Without it, the `ignore` entries of a settings file never expire. */
   readonly today?: string | undefined;
   /** A clock in milliseconds. Without it, the result reports a duration (`ms`) of 0 for each file. */
   readonly nowMs?: (() => number) | undefined;
 }
 
-export interface SurviveOptions extends ClusterOptions, ProgressOptions {
+export interface SurviveOptions extends SetOptions, ClusterOptions, ProgressOptions {
   /** True to list every failure, instead of one for each group of equivalent failures. */
   readonly all?: boolean | undefined;
   /** The maximum number of failures to list for each level, the worst first. */
@@ -61,7 +66,7 @@ export interface SurviveOptions extends ClusterOptions, ProgressOptions {
 }
 
 /** The options that all kinds of simulation share. */
-export interface PlayOptions extends ClusterOptions, ProgressOptions<SimulateResult> {
+export interface PlayOptions extends SetOptions, ClusterOptions, ProgressOptions<SimulateResult> {
   /** The random seed, a whole number from 1. Default: the scenario's seed, or 1. */
   readonly seed?: number | undefined;
   /** The virtual time at which the simulation ends. Default: 10 minutes after the last event. */
@@ -110,7 +115,7 @@ export interface SizeOptions extends ClusterOptions, ProgressOptions<SizeResult>
   readonly today?: string | undefined;
 }
 
-export interface WhyOptions extends ClusterOptions {
+export interface WhyOptions extends SetOptions, ClusterOptions {
   /** The store to explain: `ADDR:PORT`, or its id in PD. */
   readonly store?: string | undefined;
   /**
@@ -145,7 +150,7 @@ export interface DesignOptions extends Pick<CommonOptions, 'language'>, Progress
   readonly from?: readonly InputFile[] | undefined;
 }
 
-export interface ChangeOptions extends ClusterOptions, ProgressOptions {}
+export interface ChangeOptions extends SetOptions, ClusterOptions, ProgressOptions {}
 
 export interface CompareOptions extends ClusterOptions, ProgressOptions<CompareResult> {
   /** The names of today's cluster and of the other options, in their order. Default: the path of each topology. */

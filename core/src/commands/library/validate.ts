@@ -83,11 +83,12 @@ const simulationOptions = {
   seed: positiveInteger,
   untilMs: milliseconds,
   writes: oneOf([true, false]),
+  set: texts,
 };
 
 /** The options of each library call. `failure` and `scenario` are the two forms of `simulate`. */
 const optionsByCall = {
-  check: { ...commonOptions, today, nowMs: callback },
+  check: { ...commonOptions, today, nowMs: callback, set: texts },
   survive: {
     ...clusterOptions,
     onStep: callback,
@@ -95,6 +96,7 @@ const optionsByCall = {
     top: positiveInteger,
     down: texts,
     require: text,
+    set: texts,
   },
   failure: { ...simulationOptions, fail: text, how: oneOf(failureWords), healsMs: milliseconds },
   scenario: { ...simulationOptions, scenario: text },
@@ -107,7 +109,7 @@ const optionsByCall = {
     skipsFigures: oneOf([true, false]),
     onStep: callback,
   },
-  why: { ...clusterOptions, store: text, region: text, fail: text },
+  why: { ...clusterOptions, store: text, region: text, fail: text, set: texts },
   design: {
     language: commonOptions.language,
     onStep: callback,
@@ -122,7 +124,7 @@ const optionsByCall = {
     horizon,
     from: optionType(tr('an array of { path, text }'), isFileList),
   },
-  change: { ...clusterOptions, onStep: callback },
+  change: { ...clusterOptions, onStep: callback, set: texts },
   compare: { ...clusterOptions, onStep: callback, today, names: texts, edits: texts },
 };
 

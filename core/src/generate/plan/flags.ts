@@ -1,10 +1,10 @@
-/** Reads the flags of `size` and `design` that stand in for keys of a plan. */
+/** Reads the flags that stand in for keys of a plan. */
 
 import { type Message, message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { parseFile } from '../../base/text/parse';
 import { type PlanEntry, withPlanEntries } from '../../input/formats/plan/entries';
-import { planTree } from '../../input/formats/plan/keys';
+import { keyPath, printKeyPath } from '../../input/formats/plan/key-paths';
 import {
   dataMeasures,
   readDataKind,
@@ -14,7 +14,6 @@ import {
 } from '../../input/formats/plan/other-sizes';
 import { type PlanFile, readPlan } from '../../input/formats/plan/read';
 import { typedEntry } from '../../input/formats/plan/typed';
-import { childOf } from '../../input/formats/schema/key-spec';
 import { removals } from './field';
 
 const keyByFlag = {
@@ -56,6 +55,9 @@ export function flagEntries({ set = [], ...named }: PlanFlags, namesFlag = true)
   const flags: Record<string, string | undefined> = { ...named };
   // As with any flag, the last value of a key counts.
   const entryByKey = new Map<string, PlanEntry>();
+  // A refusal names a flag as it was typed, because most commands have only `--set`.
+  const typedNames = new Map<string, string>();
+  const typed = (flag: string) => typedNames.get(flag) ?? flag;
   for (const text of set) {
     const [, key, value] = /^([^=]+)=(.*\S.*)$/.exec(text) ?? [];
     if (key === undefined || value === undefined) return refusal(`--set ${text}`, message(messages.noValue));
@@ -64,6 +66,7 @@ export function flagEntries({ set = [], ...named }: PlanFlags, namesFlag = true)
     const isCollection = /^\s*[[{]/.test(value);
     if (flag !== undefined && !isCollection) {
       flags[flag] = value;
+      typedNames.set(flag, `set ${key}`);
       continue;
     }
     const path = keyPath(key, isCollection);
@@ -73,12 +76,13 @@ export function flagEntries({ set = [], ...named }: PlanFlags, namesFlag = true)
   // Some keys are valid only together, such as the shares of the statements. So a single one is blamed only if all fail.
   const setProblem = problemOf(...setEntries);
   if (setProblem !== undefined) {
-    const isBlamed = (entry: PlanEntry) => problemOf(entry)?.template === setProblem.template;
-    const where = `--set ${setEntries.find(isBlamed)?.path.join('.') ?? ''}`.trim();
+    const isBlamed = (entry: PlanEntry) => problemOf(entry)?.template.en === setProblem.template.en;
+    const where = `--set ${printKeyPath(setEntries.find(isBlamed)?.path ?? [])}`.trim();
     return refusal(where, setProblem);
   }
   const [size, second] = sizeFlags.filter((flag) => flags[flag] !== undefined);
-  if (size !== undefined && second !== undefined) return refused(messages.twoSizes, { size, second });
+  if (size !== undefined && second !== undefined)
+    return refused(messages.twoSizes, { size: typed(size), second: typed(second) });
   const kind = readDataKind(named['data-kind']);
   if (!kind.ok) return refusal('--data-kind', kind.problem);
   if (named['data-kind'] !== undefined && named.data === undefined) return refused(messages.noAmount, {});
@@ -91,37 +95,10 @@ export function flagEntries({ set = [], ...named }: PlanFlags, namesFlag = true)
     // Accept `nothing`, which is the word that the `new` command uses for `none`.
     const entry = typedEntry(key.split('.'), flag === 'survive' && text === 'nothing' ? 'none' : text);
     const problem = problemOf(entry);
-    if (problem !== undefined) return refusal(`--${flag}`, problem);
+    if (problem !== undefined) return refusal(`--${typed(flag)}`, problem);
     entries.push(entry);
   }
   return { ok: true, result: [...entries, ...setEntries] };
-}
-
-/** No key of a plan has this many parts, so a longer one is refused for its first parts. */
-const maxKeyParts = 12;
-
-/**
- * Splits a key at its dots, except inside the name of a machine or a label. A machine's name ends before the key that
- * is set for it, as in `hosts.10.1.1.11.cpu`. Any part may also be in quotes.
- */
-function keyPath(key: string, isCollection: boolean): string[] {
-  const parts: readonly string[] = key.match(/(?<=^|\.)(?:"[^"]*"(?=\.|$)|[^.]*)/g) ?? [];
-  const unquoted = (path: readonly string[]) =>
-    path.slice(0, maxKeyParts).map((part) => part.replace(/^"(.*)"$/, '$1'));
-  if (parts[0] !== 'hosts' || parts.length < 3) return unquoted(parts);
-  const machineKeys = childOf(childOf(planTree, 'hosts'), 'machine');
-  const isKey = (part: string, index: number) => index > 1 && childOf(machineKeys, part) !== undefined;
-  const labelsAt = parts.indexOf('labels', 2);
-  if (labelsAt > 0 && labelsAt < parts.length - 1)
-    return unquoted([
-      'hosts',
-      parts.slice(1, labelsAt).join('.'),
-      'labels',
-      parts.slice(labelsAt + 1).join('.'),
-    ]);
-  // Without a known key, a map is the whole entry of the machine. A single value has a misspelt key.
-  const keyAt = parts.some(isKey) ? parts.findLastIndex(isKey) : parts.length - Number(!isCollection);
-  return unquoted(['hosts', parts.slice(1, keyAt).join('.'), ...parts.slice(keyAt)]);
 }
 
 /** Returns why the entries are no valid plan, or undefined if they are one. */

@@ -8,5 +8,5 @@ import { keepingMeasurements } from './new-hardware';
 export function set(proposal: Proposal, assignment: string): Result<Proposal> {
   const changes = (resource: string) => new RegExp(`^(?:hardware|hosts)\\b.*\\b${resource}`).test(assignment);
   const recorded = keepingMeasurements({ cpu: changes('cpu'), disk: changes('disk') })(proposal);
-  return recorded.ok ? withFlags(recorded.result, { set: [assignment] }, false) : recorded;
+  return recorded.ok ? withFlags(recorded.result, { set: [assignment] }, { namesFlag: false }) : recorded;
 }

@@ -1,7 +1,7 @@
 /** Writes the workload flags of `size` into a proposal, which is a changed copy of a cluster's files. */
 
 import { unreadHeadlines } from '../../answers/conditions/unread';
-import { tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { intendedLevel } from '../../input/formats/schema/intended-word';
 import type { Proposal } from '../../workspace/proposal/proposal';
@@ -13,20 +13,30 @@ import { withoutDumps } from './without-dumps';
 import { dataControl, qpsControl } from './workload';
 
 const messages = {
-  level: tr('--survive: this cluster has no level “{level}”. Did you mean {near}?'),
+  level: tr('{flag}: this cluster has no level “{level}”. Did you mean {near}?'),
+  counted: tr(
+    'The saved pd-ctl output gives the used space of the stores, so the amount of data in --set does not change it.',
+  ),
 };
 
 /**
  * Returns the proposal with the values of the flags in its plan. Measurements are scaled along, as in *What if*, because
  * they would otherwise outrank the flags. The proposal's notes say so. With `namesFlag`, a refusal begins with the flag.
+ * With `keepsDumps`, a dump of the stores outranks an amount of data, because the answer needs the states of the stores.
  */
-export function withFlags(original: Proposal, flags: PlanFlags, namesFlag = true): Result<Proposal> {
+export function withFlags(
+  original: Proposal,
+  flags: PlanFlags,
+  { namesFlag = true, keepsDumps = false } = {},
+): Result<Proposal> {
   const entries = flagEntries(flags, namesFlag);
   if (!entries.ok) return entries;
   const { workload, objectives } = planOfEntries(entries.result).plan;
   const near = intendedLevel(objectives.survive, original.cluster);
-  if (near !== undefined) return refused(messages.level, { level: objectives.survive?.value ?? '', near });
-  const proposal = (workload.data && withoutDumps(original)) || original;
+  const flag = flags.survive === undefined ? '--set objectives.survive' : '--survive';
+  if (near !== undefined)
+    return refused(messages.level, { flag, level: objectives.survive?.value ?? '', near });
+  const proposal = (workload.data && !keepsDumps && withoutDumps(original)) || original;
   const sideEffects: ControlEdits[] = [];
   for (const [figure, controlOf] of [
     [workload.data, dataControl],
@@ -34,8 +44,10 @@ export function withFlags(original: Proposal, flags: PlanFlags, namesFlag = true
   ] as const) {
     if (figure === undefined) continue;
     const { refusal, write } = controlOf(proposal);
-    if (refusal !== undefined) return { ok: false, problem: refusal };
-    const written = write?.(figure.value.mid) ?? acceptedEdits({});
+    if (refusal !== undefined && !keepsDumps) return { ok: false, problem: refusal };
+    const written = refusal
+      ? acceptedEdits({ notes: [message(messages.counted)] })
+      : (write?.(figure.value.mid) ?? acceptedEdits({}));
     if (!written.ok) return written;
     sideEffects.push(written.result);
   }

@@ -83,7 +83,8 @@ export function withControlEdits(proposal: Proposal, changes: ControlEdits): Res
     : after;
 }
 
-function planChanges(
+/** Returns the change that writes the entries into the plan at `path`, which need not exist. */
+export function planChanges(
   files: readonly InputFile[],
   path: string,
   entries: readonly PlanEntry[],

@@ -1,6 +1,9 @@
 /** Divides a disk that several stores share among them, so that it counts only once. */
+
+import type { Template } from '../../base/messages/message';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { diskIndexesOf } from '../../input/cluster/shared-disks';
+import { sources } from './assumptions';
 
 /**
  * Returns a function that gives the bytes of disk that belong to a store, or undefined if the disk is unknown. Only
@@ -24,4 +27,11 @@ export function diskBytesReader({
     if (count > 1 && capacityBytes !== undefined) dividedBytes.set(store, capacityBytes / count);
   });
   return (store) => dividedBytes.get(store) ?? statedBytes(store);
+}
+
+/** Returns where the size of a store's disk is stated, for a derivation. */
+export function diskSourceOf({ resources }: Instance): Template {
+  const origin = resources.diskBytes?.origin;
+  if (origin === undefined) return sources.assumption;
+  return origin === 'plan' ? sources.plan : origin === 'state' ? sources.counted : sources.topology;
 }

@@ -10,6 +10,7 @@ import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag
 import { changeText } from '../output/change-text';
 import { printWarnings } from '../output/warnings';
 import { Progress } from '../progress';
+import { setFlag } from '../workload-flags';
 
 const needsTwoOperands = tr(
   'change needs today’s topology and the wanted one, as in `regionwise change HEAD:topology.yaml topology.yaml`',
@@ -34,6 +35,7 @@ export const change: Command = {
     formatFlag('text', 'json', 'markdown'),
     clusterFlag,
     clusterNameFlag,
+    setFlag,
     stateFlag,
     {
       ...clusterVersionFlag,
@@ -70,6 +72,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     cluster: flags.text('cluster'),
     onStep: (fractionDone) => progress.report(fractionDone),
     clusterName: flags.text('cluster-name'),
+    set: flags.all('set'),
     ...versionOption,
   });
   if (!answer.ok) return refuse(answer.problem);

@@ -1,7 +1,7 @@
 /** This module implements `check --baseline`. A baseline is a file of findings that a project has accepted. */
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
-import { type Message, message } from '#core/base';
+import { type Message, message, tr } from '#core/base';
 import { type CheckResult, toJson } from '#core/model';
 import { type Baseline, baselineOf, readBaseline, withoutBaselineFindings } from '#core/present';
 import { decode } from '../../files/decode';
@@ -13,8 +13,13 @@ import type { InputSet } from '../files/read';
 import { writeText } from '../files/write-text';
 import { cliMessages } from '../messages';
 
-/** Returns a refusal if `--write-baseline` is given without `--baseline`. */
+const baselineWithSet = tr(
+  '--write-baseline accepts the findings of the files as they are. Leave out --set.',
+);
+
+/** Returns a refusal if `--write-baseline` is given without `--baseline`, or with `--set`. */
 export function refuseMisusedBaselineFlags({ flags }: Call): Refusal | undefined {
+  if (flags.has('write-baseline') && flags.has('set')) return refuse(message(baselineWithSet));
   const lacksBaselineFlag = flags.has('write-baseline') && !flags.has('baseline');
   return lacksBaselineFlag ? refuse(message(cliMessages.writeBaselineAlone)) : undefined;
 }

@@ -25,6 +25,7 @@ import { cliMessages } from '../messages';
 import { checkFormats } from '../output/check';
 import { deliver, readDestinations } from '../output/deliver';
 import { printWarnings } from '../output/warnings';
+import { setFlag } from '../workload-flags';
 import {
   openBaseline,
   refuseMisusedBaselineFlags,
@@ -73,6 +74,7 @@ export const check: Command = {
     baselineFlag,
     writeBaselineFlag,
     stateFlag,
+    setFlag,
     clusterVersionFlag,
     stdinFilenameFlag,
     fixFlag,
@@ -102,10 +104,15 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     ? call.language
     : (languageFromSettings(originalInput.files, settings) ?? call.language);
   const options = { language, today: terminal.today(), nowMs: terminal.nowMs, ...versionOption };
+  const checkOptions = { ...options, set: flags.all('set') };
+  // The fixes are made without `--set`, so that its values reach no file. A bad value must stop the run before them.
+  const trial =
+    flags.has('fix') && flags.has('set') ? checkFiles(originalInput.files, checkOptions) : undefined;
+  if (trial?.ok === false) return refuse(trial.problem);
   const fixOutcome = flags.has('fix') ? await applySafeFixes(originalInput, options, call) : undefined;
   const input = fixOutcome?.input ?? originalInput;
   const startMs = terminal.nowMs();
-  const answer = checkFiles(input.files, options);
+  const answer = checkFiles(input.files, checkOptions);
   if (!answer.ok) return refuse(answer.problem);
   const checkResult = withNotUnderstood(answer.result, input);
   const ms = Math.round(terminal.nowMs() - startMs);

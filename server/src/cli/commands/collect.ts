@@ -1,11 +1,12 @@
 import { tr } from '#core/base';
-import { collect as collectFrom } from '#core/commands';
+import { collect as collectFrom, withSetKeys } from '#core/commands';
 import { readClusterVersionFlag } from '../cluster-version';
 import { type Call, type Command, isRefusal, type Refusal, refuse } from '../command';
 import { type ExitCode, exitCode } from '../exit';
 import { readInput } from '../files/read';
 import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag } from '../flags';
 import { collectText } from '../output/collect-text';
+import { setFlag } from '../workload-flags';
 
 const defaultFolder = 'state';
 
@@ -37,6 +38,7 @@ export const collect: Command = {
     formatFlag('text', 'json'),
     clusterFlag,
     clusterNameFlag,
+    setFlag,
     clusterVersionFlag,
   ],
   exits: {
@@ -53,13 +55,15 @@ async function run({ paths, flags, language, terminal }: Call): Promise<ExitCode
   const [unreadable] = input.refusals;
   if (unreadable !== undefined) return refuse(unreadable);
   const cluster = flags.text('cluster');
-  const answer = collectFrom(input.files, {
+  const options = {
     language,
     folder: flags.text('to') ?? defaultFolder,
     clusterName: flags.text('cluster-name'),
     ...versionOption,
     ...(cluster === undefined ? {} : { cluster }),
-  });
+    set: flags.all('set'),
+  };
+  const answer = withSetKeys(input.files, options, (files) => collectFrom(files, options));
   if (!answer.ok) return refuse(answer.problem);
   const asJson = flags.text('format') === 'json';
   terminal.out(

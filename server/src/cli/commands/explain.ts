@@ -1,5 +1,6 @@
-import { type Described, message, nearest, tr, translate } from '#core/base';
+import { type Described, listOf, message, nearest, tr, translate } from '#core/base';
 import { printPage, severityName } from '#core/check';
+import { describePlanKey, listPlanKeys, similarPlanKeys } from '#core/input';
 import { toJson } from '#core/model';
 import { documentedRules, findDocumentedRule } from '#core/rules';
 import { rulePageOf } from '../../rule-pages/page-of';
@@ -8,17 +9,22 @@ import { type ExitCode, exitCode } from '../exit';
 import { formatFlag } from '../flags';
 import { cliMessages } from '../messages';
 import { markdownText } from '../output/markdown-text';
+import { keyText, planHelp } from '../output/plan-keys';
 import { formatTable } from '../text/table';
 
-/** `regionwise explain CODE` prints the page of a finding's code. Without a code, it lists all codes. */
+/** `regionwise explain CODE` prints the page of a finding's code, and `explain KEY` describes a key. Alone, it lists all codes. */
 export const explain: Command = {
   name: 'explain',
-  operands: '[CODE]',
-  about: tr('explain a finding: what it means, why it matters, and its sources'),
+  operands: '[CODE|KEY]',
+  about: tr('explain a finding with its sources, or a key of the plan file with an example'),
   examples: [
     {
       line: 'regionwise explain labels/missing-level',
       about: tr('the page of a rule'),
+    },
+    {
+      line: 'regionwise explain workload.hotData',
+      about: tr('a key of the plan file'),
     },
     {
       line: 'regionwise explain',
@@ -47,9 +53,18 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     return exitCode.clean;
   }
   const rule = findDocumentedRule(code.toLowerCase());
-  if (rule === undefined) return refuseUnknownCode(code);
+  if (rule === undefined) return explainKey(code, call);
   const markdown = printPage(rulePageOf(rule, language), language);
   terminal.out(asJson ? explainJson({ ...ruleAsJson(rule, call), markdown }) : markdownText(markdown, style));
+  return exitCode.clean;
+}
+
+/** Describes a key of the plan file. The word `plan` lists all keys. */
+function explainKey(key: string, { flags, language, terminal, style }: Call): ExitCode | Refusal {
+  const help = describePlanKey(key, language);
+  if (help === undefined && key !== 'plan') return refuseUnknownCode(key);
+  if (flags.text('format') === 'json') terminal.out(explainJson(help ?? { keys: listPlanKeys(language) }));
+  else terminal.out(help ? keyText(help, style, language) : planHelp(style, language));
   return exitCode.clean;
 }
 
@@ -76,7 +91,7 @@ function ruleTable({ language, style }: Call): string {
 }
 
 /**
- * Refuses an unknown code and suggests a similar one. It also finds a code by its part after the slash, because users
+ * Refuses an unknown code or key, and suggests a similar one. It also finds a code by its part after the slash, because users
  * often type only that part.
  */
 function refuseUnknownCode(code: string): Refusal {
@@ -84,6 +99,10 @@ function refuseUnknownCode(code: string): Refusal {
   const similarCode =
     codes.find((knownCode) => knownCode.endsWith(`/${code.toLowerCase()}`)) ??
     nearest(code.toLowerCase(), codes);
-  if (similarCode === undefined) return refuse(message(cliMessages.noRule, { code }));
-  return refuse(message(cliMessages.noRuleNear, { code, near: similarCode }));
+  const similar = [
+    ...(similarCode ? [similarCode] : []),
+    ...(code.includes('/') ? [] : similarPlanKeys(code)),
+  ];
+  if (similar.length === 0) return refuse(message(cliMessages.noRule, { code }));
+  return refuse(message(cliMessages.noRuleNear, { code, near: listOf(similar, 'or') }));
 }

@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import { message, render, type Template, tr, translate } from '#core/base';
 import { analyse, scenarioIn } from '#core/check';
-import { report, withPasted } from '#core/commands';
+import { report, withPasted, withSetKeys } from '#core/commands';
 import { type Outcome, simulate as simulateFiles } from '#core/index';
 import type { SimulateResult } from '#core/model';
 import { simulateSummary } from '#core/present';
@@ -27,9 +27,10 @@ import {
 } from '../flags';
 import { cliMessages } from '../messages';
 import { reportTitle, reportWrittenMessage } from '../output/messages';
-import { AnswerPrinter } from '../output/print-answer';
+import { AnswerPrinter, inputFlagsOf } from '../output/print-answer';
 import { Progress } from '../progress';
 import { readDurationFlag } from '../time-flag';
+import { setFlag } from '../workload-flags';
 
 const messages = {
   noFailure: tr(
@@ -105,6 +106,7 @@ export const simulate: Command = {
     allFlag,
     clusterFlag,
     clusterNameFlag,
+    setFlag,
     stateFlag,
     clusterVersionFlag,
     formatFlag('text', 'json'),
@@ -169,6 +171,7 @@ function runSimulation(
     cluster: flags.text('cluster'),
     writes: flags.has('writes'),
     clusterName: flags.text('cluster-name'),
+    set: flags.all('set'),
     ...versionOption,
   };
   if (failedDomains !== undefined && flags.text('scenario') === undefined) {
@@ -230,6 +233,7 @@ async function writeSimulationReport(
       flags.text(flag) === undefined ? [] : [`--${flag}`, flags.text(flag) ?? ''],
     ),
     ...(flags.has('writes') ? ['--writes'] : []),
+    ...inputFlagsOf(flags, ['set']),
     '--seed',
     String(result.seed),
   ]);
@@ -239,10 +243,12 @@ async function writeSimulationReport(
     about: result.path,
   };
   // `withPasted` first converts pasted command output into a topology, if the files have no cluster.
-  const answer = withPasted(files, { language }, (clusterFiles) => ({
-    ok: true,
-    result: report(analyse(clusterFiles, { language }), options),
-  }));
+  const answer = withPasted(files, { language }, (clusterFiles) =>
+    withSetKeys(clusterFiles, { language, cluster: result.path, set: flags.all('set') }, (edited) => ({
+      ok: true,
+      result: report(analyse(edited, { language }), options),
+    })),
+  );
   if (!answer.ok) return refuse(answer.problem);
   const reportData = answer.result;
   const clusters = reportData.clusters

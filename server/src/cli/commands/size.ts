@@ -1,4 +1,4 @@
-import { message, nearest, toEnd, tr, translate } from '#core/base';
+import { message, nearest, toEnd, tr, translate, withFields } from '#core/base';
 import { type DeployedVersion, openToday, openWithFlags, pendingOrder, sizeLazily } from '#core/commands';
 import { chosenRemedy, remedyKinds } from '#core/model';
 import { sizeSummary } from '#core/present';
@@ -78,6 +78,11 @@ export const size: Command = {
       ),
     },
     allFlag,
+    {
+      name: 'brief',
+      type: 'switch',
+      about: tr('in JSON, leave `figures` empty, which is most of the output'),
+    },
     clusterFlag,
     stateFlag,
     clusterVersionFlag,
@@ -150,7 +155,8 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     terminal.out(derivationText(figures, call));
     return exitCode.clean;
   }
-  printAnswer(call, result, sizeSummary);
+  const isBrief = flags.has('brief') && !isSummary;
+  printAnswer(call, isBrief ? withFields(result, { figures: [] }) : result, sizeSummary);
   return exitCode.clean;
 }
 

@@ -9,6 +9,7 @@ import { clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag
 import { cliMessages } from '../messages';
 import { printAnswer } from '../output/print-answer';
 import { Progress } from '../progress';
+import { setFlag } from '../workload-flags';
 
 /** `regionwise survive` shows the effect of losing each failure domain and each pair of domains. */
 export const survive: Command = {
@@ -33,6 +34,7 @@ export const survive: Command = {
     formatFlag('text', 'json'),
     clusterFlag,
     clusterNameFlag,
+    setFlag,
     {
       name: 'all',
       type: 'switch',
@@ -91,6 +93,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
     top: worstFailureCount,
     cluster: flags.text('cluster'),
     clusterName: flags.text('cluster-name'),
+    set: flags.all('set'),
     ...versionOption,
   });
   if (!answer.ok) return refuse(answer.problem);

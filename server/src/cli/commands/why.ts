@@ -8,6 +8,7 @@ import { readForWhy } from '../files/why-input';
 import { allFlag, clusterFlag, clusterNameFlag, clusterVersionFlag, formatFlag, stateFlag } from '../flags';
 import { pdFlags } from '../live/flags';
 import { printAnswer } from '../output/print-answer';
+import { setFlag } from '../workload-flags';
 
 /** `regionwise why` explains what PD does with a store or a Region, or why PD does nothing. */
 export const why: Command = {
@@ -70,6 +71,7 @@ export const why: Command = {
     allFlag,
     clusterFlag,
     clusterNameFlag,
+    setFlag,
     stateFlag,
     ...pdFlags,
     clusterVersionFlag,
@@ -91,6 +93,7 @@ async function run(call: Call): Promise<ExitCode | Refusal> {
   const answer = answerWhy(input.files, {
     language,
     clusterName: flags.text('cluster-name'),
+    set: flags.all('set'),
     ...versionOption,
     store: flags.text('store'),
     region: flags.text('region'),

@@ -1,6 +1,7 @@
 /** This module selects the files of a folder that are worth reading, so that unrelated data does not slow a run. */
 import { open, readFile, stat } from 'node:fs/promises';
 import { limits } from '#core/base';
+import { isPlainTopology } from '#core/commands';
 import { isNamedAfterServer, mayBeOurs } from '#core/input';
 import { decode } from '../../files/decode';
 
@@ -23,6 +24,16 @@ export async function isCandidateInput(absolutePath: string): Promise<boolean> {
   } catch {
     return false;
   }
+}
+
+/** The most bytes of an oversized YAML file that are searched for a topology. */
+const maxSearchedBytes = 128 * 2 ** 20;
+
+/** Returns true if an oversized YAML file has a topology, which may follow long comments or other manifests. */
+export async function hasLateTopology(path: string, sizeBytes: number): Promise<boolean> {
+  if (!/\.ya?ml$/i.test(path)) return false;
+  const text = decode(await readFirstBytes(path, Math.min(sizeBytes, maxSearchedBytes)));
+  return isPlainTopology({ path, text });
 }
 
 /** Returns the first `length` bytes of a file. */

@@ -16,7 +16,7 @@ import { errorCodeOrMessage, readText } from '../../files/read-text';
 import { cliMessages } from '../messages';
 import type { Terminal } from '../terminal';
 import { inputTooLongMessage, readAtMost, readStream } from './bounded';
-import { isCandidateInput, readFirstBytes } from './candidates';
+import { hasLateTopology, isCandidateInput, readFirstBytes } from './candidates';
 import { type Entry, listFolderEntries } from './entries';
 import { absolutePath, inRealFolder, realPath } from './location';
 import { type LocatedFile, RelatedFileFinder } from './related-files';
@@ -301,7 +301,10 @@ async function readInputFile(
     }
     if (stats.size > maxBytes) {
       const head = decode(await readFirstBytes(absolute, headBytes));
-      const hasUnknownFormat = !isPlanName(path) && analyseFile(path, head).read.kind === 'none';
+      const hasUnknownFormat =
+        !isPlanName(path) &&
+        analyseFile(path, head).read.kind === 'none' &&
+        !(await hasLateTopology(absolute, stats.size));
       // An oversized file of unknown format is no error, and its head is enough. But pasted command output given as an
       // operand is read in full, because its head would describe only a part of the cluster.
       if (hasUnknownFormat && !(isOperand && looksPasted(head))) return { path, text: head };

@@ -35,7 +35,7 @@ type PluralForms = readonly [one: Template, many: Template];
 const severityForms: Readonly<Record<Severity, PluralForms>> = {
   error: [tr('{count} error'), tr('{count} errors')],
   warning: [tr('{count} warning'), tr('{count} warnings')],
-  information: [tr('{count} information'), tr('{count} information')],
+  information: [tr('{count} note'), tr('{count} notes')],
   hint: [tr('{count} hint'), tr('{count} hints')],
 };
 

@@ -32,6 +32,7 @@ export function printAnswer<Result extends Warned>(
 export class AnswerPrinter<Result extends Warned> {
   /** The text that `preview` has printed, or an empty string. */
   private printedHead = '';
+  private printedWarnings: readonly string[] = [];
 
   constructor(
     private readonly call: Call,
@@ -47,6 +48,7 @@ export class AnswerPrinter<Result extends Warned> {
     const { call, showsAll } = this;
     if (call.flags.text('format') === 'json' || this.printedHead !== '') return;
     printWarnings(result, call);
+    this.printedWarnings = result.warnings ?? [];
     this.printedHead = summaryHead(this.summaryOf(result), { ...call, all: showsAll });
     call.terminal.out(this.printedHead);
   }
@@ -54,7 +56,10 @@ export class AnswerPrinter<Result extends Warned> {
   /** Prints the rest of the answer. If the final text does not begin with the printed head, prints the whole text. */
   finish(result: Result): void {
     const { call, showsAll, printedHead } = this;
-    if (printedHead === '') printWarnings(result, call);
+    printWarnings(
+      { warnings: (result.warnings ?? []).filter((one) => !this.printedWarnings.includes(one)) },
+      call,
+    );
     const text =
       call.flags.text('format') === 'json'
         ? toJson(result)
@@ -71,10 +76,10 @@ ${text}`,
     const { flags, paths, language } = this.call;
     return this.summarize(result, {
       language,
-      input: [...paths, ...inputFlagsOf(flags)],
+      input: [...paths, ...inputFlagsOf(flags, [...inputFlags, 'set'])],
       workload: inputFlagsOf(
         flags,
-        workloadFlags.map(({ name }) => name),
+        workloadFlags.map(({ name }) => name).filter((name) => name !== 'set'),
       ),
     });
   }

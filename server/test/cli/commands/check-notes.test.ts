@@ -27,6 +27,7 @@ describe('the notes of check', () => {
         cwd: desk.folder,
         env: {},
       });
+      if (!flags.includes('format')) assert.match(outcome.out, /\d notes?\b/);
       assert.deepEqual(
         [outcome.out.includes('has 8 GB of disk'), outcome.out.includes('--all shows'), outcome.code],
         [isShown, !isShown, code],

@@ -4,7 +4,8 @@ import { flagEntries } from '#core/generate/plan/flags';
 import { settingAdvice } from '../../../src/cli/workload-flags';
 
 describe('the --set that an unknown flag is answered with', () => {
-  const flags = 'cpu cores memory ram disk reads writes connections rows zones budget latency p99 rto tps';
+  const flags =
+    'cpu cores memory ram disk reads writes connections rows zones budget latency p99 rto tps qps growth survive';
   for (const command of ['size', 'design'])
     for (const flag of flags.split(' '))
       it(`is accepted: ${command} --${flag}`, () => {

@@ -13,7 +13,7 @@ import type { Instance } from '../../../input/cluster/cluster';
 import type { Figure } from '../../../model/results/size-result';
 import { sources } from '../../../model/sizing/assumptions';
 import { instancesOf } from '../../../model/sizing/components';
-import { diskBytesReader } from '../../../model/sizing/disk-parts';
+import { diskBytesReader, diskSourceOf } from '../../../model/sizing/disk-parts';
 import { usableBytes } from '../usable';
 import { computedDerivation, type FigureContext, figure, statedDerivation } from './figure';
 
@@ -58,7 +58,9 @@ function capacityDerivation(context: FigureContext, stores: readonly Instance[])
   const typicalBytes = shapes.tikv.diskBytes;
   if (typicalBytes === undefined) return undefined;
   const bytes = stores.reduce((sum, store) => sum + (diskReaderOf(cluster)(store) ?? typicalBytes), 0);
-  return statedDerivation(context, 'storage_capacity', titles.capacity, bytes, sources.topology);
+  const stated = stores.find(({ resources }) => resources.diskBytes !== undefined);
+  const source = stated ? diskSourceOf(stated) : sources.assumption;
+  return statedDerivation(context, 'storage_capacity', titles.capacity, bytes, source);
 }
 
 /** Returns the disk capacity of the cluster, of each failure domain and of each store. */

@@ -3,6 +3,7 @@
 import { nearest } from '../../../base/findings/nearest';
 import type { ParsedFile } from '../../../base/text/tree/node';
 import { asMap, entries, find, mapAt } from '../../../base/text/tree/walk';
+import { pathsOfKey } from './key-paths';
 import { planTree } from './keys';
 
 /** The top-level keys of a plan that other files rarely have in combination. */
@@ -27,7 +28,9 @@ export function isPlan(parsed: ParsedFile): boolean {
   const keys = entries(root).map((pair) => pair.key.text);
   if (/\.plan\.ya?ml$/i.test(parsed.path)) {
     const knownKeys = [...planTree.children.keys()];
-    return keys.some((key) => nearest(key, knownKeys) !== undefined);
+    if (keys.some((key) => nearest(key, knownKeys) !== undefined)) return true;
+    // All keys may lack their section. The files of many other tools have a `name`, so that alone proves nothing.
+    return keys.some((key) => key !== 'name') && keys.every((key) => pathsOfKey(key).length > 0);
   }
   const presentDistinctiveKeys = distinctiveKeys.filter((key) => keys.includes(key));
   const hasPlanSection = (['workload', 'objectives'] as const).some((section) => {

@@ -31,6 +31,7 @@ import { validate } from '../schema/validate';
 import { checkAnalytics, checkContradictions, checkStatements } from './contradictions';
 import { checkFormulas, readFormulas } from './formulas';
 import { planTree } from './keys';
+import { withRightPlaces } from './misplaced';
 import { dataMeasures, sizeKinds } from './other-sizes';
 import type {
   CatalogueMachine,
@@ -102,12 +103,12 @@ export function readPlan(parsed: ParsedFile): PlanFile {
       parsed.directives.some(({ name, value }) => name === 'deployed' && value === 'no') || undefined,
   });
   const findings = [
-    ...valueFindings,
+    ...withRightPlaces(root, valueFindings),
     ...checkStatements(plan, planCodes),
     ...checkAnalytics(plan, planCodes),
     ...checkCatalogue(root, planCodes),
     ...checkContradictions(plan, planCodes),
-    ...formulaFindings,
+    ...withRightPlaces(root, formulaFindings),
   ];
   return { plan, findings };
 }

@@ -1,10 +1,9 @@
 /** Turns a text that the user typed in a flag, a form or a question into the value of a plan's key. */
 
 import { parseAs } from '../schema/amount';
-import { childOf, type KeyNode } from '../schema/key-spec';
 import { quantityText } from './edit';
 import type { PlanEntry } from './entries';
-import { planTree } from './keys';
+import { planKeyAt } from './key-paths';
 
 /**
  * Returns the entry that writes `typed` at `path`. A figure gets its standard spelling, such as `3 TB` for `3T`. One
@@ -12,10 +11,7 @@ import { planTree } from './keys';
  * form names beside its field. It completes a figure that is invalid without it.
  */
 export function typedEntry(path: PlanEntry['path'], typed: string, impliedUnit = ''): PlanEntry {
-  const type = path.reduce<KeyNode | undefined>(
-    (node, key) => childOf(node, typeof key === 'number' ? '[]' : key),
-    planTree,
-  )?.spec?.type;
+  const type = planKeyAt(path)?.spec?.type;
   for (const text of [typed.trim(), typed.trim() + impliedUnit]) {
     const figure = type?.kind === 'quantity' ? parseAs(text, type) : undefined;
     // Beside an implied period, an amount is a one-time price only if it says so.

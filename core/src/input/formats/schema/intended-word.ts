@@ -58,5 +58,9 @@ export function intendedLevel(
   const isNamed = (key: string) => key.toLowerCase() === name;
   const exists =
     levels.some(isNamed) || instances.some(({ labels }) => labels.some(({ key }) => isNamed(key)));
-  return exists ? undefined : intendedWord(name, [...levels, 'host', 'none']);
+  if (exists) return undefined;
+  // A usual name of a level is no typing mistake, although `zone` is one letter from `none`.
+  const rank = rankOf(name);
+  const candidates = [...levels, 'host', ...(rank === undefined ? ['none'] : [])];
+  return intendedWord(name, candidates);
 }

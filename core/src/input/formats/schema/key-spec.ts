@@ -111,3 +111,10 @@ export function childOf(node: KeyNode | undefined, key: string): KeyNode | undef
   if (key === '[]') return node?.item;
   return node?.children.get(key) ?? node?.wildcard;
 }
+
+/** Returns a node and all nodes below it, parents first. */
+export function descendants(node: KeyNode | undefined): KeyNode[] {
+  return node === undefined
+    ? []
+    : [node, ...[...node.children.values(), node.wildcard, node.item].flatMap(descendants)];
+}

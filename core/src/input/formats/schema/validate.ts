@@ -56,7 +56,12 @@ function unknownKeyError(map: MapNode, pair: Pair, keyNode: KeyNode, codes: Code
 }
 
 /** Validates the value of `pair`, or one item of that value if it is a list. */
-function validateValue(pair: Pair, value: YamlNode | undefined, keyNode: KeyNode, codes: Codes): Finding[] {
+export function validateValue(
+  pair: Pair,
+  value: YamlNode | undefined,
+  keyNode: KeyNode,
+  codes: Codes,
+): Finding[] {
   const type = keyNode.spec?.type ?? { kind: 'map' };
   const resolved = resolve(value);
   const key = pair.key.text;

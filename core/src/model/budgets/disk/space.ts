@@ -21,6 +21,7 @@ import { sources } from '../../sizing/assumptions';
 import { instancesOf } from '../../sizing/components';
 import { nonRegionPartsReader } from '../../sizing/disk/own-parts';
 import { bytesIn, type DiskPart, type Factor, lazyBytes } from '../../sizing/disk/part';
+import { diskSourceOf } from '../../sizing/disk-parts';
 import { componentsOf, type SingleBudget } from '../../sizing/own-budget';
 import { bucketParts, diskPartsReader } from './instance-parts';
 
@@ -45,7 +46,7 @@ export function spaceBudgetsOf(cluster: Description, month: number): readonly Sp
     const partsOf = diskPartsReader(cluster, month);
     // Most disks have a single instance, and in a large cluster many of these disks are alike. So the budget is
     // computed once for each combination of parts and disk size.
-    const singleInstanceCache = new Map<readonly DiskPart[], Map<number | undefined, SpaceBudget[]>>();
+    const singleInstanceCache = new Map<readonly DiskPart[], Map<string, SpaceBudget[]>>();
     const budgetOf = (disk: Disk) => {
       const computeBudget = () => diskBudget(cluster, disk, partsOf);
       if (disk.instances.length > 1 || storeDisks(cluster).get(disk.instances[0].id)?.isOtherMeasured)
@@ -53,9 +54,10 @@ export function spaceBudgetsOf(cluster: Description, month: number): readonly Sp
       const bySize = cached(
         singleInstanceCache,
         partsOf(disk.instances[0]),
-        () => new Map<number | undefined, SpaceBudget[]>(),
+        () => new Map<string, SpaceBudget[]>(),
       );
-      return cached(bySize, disk.totalBytes, computeBudget).map((budget) => copyFor(budget, disk));
+      const size = `${disk.totalBytes} ${disk.instances[0].resources.diskBytes?.origin}`;
+      return cached(bySize, size, computeBudget).map((budget) => copyFor(budget, disk));
     };
     return [...usedDisks(cluster).flatMap(budgetOf), ...bucketBudgets(cluster, month)];
   });
@@ -115,7 +117,7 @@ function diskBudget(
   const usableShare = stores.length > 0 ? (sheet.value('usable_share')?.mid ?? 1) : 1;
   const hasReserve = isNeedKnown && stores.length > 0 && (totalBytes !== undefined || usableShare > 0);
   const parts = hasReserve
-    ? [...countedParts, reserveOf(sheet, usableShare, totalBytes, countedParts)]
+    ? [...countedParts, reserveOf(sheet, usableShare, totalBytes, countedParts, stores[0] ?? instances[0])]
     : countedParts;
   const isFull = totalBytes !== undefined && isBeyond(bytesIn(countedParts, 'mid') / totalBytes, usableShare);
   return [
@@ -165,6 +167,7 @@ function reserveOf(
   usableShare: number,
   totalBytes: number | undefined,
   otherParts: readonly DiskPart[],
+  store: Instance,
 ): DiskPart {
   if (totalBytes !== undefined)
     return {
@@ -172,7 +175,9 @@ function reserveOf(
       bytes: lazyBytes(() => totalBytes * (1 - usableShare)),
       expression: 'disk * (1 - usable_share)',
       sheet,
-      factors: [{ name: 'disk', title: titles.disk, value: totalBytes, unit: 'B', source: sources.topology }],
+      factors: [
+        { name: 'disk', title: titles.disk, value: totalBytes, unit: 'B', source: diskSourceOf(store) },
+      ],
     };
   const otherPartsBytes = bytesIn(otherParts, 'mid');
   return {

@@ -178,7 +178,9 @@ correct? [70 %]',
     ['workload: 5 GB', ['plan/wrong-type: 5 GB: workload is a map of keys, not this']],
     [
       'workload: {tables: {name: a}}',
-      ['plan/wrong-type: {name: a}: tables is a list (“- …” or “[…]”), not this'],
+      [
+        'plan/wrong-type: {name: a}: tables is a list (“- …” or “[…]”), not this. The right place for “name” is workload.tables[].name',
+      ],
     ],
     ['workload: {data: }', ['plan/bad-value: data: “data” has no value; an example: 500 GB']],
     [
@@ -213,7 +215,7 @@ correct? [70 %]',
       'formulas: {data: 5 GB}',
       [
         'plan/unknown-formula: data: “data” comes from the plan or the topology and is not a formula; \
-change it there',
+change it there. The right place for “data” is workload.data',
       ],
     ],
     [

@@ -13,6 +13,9 @@ export const unknownSection = {
   underGlobal: tr(
     '“{key}” is at the top of the topology, where TiUP refuses it; it belongs under “global”. Indent it there.',
   ),
+  inPlanFile: tr(
+    '“{key}” is not a section of a TiUP topology, so TiUP refuses the file. Move it to the plan file, such as topology.plan.yaml beside topology.yaml.',
+  ),
   underServerConfigs: tr(
     '“{key}” is at the top of the topology, where TiUP refuses it; settings of a component belong under “server_configs”. Indent it there.',
   ),

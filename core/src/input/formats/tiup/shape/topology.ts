@@ -12,6 +12,7 @@ import type { MapNode, Pair, ParsedFile, YamlDocument } from '../../../../base/t
 import { asMap, entries, resolve } from '../../../../base/text/tree/walk';
 import { global, serverConfigs } from '../../../schemas/tiup/map-sections';
 import { mapSections, serverSections } from '../../../schemas/tiup/topology';
+import { planTree } from '../../plan/keys';
 import { isNull } from '../decode';
 import type { DetectedTopology } from '../detect';
 import { maxHandWrittenKeys, sectionOf } from '../items';
@@ -78,7 +79,9 @@ function unknownSectionError(pair: Pair, topology: MapNode): Finding {
   if (globalFields.has(key)) return errorWith(unknownSection.underGlobal);
   const suggestion = topology.pairs.length > maxHandWrittenKeys ? undefined : nearest(key, sectionNames);
   if (suggestion === undefined)
-    return errorWith(unknownSection.unknown, { known: 'global, server_configs, tikv_servers' });
+    return errorWith(planTree.children.has(key) ? unknownSection.inPlanFile : unknownSection.unknown, {
+      known: 'global, server_configs, tikv_servers',
+    });
   return {
     ...errorWith(unknownSection.nearest, { nearest: suggestion }),
     fixes: renameKeyFix(pair, topology, suggestion),

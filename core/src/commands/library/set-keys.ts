@@ -1,0 +1,99 @@
+/** Applies `--set` for the commands that answer from files. It changes copies of the plan files, in memory. */
+
+import { withFields } from '../../base/collections/lazy-fields';
+import { type Message, render, tr } from '../../base/messages/message';
+import { type Result, refused } from '../../base/result';
+import { flagEntries } from '../../generate/plan/flags';
+import { withFlags } from '../../generate/what-if/flags';
+import { planChanges } from '../../generate/what-if/rewrite';
+import type { Cluster } from '../../input/cluster/cluster';
+import type { Warned } from '../../model/results/results';
+import { chooseCluster } from '../../workspace/choose-cluster';
+import type { InputFile } from '../../workspace/files';
+import { planPath } from '../../workspace/plans';
+import { proposalOf } from '../../workspace/proposal/proposal';
+import { scenarioTargets } from '../../workspace/scenario-targets';
+import { unanswerable } from '../../workspace/unanswerable';
+import { openWorkspace, type Workspace } from '../../workspace/workspace';
+import type { AnswerOptions } from '../answer';
+import type { SetOptions } from './types';
+
+const noPlan = tr('--set needs a topology or a plan file, and none was given.');
+
+interface Options extends Omit<AnswerOptions, 'onStep'>, SetOptions {
+  /** True for `check`, which reports the mistakes of a plan file instead of refusing it. */
+  readonly isCheck?: true;
+  /** True for the new version of a cluster. Without a plan file it uses today's, so it must not get one. */
+  readonly inheritsPlan?: true;
+}
+
+/** Runs `command` on the files with the keys of `set` in each plan file. Side effects become warnings of the result. */
+export function withSetKeys<T extends object>(
+  files: readonly InputFile[],
+  options: Options,
+  command: (files: readonly InputFile[]) => Result<T>,
+): Result<T> {
+  const { set = [], language } = options;
+  if (set.length === 0) return command(files);
+  const entries = flagEntries({ set });
+  if (!entries.ok) return entries;
+  const workspace = openWorkspace(files, options);
+  const chosen = chooseCluster(workspace, options.cluster);
+  const plans = plansOf(workspace, options);
+  const edited = new Map(files.map((file) => [file.path, file]));
+  const notes: Message[] = [];
+  for (const [path, cluster] of plans) {
+    const isAsked =
+      !chosen.ok ||
+      path === workspace.plans.get(chosen.result)?.path ||
+      [chosen.result.path, chosen.result.base].includes(cluster?.path ?? '');
+    const flagged =
+      cluster && !cluster.fragment && unanswerable(cluster, workspace) === undefined
+        ? withFlags(proposalOf(workspace, cluster), { set }, { keepsDumps: true })
+        : undefined;
+    if (flagged?.ok === false && isAsked && !options.isCheck) return flagged;
+    // Without a cluster that can be modelled, no measurement can be scaled, so the keys are only written.
+    const changes = flagged?.ok
+      ? { ...flagged, result: flagged.result.changes }
+      : planChanges(files, path, entries.result);
+    if (!changes.ok && isAsked) return changes;
+    if (!changes.ok) continue;
+    if (flagged?.ok && isAsked) notes.push(...flagged.result.notes);
+    const { governed = [], companion } = edited.get(cluster?.path ?? '') ?? {};
+    const file = edited.get(path) ?? { path, text: '', governed, ...(companion && { companion }) };
+    edited.set(path, {
+      ...file,
+      text: changes.result.findLast((one) => one.path === path)?.after ?? file.text,
+    });
+  }
+  const answer = command([...edited.values()]);
+  if (answer.ok && plans.size === 0 && !options.inheritsPlan && !options.isCheck) return refused(noPlan);
+  if (!answer.ok || notes.length === 0) return answer;
+  const result: T & Pick<Warned, 'warnings'> = answer.result;
+  const warnings = new Set([...(result.warnings ?? []), ...notes.map((note) => render(note, language))]);
+  return { ok: true, result: withFields(result, { warnings: [...warnings] }) };
+}
+
+/** Returns the paths of the plan files to edit or create, each with its cluster if it has one. */
+function plansOf(
+  { files, clusters, plans }: Workspace,
+  { inheritsPlan }: Options,
+): Map<string, Cluster | undefined> {
+  const byPath = new Map<string, Cluster | undefined>(
+    files.flatMap(({ path, read }) => (read.kind === 'plan' ? [[path, undefined]] : [])),
+  );
+  const applied = scenarioTargets(
+    files.flatMap(({ read }) => read.scenario ?? []),
+    clusters,
+  );
+  for (const cluster of clusters) {
+    // A new plan file for a later state of a cluster would hide the one that this state inherits.
+    const isLater =
+      inheritsPlan ||
+      cluster.base !== undefined ||
+      applied.some(({ base, target }) => target === cluster && base !== cluster);
+    const path = plans.get(cluster)?.path ?? (isLater ? undefined : planPath(cluster.path));
+    if (path !== undefined && !(isLater && byPath.get(path))) byPath.set(path, cluster);
+  }
+  return byPath;
+}
