@@ -176,7 +176,12 @@ correct? [70 %]',
       ['plan/wrong-dimension: 2 s: “2 s” is another kind of quantity; expected a value such as 500 GB'],
     ],
     ['workload: 5 GB', ['plan/wrong-type: 5 GB: workload must be a map of keys and values']],
-    ['workload: {tables: {name: a}}', ['plan/wrong-type: {name: a}: tables must be a list (“- …” or “[…]”)']],
+    [
+      'workload: {tables: {name: a}}',
+      [
+        'plan/wrong-type: {name: a}: tables must be a list (“- …” or “[…]”). The right place for “name” is workload.tables[].name',
+      ],
+    ],
     ['workload: {data: }', ['plan/bad-value: data: “data” has no value; an example: 500 GB']],
     [
       'workload: {replicaRead: closest-replica}',
@@ -212,7 +217,7 @@ correct? [70 %]',
       'formulas: {data: 5 GB}',
       [
         'plan/unknown-formula: data: “data” comes from the plan file or the topology and is not a formula; \
-change it there',
+change it there. The right place for “data” is workload.data',
       ],
     ],
     [
