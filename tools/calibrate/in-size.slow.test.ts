@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { calibration } from '#core/engines/formula/generated/calibration';
 import { size } from '../../core/test/lazy-size/command';
-import { partOf } from '../mocha/runs';
+import { fullRunIt, partOf } from '../mocha/runs';
 import { general, modelOf } from './model';
 import { fittedRuns } from './points';
 import { sizedCapacity } from './sized-capacity';
@@ -54,7 +54,7 @@ describe('CPU in size', () => {
     });
   }
 
-  it('has a range for point gets that holds the published peaks', () => {
+  fullRunIt('has a range for point gets that holds the published peaks', () => {
     const peaks = fittedRuns().filter((run) => run.isPeak && run.benchmark === 'point_select');
     const held = peaks.filter(({ version, throughput = 0, tidbNodes, tidbCores }) => {
       const qps = Math.round((throughput * 2) / tidbNodes);
@@ -84,7 +84,7 @@ describe('latency in size', () => {
     ['qps: 4000', 'bandwidth: 1 Mbit/s', '1 s', /cannot carry the load/],
     ['data: 1 TB', 'zone: 1 ms', '1 s', /not known without workload.qps/],
   ] as const;
-  for (const [workload, network, p99, verdict] of rows) {
+  for (const [workload, network, p99, verdict] of partOf(rows, 2)) {
     it(`judges ${p99} with ${workload} and ${network}`, () => {
       assert.match(
         sized(`workload: { ${workload} }\nnetwork: { ${network} }\nobjectives: { p99: ${p99} }`).latency,

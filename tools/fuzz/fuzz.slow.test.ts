@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { partOf } from '../mocha/runs';
 import { readCorpus } from './corpus';
 import { differs, type Reader } from './reader';
 import { readers } from './readers';
@@ -9,7 +10,7 @@ import { yaml } from './yaml';
 const corpus = readCorpus(['samples']);
 
 describe('the fuzzer', () => {
-  for (const reader of readers) {
+  for (const reader of partOf(readers, 2)) {
     const texts = corpus[reader.name] ?? [];
 
     it(`finds nothing in the reader of ${reader.name}`, () => {

@@ -7,6 +7,11 @@ const factor = Number(process.env.PROPERTY_FACTOR) > 0 ? Number(process.env.PROP
 /** True in a full run. Let it decide which tests and inputs there are, and never what a test asserts. */
 export const isExhaustive = factor >= 1;
 
+/** Declares a test that only a full run has. */
+export function fullRunIt(title: string, body: Mocha.Func): Mocha.Test | undefined {
+  return isExhaustive ? it(title, body) : undefined;
+}
+
 /** How often a property with `count` cases is tried. A costly property names fewer cases for the usual run. */
 export function runs(count: number, usualCount = count * factor): { readonly numRuns: number } {
   return { numRuns: Math.max(1, Math.round(isExhaustive ? count * factor : usualCount)) };

@@ -128,7 +128,7 @@ describe('a half-typed line', () => {
         const letters = length % Math.max(1, lines[index]?.length ?? 0);
         assert.deepEqual(lost(text, index, letters), [], `${lines[index]?.slice(0, letters)}|`);
       }),
-      runs(300),
+      runs(300, 10),
     );
   });
 

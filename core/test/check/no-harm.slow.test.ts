@@ -36,7 +36,7 @@ const examples = pagesOf(documentedRules).map(({ code, example }) => ({
 
 describe('no fix does harm', () => {
   const all = [...samples, ...examples];
-  const part = partOf(all, 8);
+  const part = partOf(all, 16);
   let made = 0;
 
   for (const { name, files } of part) {

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { chmodSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { partOf } from '../../../tools/mocha/runs';
 import { Desk, topologyText } from './command';
 
 describe('regionwise collect', () => {
@@ -16,7 +17,7 @@ describe('regionwise collect', () => {
     );
   }
 
-  for (const shell of ['sh', 'bash']) {
+  for (const shell of partOf(['sh', 'bash'], 2, { turn: 1 })) {
     it(`fills the folder when piped into ${shell}`, () => {
       const { code, err } = run(shell, '{}');
       assert.deepEqual([code, err], [0, '']);
@@ -36,7 +37,7 @@ describe('regionwise collect', () => {
     });
   }
 
-  for (const reply of ['Failed to get store: connection refused', '[503] no leader']) {
+  for (const reply of partOf(['Failed to get store: connection refused', '[503] no leader'], 2)) {
     it(`fails on "${reply}"`, () => {
       const { code, err } = run('sh', reply);
       assert.deepEqual([code, err], [1, `${reply}\n`]);

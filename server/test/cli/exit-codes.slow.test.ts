@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
+import { fullRunIt } from '../../../tools/mocha/runs';
 import { Desk, topologyText } from './command';
 
 const good = topologyText(3, 2);
@@ -208,7 +209,7 @@ describe('a fault of Regionwise itself', () => {
     assert.doesNotMatch(err, /\n {4}at /);
   });
 
-  it('shows the stack trace on request', () => {
+  fullRunIt('shows the stack trace on request', () => {
     const { err } = desk.run(['check', 'good.yaml'], {
       env: { ...env, REGIONWISE_DEBUG: '1' },
       alone: true,
@@ -216,7 +217,7 @@ describe('a fault of Regionwise itself', () => {
     assert.match(err, /\n {4}at /);
   });
 
-  it('names the source file in a checkout, although the bundle is minified', () => {
+  fullRunIt('names the source file in a checkout, although the bundle is minified', () => {
     const { stderr } = spawnSync(
       process.execPath,
       [resolve('server/bin/regionwise.mjs'), 'check', 'good.yaml'],

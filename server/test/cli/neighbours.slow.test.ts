@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, symlinkSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { partOf } from '../../../tools/mocha/runs';
+import { fullRunIt, partOf } from '../../../tools/mocha/runs';
 import { Desk, topologyText } from './command';
 
 const stores = JSON.stringify({ count: 0, stores: [] });
@@ -113,7 +113,7 @@ describe('what must not be read beside a topology', () => {
     });
   }
 
-  it('stops the answer if the file was named explicitly', () => {
+  fullRunIt('stops the answer if the file was named explicitly', () => {
     const { code, out, err } = run('survive w/a w/secret.yaml');
     assert.deepEqual([code, out, err], [2, '', 'regionwise: w/secret.yaml: cannot be read (EACCES)\n']);
     assert.equal(run('check w/locked').err, 'regionwise: w/locked: cannot be read (EACCES)\n');

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { limits } from '#core/base/text/tree/limits';
 import { survive } from '#core/index';
+import { partOf } from '../../../tools/mocha/runs';
 import { brokenDisplay, display, stores } from '../pasted';
 import { Desk, topologyText } from './command';
 
@@ -72,7 +73,7 @@ describe('commands on pasted output', () => {
     ['size display.txt my.plan.yaml --all', 0, /500 GB/],
     ['size display.txt braces.plan.yaml --all', 0, /500 GB/],
     ['check display.txt wrong.plan.yaml', 1, /wrong\.plan\.yaml:2:3 .*dta/],
-    ['size display.txt my.plan.yaml braces.plan.yaml', 2, /takes one plan/],
+    ['size display.txt my.plan.yaml braces.plan.yaml', 2, /only one plan file/],
     ['survive display.txt notes.txt', 0, /notes\.txt was not understood/],
     ['survive schema.sql', 2, /schema\.sql names no TiKV/],
     ['survive cut.txt', 2, /cut\.txt/],
@@ -85,7 +86,7 @@ describe('commands on pasted output', () => {
     ['check job.yaml cron.json', 0, /job\.yaml was not understood.\ncron\.json was not/],
     ['check folder', 0, /^Nothing was checked/],
   ];
-  for (const [line, code, says] of cases) {
+  for (const [line, code, says] of partOf(cases, 2, { turn: 1 })) {
     it(`${line}: exit ${code}`, () => {
       const done = run(line);
       assert.match(done.out + done.err, says);

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parse } from 'yaml';
-import { partOf } from '../../../tools/mocha/runs';
+import { fullRunIt, partOf } from '../../../tools/mocha/runs';
 import { Desk, topologyText } from './command';
 
 const faulty = topologyText(3, 3).replace('zone: "z3", host: h3-3', 'zone: "z3 ", host: h3-3');
@@ -62,7 +62,7 @@ describe('what runs the command in pipelines', () => {
     ['two stores for three replicas', 'HEAD', topologyText(2, 1), 1, /No safe way/],
     ['a revision that git lacks', 'absent', topologyText(3, 4), 2, /^$/],
   ] as const;
-  for (const [name, revision, wanted, code, summary] of partOf(changes, 3)) {
+  for (const [name, revision, wanted, code, summary] of partOf(changes, changes.length)) {
     it(`the action plans the change for ${name}`, () => {
       const checkout = new Desk().write({ 'a.yaml': topologyText(3, 3), 'wanted.txt': wanted });
       const done = checkout.shell(
@@ -81,7 +81,7 @@ describe('what runs the command in pipelines', () => {
     });
   }
 
-  it('pre-commit finds its entries in what npm packs', () => {
+  fullRunIt('pre-commit finds its entries in what npm packs', () => {
     const hooks: readonly { readonly entry: string }[] = parse(
       readFileSync('.pre-commit-hooks.yaml', 'utf8'),
     );

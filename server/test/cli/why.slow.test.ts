@@ -91,7 +91,7 @@ describe('why on the command line', () => {
       /\n\nNext: Bring back 10\.0\.1\.3:20160\. Do not .*\n {2}export CLUSTER=.*\n {2}tiup cluster start \S+ -N 10\.0\.1\.3:20160\n/,
     );
     assert.match(out, /\nThen: Free or enlarge the disk of 10\.0\.1\.4:20160/);
-    assert.match(desk.run(['why', 'other/three.yaml']).out, /Next: Save the dumps/);
+    assert.match(desk.run(['why', 'other/three.yaml']).out, /Next: Save the pd-ctl output/);
   });
 
   it('answers in Chinese', () => {

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { chmodSync, lstatSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { partOf } from '../../../tools/mocha/runs';
+import { fullRunIt, partOf } from '../../../tools/mocha/runs';
 import { Desk, topologyText } from './command';
 
 /** Longer than a text that is written, and in no result. */
@@ -29,7 +29,7 @@ describe('a file that a command writes', () => {
   const at = (path: string) => join(desk.folder, path);
   const text = (path: string) => readFileSync(at(path), 'utf8');
 
-  for (const writer of partOf(writers, 2)) {
+  for (const writer of partOf(writers, 5)) {
     const to = (file: string) => `regionwise ${writer.replace('FILE', file)}`;
     // A baseline replaces only a baseline.
     const old = writer.includes('--write-baseline')
@@ -65,7 +65,7 @@ describe('a file that a command writes', () => {
     });
   }
 
-  it('may be a pipe, a device or standard output, which keeps what else is printed', () => {
+  fullRunIt('may be a pipe, a device or standard output, which keeps what else is printed', () => {
     const output = 'regionwise check a.yaml --format markdown --output json';
     const piped = desk.shell(`mkfifo pipe; cat pipe >got & ${output}=pipe >/dev/null; wait`);
     assert.deepEqual([piped.err, JSON.parse(text('got')).schema], ['', 'regionwise/check/1']);
@@ -79,7 +79,7 @@ describe('a file that a command writes', () => {
     assert.equal(text('got'), text('piped'));
   });
 
-  it('is written even if its folder allows no other file', () => {
+  fullRunIt('is written even if its folder allows no other file', () => {
     chmodSync(at('out/old'), 0o666);
     const write = (file: string) =>
       desk.run(['check', 'a.yaml', '--output', `json=${file}`], { humbly: true }).err;

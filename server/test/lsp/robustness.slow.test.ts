@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert';
+import { partOf } from '../../../tools/mocha/runs';
 import { LanguageClient, mistakes } from './language-client';
 import { healthy, misspelt } from './topologies';
 
@@ -61,7 +62,7 @@ describe('language server: robustness', () => {
     await client.stop();
   });
 
-  for (const [what, text] of Object.entries(garbage)) {
+  for (const [what, text] of partOf(Object.entries(garbage), 3)) {
     it(`bears ${what}`, async () => {
       const uri = client.open(text, `${what}.yaml`);
       for (const [method, more] of questions) await client.ask(method, uri, more);

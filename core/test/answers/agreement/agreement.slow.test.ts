@@ -9,7 +9,7 @@ describe('the commands on one cluster', () => {
     fc.assert(
       fc.property(questions, (question) => assert.equal(contradiction(question), undefined)),
       // To shrink a cluster takes minutes: its files say enough.
-      { ...runs(100, 2), endOnFailure: true },
+      { ...runs(100, 1), endOnFailure: true },
     );
     // Thousands take minutes.
   }).timeout(0);

@@ -150,10 +150,13 @@ describe('bounding the losses of unequal disks', () => {
     assert.ok(tried(false) <= 3 * 4);
   });
 
-  for (const [command, answerOf] of [
-    ['survive', (files: InputFile[]) => tallyOf(survivalOf(files))],
-    ['size', sizeOf],
-  ] as const)
+  for (const [command, answerOf] of partOf(
+    [
+      ['survive', (files: InputFile[]) => tallyOf(survivalOf(files))],
+      ['size', sizeOf],
+    ] as const,
+    2,
+  ))
     it(`gives ${command} the marks, the headline and the counts of judging every loss`, () => {
       fc.assert(
         fc.property(drawn, (one) => assert.deepEqual(answerOf(filesOf(one)), answerOf(filesOf(one, true)))),

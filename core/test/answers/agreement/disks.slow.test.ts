@@ -6,7 +6,7 @@ import { type Outcome, simulate, why } from '#core/index';
 import { storeDisks } from '#core/model/description/store-disks';
 import { dataAmount } from '#core/model/sizing/data-unit';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { fullRunIt, runs } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { describedIn } from '../../generate/reshape/clusters';
 import { size } from '../../lazy-size/library';
@@ -221,7 +221,7 @@ describe('the account of a disk', () => {
   });
 
   // With nine stores, two must hold a zone's 2,080 GiB. That is 52 % of each disk, but 92 % with the other files.
-  it('counts the other files in the remedy as in the order', () => {
+  fullRunIt('counts the other files in the remedy as in the order', () => {
     const { needs, remedies } = resultOf(size(withDump(filesOf(2, ''), [[1040, 800]])));
     const count = needs.find(({ component }) => component === 'tikv')?.count.mid ?? 0;
     assert.ok(count > 9);

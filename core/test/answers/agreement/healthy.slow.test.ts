@@ -72,7 +72,7 @@ function failuresOf(files: readonly InputFile[]): string[] {
 }
 
 describe('the documented layouts, half full and lightly loaded', () => {
-  for (const [turn, [title, layout, marks]] of partOf(rows, 4).entries()) {
+  for (const [turn, [title, layout, marks]] of partOf(rows, rows.length).entries()) {
     // Kubernetes decides itself which Pods share a Node.
     const platforms = layout.storesEach
       ? { TiUP: tiupFiles }

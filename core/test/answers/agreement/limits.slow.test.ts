@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert';
 import { design, type InputFile, simulate } from '#core/index';
 import type { AnswerOutcome } from '#core/model/results/outcome';
-import { partOf } from '../../../../tools/mocha/runs';
+import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 
 function resultOf<Result>(answer: { ok: true; result: Result } | { ok: false; problem: string }): Result {
@@ -91,7 +91,7 @@ const table = [
 ] as const;
 
 describe('the limits under load', () => {
-  for (const [name, what, status, limit] of table)
+  for (const [name, what, status, limit] of partOf(table, 2))
     it(`${name}: ${what} is ${status} in size and in a simulation`, () => {
       const files = filesOf(loads[name]);
       const [sized, { outcome, writes }] = [resultOf(size(files)).outcome, writing(files)];
@@ -113,16 +113,16 @@ describe('the limits under load', () => {
     ] as const,
     3,
   ))
-    it(`${name}: design buys nodes until all writes are accepted`, () => {
+    fullRunIt(`${name}: design buys nodes until all writes are accepted`, () => {
       assert.equal(writing(designed(loads[name], machine).files[0] ?? []).writes?.limit, null);
     });
 
-  it('design proposes nothing if no machine removes the limit, and says why', () => {
+  fullRunIt('design proposes nothing if no machine removes the limit, and says why', () => {
     assert.match(designed(loads['a hot table']).summary, /^No design.*events.*AUTO_RANDOM/);
     assert.match(designed(loads['too many timestamps']).summary, /^No design.*200 % of the timestamps/);
   });
 
-  it('design names the speed that unknown disks need, and warns of tiny machines', () => {
+  fullRunIt('design names the speed that unknown disks need, and warns of tiny machines', () => {
     const { outcome, notes } = designed(loads['unknown disks, large rows'], 'cpu: 16, memory: 64 GiB');
     assert.equal(conditionOf(outcome, 'disk-speed')?.status, 'unknown');
     assert.match(notes.join(), /Each TiKV disk needs [\d.]+ GB\/s and [\d,]+ IOPS/);
@@ -152,7 +152,7 @@ describe('the limits under load', () => {
     );
     assert.match(
       writes?.notes?.join() ?? '',
-      /up to (9|1\d)\.\d+ TB.*tidb_gc_life_time keeps them for 7 days.*profile textbook/,
+      /up to (9|1\d)\.\d+ TB.*tidb_gc_life_time keeps them for 7 days.*profile `textbook`/,
     );
   });
 });

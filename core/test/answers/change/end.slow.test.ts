@@ -3,13 +3,13 @@ import fc from 'fast-check';
 import { render } from '#core/base/messages/message';
 import type { Result } from '#core/base/result';
 import { change } from '#core/commands/change';
-import { size } from '#core/commands/size';
 import { survive } from '#core/commands/survive';
 import type { OutcomeStatus } from '#core/model/results/outcome';
 import type { ChangeResult } from '#core/model/results/proposal/change-result';
 import { isWorse } from '#core/model/results/verdict';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { partOf, runs } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/command';
 import { filesOf, type Realistic, realistic, usual as usualCluster } from '../agreement/realistic';
 
 const options = { language: 'en' } as const;
@@ -227,7 +227,7 @@ for (const [platform, rows] of [
   ['kubernetes', onKubernetes],
 ] as const)
   describe(`the end of a change on ${platform}`, () => {
-    for (const [name, today, changed, status, says] of [...onBoth, ...rows])
+    for (const [name, today, changed, status, says] of partOf([...onBoth, ...rows], 4))
       it(`${name}: ${status}`, () => {
         const { outcome, refused, risks, steps } = planOf({ ...today, platform }, changed);
         const text = [
@@ -296,7 +296,7 @@ describe('a tick for a change', () => {
         );
         assert.deepEqual(worse, []);
       }),
-      { ...runs(100, 12), endOnFailure: true },
+      { ...runs(100, 4), endOnFailure: true },
     );
     assert.ok(ticks > 0, 'no drawn change got a tick');
   }).timeout(0);

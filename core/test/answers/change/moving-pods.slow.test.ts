@@ -70,7 +70,7 @@ describe('Pods with a new scheduling', () => {
       never,
     ],
   ];
-  for (const [name, from, to, count] of rows)
+  for (const [name, from, to, count] of partOf(rows, 4))
     it(`are replaced for ${name} with the classes [${classes.slice(0, count)}]`, () => {
       for (const manifest of to.policy ? [groups] : [tidbCluster, groups])
         for (const [index, storageClassName] of classes.entries()) {

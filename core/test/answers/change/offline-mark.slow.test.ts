@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert';
-import { size } from '#core/commands/size';
 import { absentNodes } from '#core/model/description/absent-nodes';
 import { describeCluster } from '#core/model/description/describe';
 import { openWorkspace } from '#core/workspace/workspace';
+import { size } from '../../lazy-size/command';
 import { adding, base, beside, table } from './table';
 import { inputFiles, opened, storeDump } from './written';
 

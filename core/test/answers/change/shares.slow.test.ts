@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert';
-import { change, size } from '#core/index';
+import { change } from '#core/index';
+import { size } from '../../lazy-size/library';
 import { adding, base, beside } from './table';
 import { inputFiles } from './written';
 

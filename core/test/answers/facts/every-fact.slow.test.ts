@@ -19,8 +19,8 @@ function isCalledIdle(answers: Answers, path: string): boolean {
   });
 }
 
-/** The keys that the answers once ignored. */
-const onceIgnored = /hotData|tableCount|rpo$/;
+/** One of the keys that the answers once ignored. */
+const onceIgnored = /hotData/;
 
 describe('every stated fact counts', () => {
   const known = new Map<string, Answers>();
@@ -36,7 +36,7 @@ describe('every stated fact counts', () => {
   const cases = Object.entries(rows).flatMap(([path, some]) =>
     [some].flat().map((row) => ({ path, ...row })),
   );
-  const part = partOf(cases, 64, { keeps: ({ path }) => onceIgnored.test(path) });
+  const part = partOf(cases, cases.length, { turn: 64, keeps: ({ path }) => onceIgnored.test(path) });
   for (const { path, from, to, beside, along, layout, up = [], down = [], idle = false } of part)
     it(`${path}: ${to} ${idle ? 'is reported as idle' : 'moves its answers'}`, () => {
       assert.ok(idle || up.length + down.length > 0, 'the row expects nothing');

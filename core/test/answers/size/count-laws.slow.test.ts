@@ -11,7 +11,7 @@ import { openWithFlags } from '#core/commands/size';
 import { remediesOf } from '#core/commands/what-if/remedies';
 import { describeCluster } from '#core/model/description/describe';
 import type { Proposal } from '#core/workspace/proposal/proposal';
-import { runs } from '../../../../tools/mocha/runs';
+import { fullRunIt, runs } from '../../../../tools/mocha/runs';
 import { filesOf } from '../../model/capacity/clusters';
 
 const language = 'en';
@@ -87,7 +87,7 @@ describe('a count', () => {
     assert.deepEqual([savedTidb(true), savedTidb(false)], [1, 0]);
   });
 
-  it(
+  fullRunIt(
     'never falls with more load if the stores have their own disks, and data orders no TiDB',
     holds((drawn) => {
       const counts = countsOf(drawn);

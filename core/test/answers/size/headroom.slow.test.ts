@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
-import { size } from '#core/commands/size';
 import { runs } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/command';
 
 const clusters = fc.record({
   zones: fc.constantFrom([1, 1, 1], [2, 2, 2], [4, 3, 2], [5, 5, 5]),

@@ -98,7 +98,7 @@ describe('equivalent failures', () => {
           );
         }
       }),
-      runs(150),
+      runs(150, 3),
     );
   });
 

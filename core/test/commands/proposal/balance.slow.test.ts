@@ -51,7 +51,7 @@ describe('what an option buys, minus what it gives up', () => {
     ),
     ['a manifest', manifest, 'add 3 tikv'] as const,
   ];
-  for (const [name, files, edit] of partOf(rows, 10))
+  for (const [name, files, edit] of partOf(rows, 20, { turn: 10 }))
     it(`is the difference in cost: ${edit} (${name})`, () => {
       const { today, option, lines } = compared(files, edited(files, edit));
       assert.ok(today.costPerMonth && option.costPerMonth);
@@ -64,11 +64,15 @@ describe('what an option buys, minus what it gives up', () => {
     });
 
   // A month has 730 hours.
-  for (const [prices, ...expected] of [
-    ['node: 1 USD/h', 'buy 3 2190 0', 'giveUp 6 -4380 0'],
-    ['node: 1 USD/h, tikv: 9000 USD', 'buy 3 0 27000', 'giveUp 6 0 0'],
-    ['', 'buy 3 null 0', 'giveUp 6 null 0'],
-  ] as const)
+  for (const [prices, ...expected] of partOf(
+    [
+      ['node: 1 USD/h', 'buy 3 2190 0', 'giveUp 6 -4380 0'],
+      ['node: 1 USD/h, tikv: 9000 USD', 'buy 3 0 27000', 'giveUp 6 0 0'],
+      ['', 'buy 3 null 0', 'giveUp 6 null 0'],
+    ] as const,
+    3,
+    { turn: 2 },
+  ))
     it(`lists three machines for six with the prices { ${prices} }`, () => {
       const files = priced(prices);
       const { lines } = compared(files, edited(files, 'replace tikv count=3 disk=4TB'));

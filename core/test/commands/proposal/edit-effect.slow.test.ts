@@ -7,7 +7,7 @@ import { otherVersion } from '#core/commands/compare/versions';
 import { openToday } from '#core/commands/open-proposal';
 import { change } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { partOf, runs } from '../../../../tools/mocha/runs';
 
 const options = { language: 'en' } as const;
 const start = { stores: 9, labels: 'zone, host', replicas: 3, disk: 2000, price: 1, plan: '' };
@@ -46,20 +46,23 @@ function compared(before: Shape, after: Shape) {
 
 describe('the effect of an edit', () => {
   // Two stores must hold a zone's replica at 79 %, so nine disks of 2 TB hold 3 × 2 × 2 × 0.79 = 9.48 TB.
-  for (const [edit, label] of [
-    [{ disk: 1000 }, '▲ holds 4.7 TB on disk instead of 9.4 TB'],
-    [{ disk: 2100 }, undefined],
-    [{ stores: 10 }, 'holds no more data'],
-    [{ stores: 12 }, 'holds 14.2 TB on disk instead of 9.4 TB · ▲ costs 20 % more'],
-    [{ plan: 'formulas: { compression_ratio: 0.2 }' }, undefined],
-    [{ price: 0.5 }, 'costs 50 % less'],
+  for (const [edit, label] of partOf(
     [
-      { labels: 'host' },
-      'holds 12.6 TB on disk instead of 9.4 TB · ▲ no longer survives the loss of one zone',
-    ],
-    [{ plan: 'objectives: { repair: replace }' }, undefined],
-    [{ disk: 1000, labels: 'zone, host, a/' }, undefined],
-  ] as const)
+      [{ disk: 1000 }, '▲ holds 4.7 TB on disk instead of 9.4 TB'],
+      [{ disk: 2100 }, undefined],
+      [{ stores: 10 }, 'holds no more data'],
+      [{ stores: 12 }, 'holds 14.2 TB on disk instead of 9.4 TB · ▲ costs 20 % more'],
+      [{ plan: 'formulas: { compression_ratio: 0.2 }' }, undefined],
+      [{ price: 0.5 }, 'costs 50 % less'],
+      [
+        { labels: 'host' },
+        'holds 12.6 TB on disk instead of 9.4 TB · ▲ no longer survives the loss of one zone',
+      ],
+      [{ plan: 'objectives: { repair: replace }' }, undefined],
+      [{ disk: 1000, labels: 'zone, host, a/' }, undefined],
+    ] as const,
+    2,
+  ))
     it(`of ${JSON.stringify(edit)} is ${label ?? 'not shown'}`, () =>
       assert.equal(labelOf(start, { ...start, ...edit }), label));
 

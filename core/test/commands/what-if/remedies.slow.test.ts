@@ -17,7 +17,7 @@ import { isWorse } from '#core/model/results/verdict';
 import { sizeSummary } from '#core/present/summaries/size';
 import type { InputFile } from '#core/workspace/files';
 import { proposalOf } from '#core/workspace/proposal/proposal';
-import { runs } from '../../../../tools/mocha/runs';
+import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
 import { filesOf, realistic, usual } from '../../answers/agreement/realistic';
 import { size } from '../../lazy-size/command';
 import { filesOf as filesOfShape } from '../../model/capacity/clusters';
@@ -184,19 +184,19 @@ function assertAdviceWorks(files: readonly InputFile[]): void {
 }
 
 describe('following the advice of size gives a tick', () => {
-  for (const [name, clusters] of Object.entries({ measured, estimated }))
+  for (const [name, clusters] of partOf(Object.entries({ measured, estimated }), 2))
     it(`with ${name} loads`, () => {
       fc.assert(fc.property(clusters, assertAdviceWorks), { ...runs(20, 1), endOnFailure: true });
     }).timeout(0);
 
-  it('where a learner would take the only store of its zone', () => {
+  fullRunIt('where a learner would take the only store of its zone', () => {
     const cpu = { tidb: 0.2, tikv: 0.5 };
     assertAdviceWorks(
       filesOf({ ...usual, zones: [1, 1, 1], fill: 0.57, cpu, objective: 'zone', placement: 'learner' }),
     );
   });
 
-  it('where a second machine in a zone would let a learner push two voters there', () => {
+  fullRunIt('where a second machine in a zone would let a learner push two voters there', () => {
     const cpu = { tidb: 0.2, tikv: 0.62 };
     const files = filesOf({
       ...usual,
@@ -213,7 +213,7 @@ describe('following the advice of size gives a tick', () => {
     assertAdviceWorks(files);
   });
 
-  it('where the order costs a quorum, and all TiDB are in one zone', () => {
+  fullRunIt('where the order costs a quorum, and all TiDB are in one zone', () => {
     const cpu = { tidb: 0.2, tikv: 0.2 };
     assertAdviceWorks(
       filesOf({
@@ -234,12 +234,12 @@ describe('following the advice of size gives a tick', () => {
     assertAdviceWorks(filesOfShape({ tikv: [1, 1, 1], isShared: true, isIsolated: true }, plan));
   });
 
-  it('where the order just fits a disk that TiKV shares with PD', () => {
+  fullRunIt('where the order just fits a disk that TiKV shares with PD', () => {
     const plan = 'workload: { data: 4800 GB, qps: 4k, growth: 60 % }\nobjectives: { survive: zone }';
     assertAdviceWorks(filesOfShape({ tikv: [1, 1, 1], isShared: true }, plan));
   });
 
-  it('where more stores in the leader’s zone would draw its followers there', () => {
+  fullRunIt('where more stores in the leader’s zone would draw its followers there', () => {
     const files = filesOf({
       ...usual,
       isolation: true,
@@ -254,7 +254,7 @@ describe('following the advice of size gives a tick', () => {
     assertAdviceWorks(files);
   });
 
-  it('where the order rests on the assumed size of a policy’s table', () => {
+  fullRunIt('where the order rests on the assumed size of a policy’s table', () => {
     const cpu = { tidb: 0.2, tikv: 0.5 };
     const files = filesOf({
       ...usual,
@@ -332,7 +332,7 @@ describe('following the advice of size gives a tick', () => {
     }
   });
 
-  it('or names the objective that a policy misses with any number of nodes', () => {
+  fullRunIt('or names the objective that a policy misses with any number of nodes', () => {
     const sql = `CREATE PLACEMENT POLICY p LEADER_CONSTRAINTS="[+zone=z1]" FOLLOWERS=2;
 ALTER RANGE global PLACEMENT POLICY=p;`;
     const plan = 'workload: { data: 6 TB, qps: 1k }\nobjectives: { survive: zone }';
@@ -347,12 +347,12 @@ describe('an order for shared machines has no TiDB to spare', () => {
     [[3, 2, 2], 1, 'data: 100 GB, qps: 24k, growth: 0 %', 'zone'],
     [[2, 2, 2], 2, 'data: 400 GB, qps: 44k, growth: 60 %', 'host'],
   ] as const)
-    it(`with ${workload}`, () => {
+    fullRunIt(`with ${workload}`, () => {
       assertAdviceWorks(
         filesOfShape(
           { tikv, racks, isShared: true },
           `workload: { ${workload} }\nobjectives: { survive: ${level} }`,
         ),
       );
-    }).timeout(0);
+    })?.timeout(0);
 });

@@ -3,7 +3,7 @@ import { advisedShapes } from '#core/base/facts/hardware';
 import { awsCatalogue, awsTestMachines } from '#core/generate/design/aws-catalogue';
 import { costOf } from '#core/generate/design/catalogue';
 import { shownDesigns } from '#core/model/results/design-result';
-import { isExhaustive, partOf } from '../../../../tools/mocha/runs';
+import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { designed } from './wishes';
 
 describe('catalogue: aws', () => {
@@ -57,22 +57,21 @@ describe('catalogue: aws', () => {
       platform,
     }).result;
 
-  if (isExhaustive)
-    it('recommends EBS on Kubernetes, and names the measurement that saves most', () => {
-      const result = whole('data: 4 TB, qps: 30k', 'zone', 'kubernetes');
-      const [best] = shownDesigns(result);
-      assert.match(best?.nodes[0]?.machine ?? '', /\+gp3-/);
-      const guess = result.guesses.slice(0, 3).find(({ key }) => key === 'workload.costPerQuery');
-      assert.ok(guess);
-      const [measured] = shownDesigns(
-        whole('data: 4 TB, qps: 30k, costPerQuery: simple', 'zone', 'kubernetes'),
-      );
-      const saved = (best?.costPerMonth ?? 0) - (measured?.costPerMonth ?? 0);
-      assert.ok(Math.abs(saved - (guess.savesPerMonth ?? 0)) < 1, `${saved} ${guess.savesPerMonth}`);
-      assert.match(result.notes.join(), /Traffic is uncertain .*formulas\.query_bytes/);
-    });
+  fullRunIt('recommends EBS on Kubernetes, and names the measurement that saves most', () => {
+    const result = whole('data: 4 TB, qps: 30k', 'zone', 'kubernetes');
+    const [best] = shownDesigns(result);
+    assert.match(best?.nodes[0]?.machine ?? '', /\+gp3-/);
+    const guess = result.guesses.slice(0, 3).find(({ key }) => key === 'workload.costPerQuery');
+    assert.ok(guess);
+    const [measured] = shownDesigns(
+      whole('data: 4 TB, qps: 30k, costPerQuery: simple', 'zone', 'kubernetes'),
+    );
+    const saved = (best?.costPerMonth ?? 0) - (measured?.costPerMonth ?? 0);
+    assert.ok(Math.abs(saved - (guess.savesPerMonth ?? 0)) < 1, `${saved} ${guess.savesPerMonth}`);
+    assert.match(result.notes.join(), /Traffic is uncertain .*formulas\.query_bytes/);
+  });
 
-  it('offers smaller layouts for a small workload', () => {
+  fullRunIt('offers smaller layouts for a small workload', () => {
     const { notes } = whole('data: 50 GB, qps: 500', 'host');
     assert.match(
       notes.join('\n'),
@@ -85,15 +84,18 @@ describe('catalogue: aws', () => {
     assert.match(outcome.headline, /^\d\d TiKV, .* USD a month$/);
   });
 
-  for (const [keys, sources, traffic] of [
-    ['objectives: { survive: host }', ['Instance', 'Volume'], undefined],
-    ['objectives: { survive: zone }', ['Instance', 'Volume', 'Traffic'], undefined],
+  for (const [keys, sources, traffic] of partOf(
     [
-      'objectives: { survive: zone }\nprices: { traffic: 0.005 USD/GB }',
-      ['Instance', 'Volume'],
-      '0.005 USD/GB',
-    ],
-  ] as const)
+      ['objectives: { survive: host }', ['Instance', 'Volume'], undefined],
+      ['objectives: { survive: zone }', ['Instance', 'Volume', 'Traffic'], undefined],
+      [
+        'objectives: { survive: zone }\nprices: { traffic: 0.005 USD/GB }',
+        ['Instance', 'Volume'],
+        '0.005 USD/GB',
+      ],
+    ] as const,
+    3,
+  ))
     it(`names the source of each price that it used: ${JSON.stringify(keys)}`, () => {
       const { result, files } = designed(`workload: { data: 200 GB, qps: 2000 }\n${keys}`, {
         flags: { catalogue: 'aws' },

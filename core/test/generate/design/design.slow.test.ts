@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { change, check, type InputFile, survive } from '#core/index';
 import { designSummary } from '#core/present/summaries/design';
-import { partOf } from '../../../../tools/mocha/runs';
+import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 import { catalogue, designed, type Options } from './wishes';
 
@@ -34,7 +34,7 @@ function assertHolds(files: readonly InputFile[], level: string, horizon?: numbe
 }
 
 describe('design', () => {
-  it('warns on the first screen if PD cannot keep up with the Regions', () => {
+  fullRunIt('warns on the first screen if PD cannot keep up with the Regions', () => {
     const { result } = designed('workload: { data: 400 TB, qps: 10k }\n');
     const { notes } = designSummary(result, { language: 'en', input: [] });
     assert.match(JSON.stringify(notes), /PD falls behind.*region-split-size` at 512 MiB/);
@@ -76,7 +76,7 @@ describe('design', () => {
     });
   }
 
-  it('costs what size says of its files, with the traffic between zones', () => {
+  fullRunIt('costs what size says of its files, with the traffic between zones', () => {
     const { result, files } = designed(`${workload}${zone}${catalogue}prices: { traffic: 0.02 USD/GB }\n`);
     const sized = size(files);
     assert.ok(sized.ok);
@@ -89,7 +89,7 @@ describe('design', () => {
     );
   });
 
-  it('offers the next level of safety as the last design', () => {
+  fullRunIt('offers the next level of safety as the last design', () => {
     const levels = (plan: string) =>
       designed(plan, { onlyCheapest: false })
         .result.designs.filter(({ name }) => name !== 'least-regret')
@@ -135,7 +135,7 @@ describe('design', () => {
         '',
       ],
     ];
-    for (const [plan, instead, wrong, right] of partOf(rows, 3)) {
+    for (const [plan, instead, wrong, right] of partOf(rows, 6, { turn: 3 })) {
       it(instead.source, () => {
         const { result, files } = designed(workload + plan);
         assert.deepEqual(
@@ -148,7 +148,7 @@ describe('design', () => {
       });
     }
 
-    it('gives the usual recovery time beside the slowest', () => {
+    fullRunIt('gives the usual recovery time beside the slowest', () => {
       const { summary } = designed(workload + objectives('rto: 1 s')).result;
       assert.match(summary, /takes up to \d+ s .* It usually takes \d+ s/);
     });
@@ -167,7 +167,7 @@ describe('design', () => {
   describe('with --from', () => {
     const more = `workload: { data: 6 TB, qps: 60k }\n${zone}${catalogue}`;
     for (const options of partOf([{}, kubernetes], 2)) {
-      it(`adds nodes, and keeps the other lines ${JSON.stringify(options)}`, () => {
+      fullRunIt(`adds nodes, and keeps the other lines ${JSON.stringify(options)}`, () => {
         const today = designed(workload + zone + catalogue, options).files;
         const { result, files } = designed(more, { from: today });
         assert.match(result.outcome.headline, /^Add \d+ TiKV and \d+ TiDB/);

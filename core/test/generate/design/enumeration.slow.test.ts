@@ -9,7 +9,7 @@ import { Proposer } from '#core/generate/design/proposer';
 import { readWish, type Wish } from '#core/generate/design/wish';
 import { placedFleetOf } from '#core/model/capacity/assumed-domains';
 import { judgeCapacity } from '#core/model/capacity/judge';
-import { partOf, runs } from '../../../../tools/mocha/runs';
+import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
 
 const most: Partial<Record<Role, number>> = { tikv: 18, tidb: 6, pd: 3, tiflash: 6 };
 
@@ -126,7 +126,7 @@ describe('the search of design', () => {
     }
   });
 
-  it('finds that cost with TiFlash, shared machines and racks too', () => {
+  fullRunIt('finds that cost with TiFlash, shared machines and racks too', () => {
     for (const text of fc.sample(shapes, {
       ...runs(8, 2),
       seed: Number(process.env.SEED ?? 1),
@@ -136,7 +136,7 @@ describe('the search of design', () => {
     }
   });
 
-  it('finds the same best machine in a large catalogue as trying each machine alone', () => {
+  fullRunIt('finds the same best machine in a large catalogue as trying each machine alone', () => {
     const stores = [8, 16, 32].flatMap((cpu) =>
       [32, 64].flatMap((memory) => [0.5, 1, 2, 4].map((disk) => ({ cpu, memory, disk }))),
     );

@@ -9,7 +9,7 @@ import { simulatingWorst } from '#core/generate/design/worst-failure';
 import { describeWritten } from '#core/generate/new/cluster-files';
 import { design, type InputFile } from '#core/index';
 import { futuresOf } from '#core/model/sizing/demand';
-import { isExhaustive, partOf } from '../../../../tools/mocha/runs';
+import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/library';
 import { ask, catalogue } from './wishes';
 
@@ -94,8 +94,9 @@ describe('the futures of design', () => {
       assert.equal(new Set(result.files.map((files) => JSON.stringify(files))).size, 3);
     });
 
-    if (isExhaustive)
-      it('a brief answer lacks the other simulations and the last rejections, and nothing else differs', () => {
+    fullRunIt(
+      'a brief answer lacks the other simulations and the last rejections, and nothing else differs',
+      () => {
         const [all, few] = [false, true].map((isBrief) => ask(growing, { isBrief, written: 'safer' }));
         assert.ok(all?.ok && few?.ok);
         const { result: whole } = all.result;
@@ -105,7 +106,8 @@ describe('the futures of design', () => {
         const rejected = whole.rejected.slice(0, few.result.result.rejected.length);
         assert.ok(rejected.length < whole.rejected.length);
         assert.deepEqual(few.result.result, { ...whole, designs, rejected });
-      });
+      },
+    );
 
     it('a design runs out in the month for which size first orders', () => {
       const sized = size(result.files[1] ?? [], { horizon: 60 });
@@ -125,7 +127,7 @@ describe('the futures of design', () => {
       });
     });
 
-    it('only the cheapest design is offered if no other meets the budget', () => {
+    fullRunIt('only the cheapest design is offered if no other meets the budget', () => {
       const budget = `budget: ${result.designs[0]?.costPerMonth} USD/month, survive`;
       const answer = design([plan(growing.replace('survive', budget))]);
       assert.deepEqual(answer.ok && answer.result.designs.map(({ name }) => name), ['cheapest']);

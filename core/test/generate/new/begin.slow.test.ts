@@ -6,7 +6,7 @@ import { survive } from '#core/commands/survive';
 import type { Answers } from '#core/generate/new/answers';
 import { type Beginning, beginCluster } from '#core/generate/new/begin';
 import type { Question } from '#core/generate/new/question';
-import { partOf, runs } from '../../../../tools/mocha/runs';
+import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
 import { size } from '../../lazy-size/command';
 
 const begin = (answers: Answers, more = {}): Beginning => beginCluster(answers, { language: 'en', ...more });
@@ -69,7 +69,7 @@ describe('a new cluster', () => {
     );
   });
 
-  it('needs no more nodes, also with the number of machines that it asks for', () => {
+  fullRunIt('needs no more nodes, also with the number of machines that it asks for', () => {
     const drawn = fc.record({
       platform: fc.constantFrom('tiup', 'kubernetes'),
       machines: fc.integer({ min: 3, max: 40 }).map(String),
@@ -146,7 +146,7 @@ describe('a new cluster', () => {
     });
   }
 
-  it('can be created with the number of machines that it calls enough', () => {
+  fullRunIt('can be created with the number of machines that it calls enough', () => {
     for (const platform of ['tiup', 'kubernetes']) {
       for (const zones of ['1', '3']) {
         const answers = { ...three, platform, zones, survive: 'machine', data: '20 TB' };

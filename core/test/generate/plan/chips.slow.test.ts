@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { analyse } from '#core/check/analyse';
 import type { InputFile } from '#core/workspace/files';
-import { partOf } from '../../../../tools/mocha/runs';
+import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { answered, chipsIn, pasted, read } from './pasted';
 
 /** Where one subnet says nothing, the reader knows the zones. */
@@ -67,7 +67,7 @@ describe('the chips for a firm answer', () => {
         assert.notEqual(outcome.status, 'unknown', outcome.headline);
     });
 
-  it('leave no assumption that names a key of the plan, once all are answered', () => {
+  fullRunIt('leave no assumption that names a key of the plan, once all are answered', () => {
     let files: readonly InputFile[] = pasted['all components']();
     for (let [chip] = chipsIn(files); chip !== undefined; [chip] = chipsIn(files)) {
       const { key } = chip;

@@ -10,7 +10,7 @@ import { editedVersion, withEdits } from '#core/commands/compare/versions';
 import { weaknessCodes } from '#core/generate/reshape/reshape';
 import { check, size, survive } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
-import { runs } from '../../../../tools/mocha/runs';
+import { fullRunIt, runs } from '../../../../tools/mocha/runs';
 import { restyled } from '../../check/styles/restyle';
 import {
   describedIn,
@@ -234,7 +234,7 @@ function agreesWithTheCommands(drawn: Drawn): void {
 
 describe('edits of a cluster', function () {
   this.timeout(0);
-  it('let a write in two cities commit in the near one, and not in three regions', () => {
+  fullRunIt('let a write in two cities commit in the near one, and not in three regions', () => {
     const writeMs = (edit: string) => {
       const answer = size(edited(filesOf(threeZones), edit), { skipsFutures: true });
       const figures = answer.ok ? answer.result.figures : [];
@@ -243,7 +243,8 @@ describe('edits of a cluster', function () {
     assert.ok(writeMs('layout two-cities') < writeMs('layout three-regions'));
   });
   it('add no error, and keep the comments and the line ends', () =>
-    fc.assert(fc.property(draws, keepsTheFiles), runs(300, 10)));
-  it('give a table that equals the answers of the other commands for the written files', () =>
-    fc.assert(fc.property(draws, agreesWithTheCommands), runs(300, 2)));
+    fc.assert(fc.property(draws, keepsTheFiles), runs(300, 5)));
+  fullRunIt('give a table that equals the answers of the other commands for the written files', () =>
+    fc.assert(fc.property(draws, agreesWithTheCommands), runs(300, 2)),
+  );
 });

@@ -87,7 +87,7 @@ describe('layouts', () => {
     ['two zones', 'add 2 tikv zone=z3', '+2 -0', /loss of z1 .* `move pd=10.0.1.102:2379 zone=z3`/],
     ['two zones', 'add 2 tikv zone=z3; move pd=10.0.1.102:2379 zone=z3', '+3 -1'],
   ];
-  for (const [name, edits, machines, caveat = /^$/] of rows)
+  for (const [name, edits, machines, caveat = /^$/] of partOf(rows, 3))
     it(`${edits} on ${name}: ${machines} machines`, () => {
       const outcome = outcomeOf(clusters[name], edits);
       assert.equal(outcome.machines, machines);

@@ -57,7 +57,7 @@ describe('unsafe recovery', () => {
     [three, 'crash', 3 / 8, 1 / 8, 70, /Regions are empty/],
     [three, 'power', 3 / 8, 1 / 8, 70, /Regions are empty/],
   ];
-  for (const [domains, how, forced, emptied, seconds, headline] of rows) {
+  for (const [domains, how, forced, emptied, seconds, headline] of partOf(rows, 3)) {
     it(`${how} of ${domains}: takes ${seconds} s, and all copies come back`, () => {
       const result = play(threeZones, fail(domains, how), recover(domains));
       assert.equal(result.operations[0]?.endsMs, 600_000 + seconds * 1000);
@@ -103,7 +103,7 @@ describe('unsafe recovery', () => {
     [/still running/, [fail(two), recover('host=z1h2'), recover('host=z2h2', '11 min')], 1],
     [/no majority/, [fail(two), recover(two), '615 s, fail: "host=z1h1,host=z2h1"'], 2],
   ];
-  for (const [why, events, tombstones, texts = threeZones] of obstacles) {
+  for (const [why, events, tombstones, texts = threeZones] of partOf(obstacles, 2)) {
     it(`does not finish: ${events.join('; ')}`, () => {
       const { operations, stores, client, recovery } = play(texts, ...events);
       assert.match(operations.at(-1)?.blockedBy ?? '', why);
@@ -134,7 +134,7 @@ describe('unsafe recovery', () => {
 
   for (const [event, problem] of [
     ['0 s, do: recover', /needs `store`/],
-    [recover('tidb=10.0.1.1:4000'), /is no store/],
+    [recover('tidb=10.0.1.1:4000'), /is not a store/],
     [recover('10.9.9.9:20160'), /10\.9\.9\.9/],
   ] as const) {
     it(`is an error: ${event}`, () => {
@@ -149,7 +149,7 @@ describe('unsafe recovery', () => {
     [threeZones, 'zone=z1,host=z2h2'],
     [twoSites, 'dc=east'],
   ];
-  for (const [texts, domains] of advised) {
+  for (const [texts, domains] of partOf(advised, 2)) {
     it(`brings service back with the stores that the advice names after ${domains}`, () => {
       const { verdict } = play(texts, fail(domains));
       const step = verdict.next.find(({ commands }) => commands.join().includes('remove-failed-stores'));

@@ -38,7 +38,7 @@ describe('where inserts go on 8 stores', () => {
     keys,
     hottest: [least = 0, most = 0],
     cure,
-  } of partOf(rows, 2)) {
+  } of partOf(rows, 4)) {
     it(`${keys}: the busiest leads ${least} to ${most}`, () => {
       const { series, writes, verdict } = simulated({
         stores: 8,
@@ -82,7 +82,7 @@ describe('what limits writes', () => {
       disk: 'size: 4 TB, bandwidth: 300 MB/s',
     },
   ];
-  for (const { limit, keys, rate, written, ...setup } of rows) {
+  for (const { limit, keys, rate, written, ...setup } of partOf(rows, 3)) {
     it(`${limit}: ${written / 1e6} MB/s of ${rate}`, () => {
       const result = simulated({
         ...setup,

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert';
 import { chmodSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesOf, threeZones } from '../../../../core/test/generate/reshape/clusters';
-import { partOf } from '../../../../tools/mocha/runs';
+import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { Desk } from '../command';
 
 const textsOf = (tikv: number[]) => filesOf({ ...threeZones, tikv }).map(({ text }) => text);
@@ -230,12 +230,12 @@ describe('compare --output', () => {
     'other data on the disks': stores('Up', 'Up', 'Up').replaceAll('390GiB', '340GiB'),
   };
   for (const [what, dump] of partOf(Object.entries(unwritable), 2))
-    it(`says so if only a dump has ${what}`, () => {
+    fullRunIt(`says so if only a dump has ${what}`, () => {
       desk.write({ 'today/state/store.json': dump });
       assert.match(write(...addTikv).err, /may differ/);
     });
 
-  it('leaves nothing if the page or one file cannot be written', () => {
+  fullRunIt('leaves nothing if the page or one file cannot be written', () => {
     desk.write(policies);
     assert.equal(write(...addTidb, '--html', 'today/topology.yaml/page.html').code, 2);
     assert.equal(existsSync(at('wanted')), false);

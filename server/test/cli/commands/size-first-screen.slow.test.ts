@@ -15,7 +15,7 @@ describe('the first screen of size', () => {
   const plans = readdirSync('samples', { recursive: true, encoding: 'utf8' }).filter((path) =>
     /^[^/]+\/topology\.plan\.yaml$/.test(path),
   );
-  for (const plan of partOf(plans, 3))
+  for (const plan of partOf(plans, 6))
     it(`is the same with only its own figures, and is previewed before any remedy, for ${plan}`, () => {
       const files = [plan, plan.replace('.plan', '')].map((path) => ({
         path,

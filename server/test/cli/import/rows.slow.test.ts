@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import { excerptLimits } from '#core/input';
+import { partOf } from '../../../../tools/mocha/runs';
 import { sampleStream } from '../../../src/cli/files/sample-stream';
 
 const read = (chunks: Iterable<Uint8Array>, share = 1) =>
@@ -24,10 +25,13 @@ describe('streams of rows', () => {
         );
       });
 
-  for (const [start, row] of [
-    ['id,note\n', '1,a\n'],
-    ['INSERT INTO t VALUES ', `(1,'${'a'.repeat(999)}'),`],
-  ] as const)
+  for (const [start, row] of partOf(
+    [
+      ['id,note\n', '1,a\n'],
+      ['INSERT INTO t VALUES ', `(1,'${'a'.repeat(999)}'),`],
+    ] as const,
+    2,
+  ))
     it(`stops in a gzip without end that starts with ${start.trim()}`, async () => {
       function* endless() {
         yield gzipSync(start);

@@ -81,7 +81,7 @@ describe('language server: the lenses of a cluster without a plan', () => {
     const plan = `hardware: { default: { cpu: 16, memory: 64 GiB, disk: 2 TB } }
 workload: { data: 1 TB, qps: 5000 }`;
     const [first = '', second] = await titlesOf(open({ counts }, { plan }));
-    assert.match(first, /not TiFlash/);
+    assert.match(first, /but TiFlash fails/);
     assert.equal(second, 'Capacity');
   });
 });

@@ -6,7 +6,7 @@ import { groupBy } from '#core/base/collections/maps';
 import type { InputFile } from '#core/index';
 import { width } from '#core/model/results/width';
 import { questions } from '../../../../core/test/answers/agreement/drawn';
-import { partOf, runs } from '../../../../tools/mocha/runs';
+import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
 import { LanguageClient } from '../language-client';
 
 function filesOf(sample: string): InputFile[] {
@@ -97,19 +97,20 @@ describe('language server: a line of lenses has at most 70 columns before those 
         runs(10),
       ));
 
-    it(`a plan with every objective on one line (${language})`, () =>
+    fullRunIt(`a plan with every objective on one line (${language})`, () =>
       assertFit([
         ...withoutPlans(filesOf('six-stores')),
         {
           path: 'topology.plan.yaml',
           text: 'workload: { data: 900 TB, qps: 9M }\nobjectives: { survive: host, headroom: 20 %, rpo: 0, rto: 5 s, p99: 5 ms }\n',
         },
-      ]));
+      ]),
+    );
 
     for (const plan of partOf(['', 'workload: { data: 10 GB }', 'workload: { data: 900 TB }'], 2, {
       turn: language === 'en' ? 0 : 1,
     })) {
-      it(`changed sections, with ${plan || 'no plan'} (${language})`, async () => {
+      fullRunIt(`changed sections, with ${plan || 'no plan'} (${language})`, async () => {
         const text = (name: string) => readFileSync(`samples/changes/${name}.yaml`, 'utf8');
         const deployed = {
           kind: 'file',

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CodeLens } from 'vscode-languageserver';
 import type { ChangeAnswer, Deployed, DeployedAnswer } from '#server/protocol/requests';
+import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { Desk } from '../../cli/command';
 import { LanguageClient } from '../language-client';
 
@@ -82,12 +83,16 @@ describe('language server: the deployed version', () => {
     assert.deepEqual(await offered(), ['HEAD', 'my shop/meta.yaml']);
   });
 
-  for (const [name, lenses] of [
-    ['add-stores', ['- Δ HEAD: adds 1 TiDB', '- Δ HEAD: adds 3 TiKV in z1/z2/z3']],
-    ['five-replicas', ['server_configs: Δ HEAD: changes replication.max-replicas of PD']],
-    ['upgrade', ['global: Δ HEAD: goes from v7.5.6 to v8.5.2']],
-    ['remove-tiflash', ['global: Δ HEAD: removes 2 TiFlash in z1/z2']],
-  ] as const) {
+  for (const [name, lenses] of partOf(
+    [
+      ['add-stores', ['- Δ HEAD: adds 1 TiDB', '- Δ HEAD: adds 3 TiKV in z1/z2/z3']],
+      ['five-replicas', ['server_configs: Δ HEAD: changes replication.max-replicas of PD']],
+      ['upgrade', ['global: Δ HEAD: goes from v7.5.6 to v8.5.2']],
+      ['remove-tiflash', ['global: Δ HEAD: removes 2 TiFlash in z1/z2']],
+    ] as const,
+    4,
+    { turn: 3 },
+  )) {
     it(`${name} has its lenses, and the plan of the command line`, async () => {
       open(sample(name));
       assert.deepEqual(await nextLenses(), lenses);
@@ -112,7 +117,7 @@ describe('language server: the deployed version', () => {
     });
   }
 
-  it('has the cost and the months in the lens of the stores', async () => {
+  fullRunIt('has the cost and the months in the lens of the stores', async () => {
     const text = sample('today');
     const plan = `workload: { data: 500 GB, growth: 50 %/year }
 hardware: { default: { cpu: 16, memory: 64 GiB, disk: 1 TB } }
@@ -134,7 +139,7 @@ prices: { node: 1 USD/h }`;
     assert.match((await nextLenses()).join(), /^\S+ Δ HEAD: adds 2 TiKV in [^,]+$/);
   });
 
-  it('may be a meta.yaml, which the lenses then follow', async () => {
+  fullRunIt('may be a meta.yaml, which the lenses then follow', async () => {
     open(sample('today'));
     const lenses = nextLenses();
     assert.match(await told({ kind: 'file', at: uriOf('my shop/meta.yaml') }), /^1 step.* adds 3 TiKV/);
@@ -155,7 +160,7 @@ prices: { node: 1 USD/h }`;
     ['revision', '--help', /^Git cannot show/],
     ['file', 'gone.yaml', /^gone.yaml is missing/],
     ['file', 'full-disk/topology.yaml', /different clusters/],
-    ['dumps', 'my shop', /has no dumps/],
+    ['dumps', 'my shop', /has no pd-ctl output/],
   ] as const) {
     it(`is not the ${kind} ${at}`, async () => {
       open(sample('today'));
@@ -163,7 +168,7 @@ prices: { node: 1 USD/h }`;
     });
   }
 
-  it('follows a commit', async () => {
+  fullRunIt('follows a commit', async () => {
     open(sample('move-pd'));
     await nextLenses();
     desk.write({ [topology]: sample('move-pd') });

@@ -11,7 +11,7 @@ import type {
   SimulateAnswer,
   SimulateParams,
 } from '#server/protocol/requests';
-import { isExhaustive } from '../../../../tools/mocha/runs';
+import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { runInThread } from '../../cli/command';
 import { LanguageClient } from '../language-client';
 
@@ -60,11 +60,14 @@ describe('language server: scenarios', () => {
     });
   }
 
-  for (const [sample, what] of [
-    ['three-zones', 'a plan'],
-    ['policies', 'rules'],
-    ['full-disk', 'dumps'],
-  ]) {
+  for (const [sample, what] of partOf(
+    [
+      ['three-zones', 'a plan'],
+      ['policies', 'rules'],
+      ['full-disk', 'dumps'],
+    ],
+    3,
+  )) {
     it(`simulates a file that is not open as the command line does, with ${what} in another folder`, async () => {
       const path = join(folder, 'closed.scenario.yaml');
       const [, host] =
@@ -90,7 +93,7 @@ describe('language server: scenarios', () => {
     assert.match(lines[0]?.text ?? '', /^✕ scaled in after .+ · Tombstone$/);
   });
 
-  it('draws the stores that join, and a second run beside the first', async () => {
+  fullRunIt('draws the stores that join, and a second run beside the first', async () => {
     const scenario = uriOf('scenarios/add-stores.scenario.yaml');
     const answer = await play({ scenario, compared: { fail: 'host=h1', how: 'hang' } });
     assert.equal(answer.problem ?? answer.topology, topology);
@@ -98,7 +101,7 @@ describe('language server: scenarios', () => {
     for (const part of ['>h12<', '>h1 hangs</th>', '>line 4<']) assert.ok(answer.html.includes(part), part);
   });
 
-  it('marks the lines of a scenario with its outcome and its expectations', async () => {
+  fullRunIt('marks the lines of a scenario with its outcome and its expectations', async () => {
     const uri = client.openAt(
       uriOf('marked.scenario.yaml'),
       scenarioOn('three-zones/topology.yaml', 'zone=z1'),
@@ -152,8 +155,9 @@ describe('language server: scenarios', () => {
       return scenarios.filter(({ label }) => /^A |peak/.test(label));
     };
 
-    if (isExhaustive)
-      it('simulates a year of growth, a bulk load and a failure at peak load without a file', async () => {
+    fullRunIt(
+      'simulates a year of growth, a bulk load and a failure at peak load without a file',
+      async () => {
         const uri = open('writes');
         const choices = await offered(uri);
         const wanted = [/^▲ low space in [\d.]+ months/, /^▲ hot/, /^✕/];
@@ -180,7 +184,8 @@ describe('language server: scenarios', () => {
           client.close(scenario);
         }
         client.close(uri);
-      });
+      },
+    );
 
     it('says which key the plan lacks', async () => {
       const uri = open('six-stores');

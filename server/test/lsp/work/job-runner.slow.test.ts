@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { SimulateAnswer } from '#server/protocol/requests';
 import { topology } from '../../../../tools/bench/topologies';
-import { partOf } from '../../../../tools/mocha/runs';
+import { fullRunIt, partOf } from '../../../../tools/mocha/runs';
 import { runInThread } from '../../cli/command';
 import { LanguageClient } from '../language-client';
 import { healthy } from '../topologies';
@@ -70,7 +70,7 @@ describe('language server: long work', () => {
     await client.stop();
   });
 
-  it('stops when the user cancels its progress', async () => {
+  fullRunIt('stops when the user cancels its progress', async () => {
     let begun = 0;
     const client: LanguageClient = await withProgress((token, { kind }) => {
       if (kind !== 'begin' || ++begun > 1) return;
@@ -82,7 +82,7 @@ describe('language server: long work', () => {
     await client.stop();
   });
 
-  it('reports progress with the client’s token', async () => {
+  fullRunIt('reports progress with the client’s token', async () => {
     const tokens = new Set<string>();
     const client = await withProgress((token) => tokens.add(token));
     await simulate(client, client.open(large), 'zone=z1', { workDoneToken: 'mine' });

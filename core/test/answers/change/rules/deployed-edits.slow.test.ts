@@ -83,6 +83,6 @@ describe('a deployed edit', function () {
         assertHasWay('back', deployed.result, start);
         assertHasWay('on', deployed.result, next.result);
       }),
-      runs(100, 3),
+      runs(100, 1),
     ));
 });

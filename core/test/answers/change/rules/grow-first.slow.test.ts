@@ -82,7 +82,7 @@ const rows = Object.entries({ TiUP: topologyOf, Kubernetes: manifestOf }).flatMa
 );
 
 describe('a cluster that grows to three copies', () => {
-  for (const { platform, filesOf, start, wish } of partOf(rows, 3))
+  for (const { platform, filesOf, start, wish } of partOf(rows, 9))
     it(`keeps serving on ${platform} from ${JSON.stringify(start)} to ${JSON.stringify(wish)}`, () => {
       const side = (shape: Partial<Shape>) => inputFiles(filesOf({ ...usual, ...shape }));
       const answer = change({ today: side(start), wanted: side(wish) }, { language: 'en' });

@@ -100,7 +100,7 @@ table('a change under placement rules', [
     'refuses a max-replicas that the rules do not follow',
     cities,
     replacing(cities, 'max-replicas: 5', 'max-replicas: 7'),
-    ['refused: Placement rules decide'],
+    ['refused: Placement rules control'],
   ],
   [
     'takes the settings that an earlier plan left alone for no drift',
@@ -157,6 +157,6 @@ table('the leader priorities of PD', [
     'are a risk if the places are unknown',
     { 'topology.yaml': zones['topology.yaml'] ?? '' },
     { ...led, 'topology.plan.yaml': 'workload: { data: 1 GB }\n' },
-    ['risk: The place of'],
+    ['risk: The location of'],
   ],
 ]);

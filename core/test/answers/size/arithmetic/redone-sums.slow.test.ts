@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import type { RemedyKind } from '#core/model/results/remedy';
 import type { InputFile } from '#core/workspace/files';
+import { partOf } from '../../../../../tools/mocha/runs';
 import { size } from '../../../lazy-size/library';
 import { filesOf } from '../../../model/capacity/clusters';
 
@@ -70,7 +71,7 @@ const rows: readonly (readonly [string, readonly InputFile[], RemedyKind, RegExp
     'isolated zones',
     filesOf({ tikv: [4, 4, 4] }, 'workload: { sizeOnDisk: 6.6 TB }\nobjectives: { survive: zone }'),
     'setting',
-    /less one zone: .*less one store: .*= 73.3 %/,
+    /after one zone is lost: .*after one store is lost: .*= 73.3 %/,
   ],
   [
     'an export',
@@ -88,7 +89,7 @@ const rows: readonly (readonly [string, readonly InputFile[], RemedyKind, RegExp
     'an empty database',
     filesOf(three, 'workload: { growth: 10 GB/day }'),
     'machines',
-    /\| 3.65 TB of growth × 3 copies/,
+    /\| 3.65 TB of growth × 3 replicas/,
   ],
   // The other store of the zone gets a whole copy, and five stores share the leaders.
   ['a measured CPU', filesOf(six, `${busy} }`), 'nodes', /60 cores × 70 %.*writes × 33.3 % .* reads × 20 %/],
@@ -131,7 +132,7 @@ const rows: readonly (readonly [string, readonly InputFile[], RemedyKind, RegExp
 ];
 
 describe('a reader can redo the printed arithmetic', () => {
-  for (const [name, files, kind, expected] of rows)
+  for (const [name, files, kind, expected] of partOf(rows, 3))
     it(`of ${name}`, () => {
       const answer = size(files);
       assert.ok(answer.ok);

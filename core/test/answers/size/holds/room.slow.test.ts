@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert';
 import fc from 'fast-check';
 import { stringify } from 'yaml';
-import { runs } from '../../../../../tools/mocha/runs';
+import { partOf, runs } from '../../../../../tools/mocha/runs';
 import { size } from '../../../lazy-size/command';
 
 /** Each inner list is a zone, with the disk of each store in TB. */
@@ -44,17 +44,34 @@ function assertNear(actual: number | null, expected: number, what: string): void
 describe('the room on TiKV’s disks', () => {
   const same = (count: number) => Array.from({ length: count }, () => 2);
   // A disk may be filled to 79 %. The figures are the TB of disk that can be used, with and without room for a repair.
-  for (const [zones, variant, usable, withoutRepair, fullest, limit] of [
-    [[[2], [2], [2]], {}, 6, 6, 1, /^Each store has a replica of all data/],
-    [[same(3), same(3), same(3)], {}, 12, 18, 2 / 3, /rebuilt within its zone, on 2 TiKV/],
-    [[same(4), same(4), same(2)], {}, 6, 12, 1 / 2, /set by zone z3, where 1 TiKV/],
-    [[same(4), same(3), same(3)], {}, 12, 18, 2 / 3, /set by zone z2 and zone z3, where 2 TiKV/],
-    [[same(4)], { labels: '[host]' }, 6, 8, 3 / 4, /the other 3 TiKV must have room/],
-    [[[2], [2]], {}, 4, 4, 1, /^Each store has a replica of all data/],
-    [[[2], [2], [1]], {}, 3, 3, 1, /set by zone z3/],
-    [[same(3), same(3), same(3)], { plan: { objectives: { repair: 'replace' } } }, 18, 18, 1, /fill evenly/],
-    [[same(3), same(3), same(3)], { plan: { formulas: { compression_ratio: 0.2 } } }, 12, 18, 2 / 3, /zone/],
-  ] as const)
+  for (const [zones, variant, usable, withoutRepair, fullest, limit] of partOf(
+    [
+      [[[2], [2], [2]], {}, 6, 6, 1, /^Each store has a replica of all data/],
+      [[same(3), same(3), same(3)], {}, 12, 18, 2 / 3, /rebuilt within its zone, on 2 TiKV/],
+      [[same(4), same(4), same(2)], {}, 6, 12, 1 / 2, /set by zone z3, where 1 TiKV/],
+      [[same(4), same(3), same(3)], {}, 12, 18, 2 / 3, /set by zone z2 and zone z3, where 2 TiKV/],
+      [[same(4)], { labels: '[host]' }, 6, 8, 3 / 4, /the other 3 TiKV must have room/],
+      [[[2], [2]], {}, 4, 4, 1, /^Each store has a replica of all data/],
+      [[[2], [2], [1]], {}, 3, 3, 1, /set by zone z3/],
+      [
+        [same(3), same(3), same(3)],
+        { plan: { objectives: { repair: 'replace' } } },
+        18,
+        18,
+        1,
+        /fill evenly/,
+      ],
+      [
+        [same(3), same(3), same(3)],
+        { plan: { formulas: { compression_ratio: 0.2 } } },
+        12,
+        18,
+        2 / 3,
+        /zone/,
+      ],
+    ] as const,
+    2,
+  ))
     it(`is ${usable} TB × 79 % for ${JSON.stringify([zones, variant])}`, () => {
       const { holds } = sized(zones, variant);
       assertNear(holds.usedBytes, usable * 0.79e12, 'usedBytes');
@@ -96,7 +113,7 @@ describe('the room on TiKV’s disks', () => {
           assert.deepEqual([0.98, 1.02].map(lacksSpace), [false, true], `${usedBytes}: ${limit}`);
         },
       ),
-      runs(80, 4),
+      runs(80, 1),
     );
   });
 });

@@ -62,7 +62,7 @@ describe('text/blocks', () => {
           assert.deepEqual(everything(file), everything(parseFile('x.yaml', text)), text);
         }
       }),
-      runs(500),
+      runs(500, 15),
     );
   });
 
