@@ -101,8 +101,7 @@ export function whyStore(
     takesPeers: peerRefusals,
     takesLeaders: leaderRefusals,
     givesPeers: withSentences(explained.givesRegions),
-    // A pause does not hold leaders: `transferLeaderIn` of PD's balance_leader.go pulls them from any store.
-    givesLeaders: withSentences(explained.givesLeaders.filter(({ code }) => code !== 'leader-out-paused')),
+    givesLeaders: withSentences(explained.givesLeaders),
     rules: ruleMatches,
     limits: limitsOf(explainer, store, node.role === 'tiflash'),
     schedulers: schedulersWhy(explainer, circumstances, index, store.id),

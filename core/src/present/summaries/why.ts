@@ -137,7 +137,11 @@ function storeFigures(store: StoreWhy, language: Language): SummaryFigure[] {
   const format = formatIn(language);
   const { share } = store;
   const moves = (['takesPeers', 'takesLeaders', 'givesPeers', 'givesLeaders'] as const).map((name) => {
-    const reasons = store[name].map(({ sentence }) => sentence).join(punctuation(language).semicolon);
+    // A pause does not hold leaders: `transferLeaderIn` of PD's balance_leader.go pulls them from any store.
+    const reasons = store[name]
+      .filter(({ code }) => code !== 'leader-out-paused')
+      .map(({ sentence }) => sentence)
+      .join(punctuation(language).semicolon);
     const value =
       reasons === ''
         ? markedValue('ok', format(messages.yes))

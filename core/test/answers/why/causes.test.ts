@@ -117,6 +117,6 @@ describe('a store that a leader scheduler lists', () => {
     it(`gives leaders away under ${scheduler}`, () => {
       const { store } = answerOn({ ...stores({}), [scheduler]: { 'store-id-ranges': { 1: [] } } }, '1');
       assert.equal(store?.takesLeaders.length, 1);
-      assert.deepEqual(store.givesLeaders, []);
+      assert.match(store.givesLeaders[0]?.sentence ?? '', /can still pull them/);
     });
 });

@@ -13,7 +13,9 @@ const templates: Readonly<Record<RefusalCode, Template>> = {
   ),
   busy: tr('it is busy for now'),
   'leader-in-paused': tr('{pausedBy} takes its leaders away, and none is sent there'),
-  'leader-out-paused': tr('{pausedBy} lists it, so PD does not choose it as a source of leaders'),
+  'leader-out-paused': tr(
+    '{pausedBy} lists it, so PD does not choose it as a source, but stores with few leaders can still pull them from it',
+  ),
   'slow-store-evicted': tr('it is slow: evict-slow-store takes its leaders away'),
   'stopping-store-evicted': tr('it is about to stop: its leaders are taken away'),
   'slow-trend-evicted': tr('it becomes slower: evict-slow-trend takes its leaders away'),
