@@ -6,7 +6,8 @@ import { hardUsagesWithout } from '../../model/capacity/serving-load';
 import type { FailureDomain } from '../../model/description/failures/levels';
 import { busyShare } from '../../model/results/overload';
 import { nodesLost } from './damage';
-import type { SurvivalModel } from './model';
+import { canRefill, type SurvivalModel } from './model';
+import { lacksRoom } from './repair-problem';
 
 /** A load counts as clear of a threshold by this share of the capacity. It does not rise strictly with the lost space. */
 const loadMargin = 0.01;
@@ -38,6 +39,10 @@ export function haveOneState(
   const rooms = losses.map(({ lost }) => roomAfter(model, lost, 'tikv'));
   return (
     ['ample', 'short'].some((state) => rooms.every((room) => (room?.state ?? 'ample') === state)) &&
-    new Set(rooms.map((room) => (room?.meanFill ?? 0) >= busyShare)).size === 1
+    new Set(rooms.map((room) => (room?.meanFill ?? 0) >= busyShare)).size === 1 &&
+    // The checkers have the last word on a repair, and can find room where the formulas find none.
+    (rooms[0]?.state !== 'short' ||
+      !canRefill(model.cluster) ||
+      losses.every(({ lost }) => lacksRoom(model, lost)))
   );
 }

@@ -7,7 +7,7 @@ import { singleFailures } from '#core/model/capacity/failures';
 import { fleetOf } from '#core/model/capacity/fleet';
 import type { SurviveResult } from '#core/model/results/results';
 import type { InputFile } from '#core/workspace/files';
-import { partOf, runs } from '../../../../tools/mocha/runs';
+import { fullRunIt, partOf, runs } from '../../../../tools/mocha/runs';
 import { describedIn } from '../../generate/reshape/clusters';
 import { size } from '../../lazy-size/library';
 
@@ -148,6 +148,20 @@ describe('bounding the losses of unequal disks', () => {
       ).length;
     assert.equal(tried(true), 18);
     assert.ok(tried(false) <= 3 * 4);
+  });
+
+  fullRunIt('keeps pairs apart if PD’s checkers find room for only some of them', () => {
+    const tight: Drawn = {
+      zones: [6, 6, 6],
+      racks: 2,
+      replicas: 3,
+      storesEach: 2,
+      fill: 78,
+      qpsEach: 16_000,
+      step: 217,
+      level: 'zone',
+    };
+    assert.deepEqual(tallyOf(survivalOf(filesOf(tight))), tallyOf(survivalOf(filesOf(tight, true))));
   });
 
   for (const [command, answerOf] of partOf(
