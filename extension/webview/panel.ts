@@ -65,7 +65,9 @@ export class ReportPanel implements WebviewPanelSerializer, ReportEditor {
     changes: ChangePanels,
     private readonly storage: ProposalStorage,
   ) {
-    this.host = new ReportHost(this, new Actions(editorHost(session, changes)), storage);
+    // VS Code opens a tab for each edited file, which would cover the report once the change plan closes.
+    const showAgain = () => this.panel?.reveal(undefined, true);
+    this.host = new ReportHost(this, new Actions(editorHost(session, changes, showAgain)), storage);
   }
 
   /** Registers the serializer with which VS Code restores the panel after a restart. */

@@ -52,8 +52,14 @@ const settings = {
   'workbench.tips.enabled': false,
 };
 
-/** A shortcut for closing all editors, because the steps do that often and the palette is slow to open. */
-const keybindings = [{ key: 'ctrl+alt+f9', command: 'workbench.action.closeAllEditors' }];
+/** A shortcut for closing all editors and notifications, because the steps do that often and the palette is slow to open. */
+const keybindings = [
+  {
+    key: 'ctrl+alt+f9',
+    command: 'runCommands',
+    args: { commands: ['notifications.clearAll', 'workbench.action.closeAllEditors'] },
+  },
+];
 
 /** A running VS Code with the extension installed, on a copy of the samples. */
 export interface Editor {

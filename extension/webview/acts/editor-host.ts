@@ -25,7 +25,8 @@ import type { ChangePanels } from '../change-panels';
 import { type ActionHost, type FileChange, isMadeFor } from './actions';
 import { AppliedEdit, type EditedFile, restore, save } from './applied-edit';
 
-export function editorHost(session: Session, changePanels: ChangePanels): ActionHost {
+/** `onUndone` is called after the user has taken an edit back. */
+export function editorHost(session: Session, changePanels: ChangePanels, onUndone?: () => void): ActionHost {
   let latestEdit: AppliedEdit | undefined;
   return {
     request: async (params) => {
@@ -61,6 +62,7 @@ export function editorHost(session: Session, changePanels: ChangePanels): Action
       if (typeof editedFiles === 'string') return editedFiles;
       // `words` has the texts for the notifications, in the document's language.
       latestEdit = new AppliedEdit(editedFiles, words.notUndone);
+      if (onUndone) latestEdit.onUndone(onUndone);
       void offerUndo(editedFiles, latestEdit, words);
       return 'done';
     },

@@ -210,7 +210,7 @@ describe('import from a real MariaDB', () => {
         desk.write({ 'a.plan.yaml': `workload: { innodbSize: 20 TB, growth: 0 %/year, tables: ${tables} }` });
         const { guesses } = JSON.parse(shell('regionwise design a.plan.yaml --format json')) as DesignResult;
         const out = shell('rm -rf sampled', ...(guesses[0]?.commands ?? []), 'cat sampled/*');
-        assert.match(out, /Rows of 1 of 1 tables were sampled.*compression_ratio/s);
+        assert.match(out, /Rows of 1 of 1 table were sampled.*compression_ratio/s);
       });
 
     it('measures the same from the output of each client', () => {
