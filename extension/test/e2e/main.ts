@@ -56,8 +56,9 @@ const walks = {
   keptWork,
   tutorial,
   closedFiles,
-  design,
   oddStore,
+  // This walk leaves the folder of the samples.
+  design,
   importClipboard,
   clusterView,
   firstMinute,
