@@ -1,3 +1,4 @@
+import { remembered } from '../../../base/collections/remembered';
 import { message, tr } from '../../../base/messages/message';
 import { printNumber } from '../../../base/units/print';
 import type { Symptom } from './cause';
@@ -5,11 +6,11 @@ import { repairCauses } from './causes/repairs';
 import type { Evidence } from './evidence';
 
 /** Counts the Regions of the dump that have fewer peers than `max-replicas`. */
-function shortRegionCount({ cluster: { regions, view } }: Evidence): number {
+const shortRegionCount = remembered(({ cluster: { regions, view } }: Evidence): number => {
   const starts = regions?.columns.starts.subarray(0, regions.count + 1) ?? new Uint32Array();
   const { maxReplicas } = view.config.replication;
   return starts.filter((start, index) => (starts[index + 1] ?? Infinity) - start < maxReplicas).length;
-}
+});
 
 /** Regions lack peers that PD cannot add, although no store is down or leaving. */
 export const tooFewPeers: Symptom = {
