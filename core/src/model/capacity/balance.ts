@@ -4,10 +4,11 @@
  */
 
 import { cached, groupBy } from '../../base/collections/maps';
-import { remembered, rememberedPair } from '../../base/collections/remembered';
+import { rememberedPair } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { lowSpaceFloorBytes, regionScoreV2 } from '../../engines/placement/score/region-v2';
-import { diskOf, foreignBytesOf } from './fleet';
+import { type CopyRule, onlyRuleOf } from './copy-rules';
+import { diskOf, foreignBytesOf, uniqueLabelValue } from './fleet';
 import type { StoreOfGroup, StoreWithCopies } from './spread';
 
 /** A store's score at several amounts of data. Values between two points are interpolated linearly. */
@@ -38,11 +39,13 @@ const sameRatio = 1e-4;
  */
 export function balancedBytes(
   stores: readonly StoreWithCopies[],
+  rules: readonly CopyRule[],
   copyBytes: number,
   lowSpaceRatio: number,
 ): number[] {
   const bytes = stores.map(({ held }) => held * copyBytes);
-  for (const { disks, copies, first } of setsOf(stores, String(lowSpaceRatio))) {
+  const sets = cached(setsByRatio(stores, rules), lowSpaceRatio, () => setsOf(stores, rules, lowSpaceRatio));
+  for (const { disks, copies, first } of sets) {
     const guess = first.curve.findLast((point) => point.bytes <= first.held * copyBytes)?.score ?? 0;
     const score = commonScore(disks, copies * copyBytes, guess);
     for (const { indexes, curve } of disks) {
@@ -54,29 +57,59 @@ export function balancedBytes(
 }
 
 /**
- * Returns the sets that have unequal disks. They are the same for any amount of data. Stores are in one set if they have
- * the same rules, and the same ratio of copies to disk size (`diskWeight`).
+ * Returns the TiKV stores of each widest domain, if a single rule has exactly one such domain for each copy. PD then
+ * moves no copy from one domain to another. Returns undefined if PD has a choice of domain.
  */
-const setsOf = remembered((stores: readonly StoreWithCopies[], lowSpaceRatio: string) => {
+export function closedDomainsOf(
+  stores: readonly StoreWithCopies[],
+  rules: readonly CopyRule[],
+): (readonly StoreWithCopies[])[] | undefined {
+  const rule = onlyRuleOf(rules);
+  if (rule === undefined) return undefined;
+  const key = rule.locationLabels[0]?.toLowerCase() ?? '';
+  const members = stores.filter(({ process: store }) => store.component === 'tikv' && store.rules.length > 0);
+  const domains = groupBy(members, ({ process: store }) => store.labels.get(key)?.toLowerCase() ?? '');
+  // With fewer domains, `isolation-level` can forbid the other copies.
+  const copies =
+    rule.isolationLevel === rule.locationLabels[0] ? Math.min(rule.count, domains.size) : rule.count;
+  const isClosed = domains.size === copies && !domains.has('') && !domains.has(uniqueLabelValue);
+  return isClosed ? [...domains.values()] : undefined;
+}
+
+const setsByRatio = rememberedPair(
+  (_: readonly StoreWithCopies[], _rules: readonly CopyRule[]) =>
+    new Map<number, ReturnType<typeof setsOf>>(),
+);
+
+/**
+ * Returns the sets that have unequal disks. They are the same for any amount of data. Each closed domain is a set. Other
+ * stores are in one set if they have the same rules, and the same ratio of copies to disk size (`diskWeight`).
+ */
+function setsOf(stores: readonly StoreWithCopies[], rules: readonly CopyRule[], lowSpaceRatio: number) {
   if (curveCache.size > maxCachedCurves) curveCache.clear();
-  const ratio = Number(lowSpaceRatio);
+  const domainIndexes = new Map(
+    closedDomainsOf(stores, rules)?.flatMap((domain, index) =>
+      domain.map((store) => [store, index] as const),
+    ),
+  );
   const tikv = stores.flatMap((store, index) => {
-    const { component, diskWeight } = store.process;
+    const { component, diskWeight, rules: ruleIndexes } = store.process;
     return component === 'tikv'
       ? {
           store,
           index,
+          ruleIndexes,
           diskWeight,
           held: store.held,
           count: store.group.count,
-          curve: scoreCurveOf(store, ratio),
+          curve: scoreCurveOf(store, lowSpaceRatio),
         }
       : [];
   });
   const sets = groupBy(
     tikv,
-    ({ store: { process: one }, held }) =>
-      `${one.rules} ${Math.round(Math.log(held / one.diskWeight) / sameRatio)}`,
+    ({ store, ruleIndexes, held, diskWeight }) =>
+      domainIndexes.get(store) ?? `${ruleIndexes} ${Math.round(Math.log(held / diskWeight) / sameRatio)}`,
   );
   return [...sets.values()]
     .filter((set) => set.some(({ diskWeight }) => diskWeight !== set[0].diskWeight))
@@ -90,7 +123,7 @@ const setsOf = remembered((stores: readonly StoreWithCopies[], lowSpaceRatio: st
         count: sum(equal.map(({ count }) => count)),
       })),
     }));
-});
+}
 
 /**
  * Returns the score at which these disks together hold `totalBytes`. The curves are straight between their points, so

@@ -31,6 +31,12 @@ const leaderPriorityByRole: Readonly<Record<RuleRole, number>> = {
   learner: Number.POSITIVE_INFINITY,
 };
 
+/** Returns the rule that places all copies on TiKV, or undefined if there are several. */
+export function onlyRuleOf(rules: readonly CopyRule[]): Rule | undefined {
+  const tikvRules = rules.flatMap(({ component, merged }) => (component === 'tikv' ? merged : []));
+  return tikvRules.length === 1 ? tikvRules[0] : undefined;
+}
+
 /**
  * Returns the copy rules of a cluster. Rules that select the same stores are merged, because a store holds only one
  * copy of a Region.

@@ -62,7 +62,7 @@ function balancedCopies(
 ): StoreWithCopies[] {
   // PD's score does not fill unequal disks in proportion to their size. Compute the bytes at which the scores are
   // equal, and divide the copies again with these bytes as the weights.
-  const bytes = balancedBytes(proportional, scoreInputs.copyBytes, scoreInputs.lowSpaceRatio);
+  const bytes = balancedBytes(proportional, rules, scoreInputs.copyBytes, scoreInputs.lowSpaceRatio);
   const weights = proportional.map(({ process: store }, index) =>
     store.component === 'tikv' ? Math.max(1, bytes[index] ?? 0) : store.diskWeight,
   );

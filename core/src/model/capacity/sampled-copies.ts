@@ -8,8 +8,8 @@ import { clusterView } from '../../engines/placement/model/cluster-view';
 import { defaultConfig } from '../../engines/placement/model/config';
 import { blankStore, type Store } from '../../engines/placement/model/store';
 import { sampledBytes } from '../../engines/placement/settle/sample';
-import { balancedBytes } from './balance';
-import type { CopyRule } from './copy-rules';
+import { closedDomainsOf } from './balance';
+import { type CopyRule, onlyRuleOf } from './copy-rules';
 import { diskOf, foreignBytesOf, uniqueLabelValue } from './fleet';
 import { maxSkewOf, placedCopies, type ScoreInputs } from './placed-copies';
 import type { StoreOfGroup, StoreWithCopies } from './spread';
@@ -31,8 +31,8 @@ const cache = new Map<string, readonly number[]>();
 const maxCachedSamples = 512;
 
 /**
- * Returns the copies of each store as `placedCopies` does, but checked by a sample. If the sample agrees, the result is
- * that of the formulas, because their figures have no noise.
+ * Returns the copies of each store as `placedCopies` does, but checked by a sample. A store on which the sample agrees
+ * keeps the figure of the formulas, because that has no noise.
  */
 export const sampledCopies: typeof placedCopies = (groups, rules, scoreInputs) => {
   const byFormulas = placedCopies(groups, rules, scoreInputs);
@@ -40,11 +40,12 @@ export const sampledCopies: typeof placedCopies = (groups, rules, scoreInputs) =
   const storeCount = sum(tikv.map(({ group }) => group.count));
   const copies = sum(tikv.map(({ group, held }) => group.count * held));
   if (storeCount > maxStores || !(copies * scoreInputs.copyBytes > 0)) return byFormulas;
+  // Without a choice of domain, PD only levels the scores, as the formulas do. Their curves are rough beyond the ratio.
+  const isLow = (store: StoreWithCopies) => fillOf(store, scoreInputs.copyBytes) > scoreInputs.lowSpaceRatio;
+  if (closedDomainsOf(tikv, rules)?.every((domain) => !domain.some(isLow))) return byFormulas;
   const regions = Math.ceil((storeCount * copiesPerStore) / copies);
   const agrees = ({ held }: StoreWithCopies, other: number) =>
     Math.abs(other - held) * regions <= noiseInCopies;
-  if (levelledCopies(tikv, rules, scoreInputs)?.every(([store, held]) => agrees(store, held)))
-    return byFormulas;
   const stores = tikv.flatMap((store) => storesOf(store, groups.indexOf(store.group)));
   const heldByStore = heldInSample(stores, rules, scoreInputs, regions);
   let end = 0;
@@ -57,7 +58,10 @@ export const sampledCopies: typeof placedCopies = (groups, rules, scoreInputs) =
   );
   return [...sampled].every(([store, held]) => agrees(store, held))
     ? byFormulas
-    : byFormulas.map((store) => ({ ...store, held: sampled.get(store) ?? store.held }));
+    : byFormulas.map((store) => {
+        const held = sampled.get(store) ?? store.held;
+        return agrees(store, held) ? store : { ...store, held };
+      });
 };
 
 /**
@@ -76,44 +80,6 @@ export function staysBelowInAnySample(
 
 function fillOf({ group, process: store, held }: StoreWithCopies, copyBytes: number): number {
   return (held * copyBytes + foreignBytesOf(group, store)) / diskOf(group, store);
-}
-
-/** Returns the rule that places all copies on TiKV, or undefined if there are several. */
-function onlyRuleOf(rules: readonly CopyRule[]) {
-  const tikvRules = rules.flatMap(({ component, merged }) => (component === 'tikv' ? merged : []));
-  return tikvRules.length === 1 ? tikvRules[0] : undefined;
-}
-
-/**
- * Returns what each store holds if a single rule has exactly one widest domain for each copy. PD then has no choice of
- * domain, and only levels the scores inside each. Returns undefined if PD has a choice, or if a disk is beyond
- * `low-space-ratio`, where the curves of the scores are rough.
- */
-function levelledCopies(
-  stores: readonly StoreWithCopies[],
-  rules: readonly CopyRule[],
-  { copyBytes, lowSpaceRatio }: ScoreInputs,
-): (readonly [StoreWithCopies, number])[] | undefined {
-  const rule = onlyRuleOf(rules);
-  if (rule === undefined) return undefined;
-  const key = rule.locationLabels[0]?.toLowerCase() ?? '';
-  const members = stores.filter(({ process: store }) => store.rules.length > 0);
-  const domains = groupBy(members, ({ process: store }) => store.labels.get(key)?.toLowerCase() ?? '');
-  // With fewer domains, `isolation-level` can forbid the other copies.
-  const copies =
-    rule.isolationLevel === rule.locationLabels[0] ? Math.min(rule.count, domains.size) : rule.count;
-  if (domains.size !== copies || domains.has('') || domains.has(uniqueLabelValue)) return undefined;
-  if (members.some((store) => fillOf(store, copyBytes) > lowSpaceRatio)) return undefined;
-  return [...domains.values()].flatMap((domain) => {
-    const weight = sum(domain.map(({ group, process: store }) => group.count * store.diskWeight));
-    const proportional = domain.map(({ group, process: store }) => ({
-      group,
-      process: store,
-      held: store.diskWeight / weight,
-    }));
-    const bytes = balancedBytes(proportional, copyBytes, lowSpaceRatio);
-    return domain.map((store, index) => [store, (bytes[index] ?? 0) / copyBytes] as const);
-  });
 }
 
 type EmptyStore = Pick<Store, 'labels' | 'capacityBytes' | 'availableBytes'>;

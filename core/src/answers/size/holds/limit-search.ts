@@ -154,7 +154,16 @@ function atEnd(cluster: Description, first: Trial, lines: readonly UseLine[], en
   const usagesAtEnd = usagesOf(cluster, first.demand, end === 'low' ? 'high' : 'low');
   // The factor by which a use at that end differs from its middle estimate.
   const factorOf = (key: string) => useOf(usagesAtEnd.get(key)) / useOf(first.usages.get(key)) || 1;
-  return Math.min(...lines.map(({ key, quantityAtLimit }) => quantityAtLimit(factorOf(key))));
+  const linesByKey = new Map(lines.map((line) => [line.key, line]));
+  const limitOf = ({ key, usage, quantityAtLimit }: UseLine): number => {
+    // The use of a first target bends on unequal disks, so its line is true only near the trials. Its limit therefore
+    // moves by the same factor as that of evenly filled disks.
+    const even = usage.isFirstTarget && linesByKey.get(keyOf({ ...usage, isFirstTarget: false }));
+    return even && even.quantityAtLimit(1) > 0
+      ? (quantityAtLimit(1) * limitOf(even)) / even.quantityAtLimit(1)
+      : quantityAtLimit(factorOf(key));
+  };
+  return Math.min(...lines.map(limitOf));
 }
 
 /** Returns a line for each use that grows with the quantity. Without the trial `one`, the lines go through zero. */
@@ -192,10 +201,9 @@ function knownUsages(cluster: Description, demand: Demand, end: End): Map<string
   const usages = judgedUsages(fleetInService(cluster), withoutGuessedDisks(demand), { month: 0, end }).filter(
     ({ isAssumed, component }) => !isAssumed || shapes[roleOf(component)].cpuCores !== undefined,
   );
-  return new Map(
-    usages.map((usage) => [
-      `${usage.component} ${usage.resource} ${usage.failure} ${usage.isDeadline} ${usage.isFirstTarget}`,
-      usage,
-    ]),
-  );
+  return new Map(usages.map((usage) => [keyOf(usage), usage]));
+}
+
+function keyOf({ component, resource, failure, isDeadline, isFirstTarget = false }: Shortfall): string {
+  return `${component} ${resource} ${failure} ${isDeadline} ${isFirstTarget}`;
 }

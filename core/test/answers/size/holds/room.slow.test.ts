@@ -94,6 +94,22 @@ describe('the room on TiKV’s disks', () => {
     }
   });
 
+  // The loss of the last store leaves the first zone with 4 TB. No replica leaves its zone, so a second zone of 4 TB must
+  // not be balanced together with it.
+  for (const mixed of partOf(
+    [
+      [1, 2, 1, 4],
+      [1, 3, 4],
+    ],
+    1,
+  ))
+    it(`is set by the zone ${mixed} alone, and has the same relative range as on equal disks`, () => {
+      const { holds } = sized([mixed, [4], [8]]);
+      assertNear(holds.usedBytes, sized([mixed, [8], [8]]).holds.usedBytes ?? 0, 'usedBytes');
+      const { low = 0, mid = 0, high = 0 } = holds.innodbSize ?? {};
+      assert.ok(low > 0.5 * mid && low < 0.7 * mid && high > 1.5 * mid, `${low} ${mid} ${high}`);
+    });
+
   it('is where the verdict on disk space turns, for drawn zones and disks', () => {
     const zone = fc.array(fc.constantFrom(1, 1.5, 1.92, 2, 3, 3.84, 4), { minLength: 1, maxLength: 6 });
     fc.assert(
