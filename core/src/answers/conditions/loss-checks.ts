@@ -7,6 +7,7 @@ import { type Message, message, type Template, tr } from '../../base/messages/me
 import { keepsRepairRoom } from '../../input/formats/plan/plan';
 import { overfullDisks } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
+import { factSources } from '../../model/description/facts';
 import type { Cause } from '../../model/results/breach-result';
 import { stopsService } from '../../model/results/service';
 import { type Assumption, type Check, trouble } from '../../model/results/verdict';
@@ -93,6 +94,9 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
   );
   const appliesToCluster = (what: LossCondition) =>
     (what !== 'tiflash' && what !== 'tiproxy') || cluster.nodes.some(({ role }) => role === what);
+  // The stores' labels tell which machines fail together, so they can turn every condition round.
+  const labelAssumptions =
+    cluster.standings.storeLabels === 'unknown' ? [{ sources: [factSources.storeLabels] }] : [];
   return lossConditions.filter(appliesToCluster).map((what) => {
     const conditionBreaches = rankedBreaches.filter(({ breach }) => breach.what === what);
     const unknownBreach = conditionBreaches.find(({ breach }) => breach.status === 'unknown')?.breach;
@@ -103,6 +107,7 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
     const rests = [
       ...(missingFact && what !== 'quorums' ? [missingFact] : []),
       ...assumptionsOf(cluster, what, losses),
+      ...labelAssumptions,
     ];
     const [worst] = conditionBreaches;
     if (worst === undefined) return { what, rests };
