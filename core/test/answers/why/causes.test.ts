@@ -107,6 +107,11 @@ describe('what a list of stores cannot show', () => {
     assert.match(verdict.sentence, /^PD’s settings and schedulers were not seen/);
   });
 
+  it('gets no ✓ without any figure', () => {
+    const none = { leader_count: undefined, region_count: undefined, capacity: undefined };
+    assert.equal(answerOn(stores({}, 'Up', none)).outcome.status, 'unknown');
+  });
+
   for (const field of ['leader_count', 'region_count', 'capacity'])
     it(`names a missing ${field}`, () =>
       assert.match(answerOn(stores({}, 'Up', { [field]: undefined })).verdict.sentence, new RegExp(field)));

@@ -10,6 +10,7 @@ import type { Evidence } from './evidence';
 const messages = {
   ofAll: tr('The list of stores shows nothing odd'),
   ofOne: tr('The list of stores shows nothing odd about this one'),
+  noFigures: tr('The list of stores has no figures to compare'),
   notCompared: tr('These figures are missing or zero, so they were not compared: {fields}.'),
   noSettings: tr('PD’s settings and schedulers were not seen. `regionwise why --pd URL` reads them.'),
 };
@@ -34,7 +35,10 @@ export function withNothingOdd(answer: Unrendered<WhyResult>, evidence: Evidence
     ...(lacking.length > 0 ? [message(messages.notCompared, { fields: lacking.join(', ') })] : []),
     ...(hasSettings ? [] : [message(messages.noSettings)]),
   ]);
-  const headline = headlineOf('ok', message(store ? messages.ofOne : messages.ofAll));
+  const headline =
+    lacking.length === fields.length
+      ? headlineOf('unknown', message(messages.noFigures))
+      : headlineOf('ok', message(store ? messages.ofOne : messages.ofAll));
   return {
     ...answer,
     outcome: hasSettings ? outcome : { ...outcome, ...headline },
