@@ -19,7 +19,7 @@ import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal'
 import { proposalOf } from '../../workspace/proposal/proposal';
 import type { AnswerOptions } from '../answer';
 import { changingTo } from '../change';
-import { isDump, openToday } from '../open-proposal';
+import { isDump, openProposal, openToday } from '../open-proposal';
 import type { ProspectOptions } from '../what-if/prospects';
 import { againstToday, likeToday } from './against-today';
 import { compareHeadline } from './headline';
@@ -36,7 +36,7 @@ export interface CompareCommandOptions extends AnswerOptions<CompareResult>, Pro
   readonly names?: readonly string[] | undefined;
   /** Edits of today's files, such as `add 3 tikv`. Together they make the last option. */
   readonly edits?: readonly string[] | undefined;
-  /** Values such as `--data`, which count as if today's plan had them. */
+  /** Values such as `--data`, which count as if today's plan had them. Those of `set` count for every option. */
   readonly flags?: PlanFlags | undefined;
 }
 
@@ -62,8 +62,14 @@ export function* comparing(
   const flagged = filesWithFlags(files, flags, options);
   if (!flagged.ok) return flagged;
   const todaysFiles = flagged.result;
+  const flaggedOthers: (readonly InputFile[])[] = [];
+  for (const other of others) {
+    const one = optionWithFlags(other, todaysFiles, { set: flags.set }, options);
+    if (!one.ok) return one;
+    flaggedOthers.push(one.result);
+  }
   const isAlone = others.length + edits.length === 0;
-  const versions = (isAlone ? [todaysFiles] : others)
+  const versions = (isAlone ? [todaysFiles] : flaggedOthers)
     .map((wanted, index) => otherVersion(todaysFiles, wanted, names[index + 1], options))
     .filter(({ proposal }) => !isAlone || (proposal.ok && proposal.result.cluster.base !== undefined));
   // The dumps beside another version of today's cluster describe today's, as they do for `change`.
@@ -92,7 +98,21 @@ export function plainComparison(result: CompareResult): CompareResult {
   };
 }
 
-/** Returns today's files with the values of the flags in their plan. */
+/** Returns an option's files with the values of `--set`, unless it gets them with today's plan or cannot be read. */
+function optionWithFlags(
+  files: readonly InputFile[],
+  todaysFiles: readonly InputFile[],
+  flags: Pick<PlanFlags, 'set'>,
+  options: AnswerOptions,
+): Result<readonly InputFile[]> {
+  const own = flags.set?.length ? openToday(files, options) : undefined;
+  const hasOwnValues =
+    own?.ok &&
+    (own.result.plan !== undefined || !openProposal({ today: todaysFiles, wanted: files }, options).ok);
+  return hasOwnValues ? filesWithFlags(files, flags, options) : { ok: true, result: files };
+}
+
+/** Returns a cluster's files with the values of the flags in their plan. */
 function filesWithFlags(
   files: readonly InputFile[],
   flags: PlanFlags,

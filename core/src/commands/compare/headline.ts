@@ -41,17 +41,17 @@ export function compareHeadline(today: ComparedOption, last: ComparedOption): Un
   if (last.isPending || today.isPending) return headlineOf('unknown', message(messages.pending));
   if (last === today) return last.outcome;
   const [template, args] = mainDifference(today, last);
-  // A long path gives way to a few words. The drawback or the option's own headline may have to stand alone.
+  // A long path gives way to a few words. One difference or the option's own headline may have to stand alone.
   const names = [messages.lastOption, messages.it].slice(last.edits ? 1 : 0).map((name) => message(name));
+  // A ✓ keeps its gain, and any other mark keeps its drawback.
+  const alone = (statusOf(last) === 'ok' && args.gain) || args.drawback;
   return headlineOf(
     statusOf(last),
     message(template, { ...args, name: last.edits ? message(messages.proposal) : last.name, headline }),
     ...(template === messages.own
       ? [message(verbatim('{headline}'), { headline })]
       : names.map((name) => message(template, { ...args, name }))),
-    ...(args.drawback
-      ? [message(messages.one, { name: message(messages.it), difference: args.drawback })]
-      : []),
+    ...(alone ? [message(messages.one, { name: message(messages.it), difference: alone })] : []),
   );
 }
 

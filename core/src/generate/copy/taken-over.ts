@@ -7,7 +7,7 @@ import { sizeKeys } from '../../input/formats/plan/other-sizes';
 import { measuredRoles, measuresRole, type Plan } from '../../input/formats/plan/plan';
 import { absentNodes } from '../../model/description/absent-nodes';
 import { type Description, describeCluster } from '../../model/description/describe';
-import { storeDisks } from '../../model/description/store-disks';
+import { measuredFillStep, storeDisks } from '../../model/description/store-disks';
 import type { OpenedCluster, Proposal } from '../../workspace/proposal/proposal';
 import type { ControlEdits } from '../what-if/control-definition';
 import { isCloseTo } from '../what-if/read-back';
@@ -58,16 +58,20 @@ export function isFaithful(copy: OpenedCluster, original: OpenedCluster): boolea
   );
 }
 
-/** The share of a disk by which two clusters may differ. With usual growth, it moves a date by about a month. */
-const negligibleShare = 0.02;
+/** The share of a disk by which two clusters may differ. A measurement below this is rounded away. */
+const negligibleShare = measuredFillStep / 2;
 
-/** Returns true if as much of each disk is taken by other things than its store. Only a dump can measure that. */
+/**
+ * Returns true if each store has as much room for data. Only a dump measures other files, and without one, room is also
+ * kept for TiKV's placeholder file.
+ */
 function hasSameFreeRoom(copy: Description, original: Description): boolean {
-  const otherBytes = (cluster: Description, id: string) => storeDisks(cluster).get(id)?.otherBytes ?? 0;
-  return original.stores.every(
-    ({ node: { id }, store }) =>
-      Math.abs(otherBytes(copy, id) - otherBytes(original, id)) <= negligibleShare * store.capacityBytes,
-  );
+  return original.stores.every(({ node: { id }, store: { capacityBytes } }) => {
+    const roomIn = (cluster: Description) =>
+      capacityBytes * (cluster.demand.sheet.value('usable_share')?.mid ?? 1) -
+      (storeDisks(cluster).get(id)?.otherBytes ?? 0);
+    return Math.abs(roomIn(copy) - roomIn(original)) <= negligibleShare * capacityBytes;
+  });
 }
 
 /** Returns true if copies move, so that a proposal has only the measurements from today's dump of the stores. */

@@ -129,7 +129,9 @@ function amountEntries(running: Description, stated: Description): PlanEntry[] {
     {
       path: ['workload', kind],
       value: subject.workload.given.get('data')?.value.mid,
-      print: (bytes: number) => dumpedSize(bytes / dataPerByteOf(kind)),
+      // The units of this key are those of all answers, so the user's choice stays.
+      print: (bytes: number) =>
+        sizeYaml(bytes / dataPerByteOf(kind), plan?.workload.data?.value.family ?? 'binary'),
     },
     { path: ['observed', 'regions'], value: subject.measured.regions?.value.mid, print: String },
     {

@@ -43,7 +43,7 @@ const stores = (...states: string[]) =>
       },
       status: {
         capacity: '1000GiB',
-        available: '390GiB',
+        available: '400GiB',
         used_size: '600GiB',
         region_count: 9000,
         region_size: 1536000,
@@ -59,6 +59,8 @@ spec:
   tikv: { baseImage: pingcap/tikv, replicas: 3, storageClassName: local, requests: { storage: 2Ti }, config: {} }
   tidb: { baseImage: pingcap/tidb, replicas: 2, config: {} }
 `;
+/** Without a dump, room is kept for TiKV's placeholder file. So a folder is exact only if its plan keeps none. */
+const noPlaceholder = { 'today/topology.plan.yaml': `${plan}formulas: { placeholder_share: 0 }\n` };
 const addTidb = ['--edit', 'add 1 tidb'];
 const addTikv = ['--edit', 'add 3 tikv'];
 
@@ -116,13 +118,17 @@ const rows: readonly Row[] = [
   ],
   [
     'a store that is down while copies move',
-    { 'today/state/store.json': stores('Up', 'Up', 'Down') },
+    { 'today/state/store.json': stores('Up', 'Up', 'Down'), ...noPlaceholder },
     addTikv,
     { 'topology.yaml': /version=v7.5.1.*10.0.3.1 # regionwise: state=Down/s },
   ],
   [
     'a second topology and today’s dump',
-    { 'today/state/store.json': stores('Up', 'Up', 'Up'), 'more.yaml': larger },
+    {
+      'today/state/store.json': stores('Up', 'Up', 'Up'),
+      ...noPlaceholder,
+      'more.yaml': larger,
+    },
     ['more.yaml'],
     { 'topology.plan.yaml': /storeUsed/ },
   ],
@@ -216,6 +222,20 @@ describe('compare --output', () => {
       assert.doesNotMatch(table.err, /may differ/);
     });
 
+  const options = {
+    'its own plan file': { 'more.yaml': larger, 'more.plan.yaml': `${plan}prices: { node: 99 USD/month }\n` },
+    'no plan file': { 'more.yaml': larger },
+    'other machines': { 'more.yaml': larger.replaceAll('host: 10.', 'host: 11.') },
+  };
+  for (const [what, files] of partOf(Object.entries(options), 3))
+    it(`shows and writes the values of --set for an option with ${what}`, () => {
+      desk.write(files);
+      const table = write('more.yaml', '--set', 'prices.node=10 USD/month', '--format', 'json');
+      // There are 6 TiKV, 3 PD, 3 TiDB and one machine for monitoring.
+      assert.equal(Number(lastColumn(table).costPerMonth), 130);
+      assert.match(readFileSync(at('wanted/topology.plan.yaml'), 'utf8'), /node: 10 USD/);
+    });
+
   it('keeps the modes, and recommends the folder if policies are below it', () => {
     desk.write(policies);
     const modes = { 'topology.yaml': 0o600, 'topology.plan.yaml': 0o664, 'shop/policies.sql': 0o640 };
@@ -227,13 +247,19 @@ describe('compare --output', () => {
 
   const unwritable = {
     'one of the stores': stores('Up', 'Up', 'Up', 'Up'),
-    'other data on the disks': stores('Up', 'Up', 'Up').replaceAll('390GiB', '340GiB'),
+    'other data on the disks': stores('Up', 'Up', 'Up').replaceAll('400GiB', '340GiB'),
+    'other data on 1 % of the disks': stores('Up', 'Up', 'Up').replaceAll('400GiB', '390GiB'),
   };
   for (const [what, dump] of partOf(Object.entries(unwritable), 2))
     fullRunIt(`says so if only a dump has ${what}`, () => {
-      desk.write({ 'today/state/store.json': dump });
+      desk.write({ 'today/state/store.json': dump, ...noPlaceholder });
       assert.match(write(...addTikv).err, /may differ/);
     });
+
+  fullRunIt('says so if the folder keeps room for the placeholder files of new stores', () => {
+    desk.write({ 'today/state/store.json': unwritable['other data on 1 % of the disks'] });
+    assert.match(write(...addTikv).err, /may differ/);
+  });
 
   fullRunIt('leaves nothing if the page or one file cannot be written', () => {
     desk.write(policies);
