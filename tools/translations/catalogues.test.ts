@@ -10,6 +10,7 @@ const isHan = /\p{Script=Han}/u;
 
 /** These files read what people type in Chinese, or what an earlier release wrote. They print no Chinese. */
 const readersOfChinese = [
+  'core/src/base/messages/chinese.ts',
   'core/src/base/units/dimension.ts',
   'core/src/base/units/spelling.ts',
   'core/src/generate/design/answer-fields.ts',

@@ -3,7 +3,8 @@ import { catalogueText, type Entry, entriesOf, faultsOf } from './faults';
 
 const rows: readonly [name: string, keys: string[], entries: Entry[], faults: string[]][] = [
   ['accepts a whole catalogue', ['Add {count} PD'], [['Add {count} PD', '增加 {count} 个 PD']], []],
-  ['accepts a text without words that is left out', ['{a}: {b}'], [], []],
+  ['accepts a text without words that is left out', ['{a} = {b}'], [], []],
+  ['finds punctuation that is not translated', ['{a}: {b}'], [], ['missing: {a}: {b}']],
   ['finds a missing translation', ['Add PD'], [], ['missing: Add PD']],
   ['finds an entry that is not filled in', ['Add PD'], [['Add PD', null]], ['missing: Add PD']],
   ['finds an unused translation', [], [['Add PD', '增加 PD']], ['unused: Add PD']],

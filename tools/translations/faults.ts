@@ -17,9 +17,9 @@ export function catalogueText(entries: readonly Entry[]): string {
   return `{\n  "messages": {\n${lines.join(',\n')}\n  }\n}\n`;
 }
 
-/** Returns whether a text has only holes and signs, such as `{a}: {b}`. A catalogue may leave such a text out. */
+/** Returns whether a text has only holes and signs, such as `{a} = {b}`, and no punctuation. A catalogue may leave it out. */
 export function isWordless(key: string): boolean {
-  return !/\p{L}/u.test(key.replace(/\{\w+\}/g, ''));
+  return !/[\p{L}.,:;(]/u.test(key.replace(/\{\w+\}/g, ''));
 }
 
 /** A language may say these with other arguments: "and three more" as "eight in all", and a month by its number. */

@@ -27,7 +27,7 @@ const rows: readonly (readonly [string, string, RegExp, RegExp?])[] = [
   ],
   ['refuses a cut list', list.slice(0, 200), /^a.txt:1: The JSON breaks off/],
   ['refuses a cut store', one.slice(0, 100), /^a.txt:1: The JSON breaks off/],
-  ['names unknown output', `${list}\n{"a": 1}`, /line 2 is of no known kind/],
+  ['names unknown output', `${list}\n{"a": 1}`, /line 2 is in no known format/],
   ['names a missing address', `${list}\nSTORE_ID,LEADER_COUNT\n71,4\n`, /lacks the column ADDRESS/],
   [
     'names missing figures',

@@ -149,3 +149,16 @@ describe('an answer in the terminal', () => {
     });
   }
 });
+
+describe('the last note of a screen', () => {
+  const notes = [...Array.from({ length: 7 }, () => 'Short.'), `${'word '.repeat(25)}end.`, 'Left out.'];
+  const summary: Summary = {
+    outcome: { status: 'ok', headline: 'Fine' },
+    subject: ['shop'],
+    figures: [],
+    notes: notes.map((text) => ({ text })),
+    next: [],
+    sections: [],
+  };
+  it('is not cut while the screen has room', () => assert.match(print(summary), /word end\.\n\n--all/));
+});

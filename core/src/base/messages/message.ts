@@ -5,6 +5,7 @@
 
 import { coverAddresses } from '../secrets/patterns/addresses';
 import { catalogueKey, type Language, translationOf } from './catalogues';
+import { filledInChinese } from './chinese';
 import { sanitizeLine } from './sanitize';
 import { withSingulars } from './singular';
 
@@ -28,12 +29,6 @@ export interface Template {
  */
 const holePattern = /\{(\w+)(?::term)?\}/g;
 const termHoleEnding = ':term}';
-
-/**
- * Matches a space between two Chinese characters. Chinese templates put spaces around a hole, because its value is
- * usually in Latin letters. If the value is translated into Chinese, those spaces must be removed.
- */
-const spaceInChinese = /(?<=\p{Script=Han}) (?=\p{Script=Han})/gu;
 
 /**
  * Values that fill some holes when a template is created, before it has any arguments. A value that is a template may
@@ -109,20 +104,21 @@ export function message(template: Template, args: Arguments = {}): Message {
 export function render(wording: Wording, language: Language): string {
   if (typeof wording === 'string') return sanitizeLine(coverAddresses(wording));
   const { template, args } = wording;
-  const text = language === 'en' ? withSingulars(template.en, args) : translate(template, language);
-  const filledText = text.replace(holePattern, (hole, name: string, at: number) => {
+  const textOf = (hole: string, name: string) => {
     // A composed text may contain a user's name that looks like a hole, such as `{constructor}`. That name must not
     // match an inherited property of `args`.
     const value = Object.hasOwn(args, name) ? args[name] : undefined;
-    if (value === undefined) return hole;
+    if (value === undefined) return undefined;
     const valueText = typeof value === 'number' ? String(value) : render(value, language);
-    if (hole.endsWith(termHoleEnding)) return withTerms(valueText, language);
+    return hole.endsWith(termHoleEnding) ? withTerms(valueText, language) : valueText;
+  };
+  if (language !== 'en') return filledInChinese(translate(template, language), holePattern, textOf);
+  const text = withSingulars(template.en, args);
+  return text.replace(holePattern, (hole, name: string, at: number) => {
+    const valueText = textOf(hole, name) ?? hole;
     // An `s` after a hole makes an English plural, as in `two {level}s`. So `city` must become `citie`.
-    return text[at + hole.length] === 's' && language === 'en'
-      ? valueText.replace(/(?<=[^aeiou])y$/, 'ie')
-      : valueText;
+    return text[at + hole.length] === 's' ? valueText.replace(/(?<=[^aeiou])y$/, 'ie') : valueText;
   });
-  return text.includes(termHoleEnding) ? filledText.replace(spaceInChinese, '') : filledText;
 }
 
 /** The names of the common levels, as translatable nouns, by their English text. */

@@ -13,7 +13,9 @@ import { differingKeys } from './one-goal';
 import type { OptionFigures } from './option';
 
 const messages = {
-  workload: tr('{name} has another workload than today ({keys}), so its figures are for a different load.'),
+  workload: tr(
+    '{name} has a different workload from today ({keys}), so its figures are for a different load.',
+  ),
   distances: tr(
     'Today’s files do not say how far apart the machines are. Today’s latency rests on assumed distances, so the difference does not count for or against an option.',
   ),

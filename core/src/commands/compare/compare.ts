@@ -28,7 +28,7 @@ import { type Depth, figuresOf, unreadFigures } from './option';
 import { editedVersion, notesOf, otherVersion, type Version, withEdits } from './versions';
 
 const oneGoal = tr(
-  '{name} has other objectives than today. All versions of the cluster are checked against those.',
+  '{name} has different objectives from today. All versions of the cluster are checked against those.',
 );
 
 export interface CompareCommandOptions extends AnswerOptions<CompareResult>, ProspectOptions {

@@ -51,7 +51,7 @@ const messages = {
     'TiProxy needs TiDB v6.5 or later, and the plan file has {version}. Raise `version`, or remove `proxy`.',
   ),
   sharedMonitoring: tr(
-    'Monitoring shares the machine of a TiDB server. For one of its own, list a machine with `for: [monitoring]`.',
+    'Monitoring shares a machine with TiDB. To separate it, list a machine with `for: [monitoring]`.',
   ),
   noMonitoring: tr('The manifest has no TidbMonitor. To get one, list a machine with `for: [monitoring]`.'),
   twice: tr('The zone {zone} occurs twice. Give each site a zone of its own.'),

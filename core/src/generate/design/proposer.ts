@@ -32,7 +32,7 @@ const messages = {
   pdShared: tr('{what}, PD beside TiDB'),
   s3: tr('{what}, TiFlash on S3'),
   coupled: tr('{what}, TiFlash on its own disks'),
-  noMachine: tr('No machine of the catalogue will do for {role}'),
+  noMachine: tr('No machine of the catalogue is suitable for {role}'),
   stock: tr('Too few machines are available for {role}'),
 };
 

@@ -21,7 +21,7 @@ import { forTests, isForTests, type Wish } from './wish';
 
 const messages = {
   shared: tr(
-    'This workload also fits 3 machines {machine} that each run TiKV, TiDB and PD, for {cost}. `{command}` writes that layout.',
+    'This workload also fits 3 machines of the type {machine} that each run TiKV, TiDB and PD, for {cost}. `{command}` writes that layout.',
   ),
   tests: tr('For tests, `--environment test` gives a cluster for {cost}.'),
 };

@@ -36,7 +36,7 @@ import { hotKeyWarnings } from './workload';
 
 const messages = {
   unknown: tr(
-    '{path} is of no known kind. `import` reads tiup cluster display, pd-ctl, kubectl get of Pods and Nodes, the tables of information_schema, and CREATE TABLE.',
+    '{path} is in no known format. `import` reads tiup cluster display, pd-ctl, kubectl get of Pods and Nodes, the tables of information_schema, and CREATE TABLE.',
   ),
   located: tr('{where}: {problem}'),
   nothing: tr(

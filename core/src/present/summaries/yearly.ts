@@ -8,7 +8,7 @@ import { leftColumn, rightColumn } from './parts';
 
 const messages = {
   year: tr(
-    'A mean year has {outage} of outage and {failover} of failovers, from independent hardware failures alone.',
+    'An average year has {outage} of outage and {failover} of failovers, from independent hardware failures alone.',
   ),
   mainCause: tr('{year} Main cause: {what} ({share}).'),
   label: tr('Outage a year'),

@@ -16,7 +16,7 @@ export const notInEnum: Rule = {
   code: 'config/not-in-enum',
   severity: 'error',
   onFragments: true,
-  title: tr('A value that is none of those allowed'),
+  title: tr('A setting with a value that is not allowed'),
   check: eachValue(({ entry, key }, config) => {
     const words = allowedWords(key, config.version);
     const isTidb = config.component === 'tidb';

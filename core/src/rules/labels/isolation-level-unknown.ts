@@ -8,7 +8,7 @@ import type { Rule } from '../rule';
 export const isolationLevelUnknown: Rule = {
   code: 'labels/isolation-level-unknown',
   severity: 'error',
-  title: tr('isolation-level is none of the location-labels'),
+  title: tr('isolation-level is not one of the location-labels'),
   check: function* (cluster) {
     const { isolationLevel, isolationLevelNode, locationLabels } = cluster.replication;
     const scalar = asScalar(isolationLevelNode);
@@ -32,10 +32,10 @@ const messages = {
     'isolation-level is {level}, but location-labels is not set: PD does not start. List the levels, coarse to fine, or remove isolation-level.',
   ),
   unknown: tr(
-    'isolation-level {level} is none of the location-labels ({levels}): PD does not start. Name one of them.',
+    'isolation-level {level} is not one of the location-labels ({levels}): PD does not start. Name one of them.',
   ),
   misspelt: tr(
-    'isolation-level {level} is none of the location-labels ({levels}): PD does not start. Did you mean {meant}?',
+    'isolation-level {level} is not one of the location-labels ({levels}): PD does not start. Did you mean {meant}?',
   ),
   levels: tr('The location labels.'),
   rename: tr('Change {level} to {meant}'),

@@ -43,7 +43,7 @@ const messages = {
   zero: tr(
     '{host} has a number with a leading zero, which programs reject or read as octal. Leave out the zero.',
   ),
-  numbers: tr('{host} is not an IP address, which has four numbers with a dot between each two.'),
+  numbers: tr('{host} is not an IP address, which has four numbers separated by dots.'),
   colon: tr('{host} has a colon, but it is not an IPv6 address.'),
   dots: tr('{host} is not a host name: a part between its dots is empty.'),
 } as const;

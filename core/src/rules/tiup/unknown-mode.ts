@@ -23,7 +23,7 @@ export const unknownMode: Rule = {
       yield {
         at,
         severity: field === 'systemd_mode' ? 'warning' : 'error',
-        template: tr('{field} is none of {known}: TiUP does not know {value}.'),
+        template: tr('{field} is not one of {known}: TiUP does not know {value}.'),
         args: { field, value: at.text, known: validValues.join(', ') },
         fixes:
           intendedValue === undefined

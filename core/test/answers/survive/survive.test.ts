@@ -48,7 +48,7 @@ have a replica of the Region, so that one more machine failure loses two replica
 
   it('says the same in Chinese', () => {
     const { verdict } = toEnd(surviving(describedBy(labelled), { language: 'zh-cn' }));
-    assert.match(verdict, /^可承受任意 1 个主机故障。1 个主机故障后，补齐的副本/);
+    assert.match(verdict, /^可承受任意 1 台主机故障。1 台主机故障后，补齐的副本/);
   });
 
   it('a room is lost with all of its racks, although location-labels lists racks first', () => {

@@ -65,7 +65,7 @@ describe('pasted output with a fault', () => {
     ['stores without their labels', tsv(without(stores, 'LABEL')), /LABEL/],
     ['stores without their ids', tsv(without(stores, 'STORE_ID')), /STORE_ID/],
     ['a last value that may be cut', tsv(stores).trimEnd(), /line 4 without a line break/],
-    ['a table of another kind', shown + box([['a'], ['1']]), /line 11 is of no known kind/],
+    ['a table of another kind', shown + box([['a'], ['1']]), /line 11 is in no known format/],
   ];
   for (const [name, text, pattern] of warnings)
     it(`warns of ${name}`, () => assert.match(warningsOf(text).join(), pattern));

@@ -84,7 +84,7 @@ function oneScreenBlocks(summary: Summary, print: PrintOptions): Block[] {
           freeLines - reservedNoteLines - 1,
         )
       : linesByStep.slice(0, shownStepCount < 0 ? undefined : shownStepCount).flat();
-  const notes = noteLines(summary, print, Math.min(maxNoteLines, freeLines - heightOf([steps]) - 1));
+  const notes = noteLines(summary, print, freeLines - heightOf([steps]) - 1, maxNoteLines);
   return [...head, notes, steps, footer(summary, shownStepCount < 0 ? undefined : shownStepCount, print)];
 }
 
@@ -157,10 +157,17 @@ function headBlocks(
   ];
 }
 
-function noteLines({ notes }: Summary, { style }: PrintOptions, maxLines: number): string[] {
+/** Returns at most `maxLines` lines. No note begins after `enoughLines`, but one that has begun may end. */
+function noteLines(
+  { notes }: Summary,
+  { style }: PrintOptions,
+  maxLines: number,
+  enoughLines = maxLines,
+): string[] {
   const lines: string[] = [];
   for (const { text, status } of notes)
-    lines.push(...wrapParagraph(text, { lines: maxLines - lines.length }).map(style.status(status)));
+    if (lines.length < enoughLines)
+      lines.push(...wrapParagraph(text, { lines: maxLines - lines.length }).map(style.status(status)));
   return lines;
 }
 

@@ -29,7 +29,7 @@ describe('a time that depends on the amount of data', () => {
       ['compare a b', /1 step\n/, /1 step, about/],
       ['change a b', /^. 1 step, no downtime.*Time: [^\n]*assuming 3.6 TB on disk/s, /^. 1 step, about/],
       ['simulate a --fail machine=10.0.3.1', /done after .*assuming 3.6 TB on disk/, /done after/],
-      ['survive a', /A mean year.*assuming 3.6 TB on disk/s, /A mean year/],
+      ['survive a', /An average year.*assuming 3.6 TB on disk/s, /An average year/],
     ] as const,
     2,
     { turn: 1 },

@@ -48,8 +48,8 @@ describe('import of bad input', () => {
 
   for (const [name, text, cause] of partOf(
     [
-      ['line breaks', () => '\n'.repeat(60e6), /of no known kind/],
-      ['one line of commas', () => 'a,'.repeat(5e6), /of no known kind/],
+      ['line breaks', () => '\n'.repeat(60e6), /in no known format/],
+      ['one line of commas', () => 'a,'.repeat(5e6), /in no known format/],
       [
         'line breaks after a table',
         () => `TABLE_NAME,TABLE_ROWS\na,1\n$ ls${'\n'.repeat(13e6)}`,

@@ -14,7 +14,7 @@ import { designNewCluster } from '../new-cluster';
 import type { Wish } from '../wish';
 
 const messages = {
-  years: tr('Outage in a mean year, from independent hardware failures alone: {outages}.'),
+  years: tr('Outage in an average year, from independent hardware failures alone: {outages}.'),
   outage: tr('{time} with {replicas} replicas'),
 };
 

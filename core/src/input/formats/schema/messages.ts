@@ -69,8 +69,8 @@ export const messages = {
     near: tr('“{unit}” is not a unit; did you mean {near}?'),
   },
   'wrong-dimension': {
-    plain: tr('“{text}” is another kind of quantity; expected a value such as {example}'),
-    near: tr('“{text}” is another kind of quantity; did you mean {near}?'),
+    plain: tr('“{text}” has the wrong kind of unit; expected a value such as {example}'),
+    near: tr('“{text}” has the wrong kind of unit; did you mean {near}?'),
   },
   ambiguous: tr('“{text}” is read as {used}, but may mean {other}. Write one of these'),
   splitNumber: tr('Inside braces, YAML ends the value at the comma of “{text}”. Write it without a comma'),
@@ -88,8 +88,8 @@ export const messages = {
     near: tr('“{key}” is not a key of {where}; did you mean “{near}”?'),
   },
   badWord: {
-    plain: tr('“{text}” is none of {known}'),
-    near: tr('“{text}” is none of {known}; did you mean “{near}”?'),
+    plain: tr('“{text}” is not one of {known}'),
+    near: tr('“{text}” is not one of {known}; did you mean “{near}”?'),
   },
   badText: tr('“{text}” is not allowed here; an example: {example}'),
   badInteger: tr('Expected a whole number from {min} to {max}, not “{text}”'),

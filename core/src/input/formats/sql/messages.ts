@@ -64,7 +64,7 @@ export const messages = {
     'PRIMARY_REGION needs REGIONS with {primary} among them. TiDB refuses the policy without it.',
   ),
   primaryNotInRegions: tr(
-    'PRIMARY_REGION is {primary}, which is none of REGIONS ({regions}): TiDB refuses the policy.',
+    'PRIMARY_REGION is {primary}, which is not one of REGIONS ({regions}): TiDB refuses the policy.',
   ),
   schedule: tr('No schedule “{text}”: TiDB knows EVEN and MAJORITY_IN_PRIMARY.'),
   majority: tr(

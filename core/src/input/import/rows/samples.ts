@@ -15,7 +15,7 @@ import { typicalRowOf } from './typical-row';
 
 const messages = {
   noTable: tr(
-    '{path} is of no known kind, or has rows that fit no single table. Rows need a header and the table’s CREATE TABLE. Name the file after the table.',
+    '{path} is in no known format, or has rows that fit no single table. Rows need a header and the table’s CREATE TABLE. Name the file after the table.',
   ),
   unmatched: tr('Some rows in {path} are not measured, because their CREATE TABLE is missing.'),
   unused: tr('The size of {tables} remains a rough estimate with a wide range. {reason}'),

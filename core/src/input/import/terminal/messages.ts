@@ -31,7 +31,7 @@ export const messages = {
   noFinalLineBreak: tr(
     'The text ends in line {line} without a line break. Check that its last row is complete.',
   ),
-  unknownOutput: tr('The output that begins in line {line} is of no known kind, and is left out.'),
+  unknownOutput: tr('The output that begins in line {line} is in no known format, and is left out.'),
   filtered: tr(
     '`tiup cluster display` ran with a filter, so nodes may be missing. Run it without `-R` and `-N`.',
   ),

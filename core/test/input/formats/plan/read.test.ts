@@ -137,7 +137,7 @@ formulas:
     ],
     [
       'workload: {data: 30 s}',
-      ['plan/wrong-dimension: 30 s: “30 s” is another kind of quantity; expected a value such as 500 GB'],
+      ['plan/wrong-dimension: 30 s: “30 s” has the wrong kind of unit; expected a value such as 500 GB'],
     ],
     ['workload: {data: -5 GB}', ['plan/bad-quantity: -5 GB: “-5 GB” is negative; the least is 0']],
     [
@@ -173,7 +173,7 @@ correct? [70 %]',
     ],
     [
       'workload: {data: {low: 1 GB, mid: 2 s, high: 3 GB}}',
-      ['plan/wrong-dimension: 2 s: “2 s” is another kind of quantity; expected a value such as 500 GB'],
+      ['plan/wrong-dimension: 2 s: “2 s” has the wrong kind of unit; expected a value such as 500 GB'],
     ],
     ['workload: 5 GB', ['plan/wrong-type: 5 GB: workload must be a map of keys and values']],
     [
@@ -186,13 +186,13 @@ correct? [70 %]',
     [
       'workload: {replicaRead: closest-replica}',
       [
-        'plan/bad-value: closest-replica: “closest-replica” is none of leader, follower, leader-and-follower, prefer-leader, closest-replicas, closest-adaptive, learner; did you mean “closest-replicas”? [closest-replicas]',
+        'plan/bad-value: closest-replica: “closest-replica” is not one of leader, follower, leader-and-follower, prefer-leader, closest-replicas, closest-adaptive, learner; did you mean “closest-replicas”? [closest-replicas]',
       ],
     ],
     [
       'profile: textbok',
       [
-        'plan/bad-value: textbok: “textbok” is none of physical, textbook; did you mean “textbook”? [textbook]',
+        'plan/bad-value: textbok: “textbok” is not one of physical, textbook; did you mean “textbook”? [textbook]',
       ],
     ],
     ['version: latest', ['plan/bad-value: latest: “latest” is not allowed here; an example: v8.5.0']],

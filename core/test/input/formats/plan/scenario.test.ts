@@ -104,12 +104,12 @@ machine=10.0.1.5',
     [
       'topology: t\nevents: [{at: 0 s, fail: zone=z1, how: crsh}]',
       [
-        'scenario/bad-value: crsh: “crsh” is none of crash, hang, pause, power, partition, slowDisk, fullDisk, clock; did you mean “crash”?',
+        'scenario/bad-value: crsh: “crsh” is not one of crash, hang, pause, power, partition, slowDisk, fullDisk, clock; did you mean “crash”?',
       ],
     ],
     [
       'topology: t\nevents: [{at: 5 GB, fail: zone=z1}]',
-      ['scenario/wrong-dimension: 5 GB: “5 GB” is another kind of quantity; expected a value such as 30 s'],
+      ['scenario/wrong-dimension: 5 GB: “5 GB” has the wrong kind of unit; expected a value such as 30 s'],
     ],
     [
       'topology: t\nexpect: [{rot: "< 3 s"}]',

@@ -8,7 +8,7 @@ import type { MapNode, Pair } from '../../../../base/text/tree/node';
 import { asMap, entries, find } from '../../../../base/text/tree/walk';
 
 export const resourcesBlock = tr(
-  '{where} has no field “resources”: “requests” and “limits” stand directly in it. Here they are refused or silently dropped. Move them up one level.',
+  '{where} has no field “resources”: “requests” and “limits” belong directly under it. Here they are refused or silently dropped. Move them up one level.',
 );
 
 const moveUp = tr('Move requests and limits up one level');

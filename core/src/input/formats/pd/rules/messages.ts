@@ -48,7 +48,7 @@ export const messages = {
   matchesAll: tr('every store matches'),
   uselessValues: tr('“{op}” takes no values: PD ignores these.'),
   isolation: tr(
-    'isolation_level is {level}, which is none of the location_labels ({labels}): PD isolates by {first}, the first of them. Name one of the list.',
+    'isolation_level is {level}, which is not one of the location_labels ({labels}): PD isolates by {first}, the first of them. Name one of the list.',
   ),
   isolationAlone: tr(
     'isolation_level does nothing without location_labels. Add `"location_labels": [{labels}]`.',
