@@ -99,18 +99,19 @@ describe('a sample of Regions', () => {
     );
   });
 
-  const misleading = [
-    // layout, GB on a mean store, lost stores
-    ['a3 a4 a4 | a8 a8 | a4 a3', 1650, [0, 1, 2]],
-    ['a2 a4 a4 a4 | a4 a4 | a3 a1 a4 a4', 1200, [9]],
+  const nearlyFull = [
+    // layout, GB on a mean store, lost stores, the formulas alone give a tick
+    ['a3 a4 a4 | a8 a8 | a4 a3', 1650, [0, 1, 2], true],
+    // Two zones are left with 8 TB each. PD has no choice of zone, so the formulas are exact.
+    ['a2 a4 a4 a4 | a4 a4 | a3 a1 a4 a4', 1200, [9], false],
   ] as const;
-  for (const [layout, usedGb, lost] of misleading)
-    it(`still decides the room on ${layout}, where the formulas alone give a tick`, () => {
+  for (const [layout, usedGb, lost, isMisleading] of nearlyFull)
+    it(`finds little room on ${layout}, ${isMisleading ? 'unlike' : 'like'} the formulas`, () => {
       const { cluster, byRole } = modelOf(layoutFiles(layout, 3, usedGb));
       const nodes = new Set(lost.flatMap((index) => byRole.stores[index] ?? []));
       const isAmple = (needsSample: boolean) =>
         roomAfter({ cluster, needsSample }, nodes, 'tikv')?.state === 'ample';
-      assert.deepEqual([isAmple(false), isAmple(true)], [true, false]);
+      assert.deepEqual([isAmple(false), isAmple(true)], [isMisleading, false]);
     });
 });
 
