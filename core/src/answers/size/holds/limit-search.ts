@@ -7,8 +7,7 @@ import { cached } from '../../../base/collections/maps';
 import { rememberedPair } from '../../../base/collections/remembered';
 import { fleetInService } from '../../../model/capacity/in-service';
 import { judgedUsages, type Shortfall } from '../../../model/capacity/judge';
-import { maxSkewOf } from '../../../model/capacity/placed-copies';
-import { storesIn } from '../../../model/capacity/shares';
+import { hasUnequalDisks } from '../../../model/capacity/limit/tikv-disks';
 import { withoutGuessedDisks } from '../../../model/capacity/stated-disks';
 import { isBeyond } from '../../../model/capacity/usage';
 import type { Description } from '../../../model/description/describe';
@@ -156,13 +155,12 @@ function atEnd(cluster: Description, first: Trial, lines: readonly UseLine[], en
   const usagesAtEnd = usagesOf(cluster, first.demand, end === 'low' ? 'high' : 'low');
   // The factor by which a use at that end differs from its middle estimate.
   const factorOf = (key: string) => useOf(usagesAtEnd.get(key)) / useOf(first.usages.get(key)) || 1;
-  const hasUnequalDisks = maxSkewOf(storesIn(fleetInService(cluster).groups)) > 1;
+  const bends = hasUnequalDisks(fleetInService(cluster));
   const linesByKey = new Map(lines.map((line) => [line.key, line]));
   const limitOf = ({ key, usage, quantityAtLimit }: UseLine): number => {
     // The use of a first target bends on unequal disks, so its line is true only near the trials. Its limit therefore
     // moves by the same factor as that of evenly filled disks.
-    const even =
-      hasUnequalDisks && usage.isFirstTarget && linesByKey.get(keyOf({ ...usage, isFirstTarget: false }));
+    const even = bends && usage.isFirstTarget && linesByKey.get(keyOf({ ...usage, isFirstTarget: false }));
     return even && even.quantityAtLimit(1) > 0
       ? (quantityAtLimit(1) * limitOf(even)) / even.quantityAtLimit(1)
       : quantityAtLimit(factorOf(key));

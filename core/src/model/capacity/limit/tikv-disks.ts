@@ -1,9 +1,10 @@
 /** Lists TiKV's disks with the data that each must have room for, so that an answer can say which of them set a limit. */
 
 import { sum } from '../../../base/collections/sum';
-import type { Group } from '../fleet';
+import type { Fleet, Group } from '../fleet';
+import { maxSkewOf } from '../placed-copies';
 import { rowsOf } from '../pool-rows';
-import type { Situation } from '../shares';
+import { type Situation, storesIn } from '../shares';
 
 /** The disks of `count` TiKV stores that are alike. */
 export interface Disks {
@@ -14,6 +15,11 @@ export interface Disks {
   readonly otherBytes: number;
   /** The data on each store, where 1 is one replica of all data. */
   readonly held: number;
+}
+
+/** Returns true if the stores differ in their room, so that PD fills them unevenly. */
+export function hasUnequalDisks({ groups }: Fleet): boolean {
+  return maxSkewOf(storesIn(groups)) > 1;
 }
 
 /** Returns how many replicas of all data these disks hold. */
