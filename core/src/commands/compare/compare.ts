@@ -109,17 +109,18 @@ function optionWithFlags(
   const hasOwnValues =
     own?.ok &&
     (own.result.plan !== undefined || !openProposal({ today: todaysFiles, wanted: files }, options).ok);
-  return hasOwnValues ? filesWithFlags(files, flags, options) : { ok: true, result: files };
+  return hasOwnValues ? filesWithFlags(files, flags, options, own) : { ok: true, result: files };
 }
 
-/** Returns a cluster's files with the values of the flags in their plan. */
+/** Returns a cluster's files with the values of the flags in their plan. `opened` saves reading them again. */
 function filesWithFlags(
   files: readonly InputFile[],
   flags: PlanFlags,
   options: AnswerOptions,
+  opened?: Result<OpenedCluster>,
 ): Result<readonly InputFile[]> {
   if (Object.values(flags).every((text) => text === undefined)) return { ok: true, result: files };
-  const today = openToday(files, options);
+  const today = opened ?? openToday(files, options);
   const flagged = today.ok
     ? withFlags(proposalOf(today.result.workspace, today.result.cluster), flags)
     : today;
