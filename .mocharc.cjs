@@ -1,4 +1,7 @@
 const { availableParallelism } = require('node:os');
+const { v8Flags } = require('./tools/v8-flags.cjs');
+
+const flags = process.env.TESTS_ARE_SLOW ? v8Flags.slowTests : v8Flags.quickTests;
 
 /** One process a core, each with test files of its own. */
 module.exports = {
@@ -9,15 +12,7 @@ module.exports = {
   timeout:
     (process.env.TESTS_ARE_SLOW ? 180_000 : 60_000) *
     Math.max(1, 5 * (Number(process.env.PROPERTY_FACTOR) || 0)),
-  // The engines make many short-lived objects. V8's compiler has no idle core here, and inlining is most of its work:
-  // it pays off only in the slow tests.
-  // With a larger budget it leaves more of the functions that run only a few times alone.
-  'node-option': [
-    'max-semi-space-size=64',
-    ...(process.env.TESTS_ARE_SLOW ? [] : ['no-turbo-inlining']),
-    'interrupt-budget=600000',
-    'no-flush-bytecode',
-  ],
+  'node-option': flags.map((flag) => flag.slice('--'.length)),
   parallel: true,
   jobs: Math.max(2, availableParallelism()),
 };

@@ -22,9 +22,10 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: ubuntu-latest, shell: bash }
-          - { os: macos-latest, shell: bash }
-          - { os: windows-latest, shell: powershell }
+          - { os: ubuntu-latest, shell: bash, node: 20 }
+          - { os: macos-latest, shell: bash, node: 20 }
+          - { os: windows-latest, shell: powershell, node: 20 }
+          - { os: ubuntu-latest, shell: bash, node: latest }
     runs-on: ${{ matrix.os }}
     defaults:
       run:
@@ -34,7 +35,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci
       - run: npm test
