@@ -6,7 +6,7 @@ import { sum } from '../../base/collections/sum';
 import { message } from '../../base/messages/message';
 import { specialUseFilter } from '../../engines/placement/filter/simple';
 import { passesFilters } from '../../engines/placement/filter/store-filter';
-import { keepsRepairRoom } from '../../input/formats/plan/plan';
+import { repairWayOf } from '../../model/capacity/repair-way';
 import { roomAfter } from '../../model/capacity/room-after';
 import { loadAfter, usagesWithAllNodes } from '../../model/capacity/serving-load';
 import { isBeyond } from '../../model/capacity/usage';
@@ -30,6 +30,7 @@ import {
   threeZones,
 } from '../conditions/placement';
 import { tiflashAfter } from '../conditions/tiflash';
+import { isRoomAskedFor } from './asked-levels';
 import { failedCopyBounds, lacksLabels } from './copies/rule-parts';
 import { copiesToBreakQuorum } from './copies/shares';
 import { loadWithout, lossDamageOf, nodesLost, regionDamageOf } from './damage';
@@ -51,6 +52,7 @@ export function afterLoss(
   models: Models,
   failed: FailedDomains,
   equivalentFailures: readonly FailedDomains[] = [failed],
+  isNamed = false,
 ): AfterLoss {
   const [main] = models;
   const [worstQuorums] = models
@@ -64,7 +66,9 @@ export function afterLoss(
     );
   const after: AfterLoss = withFields(
     { quorums: worstQuorums ?? allServed, ...servingAfter(main, failed) },
-    lazyFields({ repair: () => repairAfter(models, failed) }),
+    lazyFields({
+      repair: () => (isNamed || isRoomAskedFor(main, failed) ? repairAfter : stoppedRepair)(models, failed),
+    }),
   );
   const lostStores = new Set([
     ...main.down,
@@ -211,6 +215,26 @@ function lowSpaceDisks(cluster: Description, lost: ReadonlySet<Node>): Overload[
     .map(({ scope, use }) => ({ scope, resource: 'disk-space', at: use }));
 }
 
+/** Returns the nodes whose copies PD must rebuild: the lost ones, and the stores that it is emptying. */
+function lostOrLeavingNodes(model: SurvivalModel, failed: FailedDomains): Node[] {
+  return [...nodesLost(model, failed).lost, ...absentNodes(model.cluster).leaving];
+}
+
+/** Returns the obstacle if a setting keeps PD from rebuilding the copies of the `failed` domains. */
+function stoppedRepair(models: Models, failed: FailedDomains): RepairObstacle | undefined {
+  const [model] = models;
+  const { cluster } = model;
+  const lostOrLeaving = lostOrLeavingNodes(model, failed);
+  const isStoppedByIsolation = models.some((one) =>
+    isRepairStoppedByIsolation(one, membersAmong(model.byRole, lostOrLeaving).stores),
+  );
+  const stoppingSetting =
+    repairStop(cluster)?.setting ?? (isStoppedByIsolation ? 'isolation-level' : undefined);
+  return stoppingSetting !== undefined && lostOrLeaving.some(holdsRegions)
+    ? { cause: 'repair-off', component: 'tikv', setting: stoppingSetting }
+    : undefined;
+}
+
 /** Returns what keeps PD from rebuilding the copies of the `failed` domains, with the data of `outlook` or of today. */
 export function repairAfter(
   models: Models,
@@ -218,31 +242,21 @@ export function repairAfter(
   outlook?: Outlook,
 ): RepairObstacle | undefined {
   const [model] = models;
-  const { cluster } = model;
+  const way = repairWayOf(model.cluster.demand.subject);
+  const stopped = stoppedRepair(models, failed);
+  if (stopped !== undefined || way === 'replace') return stopped;
   const { lost } = nodesLost(model, failed);
-  // PD must also move the copies of the stores that it is emptying (`leaving`).
-  const lostOrLeaving = [...lost, ...absentNodes(cluster).leaving];
-  const affectedComponents = (['tikv', 'tiflash'] as const).filter((component) =>
-    lostOrLeaving.some(({ role }) => role === component),
-  );
-  const isStoppedByIsolation = models.some((one) =>
-    isRepairStoppedByIsolation(one, membersAmong(model.byRole, lostOrLeaving).stores),
-  );
-  const stoppingSetting =
-    repairStop(cluster)?.setting ?? (isStoppedByIsolation ? 'isolation-level' : undefined);
-  if (stoppingSetting !== undefined && lostOrLeaving.some(holdsRegions))
-    return { cause: 'repair-off', component: 'tikv', setting: stoppingSetting };
-  if (!keepsRepairRoom(cluster.demand.subject.plan)) return undefined;
-  const obstacles = affectedComponents.flatMap((component): RepairObstacle[] => {
-    const { state, hasDataOfToday } = roomAfter(model, lost, component, outlook) ?? {};
-    // The state says whether the copies fit on the remaining disks:
-    // - `short`: some copies fit on no disk.
-    // - `fills`: one disk reaches `low-space-ratio`, and the remaining copies go to other disks.
-    // - `tight`: a disk comes too close to the limit to decide. `lacksRoom` then simulates PD's checkers, which
-    //   is possible only with today's data.
-    const isClose = state === 'tight' && component === 'tikv' && hasDataOfToday;
-    if (state === 'short' || (isClose && lacksRoom(model, lost))) return [{ cause: 'no-room', component }];
-    return state === 'fills' ? [{ cause: 'fills-disk', component }] : [];
+  const roles = new Set(lostOrLeavingNodes(model, failed).map(({ role }) => role));
+  const obstacles = (['tikv', 'tiflash'] as const).flatMap((component): RepairObstacle[] => {
+    const room = roles.has(component) ? roomAfter(model, lost, component, outlook) : undefined;
+    if (room === undefined) return [];
+    // In the state `fills`, one disk reaches `low-space-ratio`, and the remaining copies go to other disks.
+    if (room.state === 'fills' && way === 'in-place') return [{ cause: 'fills-disk', component }];
+    // `lacksRoom` simulates PD's checkers, which is possible only with today's data.
+    const asksCheckers = room.isClose && component === 'tikv' && room.hasDataOfToday;
+    return room.state === 'short' || (asksCheckers && lacksRoom(model, lost))
+      ? [{ cause: 'no-room', component }]
+      : [];
   });
   return obstacles.find(({ cause }) => cause === 'no-room') ?? obstacles[0];
 }

@@ -6,7 +6,6 @@
 import { groupBy } from '../../base/collections/maps';
 import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { toEnd } from '../../base/steps';
-import { isMachineLevel, isWithinZone, rankOf } from '../../input/cluster/level-names';
 import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
@@ -17,9 +16,9 @@ import {
 } from '../../model/description/failures/levels';
 import { nodesByRole } from '../../model/description/failures/nodes-by-role';
 import type { Node } from '../../model/description/nodes';
-import { levelWord } from '../../model/results/names';
 import type { AfterLoss } from '../conditions/breaches';
 import { afterLoss, type Models, mayLoseQuorum, repairAfter } from './after-loss';
+import { levelsFrom } from './asked-levels';
 import { refusedRulePart, whyNotComputable } from './computable';
 import { sharesStores } from './copies/rule-parts';
 import { failureKeyOf, hasFailureKeys } from './damage';
@@ -51,43 +50,6 @@ const maxEquivalentFailures = 128;
 /** Returns the failure that the plan must survive. Without an objective it is the loss of one machine. */
 export function survivalWanted({ demand, isKubernetes }: Description): SurviveLevel {
   return demand.subject.plan?.objectives.survive ?? unstatedSurvival[isKubernetes ? 'pods' : 'machines'];
-}
-
-/** Returns the index of the level that the objective names, or -1 if the cluster has none. Levels go from coarse to fine. */
-export function levelIndex(levels: readonly FailureLevel[], { value, unit }: SurviveLevel): number {
-  if (unit === 'process') return levels.length - 1;
-  const word = levelWord(value).toLowerCase();
-  return levels.findIndex(
-    ({ level }) => levelWord(level).toLowerCase() === word || (unit === 'machine' && isMachineLevel(level)),
-  );
-}
-
-/**
- * Returns the level of `wanted` and all finer levels, or all levels if `wanted` is undefined. A level with a single
- * value counts only if `wanted` names it: nobody expects a cluster in one cloud region to survive the loss of that
- * region.
- */
-export function levelsFrom(
-  levels: readonly FailureLevel[],
-  wanted: SurviveLevel | undefined,
-): FailureLevel[] {
-  const wantedIndex = wanted === undefined ? -1 : levelIndex(levels, wanted);
-  if (wantedIndex >= 0) return levels.slice(wantedIndex);
-  const machineLevelIndex = levels.findIndex(({ isMachine }) => isMachine);
-  const isFiner = (level: string) =>
-    wanted === undefined ||
-    wanted.unit === 'nothing' ||
-    (rankOf(level) ?? 0) > (rankOf(wanted.value) ?? Number.POSITIVE_INFINITY);
-  return levels.filter(
-    (one, index) => index >= machineLevelIndex || (dividesCluster(one) && isFiner(one.level)),
-  );
-}
-
-/** Returns true if a level has several domains. The plan may also name just one host or rack, for a part of the machines. */
-function dividesCluster({ level, domains, isPlanned = false }: FailureLevel): boolean {
-  const isPart =
-    isWithinZone(level) && domains.some(({ possibleMembers }) => possibleMembers.stores.length > 0);
-  return domains.length > 1 || (isPlanned && (isMachineLevel(level) || isPart));
 }
 
 /** Returns the losses of these levels, yielding every few milliseconds. */
@@ -210,7 +172,8 @@ export function afterNamedLoss(
   const models = modelsToJudge(cluster, 'sample');
   const byRole = nodesByRole(cluster.nodes);
   const failed = domains.map((domain) => toFailureDomain(byRole, domain));
-  return models && afterLoss(models, failed);
+  // Whoever names a loss asks for its repair too, whatever the plan's objective is.
+  return models && afterLoss(models, failed, [failed], true);
 }
 
 /** Returns only the `repair` of `afterNamedLoss`. */

@@ -54,6 +54,8 @@ interface SharedModel extends StoresByState {
   /** The nodes by role. Domains and sets of stores hold indexes into these lists. */
   readonly byRole: NodesByRole;
   readonly levels: readonly FailureLevel[];
+  /** The level that `--require` names. */
+  readonly requiredLevel?: string | undefined;
   /** True if the stores' labels come from Kubernetes Nodes and are unknown, so that any placement is possible. */
   readonly labelsUnknown: boolean;
   /**
@@ -118,15 +120,25 @@ export const replicasMax = limits.copies;
 export const levelsMax = 16;
 
 /** Returns the models of a cluster in which the `down` domains have failed already. */
-export function survivalModels(cluster: Description, down: readonly FailedDomain[] = []): SurvivalModels {
-  return down.length === 0 ? modelsWithoutFailure(cluster) : modelsOf(cluster, down);
+export function survivalModels(
+  cluster: Description,
+  down: readonly FailedDomain[] = [],
+  requiredLevel?: string,
+): SurvivalModels {
+  return down.length === 0 && requiredLevel === undefined
+    ? modelsWithoutFailure(cluster)
+    : modelsOf(cluster, down, requiredLevel);
 }
 
 const modelsWithoutFailure = remembered((cluster: Description) => modelsOf(cluster, []));
 
-function modelsOf(cluster: Description, down: readonly FailedDomain[]): SurvivalModels {
+function modelsOf(
+  cluster: Description,
+  down: readonly FailedDomain[],
+  requiredLevel?: string,
+): SurvivalModels {
   const classes = survivalClasses(cluster);
-  const shared = sharedModelOf(cluster, down);
+  const shared = { requiredLevel, ...sharedModelOf(cluster, down) };
   const [mainClass = { names: [], rules: [], classIndexes: new Set<number>(), share: 1 }, ...otherClasses] =
     classes;
   const [main, others] = [

@@ -2,7 +2,9 @@
 
 import { lazyFields } from '../../base/collections/lazy-fields';
 import { cached } from '../../base/collections/maps';
-import { once, remembered } from '../../base/collections/remembered';
+import { remembered } from '../../base/collections/remembered';
+import type { RepairWay } from '../../input/formats/plan/plan';
+import { repairWayOf } from '../../model/capacity/repair-way';
 import { componentsWithUnknownDisks } from '../../model/capacity/stated-disks';
 import type { Description } from '../../model/description/describe';
 import type { Headroom } from '../../model/results/size-result';
@@ -10,7 +12,7 @@ import { type Demand, demandOf } from '../../model/sizing/demand';
 import { wasNearlyIdle } from '../../model/sizing/measured/nearly-idle';
 import { withData, withQps } from '../../model/sizing/scaled';
 import { unreadForCounts } from '../conditions/unread';
-import { type FoundLimit, type LimitSearch, searchLimit } from './holds/limit-search';
+import { type FoundLimit, searchLimit } from './holds/limit-search';
 
 /**
  * Returns the limit on the data and the limit on the QPS. Their low and high ends are computed only when they are
@@ -19,28 +21,31 @@ import { type FoundLimit, type LimitSearch, searchLimit } from './holds/limit-se
 export const headroomOf = remembered(
   (cluster: Description): Headroom =>
     lazyFields<Headroom>({
-      data: () => dataLimitsOf(cluster).asPlanned()?.limit ?? null,
+      data: () => dataLimitOf(cluster)?.limit ?? null,
       qps: () => qpsLimitOf(cluster)?.limit ?? null,
     }),
 );
 
-/** Returns the searches for the most data: as the plan asks, and as under `objectives.repair: replace`. */
-export const dataLimitsOf = remembered((cluster: Description) => {
+/** Returns the most data under a value of `objectives.repair`, by default the plan's. It is null if the disks are unknown. */
+export function dataLimitOf(cluster: Description, wanted?: RepairWay): FoundLimit | null {
+  return dataSearchOf(cluster)(repairWayOf(cluster.demand.subject, wanted));
+}
+
+const dataSearchOf = remembered((cluster: Description) => {
   const { subject, sheet } = cluster.demand;
   const { plan, shapes, workload } = subject;
   const knowsDisks = shapes.tikv.count > 0 && !componentsWithUnknownDisks(subject).includes('tikv');
   const canScale =
     unreadForCounts(plan) === undefined && knowsDisks && (plan !== undefined || workload.knowsData);
   const today = sheet.value('data')?.mid;
-  // Both searches begin with the same values.
+  // All searches begin with the same values.
   const demands = new Map<number | undefined, Demand>([[today, cluster.demand]]);
   const demandAt = (bytes: number) => cached(demands, bytes, () => demandOf(withData(cluster.demand, bytes)));
-  const search = (counts: LimitSearch['counts']) =>
-    once(() => (canScale ? searchLimit(cluster, { today, start: 1e12, demandAt, counts }) : null));
-  return {
-    asPlanned: search(() => true),
-    withoutRepair: search(({ resource, failure }) => resource !== 'disk-space' || failure === undefined),
-  };
+  const limits = new Map<RepairWay, FoundLimit | null>();
+  return (way: RepairWay) =>
+    cached(limits, way, () =>
+      canScale ? searchLimit(cluster, { today, start: 1e12, demandAt, way, counts: () => true }) : null,
+    );
 });
 
 function qpsLimitOf(cluster: Description): FoundLimit | null {
@@ -57,6 +62,7 @@ function qpsLimitOf(cluster: Description): FoundLimit | null {
   return searchLimit(cluster, {
     today,
     start: 10_000,
+    way: repairWayOf(subject),
     demandAt: (qps) => (qps === today ? cluster.demand : demandOf(withQps(subject, plan, qps))),
     // Writes leave old versions on the disks, but a disk that is past its headroom still serves queries.
     counts: ({ resource }) => resource !== 'disk-space',

@@ -24,15 +24,8 @@ import { locationAssumption } from '../conditions/assumptions';
 import type { AfterLoss, Breach } from '../conditions/breaches';
 import { lossChecks } from '../conditions/loss-checks';
 import type { Models } from '../judge/after-loss';
-import {
-  judgingLevels,
-  judgingRepairs,
-  type Loss,
-  type LossLevel,
-  levelIndex,
-  levelsFrom,
-  survivalWanted,
-} from '../judge/losses';
+import { levelIndex, levelsFrom } from '../judge/asked-levels';
+import { judgingLevels, judgingRepairs, type Loss, type LossLevel, survivalWanted } from '../judge/losses';
 import { harmHeadlines } from './harm-headlines';
 
 const messages = {

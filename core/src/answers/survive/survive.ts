@@ -121,7 +121,7 @@ function* judgingFailures(
       assumptions: [],
     };
   }
-  const models = survivalModels(cluster, question?.down);
+  const models = survivalModels(cluster, question?.down, question?.level);
   // These are the models whose rules PD accepts, prepared for judging with a sample of Regions.
   const accepted = acceptedModels(models)?.sample;
   const mainAnswer = yield* answering(models.main, options, accepted);

@@ -6,11 +6,11 @@
  * - `Usage`: the fraction of a resource in use on a component's busiest node.
  */
 
-import { groupBy } from '../../base/collections/maps';
-import { once, remembered, rememberedPair } from '../../base/collections/remembered';
+import { cached, groupBy } from '../../base/collections/maps';
+import { remembered, rememberedPair } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
 import { companionRoles } from '../../base/facts/hardware';
-import { keepsRepairRoom } from '../../input/formats/plan/plan';
+import type { RepairWay } from '../../input/formats/plan/plan';
 import type { Component } from '../results/size-result';
 import { carriesLoad } from '../sizing/companions';
 import { type Demand, diskWorkOf, knowsLoad } from '../sizing/demand';
@@ -21,8 +21,10 @@ import type { CopyRule } from './copy-rules';
 import { singleFailures } from './failures';
 import { type Fleet, type Group, nodeCount, storesMatching } from './fleet';
 import { leastNodes } from './least-nodes';
+import { hasUnequalDisks } from './limit/tikv-disks';
 import { displacesVoters } from './losses/displaced-voters';
 import { maxSkewOf, placedCopies, proportionalCopies } from './placed-copies';
+import { repairWayOf } from './repair-way';
 import { sampledCopies } from './sampled-copies';
 import { type Share, type Situation, situationOf } from './shares';
 import type { StoreWithCopies } from './spread';
@@ -36,8 +38,8 @@ export interface Shortfall extends Usage {
   /** The failed domain in the syntax of `--fail`, or empty if it has no name. Undefined with all nodes up. */
   readonly failure: string | undefined;
   /**
-   * True for the disk on which PD first rebuilds the lost copies. If only this usage is beyond its limit, the repair
-   * fills that disk and then goes on elsewhere.
+   * True for the disk that PD fills first, in a repair or among unequal disks. If only this usage is beyond its limit,
+   * PD fills that disk and then goes on elsewhere.
    */
   readonly isFirstTarget?: boolean;
 }
@@ -60,7 +62,7 @@ export interface Capacity {
 
 /** Returns the situation with all nodes up. */
 export const situationAllUp = remembered((fleet: Fleet) =>
-  situationOf(fleet.rules, coarsenedFleet(fleet).groups, false),
+  situationOf(fleet.rules, coarsenedFleet(fleet).groups),
 );
 
 /**
@@ -68,11 +70,16 @@ export const situationAllUp = remembered((fleet: Fleet) =>
  * lazily, because a search for a node count seldom needs them all.
  */
 const afterFailures = remembered((fleet: Fleet) =>
-  singleFailures(coarsenedFleet(fleet)).map(({ domain, survivors }) => ({
-    domain,
-    survivors,
-    situation: once(() => situationOf(fleet.rules, survivors, true)),
-  })),
+  singleFailures(coarsenedFleet(fleet)).map(({ domain, survivors }) => {
+    const situations = new Map<boolean, Situation>();
+    // The ways differ only in whether two copies may share a machine.
+    const sharesMachines = survivors.some(({ processes }) => processes.length > 1);
+    const situation = (way: RepairWay) =>
+      cached(situations, sharesMachines && way === 'anywhere', () =>
+        situationOf(fleet.rules, survivors, way),
+      );
+    return { domain, survivors, situation };
+  }),
 );
 
 /** Returns the failures to judge. Without a workload there are none. */
@@ -145,20 +152,27 @@ export function exceedsAnyLimit(
 
 /**
  * Returns the usages with all nodes up, and then after each failure. By default, usages within their limits are
- * included.
+ * included, and the disks keep the room for a repair that the plan asks for.
  */
 export function judgedUsages(
   fleet: Fleet,
   demand: Demand,
   outlook: Outlook,
   usagesIn = usagesOf,
+  way?: RepairWay,
 ): Shortfall[] {
-  const { allUp, after } = usageReader(fleet, demand, outlook, usagesIn);
+  const { allUp, after } = usageReader(fleet, demand, outlook, usagesIn, way);
   return [...allUp(), ...judgedFailures(fleet, demand).flatMap(after)];
 }
 
 /** Returns functions that give the usages with all nodes up, and after one failure. */
-function usageReader(fleet: Fleet, demand: Demand, outlook: Outlook, usagesIn: typeof usagesOf) {
+function usageReader(
+  fleet: Fleet,
+  demand: Demand,
+  outlook: Outlook,
+  usagesIn: typeof usagesOf,
+  way = repairWayOf(demand.subject),
+) {
   const loads = loadsOf(demand.works, coarsenedFleet(fleet).groups, outlook);
   // A restore runs on a cluster with all of its nodes, so it is no load during a failure.
   const isRestore = ({ work }: Load) => work.resource === 'restore';
@@ -167,26 +181,28 @@ function usageReader(fleet: Fleet, demand: Demand, outlook: Outlook, usagesIn: t
     fleet,
     loads.filter(({ work }) => work.resource === 'disk-space'),
   );
+  const firstTargets = (serving: readonly Group[], situation: Situation, failure?: string): Shortfall[] => {
+    if (diskLoads.length === 0) return [];
+    if (usagesIn === usagesBeyond && hasRoomInAnyBalance(fleet, serving, situation, diskLoads)) return [];
+    const placed = placedSituation(fleet, serving, situation, demand, diskLoads);
+    return usagesIn(placed, diskLoads).map((usage) => ({ failure, isFirstTarget: true, ...usage }));
+  };
+  // PD fills small disks first, and the headroom limits each disk before a loss. With `in-place`, the repairs cover that.
+  const judgesBalance = way === 'anywhere' && fleet.tolerance.unit !== 'nothing' && hasUnequalDisks(fleet);
   return {
-    allUp: (): Shortfall[] =>
-      usagesIn(situationAllUp(fleet), loads).map((usage) => ({ failure: undefined, ...usage })),
+    allUp: (): Shortfall[] => [
+      ...usagesIn(situationAllUp(fleet), loads).map((usage) => ({ failure: undefined, ...usage })),
+      ...(judgesBalance ? firstTargets(coarsenedFleet(fleet).groups, situationAllUp(fleet)) : []),
+    ],
     after: ({
       domain: failure,
       survivors,
       situation,
     }: ReturnType<typeof afterFailures>[number]): Shortfall[] => {
       // In `situation`, the repair uses all free space. PD does that only after it has filled its first targets.
-      const usages = usagesIn(situation(), failureLoads).map((usage) => ({ failure, ...usage }));
-      if (!keepsRepairRoom(demand.subject.plan))
-        return usages.filter(({ resource }) => resource !== 'disk-space');
-      if (diskLoads.length === 0) return usages;
-      if (usagesIn === usagesBeyond && hasRoomInAnyBalance(fleet, survivors, situation(), diskLoads))
-        return usages;
-      const placed = placedSituation(fleet, survivors, situation(), demand, diskLoads);
-      return [
-        ...usages,
-        ...usagesIn(placed, diskLoads).map((usage) => ({ failure, isFirstTarget: true, ...usage })),
-      ];
+      const usages = usagesIn(situation(way), failureLoads).map((usage) => ({ failure, ...usage }));
+      if (way === 'replace') return usages.filter(({ resource }) => resource !== 'disk-space');
+      return way === 'anywhere' ? usages : [...usages, ...firstTargets(survivors, situation(way), failure)];
     },
   };
 }
@@ -207,15 +223,16 @@ export function situationBehind(
   demand: Demand,
   outlook: Outlook,
   { failure, isFirstTarget }: Pick<Shortfall, 'failure' | 'isFirstTarget'>,
+  way: RepairWay,
 ): Situation {
   const after =
     failure === undefined ? undefined : afterFailures(fleet).findLast(({ domain }) => domain === failure);
-  if (after === undefined) return situationAllUp(fleet);
-  if (!isFirstTarget) return after.situation();
+  const situation = after?.situation(way) ?? situationAllUp(fleet);
+  if (!isFirstTarget) return situation;
   return placedSituation(
     fleet,
-    after.survivors,
-    after.situation(),
+    after?.survivors ?? coarsenedFleet(fleet).groups,
+    situation,
     demand,
     diskLoadsOf(fleet, demand, outlook),
   );
@@ -236,15 +253,15 @@ export function repairSituations(fleet: Fleet, demand: Demand, outlook: Outlook)
     const movedLogs = (share.room / tikv.work.copies) * nodeCount(groups, 'tikv') - 1;
     return { ...share, room: share.room + (movedLogs * tikv.perNode) / (tikv.amount / tikv.work.copies) };
   };
-  return (keepsRepairRoom(demand.subject.plan) ? judgedFailures(fleet, demand) : []).flatMap(
-    ({ survivors, situation }) => [
-      situation(),
-      placedSituation(fleet, survivors, situation(), demand, diskLoads).map(({ group, shares }) => ({
-        group,
-        shares: shares.map(withMovedLogs),
-      })),
-    ],
-  );
+  const way = repairWayOf(demand.subject);
+  return (way === 'replace' ? [] : judgedFailures(fleet, demand)).flatMap(({ survivors, situation }) => {
+    if (way === 'anywhere') return [situation(way)];
+    const placed = placedSituation(fleet, survivors, situation(way), demand, diskLoads);
+    return [
+      situation(way),
+      placed.map(({ group, shares }) => ({ group, shares: shares.map(withMovedLogs) })),
+    ];
+  });
 }
 
 function diskLoadsOf(fleet: Fleet, { works }: Demand, outlook: Outlook): Load[] {

@@ -17,8 +17,9 @@ import type { Demand } from '../sizing/demand';
 import type { Outlook } from '../sizing/work';
 import { writableShare } from './disk-fill';
 import { diskOf, foreignBytesOf, groupsWith } from './fleet';
+import { type Overflow, overflowOf } from './losses/overflow';
 import { fleetWithOtherBytes } from './other-bytes';
-import { crowdedCopies, placedCopies } from './placed-copies';
+import { crowdedCopies, placedCopies, proportionalCopies } from './placed-copies';
 import { sampledCopies, staysBelowInAnySample } from './sampled-copies';
 import type { StoreOfGroup, StoreWithCopies } from './spread';
 import { isBeyond } from './usage';
@@ -34,6 +35,10 @@ export interface RepairRoom {
    * - `short`: some copies fit on no disk.
    */
   readonly state: 'ample' | 'tight' | 'fills' | 'short';
+  /** True if the copies fit so narrowly that only PD's checkers can tell whether the repair ends. */
+  readonly isClose: boolean;
+  /** The failure domain that cannot take all of its copies, if other domains take the rest. */
+  readonly overflow?: Overflow | undefined;
   /** The used fraction of all remaining disks together, once PD has rebuilt the copies that fit. */
   readonly meanFill: number;
   /** The used fraction of the remaining disks before the repair. */
@@ -96,7 +101,7 @@ function roomWith(
     stores.flatMap(({ node }) => (lost.has(node) || absent.has(node) ? [] : node)),
   );
   const scoreInputs = { copyBytes, lowSpaceRatio };
-  // With a raised reserve, TiKV may refuse writes before PD stops the repair.
+  // On a small disk, or with a raised reserve, TiKV may refuse writes before PD stops the repair.
   const fullAt = Math.min(lowSpaceRatio, component === 'tikv' ? writableShare(cluster.demand) : 1);
   const byFormulas = placedCopies(remainingGroups, rules, scoreInputs);
   // Below this fill, the state is `ample` and no figure is shown.
@@ -153,13 +158,23 @@ function roomWith(
     ),
   };
   const [highestFill, stopFill] = [highestTargetFill(placedAfter), fullAt - stopMargin];
+  const isNearLimit = (fill: number) => fill >= fullAt - imbalance;
   if (!isBeyond(highestFill, stopFill))
-    return { ...figures, state: highestFill < fullAt - imbalance ? 'ample' : 'tight' };
+    return {
+      ...figures,
+      state: isNearLimit(highestFill) ? 'tight' : 'ample',
+      isClose: isNearLimit(highestFill),
+    };
   // A disk fills up, so place the copies again with `crowdedCopies`, which keeps them apart only as far as
   // `isolation-level` demands. This test omits `stopMargin`: the last copies may still fit within that margin, and
   // the node counts of the `size` command rely on that.
-  const isShort = isBeyond(highestTargetFill(crowdedCopies(remainingGroups, rules)), fullAt);
-  return { ...figures, state: isShort ? 'short' : 'fills' };
+  const crowded = crowdedCopies(remainingGroups, rules);
+  const crowdedFill = highestTargetFill(crowded);
+  if (isBeyond(crowdedFill, fullAt)) return { ...figures, state: 'short', isClose: false };
+  const overflow = overflowOf(proportionalCopies(remainingGroups, rules), crowded, (store) =>
+    isBeyond(fillOf(store), stopFill),
+  );
+  return { ...figures, state: 'fills', isClose: isNearLimit(crowdedFill), overflow };
 }
 
 /** Returns the amount of copies that each node holds. */

@@ -23,6 +23,7 @@ import { fleetOf, groupsWith, nodeCount } from './fleet';
 import { delaysQueries, hardLimits, isHardLimit } from './hard-limits';
 import { exceedsAnyLimit } from './judge';
 import { fleetWithOtherBytes } from './other-bytes';
+import { repairWayOf } from './repair-way';
 import { situationOf } from './shares';
 import { withoutGuessedDisks } from './stated-disks';
 import { type Load, loadsOf, type Usage, usagesOf } from './usage';
@@ -84,7 +85,12 @@ export function servingLoad(
   const { groups, rules } = fleetWithOtherBytes(cluster);
   const [servingGroups, awayGroups] = [groupsWith(groups, serving), groupsWith(groups, away)];
   const isRepair = nodeCount([...servingGroups, ...awayGroups], 'tikv') < nodeCount(groups, 'tikv');
-  const situation = situationOf(rules, servingGroups, isRepair, awayGroups);
+  const situation = situationOf(
+    rules,
+    servingGroups,
+    isRepair ? repairWayOf(cluster.demand.subject) : undefined,
+    awayGroups,
+  );
   return [...usagesOf(situation, onDisks), ...usagesOf(situation, onHardLimits).filter(isHardLimit)].filter(
     ({ component, isAssumed }) =>
       component !== 'pd' &&

@@ -3,6 +3,7 @@
  * of queries.
  */
 
+import type { RepairWay } from '../../input/formats/plan/plan';
 import type { Component } from '../results/size-result';
 import type { CopyRule } from './copy-rules';
 import type { Group, Process } from './fleet';
@@ -32,31 +33,32 @@ export interface Share {
 export type Situation = readonly { readonly group: Group; readonly shares: readonly Share[] }[];
 
 /**
- * Places the data on the `serving` machines. `isRepair` means that other machines have failed, and PD may use all
- * free space. Machines that are `away` keep their copies, but have no leaders.
+ * Places the data on the `serving` machines. `repair` is set if other machines have failed, and PD may use all free
+ * space. Machines that are `away` keep their copies, but have no leaders.
  */
 export function situationOf(
   rules: readonly CopyRule[],
   serving: readonly Group[],
-  isRepair: boolean,
+  repair?: RepairWay,
   away: readonly Group[] = [],
 ): Situation {
   const servingStores = storesIn(serving);
   const stores = [...servingStores, ...storesIn(away)];
   // `isCrowded` means that space is short, so PD keeps copies apart only as far as `isolation-level` demands.
   const spread = ({ byDisk = false, isCrowded = false }) =>
-    spreadCopies(stores, rules, { byDisk, isCrowded, separatesMachines: isCrowded }).slice(
-      0,
-      servingStores.length,
-    );
+    spreadCopies(stores, rules, {
+      byDisk,
+      isCrowded,
+      separatesMachines: isCrowded && repair !== 'anywhere',
+    }).slice(0, servingStores.length);
   const distinctDiskWeights = new Set<number>();
   for (const { process: machineProcess } of stores)
     if (machineProcess.component === 'tikv') distinctDiskWeights.add(machineProcess.diskWeight);
   const whenFull = spread({ byDisk: true });
   const whenEmpty = distinctDiskWeights.size > 1 ? spread({ byDisk: false }) : whenFull;
-  // A repair uses the crowded placement. Even then, the copies of a Region stay on separate machines while there are
-  // enough machines, so that no answer relies on two copies sharing a machine.
-  const room = isRepair ? spread({ byDisk: true, isCrowded: true }) : whenFull;
+  // A repair uses the crowded placement. Only `anywhere` lets the copies of a Region share a machine while there are
+  // enough machines.
+  const room = repair ? spread({ byDisk: true, isCrowded: true }) : whenFull;
   const leaders = spreadLeaders(servingStores, whenEmpty, rules);
   let [serial, nextStoreIndex] = [0, 0];
   return serving.map((group) => ({

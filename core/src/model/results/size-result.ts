@@ -325,10 +325,12 @@ export interface GrowthLimit {
 export interface Holds {
   /** The most bytes of one copy before compression. Null without TiKV, or if its disks stay unknown. */
   readonly data: Interval | null;
-  /** The used space of all TiKV at `data.mid`, in bytes. This and the next six fields are null where `data` is. */
+  /** The used space of all TiKV at `data.mid`, in bytes. This and the next seven fields are null where `data` is. */
   readonly usedBytes: number | null;
   /** The used fraction of the fullest TiKV disk at that point, with all nodes up. */
   readonly fill: number | null;
+  /** `usedBytes` under `objectives.repair: in-place`. */
+  readonly usedBytesInPlace: number | null;
   /** `usedBytes` under `objectives.repair: replace`. */
   readonly usedBytesWithoutRepair: number | null;
   /** `data` as a size in MySQL, in bytes. */

@@ -1,7 +1,8 @@
 /** Reports machines that the plan puts in one place, and whose common failure takes a majority. */
 
 import { breachesBeforeRepair } from '../../answers/conditions/breaches';
-import { judgingLevels, levelsFrom, modelsToJudge } from '../../answers/judge/losses';
+import { levelsFrom } from '../../answers/judge/asked-levels';
+import { judgingLevels, modelsToJudge } from '../../answers/judge/losses';
 import { tr } from '../../base/messages/message';
 import { toEnd } from '../../base/steps';
 import { isMachineLevel } from '../../input/cluster/level-names';

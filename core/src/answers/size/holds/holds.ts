@@ -3,10 +3,11 @@
 import { lazyFields, withFields } from '../../../base/collections/lazy-fields';
 import { remembered } from '../../../base/collections/remembered';
 import type { Unrendered } from '../../../base/messages/rendered';
+import type { RepairWay } from '../../../input/formats/plan/plan';
 import type { Description } from '../../../model/description/describe';
 import type { Headroom, Holds } from '../../../model/results/size-result';
 import { unreadForCounts } from '../../conditions/unread';
-import { dataLimitsOf, headroomOf } from '../headroom';
+import { dataLimitOf, headroomOf } from '../headroom';
 import { type AssumedValue, assumedCpu, assumedDisks, withAssumed } from './assumed-hardware';
 import type { FoundLimit } from './limit-search';
 import { limitSentence } from './limit-sentence';
@@ -43,19 +44,20 @@ export function holdsOf(cluster: Description): Unrendered<Holds> {
       const room = headroom.data && roomOf(equipped);
       return room && read(room);
     };
-  const withoutRepair =
-    <Figure>(read: (found: FoundLimit) => Figure) =>
+  const under =
+    <Figure>(way: RepairWay, read: (found: FoundLimit) => Figure) =>
     () => {
-      const found = dataLimitsOf(equipped).withoutRepair();
+      const found = dataLimitOf(equipped, way);
       return found && read(found);
     };
   return lazyFields<Unrendered<Holds>>({
     data: () => headroom.data?.most ?? null,
     usedBytes: ofRoom(({ usedBytes }) => usedBytes),
     fill: ofRoom(({ fill }) => fill),
-    usedBytesWithoutRepair: withoutRepair((found) => usedBytesAt(equipped, found)),
+    usedBytesInPlace: under('in-place', (found) => usedBytesAt(equipped, found)),
+    usedBytesWithoutRepair: under('replace', (found) => usedBytesAt(equipped, found)),
     innodbSize: ofRoom(({ found }) => inMysql(found)),
-    innodbSizeWithoutRepair: withoutRepair(inMysql),
+    innodbSizeWithoutRepair: under('replace', inMysql),
     diskBytes: ofRoom(({ diskBytes }) => diskBytes),
     limit: ofRoom((room) => limitSentence(equipped, room)),
     qps: () => headroom.qps?.most ?? null,

@@ -5,6 +5,7 @@
 
 import { cached } from '../../../base/collections/maps';
 import { rememberedPair } from '../../../base/collections/remembered';
+import type { RepairWay } from '../../../input/formats/plan/plan';
 import { fleetInService } from '../../../model/capacity/in-service';
 import { judgedUsages, type Shortfall } from '../../../model/capacity/judge';
 import { hasUnequalDisks } from '../../../model/capacity/limit/tikv-disks';
@@ -23,12 +24,15 @@ export interface LimitSearch {
   /** The first value to try if they do not. The result does not depend on it. */
   readonly start: number;
   readonly demandAt: (value: number) => Demand;
+  /** The room that the disks keep for a repair. */
+  readonly way: RepairWay;
   /** Returns true for the uses that may set the limit. */
   readonly counts: (usage: Shortfall) => boolean;
 }
 
 export interface FoundLimit {
   readonly limit: HeadroomLimit;
+  readonly way: RepairWay;
   /** The use that reaches its limit first. */
   readonly usage: Shortfall;
   /** The demand at which `usage` was found, which is within 0.5 % of the limit. */
@@ -65,9 +69,10 @@ const maxSteps = 48;
  * search goes on until one value fits and a slightly larger one does not.
  */
 export function searchLimit(cluster: Description, search: LimitSearch): FoundLimit | null {
+  const { way } = search;
   const trialAt = (value: number): Trial => {
     const demand = search.demandAt(value);
-    return { value, demand, usages: usagesOf(cluster, demand, 'mid') };
+    return { value, demand, usages: usagesOf(cluster, demand, 'mid', way) };
   };
   const start = search.today || search.start;
   const first = trialAt(start);
@@ -75,13 +80,13 @@ export function searchLimit(cluster: Description, search: LimitSearch): FoundLim
   const found = (most: number, at: Trial, usage: Shortfall, lines: readonly UseLine[]): FoundLimit => ({
     limit: {
       most: lazyInterval((end) =>
-        Number((end === 'mid' ? most : atEnd(cluster, first, lines, end)).toPrecision(4)),
+        Number((end === 'mid' ? most : atEnd(cluster, first, lines, end, way)).toPrecision(4)),
       ),
       today: search.today || null,
       component: usage.component,
       resource: usage.resource,
     },
-    ...{ usage, demand: at.demand, scale: most / at.value },
+    ...{ way, usage, demand: at.demand, scale: most / at.value },
   });
   const growingKeys = new Set<string>();
   let earlierLines: readonly UseLine[] = [];
@@ -151,8 +156,14 @@ function explaining(first: UseLine, lines: readonly UseLine[]): Shortfall {
 }
 
 /** Returns the limit at one end of its range. The high end of the uses gives the low end of the limit. */
-function atEnd(cluster: Description, first: Trial, lines: readonly UseLine[], end: End): number {
-  const usagesAtEnd = usagesOf(cluster, first.demand, end === 'low' ? 'high' : 'low');
+function atEnd(
+  cluster: Description,
+  first: Trial,
+  lines: readonly UseLine[],
+  end: End,
+  way: RepairWay,
+): number {
+  const usagesAtEnd = usagesOf(cluster, first.demand, end === 'low' ? 'high' : 'low', way);
   // The factor by which a use at that end differs from its middle estimate.
   const factorOf = (key: string) => useOf(usagesAtEnd.get(key)) / useOf(first.usages.get(key)) || 1;
   const bends = hasUnequalDisks(fleetInService(cluster));
@@ -191,18 +202,22 @@ function useOf(usage: Shortfall | undefined): number {
 }
 
 /** A cache of the usages, because the searches for the data and for the QPS both begin with today's demand. */
-const usageCache = rememberedPair((_: Description, _demand: Demand) => new Map<End, Trial['usages']>());
+const usageCache = rememberedPair((_: Description, _demand: Demand) => new Map<string, Trial['usages']>());
 
-function usagesOf(cluster: Description, demand: Demand, end: End): Trial['usages'] {
-  return cached(usageCache(cluster, demand), end, () => knownUsages(cluster, demand, end));
+function usagesOf(cluster: Description, demand: Demand, end: End, way: RepairWay): Trial['usages'] {
+  return cached(usageCache(cluster, demand), `${end} ${way}`, () => knownUsages(cluster, demand, end, way));
 }
 
 /** Returns the uses on known hardware. A use has the same key under every demand, so that trials can be compared. */
-function knownUsages(cluster: Description, demand: Demand, end: End): Map<string, Shortfall> {
+function knownUsages(cluster: Description, demand: Demand, end: End, way: RepairWay): Map<string, Shortfall> {
   const { shapes } = demand.subject;
-  const usages = judgedUsages(fleetInService(cluster), withoutGuessedDisks(demand), { month: 0, end }).filter(
-    ({ isAssumed, component }) => !isAssumed || shapes[roleOf(component)].cpuCores !== undefined,
-  );
+  const usages = judgedUsages(
+    fleetInService(cluster),
+    withoutGuessedDisks(demand),
+    { month: 0, end },
+    undefined,
+    way,
+  ).filter(({ isAssumed, component }) => !isAssumed || shapes[roleOf(component)].cpuCores !== undefined);
   return new Map(usages.map((usage) => [keyOf(usage), usage]));
 }
 

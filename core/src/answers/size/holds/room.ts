@@ -11,7 +11,7 @@ import type { Description } from '../../../model/description/describe';
 import { diskWorkOf } from '../../../model/sizing/demand';
 import type { End } from '../../../model/sizing/growing';
 import { lazyInterval } from '../../../model/sizing/intervals';
-import { dataLimitsOf } from '../headroom';
+import { dataLimitOf } from '../headroom';
 import type { FoundLimit } from './limit-search';
 
 /** TiKV's disks at the most data that the cluster can take. */
@@ -34,7 +34,7 @@ const today = { month: 0, end: 'mid' } as const;
 
 /** Returns the room of a cluster, or null if its disks are unknown. */
 export const roomOf = remembered((cluster: Description): Room | null => {
-  const found = dataLimitsOf(cluster).asPlanned();
+  const found = dataLimitOf(cluster);
   if (found === null) return null;
   const { usage, demand, scale } = found;
   const fleet = fleetInService(cluster);
@@ -42,7 +42,7 @@ export const roomOf = remembered((cluster: Description): Room | null => {
   const usedBytes = usedBytesAt(cluster, found);
   const replicas = replicasOn(allUp);
   const isOfDisks = usage.component === 'tikv' && usage.resource === 'disk-space';
-  const serving = isOfDisks ? disksIn(situationBehind(fleet, demand, today, usage)) : [];
+  const serving = isOfDisks ? disksIn(situationBehind(fleet, demand, today, usage, found.way)) : [];
   const fillOf = ({ held, bytes, otherBytes }: Disks) => ((held * usedBytes) / replicas + otherBytes) / bytes;
   const highest = Math.max(...serving.map(fillOf));
   // PD's placement is uneven, but it counts the Raft logs as data, which is too little where replicas are missing.

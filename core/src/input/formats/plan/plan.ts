@@ -194,8 +194,8 @@ export interface Observed extends ObservedMemory {
 export interface Objectives {
   /** The level, such as `zone`, on which the cluster must survive any one failure. */
   readonly survive?: SurviveObjective;
-  /** Whether PD rebuilds lost copies on the remaining disks, or the owner replaces what is lost. */
-  readonly repair?: Sourced<(typeof repairWays)[number]>;
+  /** How much room the disks keep for the repair of a loss. */
+  readonly repair?: Sourced<RepairWay>;
   /** The longest downtime after a failure (recovery time objective). */
   readonly rto?: Planned<'duration'>;
   /** The longest period whose writes may be lost (recovery point objective). */
@@ -209,11 +209,18 @@ export interface Objectives {
   readonly budget?: Planned<'nodePrice'>;
 }
 
-export const repairWays = ['in-place', 'replace'] as const;
+/** The values of `objectives.repair`, from the one that keeps the most room to the one that keeps none. */
+export const repairWays = ['in-place', 'anywhere', 'replace'] as const;
+export type RepairWay = (typeof repairWays)[number];
+
+/** Returns `objectives.repair`, or its default. */
+export function wantedRepairWay(plan: Plan | undefined): RepairWay {
+  return plan?.objectives.repair?.value ?? 'anywhere';
+}
 
 /** Returns true if the remaining disks must have room for the copies of what is lost. */
 export function keepsRepairRoom(plan: Plan | undefined): boolean {
-  return plan?.objectives.repair?.value !== 'replace';
+  return wantedRepairWay(plan) !== 'replace';
 }
 
 /** The backups to keep. Both fields are undefined if the plan keeps none. */

@@ -204,9 +204,9 @@ export const objectiveKeySpecs: readonly KeySpec[] = [
     path: 'objectives.repair',
     type: { kind: 'word', words: repairWays },
     description: tr(
-      'How lost replicas are repaired. With `in-place`, the remaining disks keep room for PD to rebuild them. With `replace`, you replace the failed machines, and no room is kept.',
+      'How much room the disks keep for the repair of a loss. With `anywhere`, PD can finish the repair on any store that its rules allow, also in another zone. With `in-place`, no disk reaches PD’s limit, so the replicas stay as far apart as before. With `replace`, you replace the failed machines, and no room is kept.',
     ),
-    fallback: 'in-place',
+    fallback: 'anywhere',
     example: 'replace',
   },
   {

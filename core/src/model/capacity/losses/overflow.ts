@@ -1,0 +1,44 @@
+/** Finds the failure domain whose disks are too full for a repair, so that PD puts the rest of its copies elsewhere. */
+
+import { groupBy } from '../../../base/collections/maps';
+import { sum } from '../../../base/collections/sum';
+import { isAssumedDomain } from '../assumed-domains';
+import type { StoreWithCopies } from '../spread';
+import { isBeyond } from '../usage';
+
+export interface Overflow {
+  /** The widest level on which the copies of a Region come closer together, such as `zone` or `machine`. */
+  readonly level: string;
+  /** The full domain of that level. It is undefined if no file names it. */
+  readonly name: string | undefined;
+}
+
+/**
+ * Returns the widest domain whose stores are all too full with the copies `apart`, and hold less once they are `crowded`.
+ * Both lists have the same stores in the same order. The result is undefined if the copies can stay apart.
+ */
+export function overflowOf(
+  apart: readonly StoreWithCopies[],
+  crowded: readonly StoreWithCopies[],
+  isTooFull: (store: StoreWithCopies) => boolean,
+): Overflow | undefined {
+  const stores = apart.flatMap((store, index) =>
+    store.process.component === 'tikv' && store.held > 0
+      ? { store, givenAway: store.group.count * (store.held - (crowded[index]?.held ?? 0)) }
+      : [],
+  );
+  const overflowingGroup = (domainOf: (store: StoreWithCopies) => unknown) =>
+    [...groupBy(stores, ({ store }) => domainOf(store)).values()].find(
+      (domain) =>
+        domain.every(({ store }) => isTooFull(store)) &&
+        isBeyond(sum(domain.map(({ givenAway }) => givenAway)), 0),
+    )?.[0].store.group;
+  const depths = Math.max(0, ...apart.map(({ group }) => group.location.size));
+  for (let depth = 0; depth < depths; depth++) {
+    const full = overflowingGroup(({ group }) => [...group.location.values()].slice(0, depth + 1).join('/'));
+    const [level, name = ''] = [...(full?.location ?? [])][depth] ?? [];
+    if (level !== undefined) return { level, name: isAssumedDomain(name) ? undefined : name };
+  }
+  const machines = overflowingGroup(({ group }) => group);
+  return machines && { level: 'machine', name: machines.machines[0]?.[0]?.machineName };
+}
