@@ -31,7 +31,7 @@ export const messages = {
   defaultValue: tr('by default `{value}`'),
   effectiveValue: tr('here {value}'),
   writtenByTiUP: tr('written by TiUP'),
-  tiupSource: tr('Source: TiUP 1.16.5, pkg/cluster/spec'),
+  tiupSource: tr('Source: TiUP, pkg/cluster/spec'),
   operatorSource: tr('Source: the CRDs of TiDB Operator 1.6 and 2'),
   instances: tr('Instances: {count} · machines: {hosts}'),
   setHere: tr('In force here: {value}, set on this line.'),

@@ -48,6 +48,7 @@ export const monitored: MapSection = {
 const configKeys: readonly (readonly [string, string?])[] = [
   ['tidb'],
   ['tikv'],
+  ['tikv_worker', 'v1.17.0'],
   ['pd'],
   ['tso', 'v1.16.0'],
   ['scheduling', 'v1.16.0'],
@@ -77,6 +78,7 @@ export const serverConfigs: MapSection = {
 const componentsWithVersion: readonly (readonly [string, string])[] = [
   ['tidb', 'v1.14.0'],
   ['tikv', 'v1.14.0'],
+  ['tikv_worker', 'v1.17.0'],
   ['tiflash', 'v1.14.0'],
   ['pd', 'v1.14.0'],
   ['tso', 'v1.16.0'],
@@ -114,7 +116,10 @@ const componentsWithSource = [
 
 export const componentSources: MapSection = {
   name: 'component_sources',
-  fields: componentsWithSource.map((name) => editable(name, 'string', 'v1.14.0')),
+  fields: [
+    ...componentsWithSource.map((name) => editable(name, 'string', 'v1.14.0')),
+    editable('tikv_worker', 'string', 'v1.17.0'),
+  ],
 };
 
 /** The fields of `resource_control`, which are settings of the systemd unit. TiUP passes on any text. */

@@ -31,6 +31,7 @@ const meanings: Readonly<Record<string, Template>> = {
   tidb_dashboard_servers: tr('TiDB Dashboard, run separately from PD.'),
   // `trAs` lets this text be translated differently from the same English text elsewhere.
   cdc_servers: trAs('section', 'TiCDC: carries changes to other systems.'),
+  tikv_worker_servers: tr('TiKV workers: helpers of TiKV that are not stores and hold no replicas.'),
   kvcdc_servers: tr('TiKV-CDC: carries changes of RawKV to another cluster.'),
   pump_servers: tr('Pump of the old binlog; TiCDC takes its place.'),
   drainer_servers: tr('Drainer of the old binlog; TiCDC takes its place.'),

@@ -50,6 +50,30 @@ export const tikvServers: ServerSection = {
   ],
 };
 
+/** Source: pingcap/tiup#2677, pkg/cluster/spec/tikv_worker.go. */
+export const tikvWorkerServers: ServerSection = {
+  name: 'tikv_worker_servers',
+  component: 'tikv-worker',
+  prefix: 'tikv-worker',
+  role: 'other',
+  mainPort: 'port',
+  ports: ['port'],
+  configKey: 'tikv_worker',
+  tls: true,
+  fields: [
+    ...sshAddressFields(),
+    ...patchedAndExporterFlags(),
+    port('port', 19000),
+    ...deployDataAndLogDirs(),
+    editable('source', 'string'),
+    editable('numa_node', 'string'),
+    editable('numa_cores', 'string'),
+    uncheckedField('config', 'map'),
+    editable('resource_control', 'resource-control'),
+    ...archAndOsFields(),
+  ].map((field) => ({ ...field, since: 'v1.17.0' })),
+};
+
 export const tiflashServers: ServerSection = {
   name: 'tiflash_servers',
   component: 'tiflash',

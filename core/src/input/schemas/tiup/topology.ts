@@ -1,6 +1,7 @@
 /**
  * Defines the schema of a TiUP topology, as TiUP 1.16.5 decodes it (pkg/cluster/spec, strict mode). Source:
  * github.com/pingcap/tiup at 842f05cc (2026-06-11), docs.pingcap.com/tidb/stable/tiup-cluster-topology-reference.
+ * It also has the TiKV worker of v1.17, because that TiUP writes `tikv_worker: {}` for every cluster.
  */
 import type { Role } from '../../../base/facts/roles';
 import type { Field, MapSection, ServerSection } from './field';
@@ -30,12 +31,13 @@ import {
   tisparkMasters,
   tisparkWorkers,
 } from './query-sections';
-import { pdServers, pdServices, tiflashServers, tikvServers } from './storage-sections';
+import { pdServers, pdServices, tiflashServers, tikvServers, tikvWorkerServers } from './storage-sections';
 
 /** The sections that list instances, in TiUP's order. The order decides which of several faults TiUP reports first. */
 export const serverSections: readonly ServerSection[] = [
   tidbServers,
   tikvServers,
+  tikvWorkerServers,
   tiflashServers,
   tiproxyServers,
   pdServers,
@@ -80,7 +82,7 @@ export const synonyms: ReadonlyMap<string, string> = new Map([
   ['hostname', 'host'],
 ]);
 
-/** The fields that TiUP added after 1.16.5. */
+/** The fields that a user may add only with a TiUP after 1.16.5. */
 export const newerFields: readonly { section: string; field: string; since: string }[] = [
   { section: 'monitoring_servers', field: 'external_labels', since: 'v1.17.0' },
 ];

@@ -81,6 +81,8 @@ function unknownFieldFinding(
     const args = { key, version: newerField.since };
     return newFinding('tiup/newer-field', 'warning', pair.key, unknownField.newer, { args });
   }
+  const emptyComponent = where === 'server_configs' && emptyComponentNote(pair, map, fieldsByName.keys());
+  if (emptyComponent) return emptyComponent;
   if (fieldsByName.has('config') && (key.includes('.') || key === 'labels')) {
     return tiupShapeError('tiup/unknown-field', pair.key, unknownField.underConfig, { key, where });
   }
@@ -95,6 +97,25 @@ function unknownFieldFinding(
     { key, where, nearest: suggestion },
     fix,
   );
+}
+
+/**
+ * Returns a note if the key of an unknown component has no content. TiUP writes such keys for its unused components,
+ * so each release may add one. It writes the `known` keys too, so a near match of a missing one is a typo instead.
+ */
+export function emptyComponentNote(pair: Pair, map: MapNode, known: Iterable<string>): Finding | undefined {
+  const key = pair.key.text;
+  if (!isEmpty(pair) || map.pairs.length > maxHandWrittenKeys) return undefined;
+  if ([...known].some((name) => isNearMatch(key, name) && find(map, name) === undefined)) return undefined;
+  const details = { args: { key }, fixes: removePairFix(pair, map, false) };
+  return newFinding('tiup/newer-field', 'information', pair.key, unknownField.emptyComponent, details);
+}
+
+function isEmpty(pair: Pair): boolean {
+  const value = resolve(pair.value);
+  if (value?.kind === 'map') return value.pairs.length === 0;
+  if (value?.kind === 'sequence') return value.items.length === 0;
+  return value === undefined || isNull(value);
 }
 
 /** Returns the field that an unknown key most likely means. */

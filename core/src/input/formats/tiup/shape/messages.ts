@@ -33,6 +33,9 @@ export const unknownField = {
     '“{key}” is not a field of “{where}”, so TiUP refuses the file. Remove it, or correct its name.',
   ),
   removed: tr('“{key}” is no longer a field of “{where}”: TiUP refuses it since {version}. Remove it.'),
+  emptyComponent: tr(
+    '“{key}” is empty, and is not a component that Regionwise knows. If a newer TiUP wrote it, keep it. Otherwise remove it, because TiUP rejects unknown keys.',
+  ),
   newer: tr(
     '“{key}” needs TiUP {version} or newer; earlier ones refuse the file. Update TiUP before you deploy.',
   ),

@@ -16,7 +16,7 @@ import { planTree } from '../../plan/keys';
 import { isNull } from '../decode';
 import type { DetectedTopology } from '../detect';
 import { maxHandWrittenKeys, sectionOf } from '../items';
-import { checkFields, removePairFix, renameKeyFix } from './fields';
+import { checkFields, emptyComponentNote, removePairFix, renameKeyFix } from './fields';
 import { checkInstances } from './instances';
 import {
   ignoredInScaleOut,
@@ -53,7 +53,7 @@ export function checkTopology(
     if (kind === 'tiup-scale-out' && droppedInScaleOut.has(name))
       findings.push(ignoredSectionFinding(pair, topology));
     else if (mapSectionsByName.has(name)) findings.push(...checkMapSection(pair, strict));
-    else if (strict && section?.name !== name) findings.push(unknownSectionError(pair, topology));
+    else if (strict && section?.name !== name) findings.push(unknownSectionFinding(pair, topology));
     if (kind === 'tiup-scale-out' && name === 'component_versions')
       findings.push(...checkScaleOutVersions(pair));
     if (section !== undefined) findings.push(...checkInstances(pair, section, strict));
@@ -71,8 +71,10 @@ function checkMapSection(pair: Pair, strict: boolean): Finding[] {
   return strict ? findings : findings.filter(({ code }) => code !== 'tiup/unknown-field');
 }
 
-function unknownSectionError(pair: Pair, topology: MapNode): Finding {
+function unknownSectionFinding(pair: Pair, topology: MapNode): Finding {
   const key = pair.key.text;
+  const emptyComponent = key.endsWith('_servers') && emptyComponentNote(pair, topology, sectionNames);
+  if (emptyComponent) return emptyComponent;
   const errorWith = (template: Template, args = {}) =>
     tiupShapeError('tiup/unknown-section', pair.key, template, { key, ...args });
   if (serverConfigKeys.has(key)) return errorWith(unknownSection.underServerConfigs);
