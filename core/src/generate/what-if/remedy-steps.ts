@@ -182,6 +182,13 @@ const largerSizes: Readonly<Record<Upgrade, readonly number[]>> = {
 
 const binaryDiskSizes = [256, 512, 1024, 1536, 2048, 3072, 4096].map((gib) => gib * 2 ** 30);
 
+/** The further sizes of a Pod. It can request any size, and its Node may be smaller than the smallest machine above. */
+const smallPodSizes: typeof largerSizes = {
+  disk: [10, 20, 30, 50, 100, 150].map((gib) => gib * 2 ** 30),
+  memory: [1, 2, 3, 4, 6, 8, 12].map((gib) => gib * 2 ** 30),
+  cpu: [2, 4],
+};
+
 /** Returns the steps that give all nodes of a role more of one resource, the smallest first. */
 export function upgradeSteps(
   proposal: Proposal,
@@ -198,8 +205,12 @@ export function upgradeSteps(
   const print = (size: number) => (resource === 'cpu' ? printNumber(size) : sizeYaml(size));
   const diskDrawback = role === 'tikv' || role === 'tiflash' ? drawbacks.disk : undefined;
   const drawback = resource === 'disk' ? diskDrawback : drawbacks.restart;
+  const sizes = [
+    ...(proposal.cluster.kubernetes ? smallPodSizes[resource] : []),
+    ...(resource === 'disk' && present % 2 ** 30 === 0 ? binaryDiskSizes : largerSizes[resource]),
+  ];
   // Nobody replaces hardware for a few percent more.
-  return (resource === 'disk' && present % 2 ** 30 === 0 ? binaryDiskSizes : largerSizes[resource])
+  return sizes
     .filter((size) => size > 1.1 * present)
     .map((size) => () => {
       const written = control?.write?.(size);

@@ -35,6 +35,41 @@ describe('the remedies for a repair that fills a disk', () => {
   });
 });
 
+describe('the remedy for a small Pod', () => {
+  // biome-ignore format: One row a line is easier to check.
+  const rows = [
+    // An idle PD needs 500 MiB, and an idle TiDB under 700 MiB.
+    ['pd', 'memory: 256Mi', '', 'memory', '1 GiB'],
+    ['tidb', 'memory: 256Mi', '', 'memory', '1 GiB'],
+    // Each store has 30 GiB, and 30 GiB ÷ 79 % = 38 GiB.
+    ['tikv', '', 'sizeOnDisk: 90 GiB', 'disk', '50 GiB'],
+    // The queries take about 2 cores. Two remaining TiDB at 80 % need 1.25 each.
+    ['tidb', 'cpu: 500m', 'qps: 2000', 'cpu', 2],
+  ] as const;
+  for (const [role, limits, workload, resource, value] of rows)
+    it(`sets the ${resource} of ${role} to ${value}`, () => {
+      const sets = ['pd', 'tikv', 'tidb'].map(
+        (name) =>
+          `  ${name}: { replicas: 3, config: {}, requests: { storage: 30Gi }, limits: { ${name === role ? limits : ''} } }`,
+      );
+      const text = `apiVersion: pingcap.com/v1alpha1
+kind: TidbCluster
+metadata: { name: a }
+spec:
+  version: v8.5.3
+  topologySpreadConstraints: [{ topologyKey: kubernetes.io/hostname }]
+${sets.join('\n')}`;
+      const answer = size([
+        { path: 'a.yaml', text },
+        { path: 'a.plan.yaml', text: `workload: { ${workload} }` },
+      ]);
+      assert.ok(answer.ok);
+      assert.deepEqual(answer.result.remedies.find(({ kind }) => kind === 'machines')?.changes, [
+        { key: `hardware.${role}.${resource}`, value },
+      ]);
+    });
+});
+
 describe('objectives.repair', () => {
   const fail = 'machine=10.0.1.11';
   for (const [repair, mark] of [
