@@ -6,6 +6,7 @@
 import { unreadForCounts } from '../answers/conditions/unread';
 import { judgedOutcome } from '../answers/objectives/judgement';
 import { judgingObjectives, type NamedObjectiveJudgement } from '../answers/objectives/objectives';
+import { lacksCapacity } from '../answers/size/outcome';
 import { quickSizing } from '../answers/size/quick-size';
 import { survivalOutcome } from '../answers/survive/survive';
 import { type Language, message, tr } from '../base/messages/message';
@@ -36,6 +37,8 @@ export interface VerdictParts {
   readonly survival: AnswerOutcome;
   /** The verdict on capacity. Undefined if the plan has no workload and `size` has no warning. */
   readonly capacity: Headline | undefined;
+  /** True if `size` finds a shortage. Its mark may still be unknown, for example because zones are guessed. */
+  readonly hasShortage: boolean;
   readonly objectives: readonly ObjectiveVerdict[];
 }
 
@@ -84,12 +87,13 @@ export function* judgingParts(
 ): Generator<unknown, VerdictParts> {
   const { language } = options;
   const survival = yield* survivalOutcome(cluster, language);
-  const capacity = capacityVerdict(cluster, (size ?? (yield* quickSizing(cluster, options))).outcome);
+  const { outcome } = size ?? (yield* quickSizing(cluster, options));
   const currentMonth = 0;
   const judgements = yield* judgingObjectives(cluster, currentMonth, { depth });
   return {
     survival,
-    capacity,
+    capacity: capacityVerdict(cluster, outcome),
+    hasShortage: lacksCapacity(outcome),
     objectives: judgements.map((judgement) => objectiveVerdict(cluster, judgement, survival, language)),
   };
 }

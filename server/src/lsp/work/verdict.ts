@@ -82,15 +82,19 @@ export function* verdict(
   const mark = isPending && status === 'ok' ? '…' : statusMarks[status];
   // These shorter titles are used if the headline does not fit into the lens.
   const genericTitles =
-    topic === 'capacity' ? [status === 'unknown' ? unknownTitle(overall) : messages.capacityShort] : [];
+    topic === 'capacity'
+      ? status === 'unknown'
+        ? unknownTitles(overall, parts).slice(0, 1)
+        : [messages.capacityShort]
+      : [];
   const fallbacks = [...genericTitles, messages.seeReport].map((template) => translate(template, language));
   const survival = errorsFirst(parts.survival, cluster, analysis, language);
   const isAboutSurvival = topic !== 'capacity' && hasSameCause(survival, overall);
   const other =
     parts.capacity &&
     (isAboutSurvival
-      ? otherVerdict(parts.capacity, 'capacity', overall, language)
-      : otherVerdict(survival, 'failures', overall, language));
+      ? otherVerdict(parts.capacity, 'capacity', overall, parts, language)
+      : otherVerdict(survival, 'failures', overall, parts, language));
   return {
     ...(other && { other }),
     titles: [shortHeadline, ...fallbacks].map((title) => `${mark} ${title}`),
@@ -102,9 +106,12 @@ export function* verdict(
   };
 }
 
-/** Returns the short title for a verdict of `size` that is unknown. The nodes may be enough, and only their zones guessed. */
-function unknownTitle({ decidedBy }: Headline) {
-  return decidedBy === 'objectives.survive' ? messages.locationsUnknown : messages.capacityUnknown;
+/** Returns the short titles for a verdict of `size` that is unknown. The count may be known, and only the zones guessed. */
+function unknownTitles({ decidedBy }: Headline, { hasShortage }: VerdictParts) {
+  if (hasShortage) return otherTitles.capacity.warning;
+  return decidedBy === 'objectives.survive'
+    ? [messages.locationsUnknown, capacityTitle]
+    : otherTitles.capacity.unknown;
 }
 
 /** The titles of the second lens, from long to short, for a headline that does not fit or would repeat the first lens. */
@@ -131,6 +138,7 @@ function otherVerdict(
   outcome: Headline,
   tab: 'capacity' | 'failures',
   first: Headline,
+  parts: VerdictParts,
   language: Language,
 ): OtherVerdict {
   const { status, headline, short: shortHeadline = headline } = outcome;
@@ -144,7 +152,9 @@ function otherVerdict(
   )
     return { status, headline, short: shortHeadline, tab, titles: [translate(capacityTitle, language)] };
   const isOk = status === 'ok';
-  const genericTitles = (outcome.isUnlikely ? [unlikelyTitle] : otherTitles[tab][status]).map((template) =>
+  const byStatus =
+    tab === 'capacity' && status === 'unknown' ? unknownTitles(outcome, parts) : otherTitles[tab][status];
+  const genericTitles = (outcome.isUnlikely ? [unlikelyTitle] : byStatus).map((template) =>
     translate(template, language),
   );
   const titles = [
