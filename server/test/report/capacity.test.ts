@@ -3,8 +3,10 @@ import { toEnd } from '#core/base/steps';
 import { WhatIf } from '#core/commands/what-if/what-if';
 import { openWorkspace } from '#core/workspace/workspace';
 import { limitChart } from '#server/report/capacity/curve';
+import { memorySizesBlock } from '#server/report/capacity/memory-sizes';
 import { reportPage } from '#server/report/page';
 import { size } from '../../../core/test/lazy-size/library';
+import { threeZones } from '../../../core/test/three-zones';
 import { partOf } from '../../../tools/mocha/runs';
 import { reportData, textOf, topologyText } from './fixture';
 
@@ -24,6 +26,18 @@ describe('the capacity in the report', () => {
     const over = chart.series.at(-1)?.points.find(({ y }) => y > (chart.limits?.[0]?.y ?? 0));
     assert.deepEqual(chart.ticks[0], { x: over?.x, label: `month ${curve?.month}` });
   });
+
+  // Half of 2 GiB is less than an idle TiKV needs.
+  for (const [memory, isFolded] of [
+    ['256 GiB', true],
+    ['2 GiB', false],
+  ] as const)
+    it(`${isFolded ? 'folds' : 'shows'} what memory buys with ${memory}`, () => {
+      const answer = size(threeZones(planOf('data: 1 TB').replace('256 GiB', memory)));
+      assert.ok(answer.ok);
+      const block = memorySizesBlock(answer.result, { id: 'a', language: 'en' });
+      assert.equal(JSON.stringify(block).includes('<details'), isFolded);
+    });
 
   const grown = (workload: string) => {
     const answer = size([

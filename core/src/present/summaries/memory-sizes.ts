@@ -33,6 +33,7 @@ const messages = {
   ),
   measured: tr('The reads of the busiest store follow from the measured hit rate of {share}.'),
   fits: tr('The hot data is assumed to fit. `workload.hotData` gives its size.'),
+  onlyHot: tr('The cache needs to hold only the hot data, which is the part that is read often.'),
   blocks: tr('Hot data counts in whole blocks of 32 KiB, so scattered hot rows make all data hot.'),
 };
 
@@ -54,7 +55,11 @@ export function memorySizesSections(result: Sizes, language: Language): Section[
     return [sentences.map((one) => format(one)).join(punctuation(language).sentence)];
   };
   const table = () => sizesTable(result.memorySizes, basis, language);
-  const heading = { id: 'memory-sizes', title: format(messages.title), text: format(messages.blocks) };
+  const heading = {
+    id: 'memory-sizes',
+    title: format(messages.title),
+    text: format(basis.hasHotData ? messages.blocks : messages.onlyHot),
+  };
   return [withFields(heading, lazyFields({ table, items }))];
 }
 

@@ -6,23 +6,28 @@ import { hasEstimatedReads, hitRateKey, memorySizesSections } from '#core/presen
 import { actionButton, type View } from '../links';
 import { html, type Markup } from '../markup';
 import { withoutAdvice } from '../sentences';
-import { reasonBlocks } from '../summary';
+import { collapsedSection, reasonBlocks, tableBlock, valueMarkup } from '../summary';
 
 const enterHitRate = tr('Enter the hit rate from Grafana');
 
 /** Returns the block, or undefined if there are no sizes. It is about the files, so it is hidden while values are tried. */
 export function memorySizesBlock(size: SizeResult, view: View): Markup | undefined {
-  const sections = memorySizesSections(size, view.language);
-  if (sections.length === 0) return undefined;
+  const [section] = memorySizesSections(size, view.language);
+  if (section === undefined) return undefined;
   const button = hasEstimatedReads(size)
     ? actionButton({ kind: 'ask', keys: [hitRateKey] }, translate(enterHitRate, view.language), view)
     : undefined;
   // In an editor, buttons ask for the values, so the notes need not name their keys.
-  const shown = view.hrefOf
-    ? sections
-    : sections.map(({ items = [], ...section }) => ({
-        ...section,
-        items: items.map((item) => (typeof item === 'string' ? withoutAdvice(item) : item)),
-      }));
-  return html`<div class="memory-sizes">${reasonBlocks(shown, view)}${button && html`<p class="acts">${button}</p>`}</div>`;
+  const items = (section.items ?? []).map((item) =>
+    typeof item === 'string' && !view.hrefOf ? withoutAdvice(item) : item,
+  );
+  // If every size will do, the table has no news.
+  const isFolded =
+    !size.memoryBasis?.readsSetLimit && size.memorySizes.every(({ status }) => status === 'ok');
+  const acts = button && html`<p class="acts">${button}</p>`;
+  if (!isFolded)
+    return html`<div class="memory-sizes">${reasonBlocks([{ ...section, items }], view)}${acts}</div>`;
+  const { id, title, text, table } = section;
+  const body = html`<div class="reason"><p>${text}</p>${table && tableBlock(table, view)}${items.map((item) => html`<p>${valueMarkup(item, view)}</p>`)}</div>${acts}`;
+  return html`<div class="memory-sizes">${collapsedSection(`${view.id}-${id}`, title, undefined, body)}</div>`;
 }
