@@ -1,5 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { check } from '#core/check/check';
+import { survive } from '#core/index';
+import { zoned } from '../cluster-of';
 import { groups } from '../examples/groups';
 
 const findingsOf = (files: Readonly<Record<string, string>>) =>
@@ -40,6 +42,12 @@ describe('a value that is still to be filled in', () => {
       assert.equal(found.length, 1);
       assert.match(found[0]?.message ?? '', advice);
     });
+
+  it('takes the tick from a cluster whose TiKV cannot start', () => {
+    const text = zoned(3, 1).replace('  pd:', '  tikv:\n    raftstore.capacity: <see the formula>\n$&');
+    const answer = survive([{ path: 'topology.yaml', text }]);
+    assert.equal(answer.ok && answer.result.outcome.decidedBy, 'files');
+  });
 
   const inManifest = [
     ['storage: 1Ti', 'storage: 1Ti\n          storageClassName: <your class>'],

@@ -10,6 +10,7 @@ const failedValidation =
 export const breaksLater: ReadonlyMap<string, string> = new Map([
   ['config/unknown-key', 'TiKV and TiDB refuse the key when TiUP lets them check their files'],
   ['config/wrong-type', 'the server cannot decode its file and does not start'],
+  ['config/placeholder', 'TiKV does not start with a text in place of a size or a number'],
   ['config/bad-unit', 'the server cannot read the size or the duration and does not start'],
   ['config/not-in-enum', 'TiKV does not start with the value'],
   ['config/out-of-range', 'the server checks the bounds at its start and refuses to run'],

@@ -33,7 +33,7 @@ const formulas: Readonly<Record<string, Template>> = {
 
 export const placeholder: Rule = {
   code: 'config/placeholder',
-  severity: 'warning',
+  severity: 'error',
   onFragments: true,
   title: tr('A value that is still to be filled in'),
   check: function* (cluster, context) {
@@ -89,7 +89,8 @@ function violationOf(cluster: Cluster, context: RuleContext, at: ScalarNode): Vi
       fixes: least ? [deferredFix(messages.fix, edits(least))] : [],
     };
   }
-  return { at, template: messages.any };
+  // A server may take any other value as plain text, and start.
+  return { at, severity: 'warning', template: messages.any };
 }
 
 /** Returns a store's value of a setting. Returns undefined if its hardware is unknown, or also serves another role. */
