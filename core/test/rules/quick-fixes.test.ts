@@ -92,6 +92,14 @@ const rows: readonly [name: string, text: string, codes: readonly string[], fixe
     [],
   ],
   [
+    'other names for two levels',
+    seventh('10.1.3.3', 'zone: z3, host: h33')
+      .replace('[zone,', '[dc, zone,')
+      .replace(/zone: (z.)/g, 'az: $1, replication zone: $1'),
+    ['labels/unknown-key'],
+    ['dc: z3, zone: z3, host: h33'],
+  ],
+  [
     'a store without labels',
     seventh('10.1.3.3', ''),
     ['labels/missing-level'],

@@ -7,6 +7,7 @@ import { keyPlace, replaceWord } from '../../edits/label-edits';
 import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { related, relatedForFirstFew, safeFix } from '../messages';
 import type { Rule } from '../rule';
+import { renameToLevels } from './other-names';
 
 /** Returns true if a label key matches TiKV's pattern. PD uses the same pattern for location labels and store labels. */
 export function isLabelKey(key: string): boolean {
@@ -57,7 +58,10 @@ export const keyPattern: Rule = {
         template: meant === undefined ? messages.refused : messages.meant,
         args: { key, meant: meant ?? '' },
         related: relatedForFirstFew(others, (place) => related(place, tr('Here too.'))),
-        fixes: meant === undefined ? [] : safeFix(messages.replace, { key, meant }, edits),
+        fixes:
+          meant === undefined
+            ? renameToLevels(context.locations)
+            : safeFix(messages.replace, { key, meant }, edits),
       };
     }
   },

@@ -11,6 +11,7 @@ import { choiceFix, listed, related, relatedForFirstFew, safeFix } from '../mess
 import type { Rule, Violation } from '../rule';
 import { isLabelKey } from './key-pattern';
 import { keyInPlaceOfLevel, misspeltKey } from './misspelt';
+import { renameToLevels } from './other-names';
 
 export const unknownKey: Rule = {
   code: 'labels/unknown-key',
@@ -22,7 +23,7 @@ export const unknownKey: Rule = {
     if (locations.levels.length === 0) return;
     for (const labels of unknownByKey(tikv, locations)) {
       // A `tiup-meta` file is TiUP's record of a deployed cluster. An imported cluster, which is `shown`, runs too.
-      yield violation(labels, locations.levels, cluster.kind === 'tiup-meta' || cluster.shown !== undefined);
+      yield violation(labels, locations, cluster.kind === 'tiup-meta' || cluster.shown !== undefined);
     }
   },
 };
@@ -67,7 +68,8 @@ const messages = {
   rename: tr('Rename {key} to {meant}'),
 };
 
-function violation(storeLabels: Group<StoreLabel>, levels: readonly Level[], isDeployed: boolean): Violation {
+function violation(storeLabels: Group<StoreLabel>, locations: Locations, isDeployed: boolean): Violation {
+  const { levels } = locations;
   const [first, ...others] = storeLabels;
   const { key } = first.label;
   // Find the level that the user meant. The key must look like a misspelling of it on all of these stores.
@@ -91,7 +93,9 @@ function violation(storeLabels: Group<StoreLabel>, levels: readonly Level[], isD
       ),
     ],
     fixes:
-      meant === undefined ? synonymFixes(storeLabels, levels) : renameKeys(storeLabels, meant.name, safeFix),
+      meant === undefined
+        ? [...synonymFixes(storeLabels, levels), ...renameToLevels(locations)]
+        : renameKeys(storeLabels, meant.name, safeFix),
   };
 }
 

@@ -7,6 +7,7 @@ import type { Rule, Violation } from '../rule';
 import { isTiUP } from '../settings';
 import { isLabelKey } from './key-pattern';
 import { keyInPlaceOfLevel, unusedLevels } from './misspelt';
+import { renameToLevels } from './other-names';
 
 export const unusedLevel: Rule = {
   code: 'labels/unused-level',
@@ -21,10 +22,10 @@ export const unusedLevel: Rule = {
       if (!isLabelKey(level.name)) continue;
       const found = violation(level, locations, tikv);
       // PD merely skips an unused level, so lower the severity to a warning, except in two cases:
-      // - The stores use another key in its place, which TiUP refuses. Only then does the violation have a fix.
+      // - The stores use another key in its place, which TiUP refuses.
       // - It is the isolation level.
       const isOnlyIgnored =
-        found.fixes?.length === 0 && isolationLevel.toLowerCase() !== level.name.toLowerCase();
+        found.template === messages.unused && isolationLevel.toLowerCase() !== level.name.toLowerCase();
       yield isOnlyIgnored ? { ...found, severity: 'warning' } : found;
     }
   },
@@ -46,7 +47,12 @@ function violation(level: Level, locations: Locations, tikv: readonly Instance[]
   const owner = tikv.find((store) => store.labels.some((label) => label.key === replacementKey));
   const label = owner?.labels.find((candidate) => candidate.key === replacementKey);
   if (replacementKey === undefined || owner === undefined || label === undefined) {
-    return { at: level.at, template: messages.unused, args: { level: level.name }, fixes: [] };
+    return {
+      at: level.at,
+      template: messages.unused,
+      args: { level: level.name },
+      fixes: renameToLevels(locations),
+    };
   }
   return {
     at: level.at,
