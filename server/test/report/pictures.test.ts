@@ -53,7 +53,16 @@ describe('the drawing', () => {
       three.replace('10.0.1.1', 'p.example.com'),
       /z1.*z2.*z3.*Location unknown p\b(?!\.)/,
     ],
-    ['marks a guessed zone', three.replace('10.0.1.1', '10.0.1.9'), /leads \.1\.9\? .*guessed/],
+    [
+      'marks a guessed zone',
+      three.replace('10.0.1.1', '10.0.1.9'),
+      /leads 10\.0\.1\.9 .*zones of 1 PD are guessed/,
+    ],
+    [
+      'skips levels that no store has',
+      three.replace('[zone,', '[dc, zone,').replaceAll('zone: ', 'az: '),
+      /^(?!.*Location unknown).*z1.*z2.*z3.*PD ignores/,
+    ],
     [
       'gives the mean of uneven copies',
       withSetting(topologyText(3, 2), 'replication.max-replicas: 5'),

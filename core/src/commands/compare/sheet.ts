@@ -7,7 +7,7 @@ import { columnLevelOf, locationOf, machinesOf, nodesIn } from '../../generate/r
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { OptionSheet } from '../../model/results/proposal/option-sheet';
 import { fillsOf } from '../../present/picture/fills';
-import { type PictureOptions, pictureOf } from '../../present/picture/picture';
+import { pictureOf } from '../../present/picture/picture';
 import { topologyOf } from '../../present/picture/topology';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 
@@ -23,13 +23,12 @@ export function sheetOf(
   opened: OpenedCluster,
   today: OpenedCluster | undefined,
   language: Language,
-  options?: PictureOptions,
 ): OptionSheet {
   const described = describeCluster(opened.cluster, opened.plan);
   const before = today ? describeCluster(today.cluster, today.plan) : described;
   const oldIds = new Set(before.nodes.map(({ id }) => id));
   return {
-    picture: pictureOf(topologyOf(opened.cluster, new Map(), described), described, language, options),
+    picture: pictureOf(topologyOf(opened.cluster, new Map(), described), described, language),
     addedIds: new Set(described.nodes.flatMap(({ id }) => (oldIds.has(id) ? [] : id))),
     removed: removedParts(before, described, language),
     fills: fillsOf(described),

@@ -28,11 +28,10 @@ function addressesIn(node: TopologyNode): string[] {
   return [addressOf(node) ?? [], node.children.flatMap(addressesIn)].flat();
 }
 
-/** Returns a function that names a machine by its label, or else by the part of its address that tells it apart. */
+/** Returns a function that names a machine by its label, or else by its IP address or its short host name. */
 export function machineNamer(topology: TopologyNode, language: Language): (node: TopologyNode) => string {
   const isIpv4 = (text: string) => /^\d+(\.\d+){3}$/.test(text);
   const addresses = [...new Set(addressesIn(topology))];
-  const isOneNetwork = new Set(addresses.filter(isIpv4).map((one) => one.split('.', 2).join())).size === 1;
   const hostNames = addresses.filter((one) => !isIpv4(one)).map((one) => one.split('.', 1).join());
   const areHostNamesUnique = new Set(hostNames).size === hostNames.length;
   const shortName = (name: string, address: string | undefined) => {
@@ -40,8 +39,7 @@ export function machineNamer(topology: TopologyNode, language: Language): (node:
     if (address === undefined)
       return name.startsWith(`${topology.name}-`) ? name.slice(topology.name.length + 1) : name;
     if (isStandIn(address)) return translate(newName, language);
-    if (name !== address) return name;
-    if (isIpv4(name)) return isOneNetwork ? name.replace(/^\d+\.\d+/, '') : name;
+    if (name !== address || isIpv4(name)) return name;
     return areHostNamesUnique ? name.split('.', 1).join() : name;
   };
   return (node) => shortName(node.name, addressOf(node));

@@ -1,6 +1,9 @@
 /** Builds the architecture picture of a cluster, which every tab, the saved pages and the SVG draw. */
 
-import { type Language, tr, translate } from '../../base/messages/message';
+import { groupBy } from '../../base/collections/maps';
+import { roleName } from '../../base/facts/roles';
+import { type Language, message, render, tr, translate } from '../../base/messages/message';
+import { listOf } from '../../base/messages/punctuation';
 import { distanceLabelsOf } from '../../input/cluster/distance-labels';
 import { isMachineLevel, isZoneLevel, rankOf } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
@@ -16,33 +19,30 @@ const messages = {
   unplaced: tr('Location unknown'),
   unscheduled: tr('Pods'),
   cluster: tr('Machines'),
-  guessed: tr('A question mark means that the zone is guessed from the subnet.'),
-  someGuessed: tr('The zones of some machines are guessed from their subnets.'),
+  guessed: tr('The zones of {nodes} are guessed from their subnets.'),
+  nodes: tr('{count} {name}'),
   unnamed: tr('The three zones are assumed, because the manifest names none.'),
 };
 
 /** The most instances for which a picture names the machines. */
 const maxNamedInstances = 64;
 
-export interface PictureOptions {
-  /** False for a reader who cannot confirm a guessed zone. One note then stands for the question marks. */
-  readonly marksGuesses?: boolean;
-}
-
 /** Returns the picture. Without a description, as for a template, it has only the machines and their places. */
 export function pictureOf(
   topology: TopologyNode,
   described: Description | undefined,
   language: Language,
-  { marksGuesses = true }: PictureOptions = {},
 ): Picture {
   const instances = instancesIn(topology);
   const isDense = instances.length > maxNamedInstances;
   const guessedIds = new Set(described?.nodes.flatMap(({ id, likelyDomains }) => (likelyDomains ? id : [])));
-  const isGuessed = ({ id }: { readonly id: string }) => guessedIds.has(id);
-  const shortNameOf = isDense ? () => '' : machineNamer(topology, language);
-  const nameOf = (node: TopologyNode) =>
-    shortNameOf(node) + (marksGuesses && node.instances.some(isGuessed) ? '?' : '');
+  const guessed = [
+    ...groupBy(
+      instances.filter(({ id }) => guessedIds.has(id)),
+      ({ role }) => role,
+    ),
+  ].map(([role, { length }]) => message(messages.nodes, { count: length, name: roleName(role) }));
+  const nameOf = isDense ? () => '' : machineNamer(topology, language);
   const frames = framesOf(topology, described && distanceLabelsOf(described.source.cluster).region).map(
     ({ node, columns }) => ({
       node,
@@ -88,8 +88,8 @@ export function pictureOf(
     };
   });
   const notes = [
-    ...(instances.some(isGuessed) ? [marksGuesses ? messages.guessed : messages.someGuessed] : []),
-    ...(described?.hasUnnamedZones ? [messages.unnamed] : []),
+    ...(guessed.length > 0 ? [message(messages.guessed, { nodes: listOf(guessed) })] : []),
+    ...(described?.hasUnnamedZones ? [message(messages.unnamed)] : []),
   ];
   const hasTidb = instances.some(({ role }) => role === 'tidb');
   return {
@@ -100,7 +100,7 @@ export function pictureOf(
     application: described && hasTidb ? applicationText(described, language) : undefined,
     bucket: hasBucket(instances) ? bucketRemark(described, language) : undefined,
     warnings: [...ignored.values()],
-    notes: notes.map((note) => translate(note, language)),
+    notes: notes.map((note) => render(note, language)),
   };
 }
 

@@ -95,16 +95,20 @@ export function topologyOf(
  */
 function keysWithUnlistedSites(cluster: Cluster, { levels, nodes }: Description): string[][] | undefined {
   const locations = instanceLocations(cluster);
-  const dividesStores = (level: string) => {
-    const values = new Set(
+  const valuesOn = (level: string) =>
+    new Set(
       cluster.instances
         .filter(isTiKV)
         .map((store) => statedValue(store, locations.get(store), level)?.toLowerCase()),
     );
+  // PD skips a level that no store has.
+  const isUsed = (level: string) => [...valuesOn(level)].some((value) => value !== undefined);
+  const dividesStores = (level: string) => {
+    const values = valuesOn(level);
     return values.size > 1 && !values.has(undefined);
   };
-  const drawn = levelKeys(levels, nodesByRole(nodes)).filter(
-    (keys) => levels.includes(keys.at(-1) ?? '') || dividesStores(keys.at(-1) ?? ''),
+  const drawn = levelKeys(levels, nodesByRole(nodes)).filter((keys) =>
+    (levels.includes(keys.at(-1) ?? '') ? isUsed : dividesStores)(keys.at(-1) ?? ''),
   );
   const names = drawn.map((keys) => keys.at(-1) ?? '');
   const sites = names.slice(0, rankOf(names[0] ?? '') === 0 ? 2 : 1);

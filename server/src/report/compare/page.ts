@@ -85,7 +85,7 @@ export function comparePage(comparison: Comparison, options: ComparePageOptions)
     const brief = briefOf(comparison, index, options);
     if (!one.opened.ok || brief === undefined) return [];
     const base = 'proposal' in one && one.proposal.ok && today.ok ? today.result : undefined;
-    const sheet = sheetOf(one.opened.result, base, language, { marksGuesses: false });
+    const sheet = sheetOf(one.opened.result, base, language);
     return {
       title: titles[index] ?? '',
       currency: result.options[index]?.currency ?? '',
