@@ -14,7 +14,7 @@ export class LensCommands implements Disposable {
    */
   bindArguments(lens: CodeLens): CodeLens {
     if (!lens.command?.arguments?.length) return lens;
-    const { command, title, arguments: args } = lens.command;
+    const { command, arguments: args, ...shown } = lens.command;
     const key = JSON.stringify([command, args]);
     const id = this.registered.get(key)?.id ?? `_regionwise.lens.${this.registered.size}`;
     if (!this.registered.has(key)) {
@@ -23,7 +23,7 @@ export class LensCommands implements Disposable {
       );
       this.registered.set(key, { id, handle });
     }
-    lens.command = { title, command: id };
+    lens.command = { ...shown, command: id };
     return lens;
   }
 

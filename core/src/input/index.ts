@@ -23,7 +23,7 @@ export {
 } from './formats/plan/key-help';
 export { planKeyAt } from './formats/plan/key-paths';
 export { builtInCatalogues, environments } from './formats/plan/keys/catalogue';
-export { dataKindNames, dataMeasures, sizeKinds } from './formats/plan/other-sizes';
+export { dataKindNames, dataMeasures, sizeKeys, sizeKinds } from './formats/plan/other-sizes';
 export type { Plan } from './formats/plan/plan';
 export { currencyOf, type JudgedObjective, judgedObjectives } from './formats/plan/plan';
 export { scenarioTopologyCodes } from './formats/scenario/codes';

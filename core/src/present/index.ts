@@ -71,5 +71,6 @@ export {
   type SummaryFigure,
   type Table,
   toValue,
+  type Value,
 } from './summary';
 export { inlineMarkdown, reasonMarkdown, summaryMarkdown, tableMarkdown } from './summary-markdown';

@@ -72,8 +72,9 @@ function joinParagraphs(texts: readonly string[]): string {
 }
 
 function cellMarkdown(cell: Cell, language: Language): string {
-  const { text, note } = toValue(cell);
-  return inlineMarkdown(note === undefined ? text : text + punctuation(language).remark(note));
+  const { text, note, isStrong } = toValue(cell);
+  const markdown = inlineMarkdown(note === undefined ? text : text + punctuation(language).remark(note));
+  return isStrong ? `**${markdown}**` : markdown;
 }
 
 /** Renders a table. `gap` is added before each separator between cells. */

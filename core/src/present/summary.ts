@@ -48,6 +48,10 @@ export interface Value {
   readonly note?: string | undefined;
   /** A share from 0 to 1, which the report draws as a bar beside the text. */
   readonly bar?: number;
+  /** True for the cells of the row that counts. They are printed in bold. */
+  readonly isStrong?: boolean;
+  /** True for a note that the first screen shows in full. Such notes come first. */
+  readonly isEssential?: boolean;
   /** True if the text only qualifies the answer. The report may fold such a text away. */
   readonly isCaveat?: boolean;
   /** The file and the line, starting at 0, that the report links the text to. */

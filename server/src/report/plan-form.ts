@@ -2,6 +2,7 @@
 
 import { formatIn, type Language, tr } from '#core/base';
 import type { AnswerField } from '#core/generate';
+import { sizeKeys } from '#core/input';
 import { type OutcomeStatus, statusMarks } from '#core/model';
 import { controlStyle, fieldControl, fieldId, fieldNotes } from './form';
 import { html, type Markup, prose } from './markup';
@@ -113,7 +114,9 @@ export function planFormPage({ title, fields, highlightedKeys, verdict, language
  * and the memory of a machine, as in `16c 64G`, and its id is the key of the memory.
  */
 function fieldFor(key: string, fields: readonly AnswerField[]): AnswerField | undefined {
-  const fieldKey = key.replace(/^(hardware\.\w+)\.cpu$/, '$1.memory');
+  const fieldKey = sizeKeys.includes(key)
+    ? 'workload.data'
+    : key.replace(/^(hardware\.\w+)\.cpu$/, '$1.memory');
   return (
     fields.find(({ id }) => id === fieldKey) ??
     fields.find(({ id }) => id.startsWith(`${fieldKey}.`) || fieldKey.startsWith(`${id}.`))

@@ -96,7 +96,7 @@ export function tableBlock({ columns, rows }: Table, view: View, kind?: 'answer'
 
 /** Returns a text in the colour of its status, with its note and the link to its line. */
 export function valueMarkup(item: ListItem, view: View): Markup {
-  const { text, status, note, source, bar } = toValue(item);
+  const { text, status, note, source, bar, isStrong } = toValue(item);
   const label = source && formatIn(view.language)(messages.line, { line: source.line + 1 });
   const link = source && placeLink(source.path, { line: source.line, character: 0 }, view, label);
   const main = status === undefined ? prose(text) : html`<span class="value ${status}">${prose(text)}</span>`;
@@ -104,7 +104,7 @@ export function valueMarkup(item: ListItem, view: View): Markup {
     bar === undefined
       ? undefined
       : html`<svg class="share-bar" aria-hidden="true"><rect width="${Math.round(bar * 100)}%" height="100%"></rect></svg>`;
-  return html`${main}${drawnBar}${note && html` <small>${prose(note)}</small>`}${link && html` ${link}`}`;
+  return html`${isStrong ? html`<b>${main}</b>` : main}${drawnBar}${note && html` <small>${prose(note)}</small>`}${link && html` ${link}`}`;
 }
 
 /**

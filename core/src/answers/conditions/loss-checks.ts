@@ -11,6 +11,7 @@ import { factSources } from '../../model/description/facts';
 import type { Cause } from '../../model/results/breach-result';
 import { stopsService } from '../../model/results/service';
 import { type Assumption, type Check, trouble } from '../../model/results/verdict';
+import { overflowedZoneOf } from '../judge/overflowed-zone';
 import {
   loadAssumption,
   locationAssumption,
@@ -110,6 +111,9 @@ export function lossChecks(cluster: Description, losses: readonly WordedLoss[]):
       ...labelAssumptions,
     ];
     const [worst] = conditionBreaches;
+    // A repair that has already left its zone is more urgent than one that may lack room.
+    const overflowed = what === 'repair' && worst?.breach.cause !== 'repair-off' && overflowedZoneOf(cluster);
+    if (overflowed) return { what, rests, trouble: trouble('warning', overflowed.headline) };
     if (worst === undefined) return { what, rests };
     const { breach, loss, weight } = worst;
     // If the data does not fit even without a loss, the headline says that instead of blaming the loss.

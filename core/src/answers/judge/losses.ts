@@ -5,6 +5,7 @@
 
 import { groupBy } from '../../base/collections/maps';
 import { remembered, rememberedPair } from '../../base/collections/remembered';
+import type { Message } from '../../base/messages/message';
 import { toEnd } from '../../base/steps';
 import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
 import type { Description } from '../../model/description/describe';
@@ -16,6 +17,7 @@ import {
 } from '../../model/description/failures/levels';
 import { nodesByRole } from '../../model/description/failures/nodes-by-role';
 import type { Node } from '../../model/description/nodes';
+import type { Outlook } from '../../model/sizing/work';
 import type { AfterLoss } from '../conditions/breaches';
 import { afterLoss, type Models, mayLoseQuorum, repairAfter } from './after-loss';
 import { levelsFrom } from './asked-levels';
@@ -24,6 +26,8 @@ import { sharesStores } from './copies/rule-parts';
 import { failureKeyOf, hasFailureKeys } from './damage';
 import { survivalClasses } from './data-classes';
 import { type SurvivalModel, type SurvivalModels, survivalModels } from './model';
+import { overflowedZoneOf } from './overflowed-zone';
+import { repairPriceOf } from './repair-price';
 
 /** A set of equivalent single failures, and the state that each of them leaves. */
 export interface Loss {
@@ -234,6 +238,29 @@ export function* findingWantedExamples(cluster: Description): Generator<void, Fa
   for (const { domains } of wanted.levels)
     for (const [example] of yield* groupingDomains(wanted.models, domains)) examples.push(example);
   return examples;
+}
+
+/** Returns the price of a repair across zones that has happened, or that one of the `wantedLosses` needs, the smallest first. */
+export function wantedRepairPrice(cluster: Description, outlook?: Outlook): Message | undefined {
+  const [model] = (!cluster.data.isAssumed && modelsToJudge(cluster, 'sample')) || [];
+  if (model === undefined) return undefined;
+  const losses = toEnd(findingWantedExamples(cluster))
+    .filter(({ stores }) => stores.length > 0)
+    .sort((a, b) => a.stores.length - b.stores.length)
+    .map((domain) => [domain]);
+  return overflowedZoneOf(cluster)?.advice ?? repairPriceOf(model, losses, outlook);
+}
+
+/** Works like `wantedRepairPrice` for the loss of these domains together. */
+export function namedRepairPrice(
+  cluster: Description,
+  domains: readonly FailedDomain[],
+): Message | undefined {
+  const [model] = modelsToJudge(cluster, 'sample') ?? [];
+  return (
+    overflowedZoneOf(cluster)?.advice ??
+    (model && repairPriceOf(model, [domains.map((domain) => toFailureDomain(model.byRole, domain))]))
+  );
 }
 
 function wantedLevels(cluster: Description, depth: Depth) {

@@ -6,6 +6,7 @@
 import { withFields } from '../../base/collections/lazy-fields';
 import { groupBy } from '../../base/collections/maps';
 import type { Role } from '../../base/facts/roles';
+import type { Message } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { keepsRepairRoom } from '../../input/formats/plan/plan';
 import { loadAfter } from '../../model/capacity/serving-load';
@@ -23,7 +24,12 @@ import type { Period, Progress } from '../../simulator/simulation/stage';
 import type { AfterLoss, Quorums } from '../conditions/breaches';
 import { tiflashAfter } from '../conditions/tiflash';
 import { allServed } from '../judge/after-loss';
-import { afterNamedLoss, hasLearnersAmongVoters, repairAfterNamedLoss } from '../judge/losses';
+import {
+  afterNamedLoss,
+  hasLearnersAmongVoters,
+  namedRepairPrice,
+  repairAfterNamedLoss,
+} from '../judge/losses';
 import { perhapsFailed } from '../survive/unknown-location';
 import type { Ending } from './ending';
 import { workLoadOf } from './load';
@@ -67,6 +73,14 @@ export function statesOf(ending: Ending, figures: SimulatedFigures): AfterLoss[]
     },
     repair: after.repair?.cause === 'repair-off' ? after.repair : (measured.repair ?? after.repair),
   }));
+}
+
+/** Returns the price of the repair of the loss that lasts, if that repair needs other zones. */
+export function lastingRepairPrice(ending: Ending): Message | undefined {
+  const { script, lastPeriod, stage } = ending;
+  const loss = lossesOf(ending).find(({ lasts }) => lasts);
+  if (loss === undefined || lastPeriod.noQuorum > 0 || lastPeriod.service.pd === 'lost') return undefined;
+  return namedRepairPrice(clusterOf(script, { ...lastPeriod, settings: stage.pd.cluster }), loss.domains);
 }
 
 /** Returns true if a script begins with a permanent loss of nodes, and after that changes nothing but PD's settings. */

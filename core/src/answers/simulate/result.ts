@@ -24,7 +24,7 @@ import { assumedData } from '../conditions/assumed-data';
 import { withoutRepeatedSetup } from '../diagnosis/advice/next-steps';
 import { companionLosses } from '../judge/companions';
 import { withOutageFirst } from '../judge/outage-first';
-import { undecidedRoles } from './after-simulation';
+import { lastingRepairPrice, undecidedRoles } from './after-simulation';
 import { simulationAssumptionsOf } from './assumptions';
 import { type Ending, selectorNames } from './ending';
 import { timeline } from './events';
@@ -108,6 +108,7 @@ export function simulationResultOf(
   const failure = [...new Set(failures.map(({ subject }) => subject))].join(',');
   const remarks = failureRemarks(ending, stores);
   const repair = repairOf(ending, maxSafeFill);
+  const repairPrice = lastingRepairPrice(ending);
   const timeAssumes = [repair, ...operations].some((one) => one?.bytes) && assumedData(ending.cluster);
   const result: SimulationFigures = {
     schema: 'regionwise/simulate/1',
@@ -133,6 +134,7 @@ export function simulationResultOf(
     client,
     load,
     repair,
+    ...(repairPrice && { repairPrice }),
     ...(timeAssumes && { timeAssumes }),
     stores,
     absences: absencesOf(ending),

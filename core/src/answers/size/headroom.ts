@@ -11,6 +11,7 @@ import type { Headroom } from '../../model/results/size-result';
 import { type Demand, demandOf } from '../../model/sizing/demand';
 import { wasNearlyIdle } from '../../model/sizing/measured/nearly-idle';
 import { withData, withQps } from '../../model/sizing/scaled';
+import type { Subject } from '../../model/sizing/subject';
 import { unreadForCounts } from '../conditions/unread';
 import { type FoundLimit, searchLimit } from './holds/limit-search';
 
@@ -39,14 +40,38 @@ const dataSearchOf = remembered((cluster: Description) => {
     unreadForCounts(plan) === undefined && knowsDisks && (plan !== undefined || workload.knowsData);
   const today = sheet.value('data')?.mid;
   // All searches begin with the same values.
-  const demands = new Map<number | undefined, Demand>([[today, cluster.demand]]);
-  const demandAt = (bytes: number) => cached(demands, bytes, () => demandOf(withData(cluster.demand, bytes)));
+  const isExact = hasOnlyGuessedFactors(subject);
+  const demands = new Map<number | undefined, Demand>(isExact ? [] : [[today, cluster.demand]]);
+  const demandAt = (bytes: number) =>
+    cached(demands, bytes, () => demandOf(withData(cluster.demand, bytes, isExact)));
   const limits = new Map<RepairWay, FoundLimit | null>();
   return (way: RepairWay) =>
     cached(limits, way, () =>
-      canScale ? searchLimit(cluster, { today, start: 1e12, demandAt, way, counts: () => true }) : null,
+      canScale
+        ? searchLimit(cluster, {
+            today,
+            start: Math.min(1e12, shapes.tikv.diskBytes || 1e12),
+            least: 1e6,
+            demandAt,
+            way,
+            counts: () => true,
+          })
+        : null,
     );
 });
+
+/**
+ * Returns true if the data is converted from MySQL or an export, and nothing is measured. The limit then has the range of
+ * the compression alone, as it has without a workload. Entering an amount must not make the same disks more uncertain.
+ */
+function hasOnlyGuessedFactors({ plan, measured }: Subject): boolean {
+  const kind = plan?.workload.dataFrom;
+  return (
+    (kind === 'innodbSize' || kind === 'exportSize') &&
+    measured.usedBytes === undefined &&
+    !plan?.formulas.some(({ name }) => name === 'compression_ratio')
+  );
+}
 
 function qpsLimitOf(cluster: Description): FoundLimit | null {
   const { subject, sheet } = cluster.demand;
@@ -62,6 +87,7 @@ function qpsLimitOf(cluster: Description): FoundLimit | null {
   return searchLimit(cluster, {
     today,
     start: 10_000,
+    least: 0.01,
     way: repairWayOf(subject),
     demandAt: (qps) => (qps === today ? cluster.demand : demandOf(withQps(subject, plan, qps))),
     // Writes leave old versions on the disks, but a disk that is past its headroom still serves queries.

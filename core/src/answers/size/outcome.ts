@@ -48,6 +48,7 @@ import { orderHeadlines, type Step, wholeSteps } from './verdict/order-headline'
 import { stateChecks } from './verdict/out-of-service';
 import { ownDisksQuestion } from './verdict/own-disks';
 import { holdsHeadlines, needsHeadlines } from './verdict/partial-headlines';
+import { reserveShortageOf } from './verdict/reserve-shortage';
 
 const messages = {
   guessed: { ...tr('{headline} (assumed)'), short: tr('{headline} (assumed)') },
@@ -269,7 +270,12 @@ export function noCountTrouble(cluster: Description, month: number): Trouble | u
   const counter = countersOf(cluster, cluster.demand).find(
     ({ smallest }) => !smallest({ month, end: 'mid' }).isAccepted,
   );
-  return counter && trouble('failed', message(messages.noCount, { name: componentNames[counter.component] }));
+  if (counter === undefined) return undefined;
+  const reserve = counter.component === 'tikv' ? reserveShortageOf(cluster) : undefined;
+  return trouble(
+    'failed',
+    reserve?.headline ?? message(messages.noCount, { name: componentNames[counter.component] }),
+  );
 }
 
 function largerPdTrouble(needs: readonly Order[]): Trouble | undefined {

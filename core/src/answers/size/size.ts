@@ -65,12 +65,13 @@ import { diskSpeedMonths, monthsAhead, sizeChecks, sizeOutcome, withUnlikelyEsti
 import { billOf, priceFacts, totalOf } from './prices/bill';
 import { costOf, machineInputs, machineTypeOf } from './prices/machines';
 import { isNewCluster } from './prices/purchases';
-import { lostQuorumOf, ordersOf } from './verdict/accepted-orders';
+import { lostQuorumOf, ordersOf, sizedRepairPrice } from './verdict/accepted-orders';
 import { basisOf } from './verdict/basis';
 import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verdict/disks';
 import { sizeLossChecks } from './verdict/losses';
 import type { Step } from './verdict/order-headline';
 import { ownDisksQuestion } from './verdict/own-disks';
+import { reserveShortageOf } from './verdict/reserve-shortage';
 import { throttleNotes } from './verdict/throttle-notes';
 import { fasterGrowthText, workloadText } from './workload-text';
 
@@ -89,7 +90,8 @@ function computeFigures(described: Description, options: SizeOptions) {
   const { demand } = described;
   // Each of the `counters` searches for the number of nodes that one component needs.
   const { counters, orders, sheet } = countedSheet(described, demand, horizon);
-  const problem = outOfReach(counters, demand, { month: horizon, end: 'mid' });
+  const unreachable = outOfReach(counters, demand, { month: horizon, end: 'mid' });
+  const problem = unreachable && (reserveShortageOf(described)?.cure ?? unreachable);
   // If only the high estimates are too much for any number of nodes, that is no error. It is noted among the
   // assumptions.
   const highEndProblem = problem ? undefined : outOfReach(counters, demand, { month: horizon, end: 'high' });
@@ -167,7 +169,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   ];
   const memoryBasis = memoryBasisOf(described, orders);
   const measuredNotes = [
-    ...throttleNotes(described),
+    ...throttleNotes(described).filter((note) => note !== problem),
     ...placeholderNotes(described),
     ...compressionNotes(described),
     ...measuredNodesNotes(described, needs),
@@ -176,6 +178,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   const lostQuorum = lostQuorumOf(described, horizon);
   const bill = billOf(described, horizon);
   const unread = unreadForCounts(subject.plan);
+  const repairPrice = unread ? undefined : sizedRepairPrice(described, horizon);
   const ifFaster = unread ? undefined : fasterGrowthText(described, additions[0]?.month ?? 0, today);
   const result: Unrendered<EagerFields> = {
     schema: 'regionwise/size/1',
@@ -213,6 +216,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
     ...(memoryBasis && { memoryBasis }),
     dataUnit: dataUnitOf(described.demand),
     workload: workloadText(described.demand),
+    ...(repairPrice && { repairPrice }),
     ...(ifFaster && { ifFaster }),
     // Remedies and the saving are tried on the files, so the command adds them.
     saving: null,

@@ -21,7 +21,7 @@ import { afterLoss, type Models } from '../judge/after-loss';
 import { refusedRulePart, whyNotComputable } from '../judge/computable';
 import { failureFigures, failureKeyOf } from '../judge/damage';
 import { survivalClasses } from '../judge/data-classes';
-import { acceptedModels, type Depth, modelsToJudge } from '../judge/losses';
+import { acceptedModels, type Depth, modelsToJudge, wantedRepairPrice } from '../judge/losses';
 import { type SurvivalModel, type SurvivalModels, survivalModels } from '../judge/model';
 import { withOutageFirst } from '../judge/outage-first';
 import { ruleWords } from '../judge/rule-text';
@@ -129,6 +129,7 @@ function* judgingFailures(
   for (const model of models.others) otherAnswers.push(yield* classResult(model, options));
   const safety = question && safetyOf(yield* judgingModels(models, question, 'sample'), question);
   const outcome = yield* surviveOutcome(accepted, safety);
+  const repairPrice = question?.down.length ? undefined : wantedRepairPrice(cluster);
   const yearly = yield* judgingYear(accepted);
   return {
     schema,
@@ -141,6 +142,7 @@ function* judgingFailures(
     ...(otherAnswers.length === 0
       ? {}
       : { classes: otherAnswers.map((answer) => withTopFailures(answer, options)) }),
+    ...(repairPrice && { repairPrice }),
     ...(yearly && { yearly }),
     next: locationSteps(models.main),
     assumptions: assumptionsOf(models),

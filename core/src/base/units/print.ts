@@ -152,6 +152,11 @@ export function printShare(share: number, precision: Precision = 'usual'): Print
   return printed(percent, value === 100 && share > 1 + 1e-9 ? '>100' : printNumber(value));
 }
 
+/** Prints a limit in whole per cent. It is rounded down, so that the printed share is within the limit. */
+export function printMostShare(share: number): Printed {
+  return printShare(share < 0.01 ? share : Math.floor(100 * share + 0.05) / 100);
+}
+
 /** Rounds to one decimal, or to a whole number if the value is at least `wholeFrom`. */
 function rounded(value: number, wholeFrom: number): number {
   return Math.abs(value) < wholeFrom ? Math.round(10 * value) / 10 : Math.round(value);

@@ -110,7 +110,10 @@ export function capacityOf(
       const holds = holdsOf(described);
       return withFields(
         holds,
-        lazyFields({ limit: () => rendered<Holds['limit']>(holds.limit, options.language) }),
+        lazyFields({
+          limit: () => rendered<Holds['limit']>(holds.limit, options.language),
+          fills: () => rendered<Holds['fills']>(holds.fills, options.language),
+        }),
       );
     },
     byteFamily: () => dataUnitOf(described.demand).family,

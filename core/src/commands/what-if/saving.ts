@@ -4,7 +4,14 @@ import { defaultHorizon } from '../../answers/size/count-nodes';
 import { isMeasured } from '../../answers/size/needs';
 import { trialSize } from '../../answers/size/quick-size';
 import { isAsSafe } from '../../answers/size/saving/as-safe';
-import { type Cut, freedNodes, freesEnough, largestCuts, machineCount } from '../../answers/size/saving/room';
+import {
+  type Cut,
+  evenCutsOf,
+  freedNodes,
+  freesEnough,
+  largestCuts,
+  machineCount,
+} from '../../answers/size/saving/room';
 import { fewest, fewestInSteps } from '../../base/collections/fewest';
 import { message, tr } from '../../base/messages/message';
 import { listOf } from '../../base/messages/punctuation';
@@ -62,9 +69,10 @@ export function* savingOf(files: Proposal, options: RemedyOptions): Steps<Saving
       freesEnough(before, cutsWith(machines)) &&
       freedNodes(before, cutsWith(machines)).some(({ role }) => role === component);
     const least = fewest(isUseful, 1, most) ?? most + 1;
+    const sizes = evenCutsOf(before, { component, machines: most }).filter((machines) => machines >= least);
     // The search ends on the last count that it has accepted.
-    function* accepts(keptMachines: number): Steps<boolean> {
-      const after = withEdit(from, { kind: 'remove-count', component, count: most - keptMachines }, language);
+    function* accepts(index: number): Steps<boolean> {
+      const after = withEdit(from, { kind: 'remove-count', component, count: sizes[index] ?? 0 }, language);
       yield;
       if (!after.ok || isolationOf(after.result) !== isolationOf(from)) return false;
       if (!(yield* isAsSafe(before, described(after.result), horizon)) || !hasSoundFiles(after.result))
@@ -72,8 +80,8 @@ export function* savingOf(files: Proposal, options: RemedyOptions): Steps<Saving
       smallest = after.result;
       return true;
     }
-    const kept = least > most ? undefined : yield* fewestInSteps(accepts, 0, most - least);
-    cuts = cutsWith(most - (kept ?? most)).filter(({ machines }) => machines > 0);
+    const chosen = sizes.length === 0 ? undefined : yield* fewestInSteps(accepts, 0, sizes.length - 1);
+    cuts = cutsWith(sizes[chosen ?? -1] ?? 0).filter(({ machines }) => machines > 0);
   }
   return freesEnough(before, cuts)
     ? rendered<Saving>(savingBetween(before, described(smallest), cuts, options), language)

@@ -24,7 +24,7 @@ export function answerEffect(today: Proposal, change: FileChange, key: string, l
             ({ role, about }) =>
               role === section.role &&
               (about === figure.about ||
-                (about === 'data' && figure.about === 'estimate') ||
+                (about === 'data' && figure.about === 'fill') ||
                 isFailedOrWarning(figure)),
           ),
         )

@@ -108,8 +108,9 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
     unitFamily,
   );
   const status = statusOf(today, atHorizon);
+  const tooltip = format(sentences.parts, { scope, parts: partsText(context, today, unitFamily) });
   const explain = () => [
-    format(sentences.parts, { scope, parts: partsText(context, today, unitFamily) }),
+    tooltip,
     ...(totalBytes === null ? [format(sentences.diskNeeded, { months: defaultHorizon, bytes })] : []),
     ...(nodes[0]?.role === 'tikv'
       ? storageComparison(
@@ -122,10 +123,11 @@ export function diskFigures(context: LensContext, nodes: readonly Instance[]): L
         )
       : []),
   ];
-  if (totalBytes === null) return [{ status, titles: [format(titles.diskNeeded, { bytes })], explain }];
+  if (totalBytes === null)
+    return [{ status, titles: [format(titles.diskNeeded, { bytes })], tooltip, explain }];
   const lensTitles = shareTitles(context, titles.disk, usedBytesOf(today), totalBytes);
   const reasons = () => (nodes[0]?.role === 'tikv' ? roomSections(context) : []);
-  return [{ status, titles: lensTitles, note: format(notes.disk, { bytes }), explain, reasons }];
+  return [{ status, titles: lensTitles, note: format(notes.disk, { bytes }), tooltip, explain, reasons }];
 }
 
 /**

@@ -32,11 +32,13 @@ export interface LensFigure {
   /** Alternative titles, from the longest to the shortest. */
   readonly titles: readonly string[];
   /** What a figure shows, if it needs no workload. */
-  readonly about?: Holding['of'] | 'estimate' | 'memory';
+  readonly about?: Holding['of'] | 'fill' | 'memory';
   /** The id of the question for the value that the figure assumes or lacks. A click on the lens asks it. */
   readonly asks?: string | undefined;
   /** A short reason for the status `warning` or `failed`, shown after the section's key. */
   readonly note?: string | undefined;
+  /** The plain text that an editor shows while the pointer is on the lens. */
+  readonly tooltip?: string | undefined;
   /** Returns the sentences for the hover. They are computed on demand because they can be slow. */
   readonly explain?: () => string[];
   /** Returns the arithmetic of a count, or another table, for the hover. */

@@ -17,8 +17,9 @@ import type { Section } from '../../present/summary';
 import type { LensContext, LensFigure } from './figure';
 
 const inAll = tr('All {count}: {figure}');
+const enterMysql = tr('Enter the size in MySQL');
 const enterUsed = tr('Enter the used space');
-const measureRows = tr('Measure the size in MySQL from a sample of rows');
+const measureRows = tr('Measure a sample of rows');
 
 /** The most nodes whose holdings are computed between two keystrokes. */
 const maxQuickNodes = 200;
@@ -49,21 +50,27 @@ export function holdingFigures(
   const count = instancesOf(described.source.cluster, component).length;
   return holdings
     .filter((holding) => holding.component === component)
-    .flatMap(({ of, titles, estimate, unknown, arithmetic }): LensFigure[] => {
+    .flatMap(({ of, titles, advice, tooltip, unknown, arithmetic }): LensFigure[] => {
       const figure = {
         about: of,
         titles: nodesInSection < count ? titles.map((figure) => format(inAll, { count, figure })) : titles,
         asks: unknown && hardwareKeyOf(described.source.cluster, unknown.node, unknown.resource),
+        tooltip,
         explain: () => [...arithmetic],
       };
-      if (estimate === undefined) return [figure];
+      if (advice === undefined) return [figure];
       return [
         {
           ...figure,
+          asks: figure.asks ?? 'workload.innodbSize',
           reasons: () => roomSections(context),
-          measures: [{ key: 'workload.data', title: format(enterUsed) }, { title: format(measureRows) }],
+          measures: [
+            { key: 'workload.innodbSize', title: format(enterMysql) },
+            { key: 'workload.data', title: format(enterUsed) },
+            { title: format(measureRows) },
+          ],
         },
-        { about: 'estimate', titles: [estimate], asks: 'workload.data' },
+        { about: 'fill', titles: [advice], tooltip, asks: 'workload.data' },
       ];
     });
 }

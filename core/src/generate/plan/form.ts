@@ -6,6 +6,7 @@
 import { type Language, message, tr } from '../../base/messages/message';
 import type { Cluster } from '../../input/cluster/cluster';
 import { clusterId } from '../../input/cluster/cluster-id';
+import type { SizeKind } from '../../input/formats/plan/other-sizes';
 import type { InputFile } from '../../workspace/files';
 import { filesToReopen } from '../../workspace/proposal/proposal';
 import { openWorkspace, type Workspace } from '../../workspace/workspace';
@@ -23,6 +24,8 @@ export interface FormOptions {
   readonly plan: InputFile;
   /** The fields that the user has changed, by their ids. */
   readonly answers: Answers;
+  /** The measure of data to start with, if the plan states no amount. */
+  readonly dataKind?: SizeKind | undefined;
   readonly language: Language;
 }
 
@@ -34,7 +37,7 @@ export interface FormOptions {
 export function answerForm(
   cluster: Cluster,
   workspace: Workspace,
-  { plan, answers, language }: FormOptions,
+  { plan, answers: typed, dataKind, language }: FormOptions,
 ): { readonly fields: readonly AnswerField[]; readonly text: string } {
   const otherFiles = filesToReopen(cluster, workspace).filter(({ path }) => path !== plan.path);
   let { text } = plan;
@@ -43,6 +46,9 @@ export function answerForm(
     const reopened = clusters.find((candidate) => clusterId(candidate) === clusterId(cluster)) ?? cluster;
     return { cluster: reopened, plan: plans.get(reopened) };
   };
+  const beforeAnswers = readWithCurrentText();
+  const answers: Answers =
+    dataKind && beforeAnswers.plan?.workload.data === undefined ? { dataKind, ...typed } : typed;
   // Writes a field's answer into the plan's `text`, and returns the field to display.
   const applyAnswer = (field: FieldDefinition): AnswerField => {
     const answered = {
@@ -63,7 +69,6 @@ export function answerForm(
     return toField(answered, isSetByOtherKey ? message(setByOtherKey) : undefined, language);
   };
   // Each group of fields depends on the answers to the earlier groups.
-  const beforeAnswers = readWithCurrentText();
   const main = mainFields(beforeAnswers, answers).map(applyAnswer);
   const afterMainAnswers = text === plan.text ? beforeAnswers : readWithCurrentText();
   const more = [...tiflashFields(afterMainAnswers, answers), ...rareFields(afterMainAnswers, answers)].map(

@@ -4,6 +4,7 @@
  */
 
 import type { Order } from '../../answers/size/order';
+import { newLocationsText } from '../../answers/size/order';
 import { groupBy } from '../../base/collections/maps';
 import type { SizedRole } from '../../base/facts/hardware';
 import { roleName } from '../../base/facts/roles';
@@ -59,6 +60,7 @@ const titles = {
 
 const drawbacks = {
   stores: tr('PD has to move about {share} of the data to the new stores.'),
+  storesAt: tr('Add {places}. PD has to move about {share} of the data to them.'),
   disk: tr('Today’s disks grow in place. A fuller store takes longer to repair.'),
   restart: tr('Each {name} is resized in place, and has to be restarted.'),
   isolation: tr('A lost {level} is not rebuilt, so the data lacks a replica until it is back.'),
@@ -74,11 +76,16 @@ export function orderStep(proposal: Proposal, orders: readonly Order[]): RemedyS
     message(titles.some, { more: count.mid - present, name: countedName(component, count.mid - present) }),
   );
   const tikv = orders.find(({ component }) => component === 'tikv');
+  const places = tikv ? newLocationsText(tikv) : '';
   return (
     edits && {
       title: message(titles.add, { nodes: listOf(nodes) }),
       drawback:
-        tikv && message(drawbacks.stores, { share: printShare(1 - tikv.present / tikv.count.mid, 'rough') }),
+        tikv &&
+        message(places === '' ? drawbacks.stores : drawbacks.storesAt, {
+          places,
+          share: printShare(1 - tikv.present / tikv.count.mid, 'rough'),
+        }),
       changes: orders.map(({ component, count }) => ({ key: component, value: count.mid })),
       edits,
     }

@@ -38,12 +38,11 @@ export function monthFilled(cluster: Description, maxFill: number, end: End): nu
   return fewest((month) => isAnyDiskFullerThan(cluster, maxFill, { month, end }), 0, maxMonths);
 }
 
-/** Returns the share of a TiKV's disk at which a raised `storage.reserve-space` stops the writes. Without one, it is 1. */
-export function writableShare({ subject }: Demand): number {
+/** Returns the share of a TiKV's disk at which `storage.reserve-space` stops the writes. With the usual reserve, it is 1. */
+export function writableShare({ subject, sheet }: Demand): number {
+  const reserve = raisedReserveShare(subject.cluster, subject.shapes.tikv.diskBytes);
   // The placeholder file takes free space too.
-  return (
-    1 -
-    (1 + placeholderShareOfReserve) *
-      (raisedReserveShare(subject.cluster, subject.shapes.tikv.diskBytes) ?? 0)
-  );
+  return reserve === undefined
+    ? 1
+    : 1 - reserve - (sheet.value('placeholder_share')?.mid ?? placeholderShareOfReserve * reserve);
 }

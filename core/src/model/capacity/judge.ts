@@ -21,7 +21,6 @@ import type { CopyRule } from './copy-rules';
 import { singleFailures } from './failures';
 import { type Fleet, type Group, nodeCount, storesMatching } from './fleet';
 import { leastNodes } from './least-nodes';
-import { hasUnequalDisks } from './limit/tikv-disks';
 import { displacesVoters } from './losses/displaced-voters';
 import { maxSkewOf, placedCopies, proportionalCopies } from './placed-copies';
 import { repairWayOf } from './repair-way';
@@ -188,7 +187,7 @@ function usageReader(
     return usagesIn(placed, diskLoads).map((usage) => ({ failure, isFirstTarget: true, ...usage }));
   };
   // PD fills small disks first, and the headroom limits each disk before a loss. With `in-place`, the repairs cover that.
-  const judgesBalance = way === 'anywhere' && fleet.tolerance.unit !== 'nothing' && hasUnequalDisks(fleet);
+  const judgesBalance = way === 'anywhere' && fleet.tolerance.unit !== 'nothing';
   return {
     allUp: (): Shortfall[] => [
       ...usagesIn(situationAllUp(fleet), loads).map((usage) => ({ failure: undefined, ...usage })),
@@ -201,8 +200,12 @@ function usageReader(
     }: ReturnType<typeof afterFailures>[number]): Shortfall[] => {
       // In `situation`, the repair uses all free space. PD does that only after it has filled its first targets.
       const usages = usagesIn(situation(way), failureLoads).map((usage) => ({ failure, ...usage }));
-      if (way === 'replace') return usages.filter(({ resource }) => resource !== 'disk-space');
-      return way === 'anywhere' ? usages : [...usages, ...firstTargets(survivors, situation(way), failure)];
+      if (way === 'in-place') return [...usages, ...firstTargets(survivors, situation(way), failure)];
+      const onDisks = way === 'anywhere' ? usagesIn(situation(way), diskLoads) : [];
+      return [
+        ...onDisks.map((usage) => ({ failure, ...usage })),
+        ...usages.filter(({ resource }) => resource !== 'disk-space'),
+      ];
     },
   };
 }
@@ -255,12 +258,11 @@ export function repairSituations(fleet: Fleet, demand: Demand, outlook: Outlook)
   };
   const way = repairWayOf(demand.subject);
   return (way === 'replace' ? [] : judgedFailures(fleet, demand)).flatMap(({ survivors, situation }) => {
-    if (way === 'anywhere') return [situation(way)];
-    const placed = placedSituation(fleet, survivors, situation(way), demand, diskLoads);
-    return [
-      situation(way),
-      placed.map(({ group, shares }) => ({ group, shares: shares.map(withMovedLogs) })),
-    ];
+    const withLogs = (one: Situation) =>
+      one.map(({ group, shares }) => ({ group, shares: shares.map(withMovedLogs) }));
+    return way === 'anywhere'
+      ? [withLogs(situation(way))]
+      : [situation(way), withLogs(placedSituation(fleet, survivors, situation(way), demand, diskLoads))];
   });
 }
 

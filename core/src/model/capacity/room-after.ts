@@ -157,7 +157,10 @@ function roomWith(
       ),
     ),
   };
-  const [highestFill, stopFill] = [highestTargetFill(placedAfter), fullAt - stopMargin];
+  const [highestFill, stopFill] = [
+    highestTargetFill(placedAfter),
+    Math.min(fullAt, lowSpaceRatio - stopMargin),
+  ];
   const isNearLimit = (fill: number) => fill >= fullAt - imbalance;
   if (!isBeyond(highestFill, stopFill))
     return {

@@ -74,7 +74,7 @@ export function loadsOf(works: readonly Work[], groups: readonly Group[], outloo
   return works.map((work) => ({
     work,
     amount: work.amount(outlook, stores),
-    perNode: work.perNode?.[outlook.end] ?? 0,
+    perNode: Math.min(work.perNode?.[outlook.end] ?? 0, work.mostPerNode?.(stores, outlook.end) ?? Infinity),
     growth: work.growth?.(outlook.month, outlook.end),
     today:
       work.resource === 'disk-space' && outlook.month > 0

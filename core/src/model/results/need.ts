@@ -136,6 +136,8 @@ export interface Addition {
 
 /** The nodes of a component that are down or leaving. */
 export interface OutOfService {
+  /** The zones in which these stores must be replaced. Absent if PD knows none, or if the others are enough. */
+  readonly zones?: readonly string[];
   readonly count: number;
   /** The part of `count` that is down. */
   readonly down: number;

@@ -152,6 +152,8 @@ export interface SurviveResult extends Warned {
   readonly alone?: readonly LoneResult[];
   /** The results for data under its own policies or placement rules. Absent if there is no such data. */
   readonly classes?: readonly DataClassResult[];
+  /** The price of a repair that needs other zones. Absent if the replicas stay as far apart as before. */
+  readonly repairPrice?: Words;
   /** Present if the plan states rates of failures. */
   readonly yearly?: Yearly;
   /** The steps that supply the missing facts, if the answer is unknown. */
@@ -205,6 +207,8 @@ export interface SimulateResult extends Warned, Partial<WrittenResult> {
   readonly failedNames: readonly string[];
   /** Sentences on a name that stands for several places, and on where the leaders go. */
   readonly remarks?: readonly Words[];
+  /** The price of a repair that needs other zones. Absent if the replicas stay as far apart as before. */
+  readonly repairPrice?: Words;
   /** The time at which the last failure ends. Absent if a failure is permanent. */
   readonly healsMs?: number;
   readonly horizonMs: number;

@@ -9,7 +9,7 @@ import type { ByteFamily } from '../../base/units/unit';
 import type { Profile } from '../../engines/formula/catalogue';
 import type { Derivation } from '../../engines/formula/derivation';
 import type { SizeKind } from '../../input/formats/plan/other-sizes';
-import type { UnreadValue } from '../../input/formats/plan/plan';
+import type { RepairWay, UnreadValue } from '../../input/formats/plan/plan';
 import type { Budget, MemoryUse } from './budget';
 import type { MemoryBasis, MemorySize } from './memory-sizes';
 import type { Addition, Need } from './need';
@@ -112,6 +112,8 @@ export interface SizeResult extends Warned {
   readonly notes?: readonly Words[];
   /** On which nodes the measurements count as made, if that decides the answer. */
   readonly measuredNotes?: readonly Words[];
+  /** The price of a repair that needs other zones. Absent if the replicas stay as far apart as before. */
+  readonly repairPrice?: Words;
   readonly assumptions: readonly Words[];
 }
 
@@ -325,7 +327,7 @@ export interface GrowthLimit {
 export interface Holds {
   /** The most bytes of one copy before compression. Null without TiKV, or if its disks stay unknown. */
   readonly data: Interval | null;
-  /** The used space of all TiKV at `data.mid`, in bytes. This and the next seven fields are null where `data` is. */
+  /** The used space of all TiKV at `data.mid`, in bytes. This and the next eight fields are null where `data` is. */
   readonly usedBytes: number | null;
   /** The used fraction of the fullest TiKV disk at that point, with all nodes up. */
   readonly fill: number | null;
@@ -341,10 +343,28 @@ export interface Holds {
   readonly diskBytes: number | null;
   /** One sentence on what sets the limit. */
   readonly limit: Words | null;
+  readonly fills: FillLimits | null;
   /** The most queries a second. Null if the files leave out TiDB, or if the cores stay unknown. */
   readonly qps: Interval | null;
   /** The keys of the plan that were assumed, each with its value as a plan would write it. */
   readonly assumed: readonly { readonly key: string; readonly value: number | string }[];
+}
+
+/** What a loss does, by how full TiKV's disks were. */
+export interface FillLimits {
+  readonly title: Words;
+  /** The limits of the values of `objectives.repair` that differ, the lowest first. Empty if all are equal. */
+  readonly rows: readonly {
+    readonly repair: RepairWay;
+    /** The used fraction of the fullest disk, and the used bytes of all TiKV, with all nodes up. */
+    readonly fill: number;
+    readonly usedBytes: number;
+    /** True for the limit that the plan's objective sets. */
+    readonly isPlanned: boolean;
+    readonly effect: Words;
+  }[];
+  /** A sentence on what the plan's limit is in replicas and in MySQL. */
+  readonly note: Words;
 }
 
 /** What the nodes of one component hold or serve, in words. The table of `size` and the lenses both show it. */
@@ -355,6 +375,10 @@ export interface Holding {
   readonly amount?: Words;
   /** The same amount in the measure of someone who migrates, such as `4 to 12 TB in MySQL`. */
   readonly estimate?: Words;
+  /** How full TiKV's disks may get, such as `Keep disks below 70 %`. */
+  readonly advice?: Words;
+  /** A short explanation of the figure and of that advice. */
+  readonly tooltip?: Words;
   /** Alternative sentences with the figure and its assumption, from the longest to the shortest. */
   readonly titles: readonly Words[];
   /** The hardware that is assumed for each node of the component, such as `16 cores` and `1.5 TB`. */

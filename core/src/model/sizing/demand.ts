@@ -17,7 +17,7 @@ import type { Resource } from '../results/resource';
 import type { Component } from '../results/size-result';
 import { carriesLoad } from './companions';
 import type { Growth } from './growing';
-import { type GrowthFactors, growthFactorsOf } from './growing';
+import { type End, type GrowthFactors, growthFactorsOf } from './growing';
 import { lazyInterval } from './intervals';
 import { copiesInStoredSize } from './measured/formulas';
 import { memoryLoadsByComponent } from './memory/loads';
@@ -127,6 +127,7 @@ function dataWorks(source: WorkSource): Work[] {
   return [
     ...work(source, 'tikv', 'disk-space', sheet.value('stored_copies'), {
       perNode: sheet.value('raft_log') ?? exactly(0),
+      mostPerNode: (stores, end) => mostRaftLog(source, stores, end),
       copies: copiesInStoredSize(source.subject),
       ...diskSpaceOptions(source, 'store_disk'),
       grows: 'stored',
@@ -379,4 +380,15 @@ export function knowsLoad({ works }: Demand, component: Component): boolean {
 /** Returns the work for a component's disk space, or undefined if the amount of its data is unknown. */
 export function diskWorkOf({ works }: Demand, component: Component): Work | undefined {
   return works.find((one) => one.component === component && one.resource === 'disk-space');
+}
+
+/**
+ * Returns the most bytes of Raft log on each of more stores than today's, as the formula `raft_log` would give them.
+ * The log shrinks with a store's peers, which decides the count of small volumes.
+ */
+function mostRaftLog({ subject, sheet }: WorkSource, stores: number, end: End): number {
+  if (stores <= subject.stores) return Infinity;
+  const figure = (name: string) => sheet.value(name)?.[end] ?? Infinity;
+  const peers = (figure('peers_per_store') * subject.stores) / stores;
+  return Math.max(peers * 0.75 * figure('region_size'), 2 * figure('log_file_size'));
 }

@@ -3,6 +3,7 @@
 import { remembered } from '../../base/collections/remembered';
 import { asScalar } from '../../base/text/tree/walk';
 import { parseReadableSize } from '../../base/units/bytes';
+import type { Values } from '../../engines/formula/sheet';
 import type { Cluster } from '../../input/cluster/cluster';
 import { componentMaps } from '../../input/config/component-maps';
 import { findPath } from '../../input/formats/keys';
@@ -38,11 +39,18 @@ export function placeholderBytesOn(cluster: Cluster, diskBytes: number): number 
 }
 
 /**
- * Returns the share of a disk that the setting reserves, or undefined if it reserves no more than the default does. The
- * share is capped, so that a disk always has some room and a count of stores exists.
+ * Returns the share of a disk that TiKV reserves, or undefined if that is the usual 5 %. The default setting is more on
+ * disks below 100 GiB. The share is capped, so that a disk always has some room and a count of stores exists.
  */
 export function raisedReserveShare(cluster: Cluster, diskBytes: number | undefined): number | undefined {
   const bytes = reserveSettingOf(cluster);
-  if (!diskBytes || bytes <= Math.max(defaultReserveBytes, minReserveShare * diskBytes)) return undefined;
+  if (!diskBytes || bytes <= minReserveShare * diskBytes) return undefined;
   return Math.min(0.8, bytes / diskBytes);
+}
+
+/** Returns the name of the formula for the usable share of a disk whose reserve is the usual one, such as TiFlash's. */
+export function largeDiskFormula(sheet: Values): string {
+  return (sheet.value('reserve_share')?.mid ?? 0) > minReserveShare && sheet.value('large_usable_share')
+    ? 'large_usable_share'
+    : 'usable_share';
 }

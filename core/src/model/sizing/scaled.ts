@@ -9,8 +9,12 @@ import { times } from './intervals';
 import type { Measured, Measurement } from './measured/measured';
 import { type Subject, withWorkload } from './subject';
 
-/** Returns the subject with `bytes` of data, counted as one copy before compression. */
-export function withData({ subject, sheet }: Pick<Demand, 'subject' | 'sheet'>, bytes: number): Subject {
+/** Returns the subject with `bytes` of data, counted as one copy before compression. Unless `isExact`, it keeps its range. */
+export function withData(
+  { subject, sheet }: Pick<Demand, 'subject' | 'sheet'>,
+  bytes: number,
+  isExact = false,
+): Subject {
   const { plan, measured, workload } = subject;
   const planWithData = (value: Interval) =>
     plan && { ...plan, workload: { ...plan.workload, data: planned('bytes', value) } };
@@ -36,7 +40,11 @@ export function withData({ subject, sheet }: Pick<Demand, 'subject' | 'sheet'>, 
     ...(regions && { regions: scale(regions, regionFactor) }),
     ...(usedBytes && { usedBytes: scale(usedBytes, partlyScaled(sheet, 'stored', factor)) }),
   };
-  return withWorkload(subject, planWithData(times(dataToday, exactly(factor))), scaled);
+  return withWorkload(
+    subject,
+    planWithData(isExact ? exactly(bytes) : times(dataToday, exactly(factor))),
+    scaled,
+  );
 }
 
 /**

@@ -22,6 +22,8 @@ export interface Work {
   readonly amount: (outlook: Outlook, stores: number) => number;
   /** The extra amount that each node needs, such as its Raft log. */
   readonly perNode?: Interval | undefined;
+  /** Returns the most that `perNode` can be with this many TiKV stores. */
+  readonly mostPerNode?: ((stores: number, end: End) => number) | undefined;
   /**
    * The fraction of the amount that is spread over the nodes in proportion to the copies they hold. The rest is spread
    * in proportion to the queries they serve.
@@ -90,6 +92,7 @@ export function work(
       amount:
         options.amount ?? (({ month, end }) => factor * amountAfterGrowth(today, growing[grows], month, end)),
       perNode: options.perNode,
+      mostPerNode: options.mostPerNode,
       shareByCopies: options.shareByCopies ?? 0,
       copies: options.copies ?? 1,
       limit: options.limit ?? busyShare,
@@ -105,8 +108,12 @@ export function work(
 }
 
 /** Returns the options of a work for disk space. `diskFormula` names the formula for the size of one node's disk. */
-export function diskSpaceOptions({ sheet, growing }: WorkSource, diskFormula: string): WorkOptions {
-  const limit = sheet.value('usable_share')?.mid ?? busyShare;
+export function diskSpaceOptions(
+  { sheet, growing }: WorkSource,
+  diskFormula: string,
+  usableFormula = 'usable_share',
+): WorkOptions {
+  const limit = sheet.value(usableFormula)?.mid ?? busyShare;
   const typicalCapacity = sheet.value(diskFormula)?.mid;
   return {
     grows: 'data',

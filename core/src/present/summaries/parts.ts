@@ -134,3 +134,8 @@ export function sampleSteps(
       ]
     : [];
 }
+
+/** Returns the note on the price of a repair across zones, if the answer has one. */
+export function repairPriceNotes({ repairPrice }: { readonly repairPrice?: string }): Value[] {
+  return repairPrice === undefined ? [] : [{ text: repairPrice, isEssential: true }];
+}

@@ -14,7 +14,7 @@ import { lastingErrors } from '../../model/results/simulation/lasting';
 import type { WritesResult } from '../../model/results/simulation/writes-result';
 import type { Summary, SummaryFigure, Value } from '../summary';
 import { blockedRepair } from './blocked-repair';
-import { type SummaryOptions, summaryOf } from './parts';
+import { repairPriceNotes, type SummaryOptions, summaryOf } from './parts';
 import { repairBlock, shareWithoutQuorumAtEnd } from './simulate/block-reason';
 import { fullestDiskNote, loadValue } from './simulate/load';
 import { tiflashValue } from './simulate/tiflash';
@@ -118,6 +118,7 @@ export function simulateSummary(result: SimulateResult, options: SummaryOptions)
     subject: [cluster, scenario ?? title],
     figures: allFigures.filter((candidate) => !overflowFigures.includes(candidate)),
     notes: [
+      ...repairPriceNotes(result),
       ...(result.remarks ?? []).map((text) => ({ text })),
       ...(writes?.growth ? [{ text: writes.growth.sentence }] : []),
       ...(writes?.notes ?? []).map((text) => ({ text })),

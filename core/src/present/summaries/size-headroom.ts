@@ -4,11 +4,11 @@ import { namesOf } from '../../answers/size/holds/arithmetic';
 import { exhaustedText } from '../../answers/size/holds/wording';
 import { formatIn, type Language, type Message, message, tr } from '../../base/messages/message';
 import { joinList, punctuation } from '../../base/messages/punctuation';
-import { printBytesRange, printNumber, printShare } from '../../base/units/print';
+import { printBytesRange, printMostBytes, printMostShare, printNumber } from '../../base/units/print';
 import type { Interval } from '../../base/units/quantity';
+import { dataMeasures } from '../../input/formats/plan/other-sizes';
 import type { DataUnit, QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import { componentNames } from '../../model/sizing/components';
-import { dataAmount } from '../../model/sizing/data-unit';
 import type { Section, Value } from '../summary';
 import { namedParts, printBudgetBytes, tightestBudgetOf } from './size-budgets';
 
@@ -54,7 +54,7 @@ export function headroomNotes(result: SizeResult, language: Language): Value[] {
     limitTexts.push(
       fill === undefined
         ? format(messages.data, { most, ...namesOf(data) })
-        : format(messages.disks, { most, fill: printShare(fill) }),
+        : format(messages.disks, { most, fill: printMostShare(fill) }),
     );
   }
   if (qps !== null && qps.most.mid > 0) {
@@ -74,14 +74,12 @@ function isRough({ low, high }: Interval): boolean {
 
 /** Prints an amount of data in the plan's measure. A rough one is a range, because compression decides it. */
 function dataRange(most: Interval, unit: DataUnit): Message {
-  const amount = dataAmount(most.mid, unit, 2);
-  if (!isRough(most)) return amount;
-  const { factor, fixedBytes = 0, family } = unit;
-  const bytes = printBytesRange(
-    { low: fixedBytes + most.low * factor, high: fixedBytes + most.high * factor },
-    family,
-  );
-  return { ...amount, args: { ...amount.args, bytes } };
+  const { kind, factor, fixedBytes = 0, family } = unit;
+  const shown = (bytes: number) => fixedBytes + bytes * factor;
+  const bytes = isRough(most)
+    ? printBytesRange({ low: shown(most.low), high: shown(most.high) }, family)
+    : printMostBytes(shown(most.mid), family);
+  return message(dataMeasures[kind].amount, { bytes });
 }
 
 /** Returns the arithmetic of what each component holds or serves. It has no items if the files state a workload. */

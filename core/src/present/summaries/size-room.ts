@@ -3,21 +3,16 @@
 import { lazyFields, withFields } from '../../base/collections/lazy-fields';
 import { once } from '../../base/collections/remembered';
 import { formatIn, type Language, render, tr } from '../../base/messages/message';
-import { printBytes, printBytesRange, printMostBytes, printShare } from '../../base/units/print';
-import type { Interval } from '../../base/units/quantity';
+import { printMostBytes, printMostShare } from '../../base/units/print';
 import type { QuickSizeResult, SizeResult } from '../../model/results/size-result';
 import type { Section } from '../summary';
-import { leftColumn } from './parts';
+import { leftColumn, rightColumn } from './parts';
 
 const messages = {
   title: tr('Keep the fullest disk below {fill}'),
-  together: tr('These figures are for all TiKV together.'),
-  onDisk: tr('On TiKV’s disks'),
-  mysql: tr('In MySQL'),
-  withRoom: tr('With room for a repair'),
-  withoutRoom: tr('Without that room'),
-  atMost: tr('At most'),
-  ofAll: tr('{used} of {all}'),
+  together: tr('What a loss does depends on how full the disks were.'),
+  fill: tr('Up to'),
+  used: tr('Used in all'),
 };
 
 /** Returns the section, or none if the disks are unknown or hold nothing. */
@@ -25,36 +20,20 @@ export function roomSection(
   { holds, dataUnit: { family } }: Pick<QuickSizeResult, 'holds' | 'dataUnit'>,
   language: Language,
 ): Section[] {
-  if (!holds?.usedBytes || !holds.innodbSize || holds.fill === null) return [];
+  if (!holds?.usedBytes || !holds.fills) return [];
   const format = formatIn(language);
-  const { usedBytes, usedBytesWithoutRepair: withoutRepair, innodbSizeWithoutRepair } = holds;
-  const range = (bytes: Interval) => render(printBytesRange(bytes, family), language);
-  const used = format(messages.ofAll, {
-    used: printMostBytes(usedBytes, family),
-    all: printBytes(holds.diskBytes ?? 0, family),
-  });
-  const rows =
-    withoutRepair && innodbSizeWithoutRepair && withoutRepair > 1.01 * usedBytes
-      ? [
-          [format(messages.withRoom), used, range(holds.innodbSize)],
-          [
-            format(messages.withoutRoom),
-            printMostBytes(withoutRepair, family),
-            range(innodbSizeWithoutRepair),
-          ],
-        ]
-      : [[format(messages.atMost), used, range(holds.innodbSize)]];
-  return [
-    {
-      id: 'room',
-      title: format(messages.title, { fill: printShare(holds.fill) }),
-      text: holds.limit ?? '',
-      table: {
-        columns: ['', format(messages.onDisk), format(messages.mysql)].map((title) => leftColumn(title)),
-        rows,
-      },
-    },
-  ];
+  const { title, rows, note } = holds.fills;
+  const items = [note, holds.limit ?? ''];
+  if (rows.length === 0) return [{ id: 'room', title, items }];
+  const table = {
+    columns: [rightColumn(format(messages.fill)), rightColumn(format(messages.used)), leftColumn('')],
+    rows: rows.map(({ fill, usedBytes, isPlanned, effect }) => [
+      { text: render(printMostShare(fill), language), isStrong: isPlanned },
+      { text: printMostBytes(usedBytes, family), isStrong: isPlanned },
+      effect,
+    ]),
+  };
+  return [{ id: 'room', title, table, items }];
 }
 
 /** Works like `roomSection` for a section that is folded, so that its figures are computed only if it is shown. */
@@ -65,14 +44,14 @@ export function foldedRoomSection(result: SizeResult, language: Language): Secti
   const section = once(() => roomSection(result, language)[0]);
   const head = {
     id: 'room',
-    title: format(messages.title, { fill: printShare(fill) }),
+    title: format(messages.title, { fill: printMostShare(fill) }),
     text: format(messages.together),
   };
   return [
     withFields(
       head,
       lazyFields({
-        items: () => [section()?.text ?? ''],
+        items: () => section()?.items ?? [],
         table: () => section()?.table ?? { columns: [], rows: [] },
       }),
     ),

@@ -38,6 +38,7 @@ import {
   commandForSameCluster,
   detailSection,
   leftColumn,
+  repairPriceNotes,
   rightColumn,
   type SummaryOptions,
   sampleSteps,
@@ -124,6 +125,7 @@ export function sizeSummary(result: SizeResult, options: SummaryOptions): Summar
   );
   const doubts = [...estimates.map(({ sentence }) => sentence), ...(result.measuredNotes ?? [])];
   const notes: Value[] = [
+    ...repairPriceNotes(result),
     ...(result.manyRegions ? [{ text: result.manyRegions, status: 'warning' as const }] : []),
     ...[...limits, ...doubts].map((text) => ({ text })),
     ...headroomNotes(result, language),

@@ -5,9 +5,10 @@
 
 import { repairAfter } from '../../answers/judge/after-loss';
 import { modelsToJudge, wantedLosses } from '../../answers/judge/losses';
-import { tr } from '../../base/messages/message';
+import { message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import { partName } from '../../model/results/names';
+import { zoneLevelOf } from '../../model/description/zones';
+import { levelName, partName } from '../../model/results/names';
 import { componentNames } from '../../model/sizing/components';
 import type { Rule } from '../rule';
 import { sectionKey } from '../settings';
@@ -15,11 +16,13 @@ import { clusterSizingOf, dataFitsToday, relatedPlannedData } from './sized';
 
 const messages = {
   'no-room': tr(
-    'If {failure} is lost, PD cannot rebuild all of its replicas: the other {name} disks would pass {ratio}. Add nodes or disks. For planned work, raise `max-store-down-time`.',
+    'If {failure} is lost, PD cannot rebuild all of its replicas: the other {name} disks would pass {ratio}. {advice} For planned work, raise `max-store-down-time`.',
   ),
   'fills-disk': tr(
-    'If {failure} is lost, the repair fills a {name} disk to {ratio}, where PD stops filling it. PD rebuilds a replica where it is furthest from the others, so a few stores get most of them. Add nodes or disks.',
+    'If {failure} is lost, the repair fills a {name} disk to {ratio}, where PD stops filling it. PD rebuilds a replica where it is furthest from the others, so a few stores get most of them. {advice}',
   ),
+  add: tr('Add nodes or disks.'),
+  addToEach: tr('Add nodes to each {level}, or enlarge the disks.'),
 };
 
 export const noRoomAfterLoss: Rule = {
@@ -55,6 +58,7 @@ export const noRoomAfterLoss: Rule = {
     const isCertain =
       !(description.areSharesAssumed && cluster.placement !== undefined) &&
       repairAfter([model], [domain], { month: 0, end: 'low' }) !== undefined;
+    const level = component === 'tikv' ? zoneLevelOf(description) : undefined;
     yield {
       at:
         cluster.instances.find(({ id }) => id === firstLostNode?.id)?.head ?? sectionKey(cluster, component),
@@ -62,6 +66,10 @@ export const noRoomAfterLoss: Rule = {
       template: messages[cause],
       args: {
         failure: partName(domain.path, { withLevel: true }),
+        advice:
+          level === undefined
+            ? message(messages.add)
+            : message(messages.addToEach, { level: levelName(level) }),
         name: componentNames[component],
         ratio: printShare(description.view.config.schedule.lowSpaceRatio),
       },

@@ -8,7 +8,7 @@ import { type NextStep, padEnd, width } from '#core/model';
 import { type ListItem, nextBlock, pasteBlocks, type Section, type Summary, toValue } from '#core/present';
 import { outcomeLine } from '../text/outcome';
 import { screen, wrapParagraph } from '../text/screen';
-import { fittedTable, fullTable } from '../text/summary-table';
+import { fittedTable, fullTable, withWrappedLastColumn } from '../text/summary-table';
 import type { PrintOptions } from './check-text';
 
 const messages = {
@@ -66,7 +66,8 @@ function oneScreenBlocks(summary: Summary, print: PrintOptions): Block[] {
   const head = headWithReason(summary, print);
   // Reserve the last line for the footer, which says what is left out.
   const freeLines = screen.lines - 1 - heightOf(head);
-  const reservedNoteLines = heightOf([noteLines(summary, print, summary.reasons?.length ? 1 : minNoteLines)]);
+  const leastNoteLines = Math.max(essentialLineCount(summary), summary.reasons?.length ? 1 : minNoteLines);
+  const reservedNoteLines = heightOf([noteLines(summary, print, leastNoteLines)]);
   const linesByStep = summary.next.map((step, index) => stepLines(step, index, print));
   // The number of steps to show, or -1 for all. The list ends before the first step that does not fit, or before a
   // fallback step: one that is needed only if the failed nodes never come back.
@@ -88,6 +89,11 @@ function oneScreenBlocks(summary: Summary, print: PrintOptions): Block[] {
   return [...head, notes, steps, footer(summary, shownStepCount < 0 ? undefined : shownStepCount, print)];
 }
 
+/** Counts the lines of the notes that the first screen must show in full. */
+function essentialLineCount({ notes }: Summary): number {
+  return notes.flatMap(({ text, isEssential }) => (isEssential ? wrapParagraph(text) : [])).length;
+}
+
 /** Counts the lines of the blocks, including a blank line after each non-empty block. */
 function heightOf(blocks: readonly Block[]): number {
   return blocks.reduce((sum, { length }) => sum + (length && length + 1), 0);
@@ -104,7 +110,7 @@ function headWithReason(summary: Summary, print: PrintOptions): Block[] {
   const fits = (blocks: readonly Block[], noteCount: number) =>
     heightOf([...blocks, reason]) + noteCount + 2 + (summary.next.length > 0 ? 2 : 0) <= screen.lines;
   if (fits(head, minNoteLines)) return [...head, reason];
-  return fits(shortHead, 1) ? [...shortHead, reason] : head;
+  return fits(shortHead, Math.max(1, essentialLineCount(summary))) ? [...shortHead, reason] : head;
 }
 
 function reasonLines({ title, text = '', items = [], table }: Section, print: PrintOptions): string[] {
@@ -112,8 +118,8 @@ function reasonLines({ title, text = '', items = [], table }: Section, print: Pr
     wrapParagraph(paragraph, { indent: 4 }).map((line) => `    ${line}`);
   return [
     `  ${print.style.strong(sanitizeLine(title))}`,
-    ...paragraphLines(text),
-    ...(table ? fullTable(table, print).map((line) => `  ${line}`) : []),
+    ...(text === '' ? [] : paragraphLines(text)),
+    ...(table ? fullTable(withWrappedLastColumn(table, 4), print).map((line) => `  ${line}`) : []),
     ...items.flatMap((item) => paragraphLines(toValue(item).text)),
   ];
 }

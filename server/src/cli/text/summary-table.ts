@@ -4,7 +4,7 @@ import { punctuation, sanitizeLine } from '#core/base';
 import { shortened, width } from '#core/model';
 import { type Table, toValue } from '#core/present';
 import type { PrintOptions } from '../output/check-text';
-import { screen } from './screen';
+import { screen, wrapParagraph } from './screen';
 import { formatTable } from './table';
 
 /** Formats a table to fit the screen, by shortening its widest columns. A cell's note is printed inside the cell. */
@@ -38,12 +38,33 @@ export function fittedTable(
   return lines.map((line) => `  ${line}`);
 }
 
+/** Continues each plain text of the last column in further rows, so that the table fits the screen after `indent` columns. */
+export function withWrappedLastColumn({ columns, rows }: Table, indent: number): Table {
+  const others = columns.slice(0, -1);
+  const start = others.reduce(
+    (sum, { title }, column) =>
+      sum + 2 + Math.max(width(title), ...rows.map((row) => width(toValue(row[column] ?? '').text))),
+    indent,
+  );
+  return {
+    columns,
+    rows: rows.flatMap((row) => {
+      const last = row[others.length];
+      if (typeof last !== 'string' || start + width(last) <= screen.columns) return [row];
+      return wrapParagraph(last, { indent: start }).map((line, index) => [
+        ...(index === 0 ? row.slice(0, -1) : others.map(() => '')),
+        line,
+      ]);
+    }),
+  };
+}
+
 /** Formats a table in full, with each distinct note as a footnote. */
 export function fullTable({ columns, rows }: Table, { style }: PrintOptions): string[] {
   const footnoteNumbers = new Map<string, number>();
   const colouredRows = rows.map((row) =>
-    row.map(toValue).map(({ text, note, status }) => {
-      const cell = style.status(status)(sanitizeLine(text));
+    row.map(toValue).map(({ text, note, status, isStrong }) => {
+      const cell = (isStrong ? style.strong : style.status(status))(sanitizeLine(text));
       if (note === undefined) return cell;
       if (!footnoteNumbers.has(note)) footnoteNumbers.set(note, footnoteNumbers.size + 1);
       return `${cell} ${style.faint(`${footnoteNumbers.get(note)})`)}`;

@@ -3,7 +3,7 @@
 import type { Language } from '#core/base';
 import type { Analysis } from '#core/check';
 import { hasSlowHoldings, type SizeRow, sizeLenses } from '#core/editor';
-import { type Cluster, clusterId, isDescribedIn, isIn } from '#core/input';
+import { type Cluster, clusterId, isDescribedIn, isIn, sizeKeys } from '#core/input';
 import { statusMarks } from '#core/model';
 import { unanswerable, unreadFiles } from '#core/workspace';
 import { commands } from '../../protocol/requests';
@@ -37,14 +37,16 @@ export function sizingLensRows(session: Session, document: OpenDocument, reading
     return sectionFigures(analysis, cluster, document, languageOf(session, uri)).map(
       ({ section, figures, note }) => ({
         lines: linesBetween(toRange(section.key, lines), toRange(section.place, lines)),
-        lenses: figures.map(({ titles, about, asks }, index) => ({
+        lenses: figures.map(({ titles, about, asks, tooltip }, index) => ({
           titles: titles.map((title) => title.replace(statusMarks.ok, mark)),
-          command:
-            asks === undefined
+          command: {
+            ...(asks === undefined
               ? command
-              : { command: commands.sizeCluster, arguments: askArguments(uri, asks, cluster) },
+              : { command: commands.sizeCluster, arguments: askArguments(uri, asks, cluster) }),
+            ...(tooltip && { tooltip }),
+          },
           // The end of this lens may be cut off, so that the lens before it keeps the room for its assumption.
-          ...((about === 'memory' || about === 'estimate') && { isSpare: true as const }),
+          ...((about === 'memory' || about === 'fill') && { isSpare: true as const }),
           ...(index === 0 && note && { note: { ...note, linesAbove: 0 } }),
         })),
       }),
@@ -54,7 +56,7 @@ export function sizingLensRows(session: Session, document: OpenDocument, reading
 
 /** Returns the arguments of the command that asks for a key. The data is asked in the form, which offers its measures. */
 export function askArguments(uri: string, key: string, cluster: Cluster): string[] {
-  return [uri, key, clusterId(cluster), ...(key === 'workload.data' ? [] : ['alone'])];
+  return [uri, key, clusterId(cluster), ...(sizeKeys.includes(key) ? [] : ['alone'])];
 }
 
 /** Returns the clusters that have sections in a file. A TidbMonitor may be in a separate file. */

@@ -1,7 +1,7 @@
 import type { CancellationToken } from 'vscode-languageserver';
 import { changeBetween, formatIn } from '#core/base';
 import { answerForm } from '#core/generate';
-import { clusterId } from '#core/input';
+import { clusterId, sizeKinds } from '#core/input';
 import type { PlanFormAnswer, PlanFormParams } from '../../protocol/plan-form';
 import { formTitle, planFormPage } from '../../report/plan-form';
 import { answerWhenIdle } from '../idle-answer';
@@ -49,7 +49,9 @@ export async function planForm(
   const { cluster, path } = file;
   const base = baseFromClient ?? plan.text;
   const answers = Object.fromEntries(Object.entries(inputs).map(([name, value]) => [name, String(value)]));
-  const options = { plan: { path, text: base }, answers, language };
+  // `workload.data` stands for the field of the amount, in any measure.
+  const dataKind = sizeKinds.find((kind) => kind !== 'data' && highlightedKeys.includes(`workload.${kind}`));
+  const options = { plan: { path, text: base }, answers, dataKind, language };
   const { fields, text: textWithInputs } = answerForm(cluster, analysis, options);
   // Do not create a plan until the form has a value.
   const resultingText = currentText === undefined && textWithInputs === base ? '' : textWithInputs;

@@ -6,7 +6,7 @@
 import { tr, translate } from '#core/base';
 import { filesHeadline } from '#core/commands';
 import type { ClusterReport, SizeResult } from '#core/model';
-import { sizeSummary } from '#core/present';
+import { doubtsOf, sizeSummary } from '#core/present';
 import { chipRows, missingValuesRow } from '../acts/chips';
 import type { View } from '../links';
 import { html, type Markup } from '../markup';
@@ -31,11 +31,16 @@ export function capacitySection(
   // they go into the collapsed section of caveats.
   const steps = html`${nextSteps(next, view)}${button && html`<p class="acts">${button}</p>`}`;
   const chips = chipRows(view).shown;
-  const noteItems = notes.map((note) => html`<li>${valueMarkup(note, view)}</li>`);
+  // A date to buy by may rest on an estimate, so the way to measure it stands beside the verdict.
+  const doubt = size.additions.length > 0 ? doubtsOf(size)[0]?.sentence : undefined;
+  const leading = notes.filter(({ text, isEssential }) => isEssential || text === doubt);
+  const noteItems = notes
+    .filter((note) => !leading.includes(note))
+    .map((note) => html`<li>${valueMarkup(note, view)}</li>`);
   const caveats = html`<p class="note of-files">${translate(messages.aboutFilesOnly, language)}</p><ul class="items">${noteItems}</ul>${status === 'unknown' ? undefined : chips}${status === 'ok' ? steps : undefined}${table && tableBlock(table, view)}${collapsedSections(
-    sections.filter(({ id }) => id !== 'memory-sizes'),
+    sections.filter(({ id }) => id !== 'memory-sizes' && id !== 'room'),
     view,
   )}`;
-  return html`<div class="capacity">${capacityFrame(filesHeadline({ size, noSpare: noSpareStoreWarning }, language), size, view)}
+  return html`<div class="capacity">${capacityFrame(filesHeadline({ size, noSpare: noSpareStoreWarning }, language), size, leading, view)}
 ${status === 'unknown' ? [missingValuesRow(next[0]?.keys ?? [], view), chips] : undefined}${status === 'ok' ? undefined : html`<div class="files-steps">${steps}</div>`}${collapsedSection(`${view.id}-caveats`, translate(messages.caveats, language), undefined, caveats)}</div>`;
 }

@@ -62,7 +62,7 @@ export const whatIfStyle = `${remedyStyle}
 @container (min-width: 441px) { .tried-roles .answer :is(thead, tbody) :is(th, td) { padding: 5px 10px 5px 0; } }
 .tried-curve h4 { margin: 14px 0 0; }
 .tried-curve .chart { margin-bottom: 42px; }
-.capacity:not(:has(.tried)) .of-files, .capacity:has(.tried) :is(.files-steps, .memory-sizes) { display: none; }
+.capacity:not(:has(.tried)) .of-files, .capacity:has(.tried) :is(.files-steps, .of-today, .memory-sizes) { display: none; }
 .capacity:has(.remedy) .files-steps { display: none; }
 .what-if > details { margin: 0; }
 .capacity > details { margin-top: 0; }

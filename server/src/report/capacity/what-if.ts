@@ -9,7 +9,7 @@ import { formatIn, type Language, tr, translate } from '#core/base';
 import type { CapacityHeadline, ProposalPart, WhatIfResult } from '#core/commands';
 import type { WhatIfControl } from '#core/generate';
 import type { Budget, QuickSizeResult, SizeResult } from '#core/model';
-import { roomSection } from '#core/present';
+import { roomSection, type Value } from '#core/present';
 import { partChips } from '../compare/tab';
 import type { View } from '../links';
 import { html, type Markup, prose } from '../markup';
@@ -44,13 +44,20 @@ type Results = Partial<Record<(typeof resultNames)[number], Markup | undefined>>
  * Returns the parts for the values in the files. A report saved to disk has no controls, because controls work only in
  * an editor.
  */
-export function capacityFrame(verdict: CapacityHeadline, size: SizeResult, view: View): Markup {
+export function capacityFrame(
+  verdict: CapacityHeadline,
+  size: SizeResult,
+  notes: readonly Value[],
+  view: View,
+): Markup {
   const whatIfView = { ...view, id: `${view.id}-what-if` };
   const parts = resultParts(sizingResults(size, null, [], whatIfView), whatIfView);
   // The sizes of memory come first if they explain the limit, and otherwise before the collapsed calculation.
   const at = size.memoryBasis?.readsSetLimit ? 0 : resultNames.indexOf('folds');
-  const results = html`${parts.slice(0, at)}${memorySizesBlock(size, view)}${parts.slice(at)}`;
-  const status = statusPart(verdict, whatIfView);
+  // Without a workload, the limits stand below the table of roles, and follow the controls.
+  const limits = size.holdings ? [] : reasonBlocks(roomSection(size, view.language), view);
+  const results = html`${parts.slice(0, at)}${memorySizesBlock(size, view)}${parts.slice(at, -1)}<div class="of-today">${limits}</div>${parts.slice(-1)}`;
+  const status = html`${statusPart(verdict, whatIfView)}${notes.map(({ text }) => html`<p class="note of-today">${prose(text)}</p>`)}`;
   const isSavedPage = view.hrefOf !== undefined;
   if (isSavedPage) return html`${status}${remediesPart(size, whatIfView)}${results}`;
   // With a shortage, the remedies come first and the controls are folded. An editor requests the remedies later.

@@ -11,8 +11,10 @@ import type { Description } from '../../../model/description/describe';
 import type { FailedDomain } from '../../../model/description/failures/failed-domain';
 import type { Node } from '../../../model/description/nodes';
 import { holdsRegions } from '../../../model/description/stores';
+import { zonesOf } from '../../../model/description/zones';
 import type { NextStep } from '../../../model/results/next-step';
 import type { Service } from '../../../model/results/service';
+import { overflowedZoneOf } from '../../judge/overflowed-zone';
 import { commandTargetOf } from './command-target';
 import { nextSteps } from './next-steps';
 import { siteRules } from './site-rules';
@@ -72,6 +74,11 @@ export function clusterTroubleOf(reached: ReachedState): ClusterTrouble {
     ...survivorsOf(reached),
     volumes: volumeKindsByPod(cluster.demand.subject.cluster),
     wideDomains: wideDomains(domains),
+    zonesOf: (addresses) =>
+      zonesOf(
+        cluster,
+        cluster.nodes.filter(({ id }) => addresses.includes(id)),
+      ),
     pd: service.pd,
     canFallBackToTikv: reached.canFallBackToTikv,
     tidbLost: service.tidb === 0 && service.tidbUnknown === undefined,
@@ -142,7 +149,12 @@ function troubledStores({
         ...(hasPdId ? { id: store.id } : {}),
         ...(currentState === 'Offline' && isDisconnected(store, nowMs) ? { isSilent: true } : {}),
         ...(isListed ? {} : { isForgotten: true }),
-        ...(state === 'Down' && hasPdId && store.regionCount === 0 ? { isEmptied: true } : {}),
+        ...(state === 'Down' &&
+        hasPdId &&
+        store.regionCount === 0 &&
+        !overflowedZoneOf(cluster)?.nodes.includes(node)
+          ? { isEmptied: true }
+          : {}),
       },
     ];
   });

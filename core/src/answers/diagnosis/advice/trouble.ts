@@ -23,6 +23,8 @@ export interface ClusterTrouble extends ClusterAccess {
   readonly volumes?: ReadonlyMap<string, VolumeKind>;
   /** The domains above the machine level, such as zones and racks, that have failed as a whole. */
   readonly wideDomains?: readonly FailedDomain[];
+  /** Returns the zones of the TiKV stores with these addresses, as far as PD knows them. */
+  readonly zonesOf?: (addresses: readonly string[]) => readonly string[];
   /**
    * Replacement placement rules. Set if Regions have no quorum, and the current rules require voters on stores that are
    * all gone.
@@ -67,7 +69,7 @@ export interface TroubledStore {
   readonly isForgotten?: boolean;
   /** True if PD has removed the store while Regions still have voters on it. The store cannot return. */
   readonly isRemoved?: boolean;
-  /** True if PD has rebuilt the store's copies elsewhere. */
+  /** True if PD has rebuilt the store's copies elsewhere, and its zone needs no other store. */
   readonly isEmptied?: boolean;
 }
 

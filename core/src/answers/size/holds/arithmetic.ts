@@ -13,6 +13,7 @@ import { componentNames, instancesOf } from '../../../model/sizing/components';
 import { coresOf } from '../../../model/sizing/core-pools';
 import { demandOf } from '../../../model/sizing/demand';
 import { diskBytesReader } from '../../../model/sizing/disk-parts';
+import { largeDiskFormula } from '../../../model/sizing/reserve';
 import { withQps } from '../../../model/sizing/scaled';
 import { inMysql, type Room } from './room';
 
@@ -47,7 +48,10 @@ export function tiflashSum(
   family: ByteFamily,
 ): Message {
   const disks = instancesOf(subject.cluster, 'tiflash').map(diskBytesReader(subject.cluster));
-  const [diskBytes, usable] = [sum(disks.map((size) => size ?? 0)), sheet.value('usable_share')?.mid ?? 1];
+  const [diskBytes, usable] = [
+    sum(disks.map((size) => size ?? 0)),
+    sheet.value(largeDiskFormula(sheet))?.mid ?? 1,
+  ];
   const all = message(terms.disks, {
     bytes: printBytes(diskBytes, family),
     count: disks.length,

@@ -3,14 +3,9 @@
 import { remembered } from '../../../base/collections/remembered';
 import { advisedShapes } from '../../../base/facts/hardware';
 import { type Message, message, tr } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
-import {
-  printBytes,
-  printBytesRange,
-  printMostBytes,
-  printShare,
-  printThousands,
-} from '../../../base/units/print';
+import { printBytes, printBytesRange, printMostBytes, printThousands } from '../../../base/units/print';
 import type { Description } from '../../../model/description/describe';
 import type { HeadroomLimit, Holding } from '../../../model/results/size-result';
 import { componentNames } from '../../../model/sizing/components';
@@ -18,9 +13,13 @@ import { assumedCores } from '../../../model/sizing/core-pools';
 import { dataUnitOf } from '../../../model/sizing/data-unit';
 import { knowsLoad } from '../../../model/sizing/demand';
 import { unreadForCounts } from '../../conditions/unread';
+import { reserveShortageOf } from '../verdict/reserve-shortage';
+import { reserveNotes } from '../verdict/throttle-notes';
 import { dataArithmetic, qpsArithmetic } from './arithmetic';
 import { type AssumedValue, nodesWithoutCores, storesWithoutDisk } from './assumed-hardware';
+import { fillAdvice, mysqlSentence } from './fill-limits';
 import { assumedHeadroomOf } from './holds';
+import { limitSentence } from './limit-sentence';
 import { inMysql, roomOf } from './room';
 import { tiflashHoldings } from './tiflash';
 import { askingWords, exhaustedWords, type HoldingWords, sharedWords } from './wording';
@@ -28,8 +27,8 @@ import { askingWords, exhaustedWords, type HoldingWords, sharedWords } from './w
 const messages = {
   onDisk: tr('{bytes} on disk'),
   holds: tr('Holds {bytes} on disk'),
-  holdsUpTo: tr('Holds {bytes} on disk (up to {fill} full)'),
-  ifEachHas: tr('{figure}, if each has {size}'),
+  fits: tr('Fits {range} of MySQL data'),
+  ifEachHas: tr('{figure} if each disk has {size}'),
   mysql: tr('{range} in MySQL'),
   range: tr('{low} to {high} QPS'),
   serves: tr('Serves {range}'),
@@ -60,10 +59,12 @@ export const holdingsOf = remembered((cluster: Description): Unrendered<Holding>
   ];
 });
 
-/** Returns the shortest title of what TiKV holds, also if the data is known. It is undefined if there is no figure. */
+/** Returns a few words on the space that TiKV may use, also if the data is known. It is undefined if there is no figure. */
 export function heldDataOf(cluster: Description): HoldingWords['titles'][number] | undefined {
   const words = canTellHoldings(cluster) ? dataWords(cluster) : undefined;
-  return words?.estimate && words.titles.at(-1);
+  if (words?.estimate === undefined) return undefined;
+  const headline = message(messages.holds, { bytes: printMostData(cluster) });
+  return words.unknown ? message(sharedWords.assumed, { headline }) : headline;
 }
 
 function canTellHoldings({ demand: { subject } }: Description): boolean {
@@ -105,23 +106,35 @@ function dataWords(cluster: Description): HoldingWords | undefined {
   const [store] = lacking;
   const room = limit && roomOf(equipped);
   if (limit === null || room === null) return store && askingWords('disk', store);
+  const reserve = reserveShortageOf(cluster);
+  if (reserve !== undefined) {
+    const { headline, cure } = reserve;
+    const titles = [headline, message(headline.template.short ?? headline.template)];
+    return { ...exhaustedWords(limit), titles, tooltip: cure, arithmetic: [cure] };
+  }
   if (limit.most.mid === 0) return exhaustedWords(limit);
   const { family } = dataUnitOf(cluster.demand);
-  const args = { bytes: printMostData(cluster), fill: printShare(room.fill) };
-  const [long, short] = [message(messages.holdsUpTo, args), message(messages.holds, args)];
+  const range = printBytesRange(inMysql(room.found), family);
+  const fits = message(messages.fits, { range });
   const words = {
-    amount: message(messages.onDisk, args),
-    estimate: message(messages.mysql, { range: printBytesRange(inMysql(room.found), family) }),
+    amount: message(messages.onDisk, { bytes: printMostData(cluster) }),
+    estimate: message(messages.mysql, { range }),
+    advice: fillAdvice(room),
+    tooltip: paragraph([
+      mysqlSentence(equipped, room),
+      limitSentence(equipped, room),
+      ...reserveNotes(equipped),
+    ]),
     arithmetic: dataArithmetic(equipped, room, family),
   };
-  if (store === undefined) return { ...words, titles: [long, short] };
+  if (store === undefined) return { ...words, titles: [fits] };
   const condition =
     lacking.length === subject.shapes.tikv.count ? messages.ifEachHas : sharedWords.ifOtherDisks;
   return {
     ...words,
     titles: [
-      message(condition, { figure: long, size: assumedDiskText }),
-      message(sharedWords.assumed, { headline: short }),
+      message(condition, { figure: fits, size: assumedDiskText }),
+      message(sharedWords.assumed, { headline: fits }),
     ],
     unknown: { resource: 'disk', node: store.id },
     arithmetic: [message(sharedWords.recommended), ...words.arithmetic],

@@ -9,6 +9,7 @@ import type { Headroom, Holds } from '../../../model/results/size-result';
 import { unreadForCounts } from '../../conditions/unread';
 import { dataLimitOf, headroomOf } from '../headroom';
 import { type AssumedValue, assumedCpu, assumedDisks, withAssumed } from './assumed-hardware';
+import { fillLimitsOf } from './fill-limits';
 import type { FoundLimit } from './limit-search';
 import { limitSentence } from './limit-sentence';
 import { inMysql, type Room, roomOf, usedBytesAt } from './room';
@@ -60,6 +61,7 @@ export function holdsOf(cluster: Description): Unrendered<Holds> {
     innodbSizeWithoutRepair: under('replace', inMysql),
     diskBytes: ofRoom(({ diskBytes }) => diskBytes),
     limit: ofRoom((room) => limitSentence(equipped, room)),
+    fills: ofRoom((room) => fillLimitsOf(equipped, room)),
     qps: () => headroom.qps?.most ?? null,
     assumed: () => assumed.map(({ path, value }) => ({ key: path.join('.'), value })),
   });

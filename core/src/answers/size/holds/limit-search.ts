@@ -23,6 +23,8 @@ export interface LimitSearch {
   readonly today: number | undefined;
   /** The first value to try if they do not. The result does not depend on it. */
   readonly start: number;
+  /** A value that counts as nothing. The limit is 0 only if not even this fits. */
+  readonly least: number;
   readonly demandAt: (value: number) => Demand;
   /** The room that the disks keep for a repair. */
   readonly way: RepairWay;
@@ -39,6 +41,11 @@ export interface FoundLimit {
   readonly demand: Demand;
   /** The limit divided by the quantity in `demand`. */
   readonly scale: number;
+  /**
+   * The factor by which the use may still grow at the limit. It is above 1 where the use rises in steps, as the Raft log of a
+   * small volume does with each Region.
+   */
+  readonly slack: number;
 }
 
 /** The uses of all resources for one value of the quantity. */
@@ -80,13 +87,13 @@ export function searchLimit(cluster: Description, search: LimitSearch): FoundLim
   const found = (most: number, at: Trial, usage: Shortfall, lines: readonly UseLine[]): FoundLimit => ({
     limit: {
       most: lazyInterval((end) =>
-        Number((end === 'mid' ? most : atEnd(cluster, first, lines, end, way)).toPrecision(4)),
+        Number((end === 'mid' ? most : atEnd(cluster, at, lines, end, way)).toPrecision(4)),
       ),
       today: search.today || null,
       component: usage.component,
       resource: usage.resource,
     },
-    ...{ way, usage, demand: at.demand, scale: most / at.value },
+    ...{ way, usage, demand: at.demand, scale: most / at.value, slack: 1 },
   });
   const growingKeys = new Set<string>();
   let earlierLines: readonly UseLine[] = [];
@@ -102,16 +109,22 @@ export function searchLimit(cluster: Description, search: LimitSearch): FoundLim
     if (line && guess !== undefined && Math.abs(earlierSlope / line.slope - 1) < 0.1) {
       const isReached =
         Math.abs(guess / last.value - 1) <= precision && last.value <= (exceeds?.value ?? Infinity);
-      if (isReached || (guess === 0 && fits === undefined))
-        return found(guess, last, explaining(line, lines), lines);
+      // A line can pass above the limit at 0 although small values fit, because the Raft log grows only at first.
+      const isExhausted =
+        guess === 0 &&
+        fits === undefined &&
+        bracketOf([trialAt(search.least)], growingKeys).exceeds !== undefined;
+      if (isReached || isExhausted) return found(guess, last, explaining(line, lines), lines);
     }
     if (
       exceeds &&
-      (fits ? exceeds.value <= fits.value * (1 + 2 * precision) : exceeds.value < start * 1e-9)
+      (fits ? exceeds.value <= fits.value * (1 + 2 * precision) : exceeds.value < search.least)
     ) {
       const proportional = linesThrough(undefined, exceeds).filter(({ key }) => growingKeys.has(key));
       const usage = earliest(proportional)?.usage;
-      return usage ? found(fits?.value ?? 0, fits ?? exceeds, usage, proportional) : null;
+      if (usage === undefined) return null;
+      const slack = usage.resource === 'disk-space' && usage.limit / useOf(fits?.usages.get(keyOf(usage)));
+      return { ...found(fits?.value ?? 0, fits ?? exceeds, usage, proportional), slack: slack || 1 };
     }
     earlierLines = lines;
     trials.push(
@@ -158,17 +171,20 @@ function explaining(first: UseLine, lines: readonly UseLine[]): Shortfall {
 /** Returns the limit at one end of its range. The high end of the uses gives the low end of the limit. */
 function atEnd(
   cluster: Description,
-  first: Trial,
+  near: Trial,
   lines: readonly UseLine[],
   end: End,
   way: RepairWay,
 ): number {
-  const usagesAtEnd = usagesOf(cluster, first.demand, end === 'low' ? 'high' : 'low', way);
+  const usagesAtEnd = usagesOf(cluster, near.demand, end === 'low' ? 'high' : 'low', way);
   // The factor by which a use at that end differs from its middle estimate.
-  const factorOf = (key: string) => useOf(usagesAtEnd.get(key)) / useOf(first.usages.get(key)) || 1;
+  const factorOf = (key: string) => useOf(usagesAtEnd.get(key)) / useOf(near.usages.get(key)) || 1;
   const bends = hasUnequalDisks(fleetInService(cluster));
   const linesByKey = new Map(lines.map((line) => [line.key, line]));
   const limitOf = ({ key, usage, quantityAtLimit }: UseLine): number => {
+    // A Raft log that is not yet purged grows in steps, which two close trials do not show.
+    if (usage.resource === 'disk-space' && hasGrowingLog(near.demand))
+      return quantityAtLimit(1) / factorOf(key);
     // The use of a first target bends on unequal disks, so its line is true only near the trials. Its limit therefore
     // moves by the same factor as that of evenly filled disks.
     const even = bends && usage.isFirstTarget && linesByKey.get(keyOf({ ...usage, isFirstTarget: false }));
@@ -177,6 +193,11 @@ function atEnd(
       : quantityAtLimit(factorOf(key));
   };
   return Math.min(...lines.map(limitOf));
+}
+
+function hasGrowingLog({ sheet }: Demand): boolean {
+  const bytes = sheet.value('raft_log')?.mid ?? 0;
+  return bytes > 0 && bytes < (sheet.value('raft_engine_purge_threshold')?.mid ?? 0);
 }
 
 /** Returns a line for each use that grows with the quantity. Without the trial `one`, the lines go through zero. */

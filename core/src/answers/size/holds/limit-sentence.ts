@@ -71,7 +71,7 @@ export function limitSentence(cluster: Description, room: Room): Message {
 }
 
 /** Returns the level of the failure that sets the limit. */
-function lostLevel({ demand: { subject } }: Description, { found, allUp, serving }: Room): string {
+export function lostLevel({ demand: { subject } }: Description, { found, allUp, serving }: Room): string {
   const lostCount = countOf(allUp) - countOf(serving);
   const stated = subject.plan?.objectives.survive?.value ?? 'machine';
   return lostCount === 1 ? 'store' : levelName(partLevel(found.usage.failure ?? '') ?? stated);

@@ -1,9 +1,10 @@
 /** Works out how much of TiKV's disks the most data takes, and which disks are then full. No guess of compression enters. */
 
-import { remembered } from '../../../base/collections/remembered';
+import { rememberedPair } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import type { Interval } from '../../../base/units/quantity';
 import { dataPerByteOf, dataPerDiskByte } from '../../../input/formats/plan/other-sizes';
+import type { RepairWay } from '../../../input/formats/plan/plan';
 import { fleetInService } from '../../../model/capacity/in-service';
 import { placedAllUp, situationAllUp, situationBehind, usagesAllUp } from '../../../model/capacity/judge';
 import { type Disks, disksIn, replicasOn } from '../../../model/capacity/limit/tikv-disks';
@@ -32,11 +33,14 @@ export interface Room {
 
 const today = { month: 0, end: 'mid' } as const;
 
-/** Returns the room of a cluster, or null if its disks are unknown. */
-export const roomOf = remembered((cluster: Description): Room | null => {
-  const found = dataLimitOf(cluster);
-  if (found === null) return null;
-  const { usage, demand, scale } = found;
+/** Returns the room under a value of `objectives.repair`, by default the plan's. It is null if the disks are unknown. */
+export function roomOf(cluster: Description, wanted?: RepairWay): Room | null {
+  const found = dataLimitOf(cluster, wanted);
+  return found && roomAt(cluster, found);
+}
+
+const roomAt = rememberedPair((cluster: Description, found: FoundLimit): Room => {
+  const { usage, demand, scale, slack } = found;
   const fleet = fleetInService(cluster);
   const allUp = disksIn(situationAllUp(fleet));
   const usedBytes = usedBytesAt(cluster, found);
@@ -52,20 +56,20 @@ export const roomOf = remembered((cluster: Description): Room | null => {
   return {
     ...{ found, usedBytes, allUp, serving },
     diskBytes: sum(allUp.map(({ count, bytes }) => count * bytes)),
-    fill: Number((Math.max(0, ...uses) * scale).toPrecision(4)),
+    fill: Number((Math.max(0, ...uses) * scale * slack).toPrecision(4)),
     fullest: serving.filter((disks) => fillOf(disks) >= 0.99 * highest),
   };
 });
 
 /** Returns the used space of all TiKV at a limit on the data, in bytes. */
-export function usedBytesAt(cluster: Description, { demand, scale }: FoundLimit): number {
+export function usedBytesAt(cluster: Description, { demand, scale, slack }: FoundLimit): number {
   const work = diskWorkOf(demand, 'tikv');
   if (work === undefined || scale === 0) return 0;
   const disks = disksIn(situationAllUp(fleetInService(cluster)));
   const stores = sum(disks.map(({ count }) => count));
   // A cluster with fewer stores than replicas does not have all replicas.
   const replicaBytes = (scale * work.amount(today, stores) * replicasOn(disks)) / work.copies;
-  return Number((replicaBytes + stores * (work.perNode?.mid ?? 0)).toPrecision(6));
+  return Number((slack * (replicaBytes + stores * (work.perNode?.mid ?? 0))).toPrecision(6));
 }
 
 /**

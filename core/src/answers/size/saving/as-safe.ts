@@ -1,13 +1,47 @@
 /** Judges whether a smaller cluster is as safe as today's. */
 
+import { remembered } from '../../../base/collections/remembered';
 import type { Steps } from '../../../base/steps';
+import { wantedRepairWay } from '../../../input/formats/plan/plan';
+import { placedFleetOf } from '../../../model/capacity/assumed-domains';
+import { lacksNodesForLoad } from '../../../model/capacity/judge';
 import type { Description } from '../../../model/description/describe';
+import { describeCluster } from '../../../model/description/describe';
+import { demandOf } from '../../../model/sizing/demand';
+import { withData } from '../../../model/sizing/scaled';
 import { unrepairedStores } from '../../judge/unrepaired-stores';
 import { trialSize } from '../quick-size';
 import { worsening } from '../worsened';
 
-/** Returns true if `size` has a tick, no condition gets worse, and each store that PD can rebuild today still can be. */
+/** The smaller cluster must also be enough for this many times the data, so that nobody has to buy a node back soon. */
+const dataMargin = 1.1;
+
+/**
+ * Returns true if `size` has a tick, also with a tenth more data, no condition gets worse, and each store that PD can
+ * rebuild today still can be. Stores are given back only if a repair then needs no other zone.
+ */
 export function* isAsSafe(today: Description, smaller: Description, horizon: number): Steps<boolean> {
+  const { demand } = smaller;
+  const moreData = demandOf(withData(demand, dataMargin * (demand.sheet.value('data')?.mid ?? 0)));
+  const { shapes } = demand.subject;
+  const cut = (['tikv', 'tidb'] as const).filter(
+    (role) => shapes[role].count < today.demand.subject.shapes[role].count,
+  );
+  if (lacksNodesForLoad(placedFleetOf(smaller), moreData, { month: horizon, end: 'mid' }, cut)) return false;
+  return yield* cut.includes('tikv')
+    ? keepsConditions(repairingInPlace(today), repairingInPlace(smaller), horizon)
+    : keepsConditions(today, smaller, horizon);
+}
+
+/** Returns the cluster with `objectives.repair: in-place` instead of `anywhere`. */
+const repairingInPlace = remembered((described: Description): Description => {
+  const { cluster, plan } = described.source;
+  if (plan === undefined || wantedRepairWay(plan) !== 'anywhere') return described;
+  const repair = { value: 'in-place', origin: 'plan' } as const;
+  return describeCluster(cluster, { ...plan, objectives: { ...plan.objectives, repair } });
+});
+
+function* keepsConditions(today: Description, smaller: Description, horizon: number): Steps<boolean> {
   const unrepaired = yield* unrepairedStores(smaller);
   if (unrepaired.length > 0) {
     const known = new Set(yield* unrepairedStores(today));

@@ -1,5 +1,6 @@
 /** Tells from the counts alone which machines may be spare. No file is edited, and no loss is judged. */
 
+import { groupBy } from '../../../base/collections/maps';
 import type { Description } from '../../../model/description/describe';
 import type { Node } from '../../../model/description/nodes';
 import { unreadForCounts } from '../../conditions/unread';
@@ -49,6 +50,19 @@ export function largestCuts(cluster: Description, horizon: number): Cut[] {
   );
   const cuts = isGuessed ? [] : cutsBy('high');
   return freesEnough(cluster, cuts) ? cuts : [];
+}
+
+/** Returns the numbers of machines that a cut may remove, the largest first. Zones that are equal today must stay equal. */
+export function evenCutsOf(cluster: Description, { component, machines }: Cut): number[] {
+  const areEqual = (counts: readonly number[]) => new Set(counts).size === 1;
+  return shrinkingSteps(cluster, component)
+    .slice(0, machines)
+    .flatMap(({ counts }, index) => {
+      const alikeToday = groupBy(counts, ([{ present }]) => present);
+      const staysEqual = [...alikeToday.values()].every((sites) => areEqual(sites.map(([, count]) => count)));
+      return staysEqual ? index + 1 : [];
+    })
+    .reverse();
 }
 
 /** Returns true if some cuts empty enough machines to be called a saving. */

@@ -12,7 +12,7 @@ import { fillsUnknownDisks } from '../../../model/capacity/stated-disks';
 import type { Description } from '../../../model/description/describe';
 import { isWorse } from '../../../model/results/verdict';
 import { lazyInterval } from '../../../model/sizing/intervals';
-import { hasLearnersAmongVoters } from '../../judge/losses';
+import { hasLearnersAmongVoters, wantedRepairPrice } from '../../judge/losses';
 import { type Counter, countersOf, defaultHorizon } from '../count-nodes';
 import { proposedOrdersOf } from '../needs';
 import { newNodesOf } from '../new-nodes';
@@ -22,6 +22,8 @@ import { findingLackOfRoom, lacksRoomForRepair, quorumTrouble } from './losses';
 import { withNewStores } from './with-new-stores';
 
 const messages = {
+  later: tr('In {months} months: {price}'),
+  ordered: tr('With the new stores: {price}'),
   preferences: tr(
     'Add SURVIVAL_PREFERENCES to the placement policies first. With new nodes alone: {reason}.',
   ),
@@ -41,6 +43,8 @@ const maxRounds = 6;
 
 interface Accepted {
   readonly orders: readonly Order[];
+  /** The cluster with the ordered stores, if they were tried. */
+  readonly withStores?: Description;
   /** The machines at each site that shares the search of TiKV, if the verdict needs more than were proposed. */
   readonly raisedCounts?: Counts;
   /** Says what must change first, if the new stores would cost a quorum. */
@@ -60,6 +64,18 @@ export function* findingOrders(cluster: Description, horizon: number): Steps<rea
 /** Returns what must change before the ordered stores are added, or undefined if they cost no quorum. */
 export function lostQuorumOf(cluster: Description, horizon: number): Message | undefined {
   return accepted(cluster, horizon).lostQuorum;
+}
+
+/** Returns the price of a repair across zones: today, or else at the horizon with the ordered stores. */
+export function sizedRepairPrice(cluster: Description, horizon: number): Message | undefined {
+  const today = wantedRepairPrice(cluster);
+  const { withStores = cluster } = accepted(cluster, horizon);
+  const outlook = hasGrowth(cluster.demand) ? ({ month: horizon, end: 'mid' } as const) : undefined;
+  if (today !== undefined || (withStores === cluster && outlook === undefined)) return today;
+  const price = wantedRepairPrice(withStores, outlook);
+  return (
+    price && message(withStores === cluster ? messages.later : messages.ordered, { months: horizon, price })
+  );
 }
 
 /** Returns the machines at each of a component's sites once the order is bought. */
@@ -105,8 +121,10 @@ function* tryingProposal(cluster: Description, horizon: number): Steps<Accepted>
       ? countsWithRoom(cluster, counter, horizon)
       : undefined;
   const order = raisedCounts ? raisedOrder(cluster, proposed, raisedCounts, withOrder, horizon) : proposed;
-  const lostQuorum = quorumAdvice(cluster, raisedCounts ? withNewStores(cluster, order.add) : withOrder);
+  const withStores = raisedCounts ? withNewStores(cluster, order.add) : withOrder;
+  const lostQuorum = quorumAdvice(cluster, withStores);
   return {
+    withStores,
     orders: orders.map((one) =>
       one === proposed ? { ...order, ...(lostQuorum && { costsQuorum: true }) } : one,
     ),

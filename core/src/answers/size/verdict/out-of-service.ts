@@ -8,6 +8,7 @@ import { lacksNodes } from '../../../model/capacity/judge';
 import { withoutGuessedDisks } from '../../../model/capacity/stated-disks';
 import { absentNodes, outOfService } from '../../../model/description/absent-nodes';
 import type { Description } from '../../../model/description/describe';
+import { zonesOf } from '../../../model/description/zones';
 import type { OutcomeStatus } from '../../../model/results/outcome';
 import type { Need, OutOfService } from '../../../model/results/size-result';
 import { type Check, trouble } from '../../../model/results/verdict';
@@ -28,6 +29,7 @@ const messages = {
   enoughWithoutThem: tr('The nodes in service are enough. Down: {nodes}'),
   down: tr('Down: {nodes}'),
   nodes: tr('{count} {name}'),
+  nodesIn: tr('{count} {name} in {zones}'),
 };
 
 /** The fields of an order that this file reads. `because` is the reason for the count, or null if the load is unknown. */
@@ -59,7 +61,12 @@ export function withOutOfService<Order extends CountedOrder>(
     component === 'pd'
       ? present - count < order.count.mid
       : lacksNodes(fleetInService(cluster), withoutGuessedDisks(demand), { month, end: 'mid' }, [component]);
-  return { ...order, outOfService: { count, down, month: fewest(lacksNodesIn, 0, horizon) ?? null } };
+  const zones = zonesOf(cluster, absent);
+  const month = fewest(lacksNodesIn, 0, horizon) ?? null;
+  return {
+    ...order,
+    outOfService: { count, down, month, ...(month !== null && zones.length > 0 && { zones }) },
+  };
 }
 
 /**
@@ -105,8 +112,12 @@ export function stateChecks(orders: readonly CountedOrder[]): Check[] {
 }
 
 function nodesText(orders: readonly CountedOrder[]): Message {
-  const texts = orders.map(({ component, outOfService: { count } = { count: 0 } }) =>
-    message(messages.nodes, { count, name: countedName(component, count) }),
-  );
+  const texts = orders.map(({ component, outOfService: absent }) => {
+    const { count = 0, zones } = absent ?? {};
+    const args = { count, name: countedName(component, count) };
+    return zones
+      ? message(messages.nodesIn, { ...args, zones: listOf(zones) })
+      : message(messages.nodes, args);
+  });
   return listOf(texts);
 }

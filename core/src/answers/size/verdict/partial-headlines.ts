@@ -19,6 +19,7 @@ import { printMostData, printMostQps } from '../holds/holdings';
 import { assumedHeadroomOf } from '../holds/holds';
 import { exhaustedText } from '../holds/wording';
 import type { Order } from '../order';
+import { reserveShortageOf } from './reserve-shortage';
 
 const holds = {
   data: { ...tr('Holds {bytes} on disk'), short: tr('Holds {bytes} on disk') },
@@ -73,7 +74,7 @@ const tikvCountOn = ({ instances }: SingleBudget) => instances.filter(({ role })
 export function holdsHeadlines(cluster: Description): Message[] {
   const { data, qps, assumed } = assumedHeadroomOf(cluster);
   const exhausted = [data, qps].find((limit) => limit?.most.mid === 0);
-  if (exhausted) return [exhaustedText(exhausted)];
+  if (exhausted) return [reserveShortageOf(cluster)?.headline ?? exhaustedText(exhausted)];
   if (data === null && qps === null) return [message(holds.unknown)];
   const args = { bytes: data ? printMostData(cluster) : '', range: qps ? printMostQps(qps) : '' };
   const assumes = (resource: string) => assumed.some(({ path }) => path[2] === resource);

@@ -2,11 +2,13 @@
 
 import { roleName } from '../../../base/facts/roles';
 import { type Message, message, tr } from '../../../base/messages/message';
-import { printBytes, printShare } from '../../../base/units/print';
+import { printBytes, printHardwareBytes, printShare } from '../../../base/units/print';
+import { stopsWritesFirst } from '../../../model/capacity/repair-way';
 import type { Description } from '../../../model/description/describe';
 import { corePools } from '../../../model/sizing/core-pools';
 import { raisedReserveShare, reserveSettingOf } from '../../../model/sizing/reserve';
 import { diskThrottleOf } from '../../../model/sizing/throttled-disks';
+import { reserveShortageOf } from './reserve-shortage';
 
 const messages = {
   cores: tr('{key} limits the cores of each {name} to {cores}.'),
@@ -16,7 +18,8 @@ const messages = {
   ),
 };
 
-export function throttleNotes({ demand: { subject, sheet } }: Description): Message[] {
+export function throttleNotes(described: Description): Message[] {
+  const { subject, sheet } = described.demand;
   const { cluster, shapes } = subject;
   const onCores = cluster.instances.flatMap((instance) => {
     const { key, value } = instance.resources.throttles?.cores ?? {};
@@ -27,19 +30,20 @@ export function throttleNotes({ demand: { subject, sheet } }: Description): Mess
       : [];
   });
   const disk = diskThrottleOf(cluster, sheet);
-  const reserve = raisedReserveShare(cluster, shapes.tikv.diskBytes);
   return [
     ...new Map(onCores.map((note) => [JSON.stringify(note.args), note])).values(),
     ...(disk && disk.bandwidth < (shapes.tikv.diskBytesPerSecond ?? Infinity)
       ? [message(messages.disk, { key: disk.throttle.key, bytes: printBytes(disk.throttle.value) })]
       : []),
-    ...(reserve && 1 - reserve < cluster.replication.lowSpaceRatio.value
-      ? [
-          message(messages.reserve, {
-            bytes: printBytes(reserveSettingOf(cluster)),
-            share: printShare(1 - reserve),
-          }),
-        ]
-      : []),
+    ...reserveNotes(described),
   ];
+}
+
+/** Returns a note if TiKV's reserve stops the writes before PD's limit is reached. */
+export function reserveNotes(described: Description): Message[] {
+  const { cluster, shapes } = described.demand.subject;
+  const reserve = raisedReserveShare(cluster, shapes.tikv.diskBytes);
+  if (reserve === undefined || !stopsWritesFirst(cluster)) return [];
+  const args = { bytes: printHardwareBytes(reserveSettingOf(cluster)), share: printShare(1 - reserve) };
+  return [reserveShortageOf(described)?.cure ?? message(messages.reserve, args)];
 }

@@ -281,6 +281,14 @@ export const physicalStorageFormulas: readonly Formula[] = [
     source: 'PD: schedule.low-space-ratio; TiKV: storage.reserve-space',
   },
   {
+    name: 'large_usable_share',
+    unit: 'share',
+    expression: 'min(1 - headroom, low_space_ratio, 0.95) - min(placeholder_share, 0.01)',
+    title: tr('Part of a large disk that data may take'),
+    explanation: tr('On a large disk, the reserve is 5 %. This share also applies to TiFlash.'),
+    source: 'PD: schedule.low-space-ratio; TiKV: storage.reserve-space',
+  },
+  {
     name: 'storage_per_store_with_headroom',
     unit: 'B',
     expression: 'max(storage_per_store / usable_share, (storage_per_store + placeholder_least) / fill_limit)',

@@ -19,10 +19,18 @@ import { storeDisks } from '../../description/store-disks';
 import { holdsRegions } from '../../description/stores';
 import { sources } from '../../sizing/assumptions';
 import { instancesOf } from '../../sizing/components';
+import type { Demand } from '../../sizing/demand';
 import { nonRegionPartsReader } from '../../sizing/disk/own-parts';
 import { bytesIn, type DiskPart, type Factor, lazyBytes } from '../../sizing/disk/part';
 import { diskSourceOf } from '../../sizing/disk-parts';
 import { componentsOf, type SingleBudget } from '../../sizing/own-budget';
+import {
+  largeDiskFormula,
+  minReserveShare,
+  placeholderBytesOn,
+  placeholderShareOfReserve,
+  reserveSettingOf,
+} from '../../sizing/reserve';
 import { bucketParts, diskPartsReader } from './instance-parts';
 
 export interface SpaceBudget extends SingleBudget {
@@ -114,11 +122,16 @@ function diskBudget(
     return [];
   const isNeedKnown = allParts.length > 0 && stores.every((store) => partsOf(store).length > 0);
   // Only the disks of stores have a threshold above which PD places no more data.
-  const usableShare = stores.length > 0 ? (sheet.value('usable_share')?.mid ?? 1) : 1;
+  const hasTikv = stores.some(({ role }) => role === 'tikv');
+  const usableFormula = hasTikv ? 'usable_share' : largeDiskFormula(sheet);
+  const usableShare = stores.length > 0 ? (sheet.value(usableFormula)?.mid ?? 1) : 1;
   const hasReserve = isNeedKnown && stores.length > 0 && (totalBytes !== undefined || usableShare > 0);
   const parts = hasReserve
-    ? [...countedParts, reserveOf(sheet, usableShare, totalBytes, countedParts, stores[0] ?? instances[0])]
+    ? [...countedParts, reserveOf(sheet, usableFormula, totalBytes, countedParts, stores[0] ?? instances[0])]
     : countedParts;
+  const heldBytes = bytesIn(allParts, 'mid');
+  const leastBytes =
+    hasTikv && !isTextbook ? leastTikvDisk(cluster.demand, heldBytes) : heldBytes / usableShare;
   const isFull = totalBytes !== undefined && isBeyond(bytesIn(countedParts, 'mid') / totalBytes, usableShare);
   return [
     {
@@ -129,11 +142,24 @@ function diskBudget(
       totalBytes: totalBytes ?? null,
       limitBytes: null,
       neededBytes: lazyBytes((end) => bytesIn(parts, end)),
-      leastBytes: isNeedKnown && usableShare > 0 ? Math.ceil(bytesIn(allParts, 'mid') / usableShare) : 0,
+      leastBytes: isNeedKnown && usableShare > 0 ? Math.ceil(leastBytes) : 0,
       status: isFull ? 'failed' : isNeedKnown && totalBytes !== undefined ? 'ok' : 'unknown',
       parts,
     },
   ];
+}
+
+/** Returns the smallest disk on which a TiKV holds `bytes`. The reserve of a small disk is a size, and not a share. */
+function leastTikvDisk({ subject: { cluster }, sheet }: Demand, bytes: number): number {
+  const usable = sheet.value(largeDiskFormula(sheet))?.mid ?? 1;
+  // A measured size may already include the placeholder file.
+  const placeholder = sheet.value('placeholder_share')?.mid === 0 ? 0 : placeholderBytesOn(cluster, 0);
+  const fillLimit = usable + placeholderShareOfReserve * minReserveShare;
+  return Math.max(
+    bytes / usable,
+    (bytes + placeholder) / fillLimit,
+    bytes + placeholder + reserveSettingOf(cluster),
+  );
 }
 
 /** Returns the part for the measured bytes that belong to no store. Empty if there are none. */
@@ -164,16 +190,17 @@ function otherPart(sheet: Sheet, otherBytes: number): DiskPart[] {
  */
 function reserveOf(
   sheet: Sheet,
-  usableShare: number,
+  usableFormula: string,
   totalBytes: number | undefined,
   otherParts: readonly DiskPart[],
   store: Instance,
 ): DiskPart {
+  const usableShare = sheet.value(usableFormula)?.mid ?? 1;
   if (totalBytes !== undefined)
     return {
       name: 'reserve',
       bytes: lazyBytes(() => totalBytes * (1 - usableShare)),
-      expression: 'disk * (1 - usable_share)',
+      expression: `disk * (1 - ${usableFormula})`,
       sheet,
       factors: [
         { name: 'disk', title: titles.disk, value: totalBytes, unit: 'B', source: diskSourceOf(store) },
@@ -183,7 +210,7 @@ function reserveOf(
   return {
     name: 'reserve',
     bytes: lazyBytes((end) => bytesIn(otherParts, end) * (1 / usableShare - 1)),
-    expression: 'other_parts * (1 / usable_share - 1)',
+    expression: `other_parts * (1 / ${usableFormula} - 1)`,
     sheet,
     factors: [
       { name: 'other_parts', title: titles.others, value: otherPartsBytes, unit: 'B', source: derivedSource },

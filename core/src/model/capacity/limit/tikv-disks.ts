@@ -1,6 +1,5 @@
 /** Lists TiKV's disks with the data that each must have room for, so that an answer can say which of them set a limit. */
 
-import { remembered } from '../../../base/collections/remembered';
 import { sum } from '../../../base/collections/sum';
 import type { Fleet, Group } from '../fleet';
 import { maxSkewOf } from '../placed-copies';
@@ -19,7 +18,9 @@ export interface Disks {
 }
 
 /** Returns true if the stores differ in their room, so that PD fills them unevenly. */
-export const hasUnequalDisks = remembered(({ groups }: Fleet): boolean => maxSkewOf(storesIn(groups)) > 1);
+export function hasUnequalDisks({ groups }: Fleet): boolean {
+  return maxSkewOf(storesIn(groups)) > 1;
+}
 
 /** Returns how many replicas of all data these disks hold. */
 export function replicasOn(disks: readonly Disks[]): number {

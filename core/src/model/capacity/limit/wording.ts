@@ -7,10 +7,12 @@ import { levelName } from '../../results/names';
 import { type DecidingLimit, resourceNames } from '../../results/resource';
 import { componentNames, scopeName } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
+import { repairWayOf } from '../repair-way';
 import type { FirstReachedLimit } from './deciding';
 
 const titles = {
   disk: tr('Fullest {name} disk'),
+  mean: tr('Mean fill of the rebuilding {name}'),
   other: tr('Use of {resource} on the busiest {name}'),
   regions: tr('Regions per {name} store'),
   afterLoss: tr('{title} after one {level} is lost'),
@@ -38,8 +40,10 @@ export function toDecidingLimit(
   { subject }: Demand,
   when?: { readonly date: string | null; readonly name: Message },
 ): Unrendered<DecidingLimit> {
+  // With `anywhere`, single disks may reach PD's limit, so the figure is the mean of the stores that the rules allow.
+  const disk = failure !== undefined && repairWayOf(subject) === 'anywhere' ? 'mean' : 'disk';
   const resourceTitle = message(
-    titles[resource === 'disk-space' ? 'disk' : resource === 'regions' ? 'regions' : 'other'],
+    titles[resource === 'disk-space' ? disk : resource === 'regions' ? 'regions' : 'other'],
     {
       name: componentNames[component],
       resource: message(resourceNames[resource]),

@@ -1,6 +1,7 @@
 /** Computes what TiFlash needs for its data, its queries and the writes that it applies. */
 
 import type { Component } from '../../results/resource';
+import { largeDiskFormula } from '../reserve';
 import { isDisaggregated } from '../subject';
 import { diskSpaceOptions, type Work, type WorkSource, work, workOfParts } from '../work';
 import { tiflashMeasures } from './queries';
@@ -57,7 +58,7 @@ export function tiflashWorks(source: WorkSource): Work[] {
       : [
           ...work(source, 'tiflash', 'disk-space', sheet.value('tiflash_storage'), {
             copies,
-            ...diskSpaceOptions(source, 'tiflash_node_disk'),
+            ...diskSpaceOptions(source, 'tiflash_node_disk', largeDiskFormula(source.sheet)),
           }),
           ...workOfParts([...writes, ...queries], subject),
         ]),

@@ -4,6 +4,7 @@ import { message, tr } from '../../../../base/messages/message';
 import { addNodes } from '../../../actions/dead-nodes';
 import { cancelRemoval } from '../../../actions/pd-ctl';
 import type { Advice, AdviceContext, Adviser } from '../advice';
+import { inZonesOf } from '../in-zones';
 import type { TroubledStore } from '../trouble';
 import { leavingStores } from '../trouble';
 
@@ -27,9 +28,13 @@ export const adviseOnStuckRemoval: Adviser = (context) => {
   return [
     // `tiflash` is set if only TiFlash can take the remaining copies.
     ...stuckRemovals.map(({ stores, tiflash }) => ({
-      title: message(tiflash === undefined ? messages.add : messages.addTiflash, {
-        stores: listNames(stores),
-      }),
+      title: inZonesOf(
+        trouble,
+        stores,
+        message(tiflash === undefined ? messages.add : messages.addTiflash, {
+          stores: listNames(stores),
+        }),
+      ),
       commands: [addNodes(tiflash === undefined ? 'tikv' : 'tiflash')],
       // The warning that is shown with the step.
       unless: message(stores.some(isReachable) ? messages.doNotForce : messages.forceInVain),

@@ -7,6 +7,7 @@ import { deleteStore } from '../../../actions/pd-scheduling';
 import { idsOf } from '../../../actions/processes';
 import { prune } from '../../../actions/tiup';
 import { type Advice, type Adviser, actionIfAny } from '../advice';
+import { inZonesOf } from '../in-zones';
 import { failedStores, type TroubledStore } from '../trouble';
 import { addsStore } from './room';
 
@@ -70,12 +71,16 @@ export const adviseReplacingNodes: Adviser = ({ trouble, listNames }) => {
   };
   const addressesToPrune = addresses(failed.filter(({ isForgotten }) => !isForgotten));
   const scaleOutStep: Advice = {
-    title: message(messages.replace, {
-      nodes: listNames([
-        ...idsOf(serversToReplace),
-        ...(otherAdviceAddsStore ? [] : addresses(storesToReplace)),
-      ]),
-    }),
+    title: inZonesOf(
+      trouble,
+      otherAdviceAddsStore ? [] : addresses(storesToReplace),
+      message(messages.replace, {
+        nodes: listNames([
+          ...idsOf(serversToReplace),
+          ...(otherAdviceAddsStore ? [] : addresses(storesToReplace)),
+        ]),
+      }),
+    ),
     commands: [...actionIfAny(serversToReplace, dropNodes), addNodes('tikv', 'replacements.yaml')],
     unless: message(addressesToPrune.length === 0 ? messages.deletesData : messages.endsWithError),
   };

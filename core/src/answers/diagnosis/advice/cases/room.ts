@@ -5,6 +5,7 @@ import { addNodes } from '../../../actions/dead-nodes';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { shellWord } from '../../../actions/shell';
 import type { Advice, AdviceContext, Adviser } from '../advice';
+import { inZonesOf } from '../in-zones';
 import type { ObstacleReason, TroubleObstacle } from '../trouble';
 
 interface StepTexts {
@@ -54,7 +55,7 @@ export function addsStore(obstacles: readonly TroubleObstacle[]): boolean {
 
 /** Returns the step for one obstacle, if it has one. */
 function stepsForObstacle(
-  { listNames }: AdviceContext,
+  { listNames, trouble }: AdviceContext,
   { reason, stores, level, rule, tiflash }: TroubleObstacle,
 ): Advice[] {
   const texts = textsByReason[reason];
@@ -67,9 +68,17 @@ function stepsForObstacle(
     rule: rule ?? 'placement-rules',
     another: message(tiflash === undefined ? nodeKinds.store : nodeKinds.tiflash),
   };
+  // A new store takes the place of the absent ones, or else relieves the full ones. A rule names its labels itself.
+  const absent = trouble.stores.map(({ address }) => address);
+  const relieved =
+    tiflash || reason === 'label-constraint'
+      ? []
+      : absent.length > 0 || reason !== 'low-space'
+        ? absent
+        : stores;
   return [
     {
-      title: message(texts.title, args),
+      title: inZonesOf(trouble, relieved, message(texts.title, args)),
       commands: [
         ...(reason === 'label-constraint' ? showRule(rule) : []),
         addNodes(tiflash === undefined ? 'tikv' : 'tiflash'),

@@ -1,0 +1,58 @@
+/**
+ * Names the price of a repair that does not fit into its zone. PD finishes it in other zones, and moves nothing off the
+ * full disks until their zone gets another store, because no move may lower the isolation (`rule-fit-filter` of tikv/pd).
+ */
+
+import { type Message, message, tr } from '../../base/messages/message';
+import type { Overflow } from '../../model/capacity/losses/overflow';
+import { roomAfter } from '../../model/capacity/room-after';
+import type { FailureDomain } from '../../model/description/failures/levels';
+import type { Node } from '../../model/description/nodes';
+import { levelName, partName } from '../../model/results/names';
+import type { Outlook } from '../../model/sizing/work';
+import { nodesLost } from './damage';
+import type { SurvivalModel } from './model';
+import { lacksRoom, repairStop } from './repair-problem';
+
+const messages = {
+  two: tr(
+    'If {lost} stays down, PD also rebuilds outside {place}: some Regions get two replicas in one {level}, and the full disks go on filling. Replace it in {place}, not in another {level}.',
+  ),
+  more: tr(
+    'If {lost} stays down, PD also rebuilds outside {place}: some Regions get more replicas in one {level}, and the full disks go on filling. Replace it in {place}, not in another {level}.',
+  ),
+  store: tr('a store'),
+  own: tr('its own {level}'),
+};
+
+/** Returns the full domain if PD finishes the repair of the `lost` nodes only by leaving it. */
+export function overflowAfter(
+  model: SurvivalModel,
+  lost: ReadonlySet<Node>,
+  outlook?: Outlook,
+): Overflow | undefined {
+  if (repairStop(model.cluster) || ![...lost].some(({ role }) => role === 'tikv')) return undefined;
+  const { overflow, isClose, hasDataOfToday } = roomAfter(model, lost, 'tikv', outlook) ?? {};
+  return overflow && isClose && hasDataOfToday && lacksRoom(model, lost) ? undefined : overflow;
+}
+
+/** Returns the price for the first of these losses that has one. Each loss lists the domains that fail together. */
+export function repairPriceOf(
+  model: SurvivalModel,
+  losses: readonly (readonly FailureDomain[])[],
+  outlook?: Outlook,
+): Message | undefined {
+  for (const failed of losses) {
+    const { lost } = nodesLost(model, failed);
+    const overflow = overflowAfter(model, lost, outlook);
+    if (overflow === undefined) continue;
+    const [only, other] = failed;
+    const level = levelName(overflow.level);
+    return message(model.replicas <= 3 ? messages.two : messages.more, {
+      lost: only && !other ? partName(only.path) : message(messages.store),
+      place: overflow.name === undefined || other ? message(messages.own, { level }) : overflow.name,
+      level,
+    });
+  }
+  return undefined;
+}

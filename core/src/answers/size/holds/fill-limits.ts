@@ -1,0 +1,135 @@
+/** Says what a loss does at each fill of the disks. There is one limit for each value of `objectives.repair`. */
+
+import { sum } from '../../../base/collections/sum';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { paragraph } from '../../../base/messages/punctuation';
+import type { Unrendered } from '../../../base/messages/rendered';
+import { printBytesRange, printMostBytes, printMostShare, printNumber } from '../../../base/units/print';
+import { repairWays } from '../../../input/formats/plan/plan';
+import { diskOf, foreignBytesOf } from '../../../model/capacity/fleet';
+import { fleetInService } from '../../../model/capacity/in-service';
+import { replicasOn } from '../../../model/capacity/limit/tikv-disks';
+import { overflowOf } from '../../../model/capacity/losses/overflow';
+import { crowdedCopies, proportionalCopies } from '../../../model/capacity/placed-copies';
+import { stopsWritesFirst } from '../../../model/capacity/repair-way';
+import type { Description } from '../../../model/description/describe';
+import { levelName } from '../../../model/results/names';
+import type { FillLimits } from '../../../model/results/size-result';
+import { dataUnitOf } from '../../../model/sizing/data-unit';
+import { lostLevel } from './limit-sentence';
+import { inMysql, type Room, roomOf } from './room';
+
+const messages = {
+  title: tr('What the loss of one {lost} does depends on how full the {count} disks were'),
+  sentence: tr('{due}.'),
+  keep: tr('Keep disks below {fill}'),
+  keepForRepair: tr('Keep disks below {fill} for automatic repair'),
+  keepFullest: tr('Keep the fullest disk below {fill}'),
+  inMysql: tr(
+    '{total} on disk are {count} replicas of {one}. That is {range} in MySQL, depending on how TiKV compresses it.',
+  ),
+  oneInMysql: tr('{total} on disk are {range} in MySQL, depending on how TiKV compresses it.'),
+};
+
+const effects = {
+  all: tr('PD rebuilds all its replicas.'),
+  within: tr('PD rebuilds a lost {lost} in the same {level}.'),
+  offline: tr(
+    'PD also uses other {level}s. Until you replace the {lost}, the loss of one {level} takes data offline.',
+  ),
+  closer: tr('PD also uses other {level}s. Until you replace the {lost}, the replicas are closer together.'),
+  fills: tr('PD rebuilds all its replicas, but fills some disks to their limit.'),
+  noRoom: tr('PD has no room to rebuild all of it.'),
+  noHeadroom: tr('A repair uses up the headroom that the plan file asks for.'),
+  noWrites: tr('The repair fills a disk until TiKV refuses writes.'),
+};
+
+/** Limits that differ by less than this factor are shown as one. It is twice the precision of their search. */
+const sameLimit = 1.01;
+
+/** Returns the limits that differ, the lowest first. `planned` is the room under the plan's own objective. */
+export function fillLimitsOf(cluster: Description, planned: Room): Unrendered<FillLimits> {
+  const all = repairWays.flatMap((way) => roomOf(cluster, way) ?? []);
+  // Once a disk is at its limit with all nodes up, giving up the repair gains nothing.
+  const rooms = all.filter((room, index) => {
+    const lower = all[index - 1];
+    return (
+      lower === undefined ||
+      (room.usedBytes > sameLimit * lower.usedBytes && sameLimit * lower.fill < lower.found.usage.limit)
+    );
+  });
+  const note = mysqlSentence(cluster, planned);
+  const [lowest, deciding] = [rooms[0], rooms.at(-2)];
+  if (lowest === undefined || deciding === undefined) return { title: fillAdvice(planned), rows: [], note };
+  const ownRoom = rooms.findLast(({ usedBytes }) => usedBytes <= sameLimit * planned.usedBytes);
+  const anywhere = rooms.find(({ found }) => found.way === 'anywhere');
+  return {
+    title: message(messages.title, {
+      lost: lostLevel(cluster, deciding),
+      count: sum(planned.allUp.map(({ count }) => count)),
+    }),
+    rows: rooms.map((room) => {
+      const { fill, usedBytes } = room === ownRoom ? planned : room;
+      const effect =
+        room.found.way === 'replace'
+          ? effectWithoutRoom(cluster)
+          : repairEffect(cluster, room, lowest, anywhere);
+      return { repair: room.found.way, fill, usedBytes, isPlanned: room === ownRoom, effect };
+    }),
+    note: paragraph([message(messages.sentence, { due: fillAdvice(planned) }), note]),
+  };
+}
+
+/** Returns the limit as advice, such as `Keep disks below 70 %`. */
+export function fillAdvice(room: Room): Message {
+  const { fill, usedBytes, diskBytes } = room;
+  const isEven = fill <= (sameLimit * usedBytes) / diskBytes;
+  const even = leavesAllToOneStore(room) ? messages.keepForRepair : messages.keep;
+  return message(isEven ? even : messages.keepFullest, { fill: printMostShare(fill) });
+}
+
+/** Returns true if one store must hold all data after the loss, so that the stores hold no more than one for each replica would. */
+function leavesAllToOneStore({ found, fullest }: Room): boolean {
+  return found.usage.failure !== undefined && fullest.some(({ held }) => sameLimit * held > 1);
+}
+
+/** Says that the space on disk counts all replicas, and what it is in MySQL. */
+export function mysqlSentence({ demand }: Description, { usedBytes, allUp, found }: Room): Message {
+  const { family } = dataUnitOf(demand);
+  const count = printNumber(replicasOn(allUp));
+  return message(count === '1' ? messages.oneInMysql : messages.inMysql, {
+    total: printMostBytes(usedBytes, family),
+    count,
+    one: printMostBytes(usedBytes / replicasOn(allUp), family),
+    range: printBytesRange(inMysql(found), family),
+  });
+}
+
+function repairEffect(cluster: Description, room: Room, inPlace: Room, anywhere: Room | undefined): Message {
+  const level = anywhere && overflowingLevel(cluster, inPlace, anywhere.usedBytes);
+  if (level === undefined) return message(room === inPlace ? effects.all : effects.fills);
+  const args = { level: levelName(level), lost: lostLevel(cluster, inPlace) };
+  if (room === inPlace) return message(effects.within, args);
+  return message(cluster.demand.subject.replicas <= 3 ? effects.offline : effects.closer, args);
+}
+
+function effectWithoutRoom({ demand: { subject } }: Description): Message {
+  if (stopsWritesFirst(subject.cluster)) return message(effects.noWrites);
+  const headroom = subject.plan?.objectives.headroom?.value.mid ?? 0;
+  return message(
+    headroom + subject.cluster.replication.lowSpaceRatio.value > 1 ? effects.noHeadroom : effects.noRoom,
+  );
+}
+
+/** Returns the level that PD leaves when it repairs the loss that sets the limit `inPlace`, with `usedBytes` on all disks. */
+function overflowingLevel(cluster: Description, inPlace: Room, usedBytes: number): string | undefined {
+  const { rules } = fleetInService(cluster);
+  const groups = [...new Set(inPlace.serving.map(({ group }) => group))];
+  const replicaBytes = usedBytes / replicasOn(inPlace.allUp);
+  return overflowOf(
+    proportionalCopies(groups, rules),
+    crowdedCopies(groups, rules),
+    ({ group, process: store, held }) =>
+      held * replicaBytes + foreignBytesOf(group, store) > inPlace.found.usage.limit * diskOf(group, store),
+  )?.level;
+}

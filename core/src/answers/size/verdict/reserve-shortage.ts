@@ -1,0 +1,42 @@
+/** Finds the disks that TiKV's own reserve fills. No number of such stores holds any data. */
+
+import { remembered } from '../../../base/collections/remembered';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { printHardwareBytes } from '../../../base/units/print';
+import { volumeKindsByPod } from '../../../input/formats/operator/volume-kind';
+import type { Description } from '../../../model/description/describe';
+import { diskReserveOf } from '../../../model/description/settings/disk-reserve';
+import { placeholderBytesOn } from '../../../model/sizing/reserve';
+
+const messages = {
+  headline: {
+    ...tr('TiKV’s reserve fills its disks of {size}: lower storage.reserve-space'),
+    short: tr('Lower storage.reserve-space'),
+  },
+  local: {
+    ...tr('If its local volumes have only {size}, TiKV’s reserve fills them'),
+    short: tr('Storage: how large is the disk?'),
+  },
+  localCure: tr(
+    'A local volume can be larger than its request, so set limits.storage to its real size. On {size}, TiKV writes nothing unless storage.reserve-space is far below {reserve}.',
+  ),
+  cure: tr(
+    'TiKV refuses writes once only {reserve} are free, so it writes nothing to a disk of {size}. Use larger disks, or set storage.reserve-space to "0MB" in a test cluster.',
+  ),
+};
+
+/** Returns a headline and the cure if TiKV refuses writes on its empty disks, and otherwise undefined. */
+export const reserveShortageOf = remembered(
+  ({ demand: { subject } }: Description): Record<'headline' | 'cure', Message> | undefined => {
+    const { cluster, shapes } = subject;
+    const capacityBytes = shapes.tikv.diskBytes ?? 0;
+    const availableBytes = capacityBytes - placeholderBytesOn(cluster, capacityBytes);
+    const full = diskReserveOf(cluster)({ capacityBytes, availableBytes });
+    if (full === undefined) return undefined;
+    const args = { size: printHardwareBytes(capacityBytes), reserve: printHardwareBytes(full.reserveBytes) };
+    const kinds = volumeKindsByPod(cluster);
+    if (cluster.instances.some(({ id, role }) => role === 'tikv' && kinds.get(id) === 'local'))
+      return { headline: message(messages.local, args), cure: message(messages.localCure, args) };
+    return { headline: message(messages.headline, args), cure: message(messages.cure, args) };
+  },
+);
