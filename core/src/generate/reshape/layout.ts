@@ -5,6 +5,7 @@ import { message, tr } from '../../base/messages/message';
 import { type Result, refused } from '../../base/result';
 import { setReplication } from '../../edits/set-replication';
 import type { SiteLevels } from '../../input/cluster/distance-labels';
+import { wantedRepairWay } from '../../input/formats/plan/plan';
 import { type Proposal, proposalBetween } from '../../workspace/proposal/proposal';
 import {
   copiesIn,
@@ -32,6 +33,9 @@ const messages = {
   farLeaders: tr('The leaders are kept in {place}, so it cannot be far. Put the edit `{edit}` first.'),
   lostRegion: tr(
     'Three zones are in one region, so the machines in {regions} are removed. To stay there, choose `{edit}`.',
+  ),
+  roomInMainCity: tr(
+    'Two cities need many TiKV, because each zone of the main city keeps room for all {count} replicas of that city. PD can then rebuild a lost zone there, so that commits stop waiting for the far city.',
   ),
   newFarCity: tr(
     'The far city is taken to be new, so {zone} is given up. If {zone} is the far site, choose `layout two-cities far={zone}`.',
@@ -141,6 +145,7 @@ function settingIsolation(level: string): Step {
 /** Adds the nodes that `size` orders, for the load that today's measurements show. */
 export const withOrderedNodes: Step = (start) => {
   let proposal = start;
+  let addsDisks = false;
   for (let round = 0; round < maxOrders; round++) {
     const running = proposal.today.cluster.running ? proposalBetween(proposal.today, proposal) : proposal;
     const orders = ordersOf(described(running)).filter(
@@ -150,6 +155,20 @@ export const withOrderedNodes: Step = (start) => {
     const after = edits && changed(proposal, edits);
     if (!after?.ok) break;
     proposal = after.result;
+    addsDisks ||= orders.some(({ component, because }) => component === 'tikv' && because === 'disk-space');
   }
-  return { ok: true, result: proposal };
+  return { ok: true, result: addsDisks ? explainingRoom(proposal) : proposal };
 };
+
+/** Says why two cities take so many disks: one rule lets all voters of the main city move into its remaining zone. */
+function explainingRoom(proposal: Proposal): Proposal {
+  const { survivalDomains, replicas, plan } = described(proposal).demand.subject;
+  const repairsZone =
+    survivalDomains.mustSurviveDomain &&
+    survivalDomains.domains.level === proposal.siteLevel &&
+    wantedRepairWay(plan) !== 'replace';
+  const { far, leader } = leaderPlacesOf(proposal);
+  return repairsZone && far && !leader
+    ? withCaveat(proposal, message(messages.roomInMainCity, { count: replicas - 1 }))
+    : proposal;
+}

@@ -6,6 +6,7 @@ import { change } from '#core/index';
 import { raisedTimeoutPlace } from '#core/rules/pd/far-member';
 import type { InputFile } from '#core/workspace/files';
 import { partOf } from '../../../../tools/mocha/runs';
+import { threeZones as plannedZones } from '../../three-zones';
 import { describedIn, edited, filesOf, opened, type Shape, threeZones, tryEdits } from './clusters';
 
 type Files = readonly InputFile[];
@@ -92,6 +93,23 @@ describe('layouts', () => {
       const outcome = outcomeOf(clusters[name], edits);
       assert.equal(outcome.machines, machines);
       assert.match(outcome.caveats, caveat);
+    });
+
+  // A replica takes 2 TB. Four disks of 2 TB have room for two replicas, but not for four.
+  for (const [repair, isSaid] of [
+    ['anywhere', true],
+    ['replace', false],
+  ] as const)
+    it(`${isSaid ? 'name' : 'keep no'} room for a zone of the main city with repair: ${repair}`, () => {
+      const files = plannedZones(`workload: { sizeOnDisk: 6 TB }
+hardware: { tikv: { disk: 2 TB } }
+objectives: { survive: zone, repair: ${repair} }`);
+      const after = withEdits(opened(files), ['layout two-cities far=z3'], 'en');
+      assert.ok(after.ok);
+      assert.equal(
+        caveatsOf(after.result).some((one) => /room for all 4 replicas/.test(render(one, 'en'))),
+        isSaid,
+      );
     });
 
   const today = clusters['shared machines'];
