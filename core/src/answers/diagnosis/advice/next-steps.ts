@@ -14,6 +14,7 @@ import {
   adviseRestartingTidb,
   adviseRestoringPdMajority,
   adviseRestoringQuorums,
+  withOtherServersStarted,
 } from './cases/bring-back';
 import { adviseReplacingPods } from './cases/lost-pods';
 import { pdMembersStartedEmpty, survivingPdMember } from './cases/pd-rebuild';
@@ -76,7 +77,10 @@ export function adviceFor(trouble: ClusterTrouble): readonly Advice[] {
   const advice = (isAllLost(trouble) ? [adviseAfterTotalLoss] : advisers).flatMap((adviser) =>
     adviser(context),
   );
-  return withDomainRestartsMerged(withNetworkRestored(advice, trouble), trouble);
+  return withDomainRestartsMerged(
+    withOtherServersStarted(withNetworkRestored(advice, trouble), context),
+    trouble,
+  );
 }
 
 /** Replaces the steps that start nodes which still run, and are only cut off, by one that restores the network. */

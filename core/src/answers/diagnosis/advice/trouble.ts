@@ -126,6 +126,13 @@ export function failedStores({ stores }: Pick<ClusterTrouble, 'stores'>): readon
   return stores.filter(({ state }) => state !== 'Offline');
 }
 
+/** Returns the addresses of the failed stores that still have copies: neither scaled in by force, nor rebuilt elsewhere. */
+export function restartableStores(trouble: Pick<ClusterTrouble, 'stores'>): readonly string[] {
+  return failedStores(trouble).flatMap(({ address, isForgotten, isEmptied }) =>
+    isForgotten || isEmptied ? [] : address,
+  );
+}
+
 /** Returns the stores that PD is emptying and that still answer. */
 export function leavingStores({ stores }: Pick<ClusterTrouble, 'stores'>): readonly TroubledStore[] {
   return stores.filter(({ state, isSilent }) => state === 'Offline' && isSilent !== true);

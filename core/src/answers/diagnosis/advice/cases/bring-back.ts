@@ -1,10 +1,11 @@
 /** Builds the steps that restart failed nodes: PD members, stores and TiDB servers. */
 
 import { message, type Template, tr } from '../../../../base/messages/message';
+import { isStore } from '../../../../input/cluster/cluster';
 import { pdCommand } from '../../../actions/pd-ctl';
 import { bringBack, idsOf, showNodes } from '../../../actions/processes';
-import { type Adviser, actionIfAny } from '../advice';
-import { failedStores, forgottenStores, silentStores } from '../trouble';
+import { type Advice, type AdviceContext, type Adviser, actionIfAny } from '../advice';
+import { forgottenStores, restartableStores, silentStores } from '../trouble';
 import { recoversOnline } from './unsafe-recovery';
 
 const messages = {
@@ -22,6 +23,7 @@ const messages = {
   copiesMissing: tr('Bring back {stores}.'),
   copiesRebuilt: tr('Bring back {stores}. Otherwise the rebuilt replicas take up space on the other stores.'),
   otherStores: tr('Do not stop or remove another store before that.'),
+  others: tr('Start {servers} too.'),
   tidb: tr('Bring back at least one TiDB server.'),
 };
 
@@ -77,14 +79,9 @@ export const adviseRestoringQuorums: Adviser = ({ trouble, listNames }) => {
   return [{ title: message(messages.lookAtPeers), commands: [pdCommand('region check down-peer')], unless }];
 };
 
-/**
- * Advises bringing back failed stores while every Region has a quorum. It skips a store that was scaled in by force
- * and so has lost its data (`isForgotten`), and a store whose copies PD has already rebuilt (`isEmptied`).
- */
+/** Advises bringing back failed stores while every Region has a quorum. */
 export const adviseRestartingStores: Adviser = ({ trouble, listNames }) => {
-  const returnableStores = failedStores(trouble).flatMap(({ address, isForgotten, isEmptied }) =>
-    isForgotten === true || isEmptied === true ? [] : [address],
-  );
+  const returnableStores = restartableStores(trouble);
   if (trouble.noQuorumShare > 0 || returnableStores.length === 0) return [];
   const step = { commands: [bringBack(returnableStores)], bringsBack: returnableStores };
   const args = { stores: listNames(returnableStores) };
@@ -92,6 +89,22 @@ export const adviseRestartingStores: Adviser = ({ trouble, listNames }) => {
     ? [{ title: message(messages.copiesMissing, args), ...step, unless: message(messages.otherStores) }]
     : [{ title: message(messages.copiesRebuilt, args), ...step }];
 };
+
+/** Adds a step after the last restart that starts the remaining servers, such as the TiDB on a store's machine. */
+export function withOtherServersStarted(
+  advice: readonly Advice[],
+  { trouble, listNames }: AdviceContext,
+): readonly Advice[] {
+  const last = advice.findLastIndex(({ bringsBack }) => bringsBack !== undefined);
+  const started = new Set(advice.flatMap(({ bringsBack = [] }) => bringsBack));
+  const servers = idsOf(
+    trouble.deadNodes.filter((node) => !isStore(node) && node.role !== 'pd' && !started.has(node.id)),
+  );
+  // Kubernetes starts such Pods by itself.
+  if (trouble.platform !== 'tiup' || last < 0 || servers.length === 0) return advice;
+  const title = message(messages.others, { servers: listNames(servers) });
+  return advice.toSpliced(last + 1, 0, { title, commands: [bringBack(servers)], bringsBack: servers });
+}
 
 export const adviseRestartingTidb: Adviser = ({ trouble }) => {
   if (!trouble.tidbLost) return [];

@@ -6,10 +6,12 @@ import { pdCommand } from '../../../actions/pd-ctl';
 import { shellWord } from '../../../actions/shell';
 import type { Advice, AdviceContext, Adviser } from '../advice';
 import { inZonesOf } from '../in-zones';
-import type { ObstacleReason, TroubleObstacle } from '../trouble';
+import { type ObstacleReason, restartableStores, type TroubleObstacle } from '../trouble';
 
 interface StepTexts {
   readonly title: Template;
+  /** The title if failed stores may return, which would make the step needless. */
+  readonly ifFailed?: Template;
   /** A warning about what not to do, which is shown with the step. */
   readonly unless: Template;
 }
@@ -22,11 +24,15 @@ const textsByReason: Readonly<Partial<Record<ObstacleReason, StepTexts>>> = {
   },
   'too-few-stores': {
     title: tr('Add a store. There are fewer stores than replicas.'),
+    ifFailed: tr('If {failed} cannot come back, add a store. There are then fewer stores than replicas.'),
     unless: tr('Do not scale in a store before that.'),
   },
   'isolation-level': {
     title: tr(
       'Add a store in the {level} that lacks its replica, or in a new {level}. Each other one has a replica already.',
+    ),
+    ifFailed: tr(
+      'If {failed} cannot come back, add a store in the {level} that lacks its replica, or in a new {level}.',
     ),
     unless: tr('Do not turn off isolation-level, or one {level} can hold two replicas.'),
   },
@@ -62,7 +68,10 @@ function stepsForObstacle(
   // `tiflash` is set if the missing copies are TiFlash replicas. A lack of TiFlash nodes is handled in
   // `tiflash-replicas.ts`, because lowering the replica count may also solve it.
   if (texts === undefined || (reason === 'too-few-stores' && tiflash !== undefined)) return [];
+  const failed = restartableStores(trouble);
+  const title = (failed.length > 0 && texts.ifFailed) || texts.title;
   const args = {
+    failed: listNames(failed),
     stores: listNames(stores),
     level: level ?? 'location',
     rule: rule ?? 'placement-rules',
@@ -78,7 +87,7 @@ function stepsForObstacle(
         : stores;
   return [
     {
-      title: inZonesOf(trouble, relieved, message(texts.title, args)),
+      title: inZonesOf(trouble, relieved, message(title, args)),
       commands: [
         ...(reason === 'label-constraint' ? showRule(rule) : []),
         addNodes(tiflash === undefined ? 'tikv' : 'tiflash'),
