@@ -104,6 +104,19 @@ export const advisedPdBytes = 20 * gb;
 /** The two sets of recommended hardware. */
 export const advisedShapes = { textbook, physical } as const;
 
+/**
+ * Returns the recommended hardware of a role. `isOnS3` says that TiFlash has Write and Compute Nodes, which are smaller.
+ * Source: TiDB documentation, hardware-and-software-requirements.
+ */
+export function advisedShapeOf(
+  role: SizedRole,
+  isOnS3: boolean,
+  profile: keyof typeof advisedShapes = 'physical',
+): NodeShape {
+  const shape = advisedShapes[profile][role];
+  return isOnS3 && shape === physical.tiflash ? { ...shape, cpuCores: 32, memoryBytes: 64 * gb } : shape;
+}
+
 /** The name of the source of each set, for reports. */
 export const shapeSource: Readonly<Record<keyof typeof advisedShapes, Template>> = {
   textbook: tr('TiDB capacity-planning text'),

@@ -3,7 +3,7 @@
  * source tells the user where the value came from.
  */
 
-import { advisedShapes, isCompanion, shapeSource, sizedRoles } from '../../base/facts/hardware';
+import { advisedShapeOf, isCompanion, shapeSource, sizedRoles } from '../../base/facts/hardware';
 import { roleName } from '../../base/facts/roles';
 import { newestLts, parseVersion } from '../../base/facts/versions';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
@@ -24,7 +24,7 @@ import type { StatedShape } from './hardware';
 import { scaled, sumIntervals } from './intervals';
 import { roundTripInputs } from './round-trips';
 import { storageInputs } from './storage-inputs';
-import type { Subject } from './subject';
+import { isDisaggregated, type Subject } from './subject';
 
 export function inputsOf(subject: Subject, profile: Profile): Inputs {
   const nodes = nodeInputs(subject, profile);
@@ -95,7 +95,7 @@ function nodeInputs(subject: Subject, profile: Profile): Inputs {
   const assumptions: Message[] = [];
   for (const role of sizedRoles) {
     const stated = shapes[role];
-    const recommended = advisedShapes[profile][role];
+    const recommended = advisedShapeOf(role, isDisaggregated(subject.cluster), profile);
     // Assumed hardware is at least as large as the resource requests of the role's Pods.
     const fallback = {
       ...recommended,

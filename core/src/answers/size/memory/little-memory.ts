@@ -1,12 +1,13 @@
 /** Says which roles have less memory than TiDB's documentation recommends for tests. This changes no mark. */
 
-import { advisedShapes, databaseRoles, type SizedRole } from '../../../base/facts/hardware';
+import { advisedShapeOf, databaseRoles, type SizedRole } from '../../../base/facts/hardware';
 import { roleName } from '../../../base/facts/roles';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { listOf } from '../../../base/messages/punctuation';
 import { printHardwareBytes } from '../../../base/units/print';
 import type { Cluster, Instance } from '../../../input/cluster/cluster';
 import { leastShapes, sufficientShare } from '../../../model/capacity/limit/small-stores';
+import { hasBucket } from '../../../model/results/bucket';
 import { memoryOf } from '../../../model/sizing/hardware';
 
 const messages = {
@@ -30,7 +31,7 @@ export function littleMemoryOf(nodes: readonly Instance[]): LittleMemory | undef
     name: roleName(role),
     bytes: printHardwareBytes(bytes),
     test: printHardwareBytes(leastShapes[role].memoryBytes),
-    production: printHardwareBytes(advisedShapes.physical[role].memoryBytes),
+    production: printHardwareBytes(advisedShapeOf(role, hasBucket(nodes)).memoryBytes),
   };
 }
 

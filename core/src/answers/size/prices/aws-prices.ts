@@ -5,9 +5,10 @@
 
 import { sum } from '../../../base/collections/sum';
 import { awsInstances, gp3, hoursPerMonth } from '../../../base/facts/aws';
-import { advisedShapes, sizedRoles } from '../../../base/facts/hardware';
+import { advisedShapeOf, sizedRoles } from '../../../base/facts/hardware';
 import { gib } from '../../../base/units/factors';
 import type { Instance } from '../../../input/cluster/cluster';
+import { hasBucket } from '../../../model/results/bucket';
 
 export interface Volume {
   readonly gigabytes: number;
@@ -95,7 +96,7 @@ export function awsOfferForNodes(nodes: readonly Instance[]): AwsOffer {
     sum(
       nodes.map(({ role, resources }) => {
         const sizedRole = sizedRoles.find((one) => one === role);
-        const advised = sizedRole ? advisedShapes.physical[sizedRole][limit] : 0;
+        const advised = sizedRole ? advisedShapeOf(sizedRole, hasBucket(nodes))[limit] : 0;
         return (resources[limit] ?? resources[request])?.value ?? advised;
       }),
     );

@@ -4,7 +4,7 @@
  */
 
 import { localDisks } from '../../../base/facts/aws';
-import { advisedShapes, advisedStoreBytes, testShapes } from '../../../base/facts/hardware';
+import { advisedShapeOf, advisedStoreBytes, testShapes } from '../../../base/facts/hardware';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes } from '../../../base/units/print';
 import type { CatalogueMachine } from '../../../input/formats/plan/plan';
@@ -30,9 +30,6 @@ const messages = {
 
 type Shape = Pick<Hardware, 'cpuCores' | 'memoryBytes'>;
 
-/** The production minimum for Write and Compute Nodes. Source: TiDB documentation, hardware-and-software-requirements. */
-const tiflashOnS3: Shape = { cpuCores: 32, memoryBytes: 64e9 };
-
 /** The reason why a machine is not fit for production, and the grade that it reaches. */
 interface GradeProblem {
   readonly grade: Grade;
@@ -43,7 +40,7 @@ interface GradeProblem {
 function sizeProblem(role: Role, machine: Shape, isOnS3: boolean): GradeProblem | undefined {
   const isAtLeast = (shape: Shape) =>
     machine.cpuCores >= shape.cpuCores && machine.memoryBytes >= shape.memoryBytes;
-  const productionMinimum = role === 'tiflash' && isOnS3 ? tiflashOnS3 : advisedShapes.physical[role];
+  const productionMinimum = advisedShapeOf(role, isOnS3);
   if (isAtLeast(productionMinimum)) return undefined;
   const grade = isAtLeast(testShapes[role]) ? 'tests' : 'any';
   const reason = message(messages[grade], {
