@@ -26,6 +26,7 @@ import { designNewCluster, newClusterProblem } from './new-cluster';
 import { objectiveCosts } from './objective-costs';
 import { sentenceOf } from './outcome';
 import { priceSourcesOf } from './price-notes';
+import { fewerStoresOffer } from './recommend/fewer-stores';
 import { gradeProblemsOf, unacceptedGradeProblems, wantedGrade } from './recommend/grades';
 import { isSound, lastingDesign, nearestDesign, soundDesign } from './recommend/recommend';
 import { replicaYearNotes } from './recommend/replica-years';
@@ -177,9 +178,10 @@ function* searchDesigns(task: Task): Steps<Designed> {
   const suggestions = isSound(wish, recommended)
     ? []
     : yield* changesForSoundDesign(task, cheapest, soundAttempt);
-  // The offers are notes on further options: the other number of replicas, cheaper layouts for a small workload, and
-  // reads from the replica in TiDB's own zone.
+  // The offers are notes on further options: fewer stores, the other number of replicas, cheaper layouts for a small
+  // workload, and reads from the replica in TiDB's own zone.
   const offers = [
+    ...(yield* fewerStoresOffer(wish, recommended)),
     ...(yield* replicaYearNotes(wish, earlyResult.designs.at(-1), designs)),
     ...(yield* smallLayouts(wish, recommended)),
     ...(yield* closeReadsOffer(wish, cheapest, search)),
