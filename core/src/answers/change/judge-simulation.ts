@@ -6,7 +6,7 @@ import { isTiKV } from '../../input/cluster/cluster';
 import { highestSafeFill } from '../../simulator/pd/assumed-fill';
 import { breachesOf } from '../conditions/breaches';
 import { repairWords } from '../diagnosis/messages/repair';
-import { type MissingCopyObstacle, missingCopyObstacles } from '../diagnosis/repair-obstacles';
+import type { MissingCopyObstacle } from '../diagnosis/repair-obstacles';
 import { duringOperations } from '../simulate/after-simulation';
 import type { Ending } from '../simulate/ending';
 import { operationResults } from '../simulate/operations';
@@ -34,9 +34,6 @@ const refusals = {
 } satisfies Record<string, RefusalKind>;
 
 const duringRestart = tr('While a node restarts in step {n}, {why}.');
-
-/** The maximum number of Regions to search for a placement rule that PD cannot meet. */
-const maxCheckedRegions = 200;
 
 /**
  * Refuses the first step that never ends or that makes Regions lose their quorum. If there is no such step, adds the
@@ -71,10 +68,7 @@ export function judgeSimulation(runbook: Runbook, ending: Ending): void {
   // An `apply` operation puts new placement rules in force. If there is such an operation, check whether PD can meet
   // the rules at the end, and blame the last `apply` if it cannot.
   const lastApplyIndex = operations.findLastIndex(({ operation }) => operation.what === 'apply');
-  const [unmetRule] =
-    lastApplyIndex < 0
-      ? []
-      : missingCopyObstacles(ending.cluster, stage.world, stage.world.regions, maxCheckedRegions);
+  const [unmetRule] = lastApplyIndex < 0 ? [] : ending.unmetRules;
   const tooSmall = lackOfRoom(runbook, ending);
   if (tooSmall !== undefined)
     runbook.refuse(

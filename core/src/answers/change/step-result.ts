@@ -1,6 +1,6 @@
 /** Builds the result of one runbook step by combining its texts and commands with the figures from the simulation. */
 
-import { assumedFill } from '../../base/facts/assumed-fill';
+import { fillsAround } from '../../base/facts/assumed-fill';
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { paragraph } from '../../base/messages/punctuation';
 import type { Unrendered } from '../../base/messages/rendered';
@@ -61,7 +61,7 @@ export function stepResult(
     // (`isFinal`) omits the list, because its own texts already say the same.
     before: [...kind.before.map(format), ...before, ...(kind.isFinal ? [] : destroys)],
     waitFor: format(kind.waitFor),
-    minutes: minutesOf(kind.minutes, simulated, ending?.cluster.data.isAssumed === true),
+    minutes: minutesOf(kind.minutes, simulated, ending?.cluster.data.assumedFill),
     ...(timeAssumes && { timeAssumes }),
     bottleneck:
       bottleneck === undefined || kind.bottleneck !== undefined
@@ -84,12 +84,18 @@ function durationMs({ startsMs = 0, endsMs = startsMs }: Progress): number {
  * Returns a step's duration as a range. If the amount of data is assumed, the range also covers the plausible disk
  * fills.
  */
-function minutesOf(commandMinutes: number, simulated: readonly Progress[], isDataAssumed: boolean): Interval {
+function minutesOf(
+  commandMinutes: number,
+  simulated: readonly Progress[],
+  assumedFill: number | undefined,
+): Interval {
   const minutes = simulated.reduce((sum, one) => sum + durationMs(one), 0) / 60_000;
   const minutesAt = (end: keyof Interval) =>
     Math.ceil(
       commandMinutes * timeFactors.commands[end] +
-        minutes * timeFactors.simulated[end] * (isDataAssumed ? assumedFill[end] / assumedFill.mid : 1),
+        minutes *
+          timeFactors.simulated[end] *
+          (assumedFill ? fillsAround(assumedFill)[end] / assumedFill : 1),
     );
   return { low: minutesAt('low'), mid: minutesAt('mid'), high: minutesAt('high') };
 }

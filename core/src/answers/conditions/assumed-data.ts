@@ -2,19 +2,24 @@
 
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
-import { printBytes } from '../../base/units/print';
+import { printBytes, printShare } from '../../base/units/print';
+import { withAssumedData } from '../../model/capacity/assumed-fill';
 import type { Description } from '../../model/description/describe';
 
 const messages = {
-  clause: tr('assuming {bytes} on disk'),
+  clause: tr('assuming {bytes} on disk, {fill} full'),
   note: tr('The time to move data is an estimate, {assuming}. Set workload.sizeOnDisk in the plan file.'),
 };
 
-/** Returns a clause such as `assuming 5.4 TB on disk`, or undefined if the amount of data is known. */
-export function assumedData({ data, demand }: Description): Message | undefined {
-  if (!data.isAssumed) return undefined;
+/** Returns a clause such as `assuming 5.4 TB on disk, 60 % full`, or undefined if the amount of data is known. */
+export function assumedData(cluster: Description): Message | undefined {
+  const { data, demand } = withAssumedData(cluster);
+  if (data.assumedFill === undefined) return undefined;
   const bytes = data.regions * data.copyBytes * Math.max(1, demand.subject.copies);
-  return message(messages.clause, { bytes: printBytes(bytes, 'decimal', 'rough') });
+  return message(messages.clause, {
+    bytes: printBytes(bytes, 'decimal', 'rough'),
+    fill: printShare(data.assumedFill),
+  });
 }
 
 /** Returns a time, followed by the clause of `assumedData` if there is one. */

@@ -1,6 +1,5 @@
 /** Lists what a simulation assumes beyond the description of its cluster. */
 
-import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Message, message, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
 import { loadAssumptions } from '../../model/capacity/load-assumptions';
@@ -50,9 +49,8 @@ export function simulationAssumptionsOf(ending: Ending): Message[] {
   // `regions` are the simulated Regions, each of which stands for `weight` real ones. `isDumped` is true if they come
   // from a dump.
   const { regions, weight, isDumped } = layout;
-  const fill = printShare(assumedFill.mid);
   const simulationAssumptions = [
-    ...(data.isAssumed ? [message(messages.fill, { fill })] : []),
+    ...(data.assumedFill ? [message(messages.fill, { fill: printShare(data.assumedFill) })] : []),
     ...(dumps.length > 0 && !isDumped ? [message(messages.expected)] : []),
     ...(areSharesAssumed && classes.length > 1 && !isDumped ? [message(messages.equalShares)] : []),
     ...(cluster.standings.rules === 'unknown' ? [message(messages.openRules)] : []),

@@ -31,9 +31,14 @@ export interface Ending extends SimulationRun {
   readonly obstacles: readonly MissingCopyObstacle[];
   /** For each unfinished operation, the obstacles that keep PD from emptying the stores being scaled in. */
   readonly obstaclesByOperation: ReadonlyMap<Progress, readonly MissingCopyObstacle[]>;
+  /** The obstacles that keep PD from meeting the rules that an operation has put in force. */
+  readonly unmetRules: readonly MissingCopyObstacle[];
   /** The fraction of Regions that ended up with two copies on one machine. */
   readonly sameMachineShare: number;
 }
+
+/** The maximum number of Regions to search for a placement rule that PD cannot meet. */
+const maxCheckedRegions = 200;
 
 export function endingOf(run: SimulationRun, layout: Layout): Ending {
   const { stage, operations } = run;
@@ -81,6 +86,9 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
         .filter(({ endsMs }) => endsMs === undefined)
         .map((progress) => [progress, obstaclesFor(regionsOnLeavingStores(progress))]),
     ),
+    unmetRules: operations.some(({ operation }) => operation.settings !== undefined)
+      ? missingCopyObstacles(cluster, world, world.regions, maxCheckedRegions)
+      : [],
     sameMachineShare: sameMachineShare(cluster, layout.regions, world.regions),
   };
 }

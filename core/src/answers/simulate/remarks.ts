@@ -9,6 +9,7 @@ import { isMachineLevel } from '../../input/cluster/level-names';
 import { fullPathsOf } from '../../model/description/failures/failure-domain';
 import { domainOf } from '../../model/description/nodes';
 import type { SimulatedStore } from '../../model/results/simulation/store-result';
+import { repairWords } from '../diagnosis/messages/repair';
 import type { Ending } from './ending';
 
 const messages = {
@@ -51,4 +52,12 @@ export function failureRemarks(
   return places.length === 0
     ? namesakes
     : [...namesakes, message(messages.leaders, { places: listOf(places) })];
+}
+
+/** Says how full the disks may be, if the simulation found room only with less data than is otherwise assumed. */
+export function loweredFillRemarks(
+  { cluster: { data } }: Ending,
+  maxSafeFill = data.assumedFill ?? 0,
+): Message[] {
+  return data.isLowered ? [message(repairWords.room, { fill: printShare(maxSafeFill) })] : [];
 }

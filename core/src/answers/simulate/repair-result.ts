@@ -1,6 +1,6 @@
 /** Reports what PD rebuilt, how long that took, and how the time depends on the amount of data. */
 
-import { assumedFill } from '../../base/facts/assumed-fill';
+import { fillsAround } from '../../base/facts/assumed-fill';
 import type { Description } from '../../model/description/describe';
 import type { RepairResult } from '../../model/results/results';
 import type { RepairOutcome as Repair } from '../../simulator/simulation/ledger';
@@ -59,8 +59,8 @@ function rangeField(
   const { endsMs = null, bytes } = repair;
   const isIsolationUnknown = openIsolation.length > 0;
   if (!data.isAssumed && !isIsolationUnknown) return {};
-  const range = data.isAssumed
-    ? rangeOf(repair, maxSafeFill)
+  const range = data.assumedFill
+    ? rangeOf(repair, data.assumedFill, maxSafeFill)
     : { endsMs: { low: endsMs, high: endsMs }, bytes: { low: bytes, high: bytes } };
   if (!isIsolationUnknown) return { range };
   return { range: { endsMs: { ...range.endsMs, high: null }, bytes: { ...range.bytes, low: 0 } } };
@@ -70,14 +70,15 @@ function rangeField(
  * Scales the repair, which was simulated with the middle estimate of the disk fill, to the low and high estimates.
  * Regions keep their size, so more data takes proportionally longer.
  */
-function rangeOf({ startsMs, endsMs, bytes }: Repair, maxSafeFill = 1): RepairRange {
+function rangeOf({ startsMs, endsMs, bytes }: Repair, assumedFill: number, maxSafeFill = 1): RepairRange {
+  const fills = fillsAround(assumedFill);
   const endAt = (fill: number) => {
     if (startsMs === undefined || endsMs === undefined || fill > maxSafeFill) return null;
-    return Math.round(startsMs + ((endsMs - startsMs) * fill) / assumedFill.mid);
+    return Math.round(startsMs + ((endsMs - startsMs) * fill) / fills.mid);
   };
-  const bytesAt = (fill: number) => Math.round((bytes * fill) / assumedFill.mid);
+  const bytesAt = (fill: number) => Math.round((bytes * fill) / fills.mid);
   return {
-    endsMs: { low: endAt(assumedFill.low), high: endAt(assumedFill.high) },
-    bytes: { low: bytesAt(assumedFill.low), high: bytesAt(assumedFill.high) },
+    endsMs: { low: endAt(fills.low), high: endAt(fills.high) },
+    bytes: { low: bytesAt(fills.low), high: bytesAt(fills.high) },
   };
 }

@@ -37,7 +37,7 @@ import { offlineByStore, outageOf } from './outage';
 import { type Objectives, type SimulationFigures, simulateOutcome } from './outcome';
 import { partialFailureMessages } from './partial-failures';
 import { mayHaveLostWrites, recoveredOf, recoveryMessages } from './recovery';
-import { failureRemarks } from './remarks';
+import { failureRemarks, loweredFillRemarks } from './remarks';
 import { repairOf } from './repair-result';
 import { drAutoSyncOf, replicationMessages } from './replication';
 import { tiflashOnS3Result } from './s3/tiflash-result';
@@ -106,7 +106,7 @@ export function simulationResultOf(
   const recovery = recoveredOf(ending);
   const silentDomains = failures.filter(silences).flatMap(({ domains }) => domains);
   const failure = [...new Set(failures.map(({ subject }) => subject))].join(',');
-  const remarks = failureRemarks(ending, stores);
+  const remarks = [...loweredFillRemarks(ending, maxSafeFill), ...failureRemarks(ending, stores)];
   const repair = repairOf(ending, maxSafeFill);
   const repairPrice = lastingRepairPrice(ending);
   const timeAssumes = [repair, ...operations].some((one) => one?.bytes) && assumedData(ending.cluster);

@@ -5,8 +5,10 @@ import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { mapProgress, Preview } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
+import { withAssumedData } from '../../model/capacity/assumed-fill';
 import type { Description } from '../../model/description/describe';
 import type { SimulateResult } from '../../model/results/results';
+import { smallerAmounts } from '../../simulator/pd/assumed-fill';
 import { layingOut } from '../../simulator/pd/layout/regions';
 import { brokenInvariants } from '../../simulator/simulation/invariants';
 import { failureScript, type OneFailure } from '../../simulator/simulation/script/failure';
@@ -92,7 +94,10 @@ export function* simulatingScript(
   return { ok: true, result: finalResult(simulationResultOf(ending.result, triedSteps)) };
 }
 
-/** Lays out the Regions and runs the script, at most until `untilMs`. */
+/**
+ * Runs the script, at most until `untilMs`. A guess must prove no failure, so an assumed amount of data that finds no
+ * room gives way to a smaller one.
+ */
 export function* runningScript(
   script: Script,
   untilMs: number,
@@ -100,6 +105,37 @@ export function* runningScript(
 ): Generator<unknown, Result<Ending>> {
   if (!script.start.nodes.some(({ role }) => role === 'tikv'))
     return { ok: false, problem: message(messages.noStores) };
+  const start = withAssumedData(script.start);
+  const first = yield* runningOnce(startingFrom(script, start), untilMs, maxRegions);
+  if (!first.ok || !lacksRoom(first.result)) return first;
+  for (const data of smallerAmounts(start.data)) {
+    const run = runningOnce(startingFrom(script, { ...start, data }), untilMs, maxRegions);
+    const ending = yield* mapProgress(run, () => undefined);
+    if (ending.ok && !lacksRoom(ending.result)) return ending;
+  }
+  return first;
+}
+
+/** Returns the script for a `start` that differs from its own only in the data. */
+function startingFrom(script: Script, start: Description): Script {
+  if (start === script.start) return script;
+  const cluster = script.cluster === script.start ? start : { ...script.cluster, data: start.data };
+  return { ...script, start, cluster };
+}
+
+/** Returns true if full disks keep PD from repairing, from emptying a store or from meeting new rules. */
+function lacksRoom({ obstacles, obstaclesByOperation, unmetRules }: Ending): boolean {
+  return [obstacles, unmetRules, ...obstaclesByOperation.values()]
+    .flat()
+    .some(({ reason }) => reason === 'low-space');
+}
+
+/** Lays out the Regions and runs the script. */
+function* runningOnce(
+  script: Script,
+  untilMs: number,
+  maxRegions: number,
+): Generator<unknown, Result<Ending>> {
   const layout = yield* layingOut(script.start, maxRegions);
   // When several stores fail, the simulation calls `expectedOutage`. Its first call is slow and cannot yield, so do the
   // slow part here in advance.

@@ -1,9 +1,9 @@
 /** Lists what an answer assumes about the placement of the copies, one sentence each. */
 
-import { assumedFill } from '../../base/facts/assumed-fill';
 import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { printShare } from '../../base/units/print';
+import { assumedFillOf } from '../../model/capacity/assumed-fill';
 import { marginOfError } from '../judge/copies/region-sample';
 import type { RulePart } from '../judge/copies/rule-parts';
 import type { SurvivalModel } from '../judge/model';
@@ -73,7 +73,8 @@ export function placementAssumptions(model: SurvivalModel): Message[] {
     if (model.sampleInput.peers !== undefined) note(messages.byCounts);
     if (sample.stuckShare > 0) note(messages.stuck, { share: printShare(sample.stuckShare) });
     if (model.sampleInput.disks === 'equal') note(messages.equalDisks);
-    if (model.sampleInput.disks === 'assumed') note(messages.fill, { fill: printShare(assumedFill.mid) });
+    if (model.sampleInput.disks === 'assumed')
+      note(messages.fill, { fill: printShare(assumedFillOf(cluster)) });
   } else {
     note(messages.byFormula);
     // A `RulePart` models the copies of one placement rule. `isEven` is false if PD has to choose among unequal failure

@@ -4,8 +4,9 @@
  */
 
 import type { Region } from '../../engines/placement/model/region';
+import { isLowSpace } from '../../engines/placement/store/state';
 import type { Description } from '../../model/description/describe';
-import { highestSafeFill, withoutLowSpaceLimit } from '../../simulator/pd/assumed-fill';
+import { highestSafeFill, smallerAmounts } from '../../simulator/pd/assumed-fill';
 import type { Layout } from '../../simulator/pd/layout/regions';
 import { Refill } from '../../simulator/pd/refill';
 import { World } from '../../simulator/pd/world';
@@ -28,19 +29,41 @@ export interface Aftermath {
  * `failed` has PD's ids of the failed stores.
  */
 export function aftermathOf(
-  described: Description,
+  cluster: Description,
   layout: Layout,
   failed: ReadonlySet<number>,
   circumstances: Circumstances,
 ): Aftermath {
-  const cluster = withoutLowSpaceLimit(described);
+  const first = repaired(cluster, layout, failed, circumstances);
+  if (!lacksRoom(first)) return first;
+  // An assumed amount proves no lack of room. The Regions shrink here, so that the layout still stands for them.
+  for (const data of smallerAmounts({ ...cluster.data, hasFixedRegions: true })) {
+    const aftermath = repaired({ ...cluster, data }, layout, failed, circumstances);
+    if (!lacksRoom(aftermath)) return aftermath;
+  }
+  return first;
+}
+
+function lacksRoom({ census, cluster: { view } }: Aftermath): boolean {
+  return (
+    census.counts.stuck > 0 &&
+    view.stores.some((store) => isLowSpace(store, view.config.schedule.lowSpaceRatio))
+  );
+}
+
+function repaired(
+  cluster: Description,
+  layout: Layout,
+  failed: ReadonlySet<number>,
+  circumstances: Circumstances,
+): Aftermath {
   const failedStoreIndexes = [...cluster.stores.keys()].filter((index) =>
     failed.has(cluster.stores[index]?.store.id ?? 0),
   );
   // `Refill` runs PD's repair, here for all data classes. `lacking` has the Regions that still miss a copy.
   const { world, lacking, addedSameMachineShare } = new Refill(cluster, layout).after(
     failedStoreIndexes,
-    new Set(described.classes.keys()),
+    new Set(cluster.classes.keys()),
   );
   const lackingIds = new Set(lacking.map(({ id }) => id));
   const finalStates = function* (): Generator<RegionWithNeed, void, undefined> {
@@ -51,7 +74,7 @@ export function aftermathOf(
       // need has nothing to do with the failure.
       const isUnaffected =
         !lacksCopy &&
-        hasPeerOnLeavingStore(described, judgedRegion.region) &&
+        hasPeerOnLeavingStore(cluster, judgedRegion.region) &&
         world.liveCopiesOf(judgedRegion.region) === judgedRegion.region.peers.length;
       yield finalStateOf(
         isUnaffected ? { ...judgedRegion, need: { what: 'well' } } : judgedRegion,
@@ -60,10 +83,10 @@ export function aftermathOf(
       );
     }
   };
-  const before = new World(described, layout);
+  const before = new World(cluster, layout);
   const storeFiguresIn = (someWorld: World) =>
-    [...described.stores.keys()].map((storeIndex) => someWorld.figuresOf(storeIndex));
-  const maxSafeFill = highestSafeFill(described, storeFiguresIn(before), storeFiguresIn(world));
+    [...cluster.stores.keys()].map((storeIndex) => someWorld.figuresOf(storeIndex));
+  const maxSafeFill = highestSafeFill(cluster, storeFiguresIn(before), storeFiguresIn(world));
   return {
     census: censusOf(finalStates(), layout.weight),
     cluster: { ...cluster, view: world.now },

@@ -10,6 +10,7 @@ import { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import { asDeployed } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
+import { withAssumedData } from '../../model/capacity/assumed-fill';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { resolveFailure } from '../../model/description/failures/failure-domain';
@@ -109,7 +110,7 @@ class Question {
     domains: readonly FailedDomain[],
     private readonly request: WhyRequest,
   ) {
-    this.hypothesis = new Hypothesis(described, domains);
+    this.hypothesis = new Hypothesis(withAssumedData(described), domains);
     this.explainer = new Explainer(this.hypothesis.cluster);
     this.assumptions = [...described.assumptions];
   }

@@ -3,12 +3,12 @@
  * user for the key's value.
  */
 
-import { assumedFill } from '../../base/facts/assumed-fill';
 import { roleName } from '../../base/facts/roles';
 import { type Language, type Message, message, render, tr, translate } from '../../base/messages/message';
 import { checkEdits, type FileChange } from '../../base/text/edit/checked-edits';
 import type { ParsedFile } from '../../base/text/tree/node';
 import { naturalByteFamily, printBytes, printNumber, printShare, printValue } from '../../base/units/print';
+import { assumedFillOf } from '../../model/capacity/assumed-fill';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { guessedMachines } from '../../model/description/nodes';
 import { defaultTiflashReplicas } from '../../model/description/tiflash/spread';
@@ -116,7 +116,7 @@ function rowsOf(cluster: Description): ChipRow[] {
     ['sites', message(messages.sites), capacityAndFailures],
     [
       'workload.data',
-      message(messages.data, { share: printShare(assumedFill.mid) }),
+      knowsData ? undefined : message(messages.data, { share: printShare(assumedFillOf(cluster)) }),
       capacityAndFailures,
       ['workload'],
     ],

@@ -67,9 +67,11 @@ export interface Fleet {
 }
 
 /** Returns the fleet of a described cluster. The order of the groups does not depend on the order in the file. */
-export const fleetOf = remembered((cluster: Description): Fleet => {
+export const fleetOf = remembered((cluster: Description): Fleet => fleetFor(cluster, toleranceOf(cluster)));
+
+/** Works like `fleetOf`, for other failures than those of the plan. */
+export function fleetFor(cluster: Description, tolerance: Tolerance): Fleet {
   const rules = copyRulesOf(cluster);
-  const tolerance = toleranceOf(cluster);
   const uniqueLowerCase = (keys: readonly string[]) => [...new Set(keys.map((key) => key.toLowerCase()))];
   const constraintKeys = uniqueLowerCase(
     rules.flatMap(({ labelConstraints }) => labelConstraints.map(({ key }) => key)),
@@ -136,7 +138,7 @@ export const fleetOf = remembered((cluster: Description): Fleet => {
       };
     });
   return { groups, rules, tolerance };
-});
+}
 
 function hasOwnHardware(host: HostPlan | undefined): boolean {
   return (host?.cpu ?? host?.memory ?? host?.disks[0]) !== undefined;

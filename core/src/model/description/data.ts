@@ -5,7 +5,7 @@
 
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
-import { assumedFill } from '../../base/facts/assumed-fill';
+import { typicalFill } from '../../base/facts/assumed-fill';
 import { maxIsolatedCopies } from '../../engines/placement/filter/isolation';
 import { matchesConstraints } from '../../engines/placement/label-constraint';
 import type { Rule } from '../../engines/placement/model/rule';
@@ -14,7 +14,9 @@ import type { Role } from '../../input/cluster/cluster';
 import { instancesOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
 import { nonRegionPartsReader } from '../sizing/disk/own-parts';
+import { diskBytesReader } from '../sizing/disk-parts';
 import { fillSheet } from '../sizing/sheet';
+import { regionsOnDisk } from '../sizing/workload';
 import { type DataClass, isForTiflash, tikvCopies } from './classes';
 
 export interface Data {
@@ -29,8 +31,17 @@ export interface Data {
   readonly tiflashCopyBytes?: number;
   /** The bytes on the local disk of a TiFlash Write Node. They do not include its copies, which are in S3. */
   readonly writeNodeBytes: number;
-  /** True if the amount is unknown, and the disks are assumed to be filled to `assumedFill`. */
+  /** True if no file gives the amount. */
   readonly isAssumed: boolean;
+  /**
+   * The used fraction of TiKV's disks that an assumed amount stands for. `withAssumedData` sets it. Until then, the
+   * amount is only that of a typical cluster.
+   */
+  readonly assumedFill?: number;
+  /** True if a simulation assumes less than the cluster's own fill, because that found no room. */
+  readonly isLowered?: true;
+  /** True if the number of Regions must stay when the assumed amount changes. */
+  readonly hasFixedRegions?: true;
   /** True if a scenario has replaced the amount, so that it differs from the cluster's demand. */
   readonly isReplaced?: true;
 }
@@ -73,10 +84,24 @@ export function dataOf(demand: Demand, splitBytes: number): Data {
       };
     }
   }
-  const bytes =
-    sum(tikvStores.map(({ resources }) => resources.diskBytes?.value ?? assumedDiskBytes)) * assumedFill.mid;
-  const regions = Math.max(1, Math.round(bytes / Math.max(1, copies) / splitBytes));
-  return { regions, copyBytes: splitBytes, writeNodeBytes, isAssumed: true };
+  return { ...dataAtFill(demand, typicalFill.mid, splitBytes), writeNodeBytes, isAssumed: true };
+}
+
+/** Returns the bytes of one copy of all data, if it takes the fraction `fill` of TiKV's stated or assumed disks. */
+export function oneCopyAtFill({ subject: { cluster, copies } }: Demand, fill: number): number {
+  const disks = instancesOf(cluster, 'tikv').map(diskBytesReader(cluster));
+  return (fill * sum(disks.map((bytes) => bytes || assumedDiskBytes))) / Math.max(1, copies);
+}
+
+/** Returns the Regions that take the fraction `fill` of those disks. */
+export function dataAtFill(
+  demand: Demand,
+  fill: number,
+  splitBytes: number,
+): Pick<Data, 'regions' | 'copyBytes'> {
+  const bytes = oneCopyAtFill(demand, fill);
+  const regions = regionsOnDisk(bytes, splitBytes);
+  return { regions, copyBytes: bytes / regions };
 }
 
 /**

@@ -5,6 +5,7 @@
 
 import { clusterView } from '../../engines/placement/model/cluster-view';
 import { blankStore, type Store } from '../../engines/placement/model/store';
+import { regionsOnDisk } from '../sizing/workload';
 import { withColocatedBytes } from './colocated';
 import { assumedDiskBytes, copiesOf, type Data } from './data';
 import type { Description } from './describe';
@@ -105,7 +106,9 @@ export function withDataAmount(
   const bytesOfOneCopy =
     fill === undefined ? cluster.data.regions * cluster.data.copyBytes : (totalCapacity * fill) / copies;
   const regionCount = Math.max(1, Math.round(regions ?? regionsFor(cluster, bytesOfOneCopy)));
+  const { assumedFill } = cluster.data;
   const data: Data = {
+    ...(fill === undefined && assumedFill !== undefined && { assumedFill, hasFixedRegions: true }),
     regions: regionCount,
     copyBytes: bytesOfOneCopy / regionCount,
     writeNodeBytes: cluster.data.writeNodeBytes,
@@ -138,10 +141,13 @@ export function withDataAmount(
 }
 
 /**
- * Returns the number of Regions for `bytes`. It stays as today if the Regions remain below their maximum size.
- * Otherwise TiKV splits them, and they keep today's mean size.
+ * Returns the number of Regions for `bytes` on disk. A count that rests on more than disk space stays as today, if the
+ * Regions remain below their maximum size. Otherwise TiKV splits them, and they keep today's mean size.
  */
-function regionsFor({ data, view }: Description, bytes: number): number {
-  const fits = bytes / data.regions <= view.config.regionLimits.maxSizeMib * 1024 ** 2;
-  return fits && !data.isAssumed ? data.regions : bytes / Math.max(1, data.copyBytes);
+function regionsFor({ data, view, demand }: Description, bytes: number): number {
+  const { plan, workload, measured } = demand.subject;
+  const { splitSizeMib, maxSizeMib } = view.config.regionLimits;
+  const isFromDisk = data.isAssumed || workload.isDataFromUse || plan?.workload.dataFrom === 'sizeOnDisk';
+  if (isFromDisk && measured.regions === undefined) return regionsOnDisk(bytes, splitSizeMib * 1024 ** 2);
+  return bytes / data.regions <= maxSizeMib * 1024 ** 2 ? data.regions : bytes / Math.max(1, data.copyBytes);
 }

@@ -132,15 +132,13 @@ function statedData(
   regionBytes: number,
   copies: number,
 ): DataEstimate | undefined {
-  const fromUse = usedBytes && times(times(usedBytes.value, exactly(1 / copies)), dataPerDiskByte);
+  const fromUse = usedBytes && {
+    ...dataOnDisk(times(usedBytes.value, exactly(1 / copies))),
+    source: sourceOf(usedBytes),
+  };
   // A dump replaces a size on disk by the same measure, so that a growth in bytes keeps its meaning.
   if (fromUse && usedBytes.isCounted && plan?.workload.dataFrom === 'sizeOnDisk')
-    return {
-      value: fromUse,
-      source: sources.counted,
-      template: assumptionTexts.dataCounted,
-      keyBytes: keyBytesOf(fromUse, 'sizeOnDisk'),
-    };
+    return { ...fromUse, template: assumptionTexts.dataCounted };
   if (dataBytes !== undefined) {
     return { value: exactly(dataBytes), source: sources.counted, template: assumptionTexts.dataCounted };
   }
@@ -172,7 +170,19 @@ function statedData(
     const value = times(regions.value, exactly(regionBytes));
     return { value, source: sourceOf(regions), template: assumptionTexts.dataFromRegions };
   }
-  return fromUse && { value: fromUse, source: sourceOf(usedBytes), template: assumptionTexts.dataFromUse };
+  return fromUse && { ...fromUse, template: assumptionTexts.dataFromUse };
+}
+
+/** Estimates the data from the bytes that one copy of it takes on disk. */
+function dataOnDisk(diskBytes: Interval): { value: Interval; keyBytes: Interval } {
+  const value = times(diskBytes, dataPerDiskByte);
+  return { value, keyBytes: keyBytesOf(value, 'sizeOnDisk') };
+}
+
+/** Returns the number of Regions of which one copy takes `diskBytes`. It is rounded as the formula `regions_count` is. */
+export function regionsOnDisk(diskBytes: number, regionBytes: number): number {
+  const { value, keyBytes } = dataOnDisk(exactly(diskBytes));
+  return Math.max(1, Math.ceil(value.mid / regionBytes) + Math.floor(keyBytes.mid / regionBytes));
 }
 
 /** Returns what Regions count beyond the `data` that was estimated from a measure. */

@@ -3,15 +3,23 @@
  * instead how full the disks may be at the start. A disk's fill is the fraction of it that is used.
  */
 
+import { assumedDiskBytes, type Data } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
+import type { DescribedStore } from '../../model/description/stores';
 import type { StoreFigures } from './store-figures';
 
-/** Returns the cluster with PD's low-space limit lifted if the amount of data is only assumed. */
-export function withoutLowSpaceLimit(cluster: Description): Description {
-  const { data, view } = cluster;
-  if (!data.isAssumed) return cluster;
-  const schedule = { ...view.config.schedule, lowSpaceRatio: 1 };
-  return { ...cluster, view: { ...view, config: { ...view.config, schedule } } };
+/**
+ * Returns smaller amounts to try in turn, if the assumed one finds no room. That can happen if more than a machine or a
+ * zone goes away. The list is empty if the amount is known.
+ */
+export function smallerAmounts(data: Data): Data[] {
+  const { assumedFill } = data;
+  if (assumedFill === undefined) return [];
+  return [2, 4, 16, 256].map((divisor) => {
+    const regions = data.hasFixedRegions ? data.regions : Math.ceil(data.regions / divisor);
+    const copyBytes = (data.regions * data.copyBytes) / divisor / regions;
+    return { ...data, regions, copyBytes, assumedFill: assumedFill / divisor, isLowered: true };
+  });
 }
 
 /**
@@ -30,4 +38,12 @@ export function highestSafeFill(
   );
   const maxGrowth = Math.max(1, ...growthFactors);
   return maxGrowth > 1.001 ? view.config.schedule.lowSpaceRatio / maxGrowth : undefined;
+}
+
+/** Returns the bytes of a TiKV's unknown disk, if the data was assumed to fit such a disk. PD then keeps its limit on it. */
+export function assumedCapacityOf(
+  { data }: Description,
+  { node, store }: DescribedStore,
+): number | undefined {
+  return data.isAssumed && node.role === 'tikv' && store.capacityBytes === 0 ? assumedDiskBytes : undefined;
 }

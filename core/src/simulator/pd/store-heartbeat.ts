@@ -8,6 +8,7 @@ interface Heartbeat {
   readonly lastHeartbeatMs: number;
   readonly peers: number;
   readonly usedBytes: number;
+  readonly capacityBytes: number;
   readonly availableBytes: number;
 }
 
@@ -19,7 +20,7 @@ export function storeAfterHeartbeat(
   store: Store,
   held: StoreHoldings,
   sizeMib: number,
-  { lastHeartbeatMs, peers, usedBytes, availableBytes }: Heartbeat,
+  { lastHeartbeatMs, peers, usedBytes, capacityBytes, availableBytes }: Heartbeat,
 ): Store {
   // The fields are listed because a spread is many times slower here.
   return {
@@ -28,7 +29,7 @@ export function storeAfterHeartbeat(
     nodeState: store.nodeState,
     leaderWeight: store.leaderWeight,
     regionWeight: store.regionWeight,
-    capacityBytes: store.capacityBytes,
+    capacityBytes,
     pauseLeaderIn: store.pauseLeaderIn,
     pauseLeaderOut: store.pauseLeaderOut,
     evictedAsSlow: store.evictedAsSlow,

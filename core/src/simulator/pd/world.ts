@@ -1,7 +1,7 @@
 /** Holds the cluster as PD sees it during a simulation: its Regions, and what its stores hold. */
 
 import { groupBy } from '../../base/collections/maps';
-import { assumedFill } from '../../base/facts/assumed-fill';
+import { typicalFill } from '../../base/facts/assumed-fill';
 import type { Choose } from '../../engines/placement/choice';
 import { type ClusterView, revisedView } from '../../engines/placement/model/cluster-view';
 import { type Region, revisedRegion } from '../../engines/placement/model/region';
@@ -12,6 +12,7 @@ import { absentNodes } from '../../model/description/absent-nodes';
 import { assumedDiskBytes, copyBytesOn } from '../../model/description/data';
 import type { Description } from '../../model/description/describe';
 import { storeDisks } from '../../model/description/store-disks';
+import { assumedCapacityOf } from './assumed-fill';
 import { Effort } from './effort';
 import { addToHoldings, emptyHoldings, initialSize, type RegionScale, type StoreHoldings } from './holdings';
 import { initialSizesOf, type Layout, regionMib, withSize } from './layout/regions';
@@ -179,7 +180,7 @@ export class World {
   capacityOf(storeIndex: number): number {
     return (
       this.stores[storeIndex]?.capacityBytes ||
-      Math.max(assumedDiskBytes, (this.cluster.stores[storeIndex]?.store.usedBytes ?? 0) / assumedFill.mid)
+      Math.max(assumedDiskBytes, (this.cluster.stores[storeIndex]?.store.usedBytes ?? 0) / typicalFill.mid)
     );
   }
 
@@ -387,13 +388,12 @@ export class World {
     const { nowMs } = this.cluster.view;
     const silentSinceMs = this.silentSinceMs.get(storeIndex);
     const { peers, usedBytes } = this.figuresOf(storeIndex);
-    const availableBytes = store.capacityBytes === 0 ? 0 : Math.max(0, this.freeBytes(storeIndex));
+    const assumedBytes = assumedCapacityOf(this.cluster, described);
+    const capacityBytes = assumedBytes ?? store.capacityBytes;
+    const freeBytes = assumedBytes ? assumedBytes - this.takenBytes(storeIndex) : this.freeBytes(storeIndex);
+    const availableBytes = capacityBytes && Math.max(0, freeBytes);
     const lastHeartbeatMs = silentSinceMs === undefined ? nowMs : nowMs - (this.timeMs - silentSinceMs);
-    return storeAfterHeartbeat(store, held, this.initialSizeMib, {
-      lastHeartbeatMs,
-      peers,
-      usedBytes,
-      availableBytes,
-    });
+    const heartbeat = { lastHeartbeatMs, peers, usedBytes, capacityBytes, availableBytes };
+    return storeAfterHeartbeat(store, held, this.initialSizeMib, heartbeat);
   }
 }

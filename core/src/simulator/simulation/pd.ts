@@ -10,7 +10,6 @@ import { mapProgress } from '../../base/steps';
 import type { Choose } from '../../engines/placement/choice';
 import type { Region } from '../../engines/placement/model/region';
 import type { Description } from '../../model/description/describe';
-import { withoutLowSpaceLimit } from '../pd/assumed-fill';
 import { areLeadersUneven, balanceRegions, balancingLeaders, evictLeaders } from '../pd/balance';
 import type { Layout } from '../pd/layout/regions';
 import { Pace } from '../pd/pace';
@@ -75,7 +74,7 @@ export class Pd {
     const random = randomStream(seed, 'choice');
     this.choose = (equals) => equals[equals.length <= 1 ? 0 : random.below(equals.length)];
     this.pace = new Pace(cluster, layout.weight);
-    this.world = new World(withoutLowSpaceLimit(cluster), layout, this.pace);
+    this.world = new World(cluster, layout, this.pace);
     this.patrol = new Patrol(this.world, this.pace, this.choose, (region, done) =>
       this.record(region, done, true),
     );
@@ -115,10 +114,12 @@ export class Pd {
   }
 
   /** Applies new settings and rules from now on. */
-  configure(cluster: Description): void {
+  configure(settings: Description): void {
+    // The script's steps were written before the simulation chose the amount to assume.
+    const cluster = settings.data.isAssumed ? { ...settings, data: this.cluster.data } : settings;
     this.cluster = cluster;
     this.pace.configure(cluster);
-    this.world.configure(withoutLowSpaceLimit(cluster));
+    this.world.configure(cluster);
     this.reconsider();
   }
 

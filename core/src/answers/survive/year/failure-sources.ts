@@ -2,6 +2,7 @@
 
 import { cached, groupBy } from '../../../base/collections/maps';
 import { levelNamed } from '../../../input/cluster/level-names';
+import { withAssumedData } from '../../../model/capacity/assumed-fill';
 import { asLikely } from '../../../model/description/failures/failed-domain';
 import {
   type FailureDomain,
@@ -95,7 +96,8 @@ function rebuildOf(model: SurvivalModel, domain: FailureDomain): Rebuild {
 
 /** Returns the time to copy the domain's share of the Regions in equal parts, at the pace that a simulation uses. */
 function copyingMs(model: SurvivalModel, domain: FailureDomain): number {
-  const { cluster, byRole, placed } = model;
+  const { byRole, placed } = model;
+  const cluster = withAssumedData(model.cluster);
   const indexesOf = (stores: readonly number[]) => {
     const nodes = new Set(stores.map((store) => byRole.stores[store]));
     return cluster.stores.flatMap(({ node }, index) => (nodes.has(node) ? index : []));

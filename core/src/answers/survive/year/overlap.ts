@@ -2,6 +2,7 @@
 
 import { cached } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
+import { withAssumedData } from '../../../model/capacity/assumed-fill';
 import { serviceAfter } from '../../../model/description/failures/service';
 import type { YearlyCause } from '../../../model/results/results';
 import { stoppedPart } from '../../../model/results/service';
@@ -114,7 +115,9 @@ function offlineChance(model: SurvivalModel, lost: Overlap): number {
   const { unavailable } = regionDamageOf(model, [...failed, model.alreadyFailed], [failed]).shares;
   // The Regions of a dump are counted, so nothing is left to chance.
   if (model.copysets !== undefined) return Math.sign(unavailable);
-  return 1 - (1 - unavailable) ** Math.max(1, model.cluster.data.regions * model.dataClass.share);
+  return (
+    1 - (1 - unavailable) ** Math.max(1, withAssumedData(model.cluster).data.regions * model.dataClass.share)
+  );
 }
 
 /** Returns how many voters of a Region the remaining stores and locations can hold. */

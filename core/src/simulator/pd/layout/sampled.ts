@@ -3,13 +3,14 @@
  * the `simulate` command starts from it.
  */
 
-import { assumedFill } from '../../../base/facts/assumed-fill';
+import { typicalFill } from '../../../base/facts/assumed-fill';
 import { randomStream } from '../../../base/random';
 import { clusterView } from '../../../engines/placement/model/cluster-view';
 import type { Config } from '../../../engines/placement/model/config';
 import { blankStore, type Store } from '../../../engines/placement/model/store';
 import { regionScoreKeyOf } from '../../../engines/placement/settle/load';
 import { type Sample, type SampledClass, sampling } from '../../../engines/placement/settle/sample';
+import { assumedFillOf } from '../../../model/capacity/assumed-fill';
 import { tikvCopies, tikvRulesKey } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
 import type { DescribedStore } from '../../../model/description/stores';
@@ -21,8 +22,8 @@ const placeholderDiskBytes = 1e12;
 export interface EmptyStores {
   /** The stores, all up and holding no Regions yet. Each id is the store's index plus 1. */
   readonly stores: readonly Store[];
-  /** The total size of all copies. */
-  readonly dataBytes: number;
+  /** Returns the total size of all copies. It is computed on demand, because most samples do not depend on it. */
+  readonly dataBytes: () => number;
   /**
    * What is known of the disks:
    * - `known`: their sizes and the amount of data.
@@ -37,10 +38,8 @@ export interface EmptyStores {
 }
 
 /** Returns the inputs of a sample on the stores in `described`. */
-export function emptyStores(
-  { data, dumps, classes }: Description,
-  described: readonly DescribedStore[],
-): EmptyStores {
+export function emptyStores(cluster: Description, described: readonly DescribedStore[]): EmptyStores {
+  const { data, dumps, classes } = cluster;
   const pdStores = described.map(({ store }) => store);
   // One disk of unknown size cannot be compared with the others, so all disks then count as equal.
   const knowsDisks = pdStores.every(({ capacityBytes }) => capacityBytes > 0);
@@ -49,7 +48,7 @@ export function emptyStores(
   const hasRegionCounts = dumps.includes('store') && pdStores.some(({ regionCount }) => regionCount > 0);
   return {
     stores: pdStores.map((store, index) => emptied(store, index + 1, knowsDisks)),
-    dataBytes: usedBytes > 0 ? usedBytes : capacityBytes * assumedFill.mid,
+    dataBytes: () => usedBytes || capacityBytes * (knowsDisks ? assumedFillOf(cluster) : typicalFill.mid),
     disks: !knowsDisks ? 'equal' : usedBytes > 0 ? 'known' : 'assumed',
     peers: hasRegionCounts ? pdStores.map(({ regionCount }) => regionCount) : undefined,
     hasUniformRules: new Set(classes.map(tikvRulesKey)).size === 1,
@@ -100,8 +99,8 @@ export function sampledBytes({
 }: Pick<EmptyStores, 'stores' | 'dataBytes' | 'peers'>): number {
   const dependsOnData = peers === undefined && new Set(stores.map(regionScoreKeyOf)).size > 1;
   return dependsOnData
-    ? dataBytes
-    : assumedFill.mid * sum(stores, (store) => store.capacityBytes || placeholderDiskBytes);
+    ? dataBytes()
+    : typicalFill.mid * sum(stores, (store) => store.capacityBytes || placeholderDiskBytes);
 }
 
 /** Returns the sample of each class. `dataBytes` is the size of all copies on TiKV. Yields every few milliseconds. */

@@ -13,6 +13,7 @@ import { scenarioCodes } from '../../../input/formats/scenario/read';
 import type { DoEvent, Expectation, Scenario, ScenarioEvent } from '../../../input/formats/scenario/scenario';
 import { writeMetrics } from '../../../input/formats/scenario/write-keys';
 import { schemaError } from '../../../input/formats/schema/messages';
+import { withAssumedData } from '../../../model/capacity/assumed-fill';
 import type { Description } from '../../../model/description/describe';
 import { type Layout, resolveFailure } from '../../../model/description/failures/failure-domain';
 import type { Node } from '../../../model/description/nodes';
@@ -67,7 +68,7 @@ export function scenarioScript(
   described: Description,
   { targets, lineOf, writes = false }: ScenarioContext,
 ): { readonly script: Script; readonly findings: readonly Finding[] } {
-  const start = withDataAmount(described, scenario.fill?.value, scenario.regions?.value);
+  const start = withDataAmount(withAssumedData(described), scenario.fill?.value, scenario.regions?.value);
   const cluster = [...targets.values()].reduce(
     (merged, target) => withNodesOf(merged, target.cluster),
     start,
