@@ -10,6 +10,7 @@ import type { Description } from '../../model/description/describe';
 import type { Cause } from '../../model/results/breach-result';
 import { busyShare, overloadMessage } from '../../model/results/overload';
 import type { Service } from '../../model/results/service';
+import { stopsMoreThanIsLost } from '../../model/results/state';
 import type { Trouble } from '../../model/results/verdict';
 import { isWorse } from '../../model/results/verdict';
 
@@ -77,6 +78,7 @@ export interface Breach {
 
 const messages = {
   lost: tr('{share} of the Regions have no replica left'),
+  partlyLost: tr('{offline} of the Regions are unavailable, and {share} have no replica left'),
   offline: tr('{share} of the Regions are unavailable'),
   unwritable: tr('{share} of the Regions refuse writes, because another store’s disk is full'),
   upTo: tr('up to {share} of the Regions can be unavailable, depending on where their replicas are'),
@@ -154,7 +156,7 @@ function quorumBreach({
   under: policyNames = [],
 }: Quorums): BreachDetails | undefined {
   const shareBreach = (status: Breach['status'], cause: Cause, template: Template, share: number) => {
-    const why = message(template, { share: printShare(share) });
+    const why = message(template, { share: printShare(share), offline: printShare(offline) });
     const names = listOf(policyNames);
     return details(
       status,
@@ -163,6 +165,8 @@ function quorumBreach({
       share,
     );
   };
+  if (stopsMoreThanIsLost(offline, lost))
+    return shareBreach('failed', 'data-lost', messages.partlyLost, lost);
   if (lost > 0) return shareBreach('failed', 'data-lost', messages.lost, lost);
   if (offline > 0) return shareBreach('failed', 'offline', messages.offline, offline);
   if (unwritable > 0) return shareBreach('failed', 'unwritable', messages.unwritable, unwritable);

@@ -8,6 +8,7 @@ import { isMachineLevel, isZoneLevel } from '../../input/cluster/level-names';
 import type { Description } from '../../model/description/describe';
 import { partName } from '../../model/results/names';
 import { stopsService } from '../../model/results/service';
+import { stopsMoreThanIsLost } from '../../model/results/state';
 import { scopeName } from '../../model/sizing/components';
 import { type AfterLoss, type Breach, breachesBeforeRepair } from '../conditions/breaches';
 import { overloadToday } from '../judge/after-loss';
@@ -22,6 +23,10 @@ const general = {
   },
   loss: {
     ...tr('Losing one {level} can destroy {share} of the data'),
+    short: tr('{level} loss destroys data'),
+  },
+  partialLoss: {
+    ...tr('Losing one {level} can take {offline} of the data offline and destroy {share}'),
     short: tr('{level} loss destroys data'),
   },
   unwritable: {
@@ -41,6 +46,10 @@ const named: typeof general = {
   },
   loss: {
     ...tr('Losing {places} can destroy {share} of the data'),
+    short: tr('Losing {names} destroys data'),
+  },
+  partialLoss: {
+    ...tr('Losing {places} can take {offline} of the data offline and destroy {share}'),
     short: tr('Losing {names} destroys data'),
   },
   unwritable: {
@@ -76,6 +85,7 @@ export function harmHeadlines(
   const args = {
     level,
     share: printShare(breach.amount),
+    offline: printShare(after.quorums.offline),
     ...(harm === 'overload' && { scope: scopeName(after.load.busy[0]?.scope ?? '') }),
   };
   const paths = fatalPaths(cluster, breach, lossLevel);
@@ -96,10 +106,10 @@ export function harmHeadlines(
   );
 }
 
-function harmOf({ cause, amount }: Breach, { service }: AfterLoss): keyof typeof general {
+function harmOf({ cause, amount }: Breach, { service, quorums }: AfterLoss): keyof typeof general {
   switch (cause) {
     case 'data-lost':
-      return 'loss';
+      return stopsMoreThanIsLost(quorums.offline, amount) ? 'partialLoss' : 'loss';
     case 'offline':
       return amount >= 1 || stopsService(service) ? 'outage' : 'partial';
     case 'no-tiproxy':

@@ -4,6 +4,7 @@
  */
 
 import type { Unrendered } from '../../base/messages/rendered';
+import { printShare } from '../../base/units/print';
 import type { BreachResult } from './breach-result';
 import type { FailureEffect, FailureResult } from './results';
 import { stopsService } from './service';
@@ -35,6 +36,11 @@ export function failureState(failure: Unrendered<FailureEffect>): FailureState {
   if (cause === 'data-lost') return 'loss';
   if (cause === 'overload') return cause;
   return failure.unavailable >= 1 || stopsService(failure.service) ? 'outage' : 'partial';
+}
+
+/** Returns true if a text must give both fractions of the Regions: those without a quorum, and those without a replica. */
+export function stopsMoreThanIsLost(offline: number, lost: number): boolean {
+  return lost > 0 && offline > lost && printShare(offline) !== printShare(lost);
 }
 
 /**

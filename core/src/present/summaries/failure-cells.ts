@@ -10,7 +10,7 @@ import { overloadOf } from '../../model/results/overload';
 import { resourceNames } from '../../model/results/resource';
 import type { FailureEffect, FailureResult } from '../../model/results/results';
 import { stoppedPart } from '../../model/results/service';
-import { recoveryOf, serviceBreach } from '../../model/results/state';
+import { recoveryOf, serviceBreach, stopsMoreThanIsLost } from '../../model/results/state';
 import { scopeName } from '../../model/sizing/components';
 import type { Value } from '../summary';
 import { blockedRepair, type RepairObstacle } from './blocked-repair';
@@ -27,6 +27,7 @@ const messages = {
   load: tr('{resource} at {share}'),
   down: tr('{share} of data down'),
   lost: tr('{share} of data lost'),
+  partlyLost: tr('{down}, {share} lost'),
   downUnder: tr('{share} of data under {names} down'),
   lostUnder: tr('{share} of data under {names} lost'),
   unwritable: tr('writes fail: a disk is full'),
@@ -83,6 +84,10 @@ export function serviceCell(
   const [lostTemplate, downTemplate] =
     policyNames.length === 0 ? [messages.lost, messages.down] : [messages.lostUnder, messages.downUnder];
   const [stoppedRole, overload] = [stoppedPart(service), overloadOf(failure)];
+  if (cause === 'data-lost' && stopsMoreThanIsLost(unavailable, lost)) {
+    const down = message(downTemplate, shareArguments(unavailable));
+    return markedValue(status, format(messages.partlyLost, { down, share: printShare(lost) }));
+  }
   if (cause === 'data-lost' && lost > 0)
     return markedValue(status, format(lostTemplate, shareArguments(lost)));
   if (stoppedRole !== undefined) return markedValue(status, format(outageTexts[stoppedRole]));
