@@ -31,6 +31,7 @@ import { runScenario } from './commands/run-scenario';
 import { simulateFailure } from './commands/simulate-failure';
 import { TopologyFinder } from './commands/topology-finder';
 import type { Detected } from './detect';
+import { EditHints } from './edit-hints';
 import { lensesBesideOutcome, registerOutcomeLens } from './outcome-lens';
 import { Outcomes } from './outcomes';
 import { ScenarioTests } from './scenario-tests';
@@ -46,6 +47,7 @@ import { whenTopologyAppears } from './watch';
 export function activateRegionwise(context: ExtensionContext, createClient: CreateClient): void {
   const status = new TopologyStatus();
   const notes = new SectionNotes();
+  const editHints = new EditHints();
   const session: Session = new Session(
     context,
     createClient,
@@ -60,6 +62,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
       return lensesBesideOutcome(outcomes, document.uri, lenses);
     },
     () => outcomes.simulated(),
+    editHints,
   );
   // The outcomes of simulations, which are drawn into the editors.
   const outcomes: Outcomes = new Outcomes({
@@ -109,6 +112,7 @@ export function activateRegionwise(context: ExtensionContext, createClient: Crea
     session,
     status,
     notes,
+    editHints,
     reports,
     outcomes,
     imports,

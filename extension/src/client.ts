@@ -27,6 +27,7 @@ import {
 import { suggestValuesAfterKeys } from './ask-values';
 import { showErrorWithLogButton } from './commands/error-messages';
 import { documentSelector } from './documents';
+import type { EditHints } from './edit-hints';
 import { LensCommands } from './lens-commands';
 import { listFolder, readFile } from './read-file';
 import { rulePages, toCommandLinks } from './rule-links';
@@ -65,6 +66,7 @@ export class Session implements Disposable {
     private readonly chooseLenses: (document: TextDocument, lenses: CodeLens[]) => CodeLens[],
     /** Returns what is down in the displayed simulations. */
     private readonly simulated: () => readonly SimulatedDown[],
+    private readonly editHints: EditHints,
   ) {}
 
   /** Starts the server, or waits for a start in progress. A failed start may be tried again. */
@@ -245,6 +247,8 @@ export class Session implements Disposable {
             if (!lens.isResolved && !visibleLenses.includes(lens)) void this.resolveLens(lens);
           return visibleLenses.map((lens) => this.lensCommands.bindArguments(lens));
         },
+        provideInlayHints: (document, range, token, next) =>
+          this.editHints.takeFrom(document, range, () => next(document, range, token)),
         resolveCodeLens: async (lens, token, next) => {
           const resolved = (await next(lens, token)) ?? lens;
           return this.lensCommands.bindArguments(resolved);

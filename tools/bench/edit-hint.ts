@@ -23,7 +23,7 @@ export async function measureEditHint(): Promise<Figure[]> {
       const from = performance.now();
       const hints = await client.ask<InlayHint[]>('textDocument/inlayHint', uri, { range });
       values.push(performance.now() - from);
-      if (!hints.some(({ label }) => String(label).includes('holds')))
+      if (!hints.some(({ label }) => String(label).includes('room')))
         throw new Error('The edit has no hint.');
     }
     await client.stop();

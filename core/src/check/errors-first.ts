@@ -30,7 +30,7 @@ const messages = {
  * Matches the codes of the errors for which TiUP or Kubernetes refuses to deploy. Other errors appear when the servers
  * start, or later.
  */
-const refusedCodes = /^(?:yaml|tiup|operator)\//;
+export const refusedCodes = /^(?:yaml|tiup|operator)\//;
 
 /**
  * Returns the outcome with a `files` condition added if the cluster's files have errors or cannot be read. Conditions

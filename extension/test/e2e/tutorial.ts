@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Tally } from '../../../tools/ci/tally';
+import { drawnHint } from './edit-hint';
 import type { Editor } from './editor';
 import { waitForLineMark } from './outcomes';
 import type { Workbench } from './workbench';
@@ -55,8 +56,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.lenses(quoted('? Probably survives a zone'));
     await verdict(/Probably/).waitFor();
     await workbench.lenses(quoted('Holds 7.1 TB on disk (up to 52.7 % full), if each has 1.5 TB'));
-    const hasText = quoted('probably also survives any one zone · ▲ holds 7.1 TB on disk instead of 9.4 TB');
-    await page.locator('.view-line', { hasText }).waitFor();
+    await drawnHint(workbench, '✓ data now survives a lost zone');
     assert.equal(existsSync(planPath), false);
     await workbench.clickUntil(button(/^zones by subnet/).first(), verdict(/Survives/));
     await workbench.lenses(quoted('✓ Survives any one zone'));

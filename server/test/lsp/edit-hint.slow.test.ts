@@ -23,7 +23,7 @@ spec:
   tidb: { baseImage: pingcap/tidb, replicas: 2, config: {} }
 `;
 // Three disks may fill to 79 %.
-const halved = '▲ holds 2.3 TiB on disk instead of 4.7 TiB';
+const halved = '▲ room 4.7 → 2.3 TiB';
 const range = { start: { line: 0, character: 0 }, end: { line: 99, character: 0 } };
 
 describe('the hint on the last edited line', () => {
@@ -44,6 +44,13 @@ describe('the hint on the last edited line', () => {
     ['is absent before any edit', topology, []],
     ['follows an edit of a topology', topology, [lower], `3: ${halved}`],
     ['follows an edit of a manifest', manifest, [lower], `6: ${halved}`],
+    [
+      'follows a second edit',
+      topology,
+      [[', { host: 10.0.0.3 }', ''], lower],
+      `3: ✕ one lost machine stops service · ${halved}`,
+    ],
+    ['follows an edit of a file that was empty', '', [['', topology], lower], `3: ${halved}`],
     ['goes when the edit is taken back', topology, [lower, ['1Ti', '2Ti']]],
     ['does not move to a line without an effect', topology, [lower, ['Orders', 'Shop']]],
     ['is absent while the text does not parse', topology, [lower, ['1TiB', '[1TiB']]],

@@ -163,7 +163,7 @@ function mayRulesBlockEachOther({ ruleParts }: SurvivalModel, hit: Hit): boolean
 }
 
 /** Returns the worst repair outcome among the rules. */
-function repairByLocations(model: SurvivalModel, hit: Hit): Repair {
+export function repairByLocations(model: SurvivalModel, hit: Hit): Repair {
   const parts = model.ruleParts.filter((part) => part.votes || isAffected(part, hit));
   const excludedStores = excludedStoresOf(model, parts, hit);
   const repairs = parts.map((part) => repairOfRule(model, part, excludedStores));

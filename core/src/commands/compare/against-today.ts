@@ -8,7 +8,7 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { widestLevel } from '../../model/sizing/round-trips';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
-import { differencesOf } from './differences';
+import { differencesOf, type Weighed } from './differences';
 import { differingKeys } from './one-goal';
 import type { OptionFigures } from './option';
 
@@ -27,20 +27,17 @@ interface Side {
   readonly figures: OptionFigures;
 }
 
-export type AgainstToday = Pick<
-  ComparedOption,
-  'added' | 'removed' | 'gains' | 'drawbacks' | 'revealsDistances'
->;
+export type AgainstToday = Pick<ComparedOption, 'added' | 'removed' | 'revealsDistances'>;
 
 /** The fields of today itself, and of an option that cannot be read. */
-export const likeToday: AgainstToday = { added: 0, removed: 0, gains: [], drawbacks: [] };
+export const likeToday: AgainstToday = { added: 0, removed: 0 };
 
 /** Returns the fields that depend on both clusters, with the notes that a reader of the table needs. */
 export function againstToday(
   today: Side,
   option: Side & { readonly name: string },
   language: Language,
-): AgainstToday & { readonly notes: readonly string[] } {
+): AgainstToday & { readonly found: readonly Weighed[]; readonly notes: readonly string[] } {
   const format = formatIn(language);
   const before = describeCluster(today.opened.cluster, today.opened.plan);
   const after = describeCluster(option.opened.cluster, option.opened.plan);
@@ -54,10 +51,9 @@ export function againstToday(
     added: machinesOnlyIn(after, before),
     removed: machinesOnlyIn(before, after),
     ...(hidesDistances && { revealsDistances: true }),
-    ...differencesOf(
+    found: differencesOf(
       { ...today.figures, ...(hidesDistances && { writeMs: null, readMs: null }) },
       option.figures,
-      language,
     ),
     notes: [
       ...(keys.length > 0 ? [format(messages.workload, { name: option.name, keys: listOf(keys) })] : []),

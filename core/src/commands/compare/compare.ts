@@ -22,9 +22,10 @@ import { changingTo } from '../change';
 import { isDump, openProposal, openToday } from '../open-proposal';
 import type { ProspectOptions } from '../what-if/prospects';
 import { againstToday, likeToday } from './against-today';
+import { gainsAndDrawbacks } from './differences';
 import { compareHeadline } from './headline';
 import { hasOtherGoal, onlyDemandsOf, underBothGoals, withGoalOf } from './one-goal';
-import { type Depth, figuresOf, unreadFigures } from './option';
+import { type Depth, figuresOf, type OptionFigures, unreadFigures } from './option';
 import { editedVersion, notesOf, otherVersion, type Version, withEdits } from './versions';
 
 const oneGoal = tr(
@@ -153,41 +154,49 @@ export function* comparingVersions(
       ? yield* figuresOf(opened.result, options, depth === 'change' ? 'figures' : depth)
       : unreadFigures(opened.problem, language);
   }
-  const first: ComparedOption = { name, ...(yield* figures(judged(today))), ...likeToday, change: null };
+  const shown = ({ harms: _, ...others }: OptionFigures) => others;
+  const first: ComparedOption = {
+    name,
+    ...shown(yield* figures(judged(today))),
+    ...likeToday,
+    gains: [],
+    drawbacks: [],
+    change: null,
+  };
   const compared = [first];
   for (const version of versions) {
     const { proposal, edits } = version;
     const differsOnlyIn = demandsOf(version);
     const opened = differsOnlyIn || !proposal.ok ? version.opened : judged(version.opened);
     const own = yield* figures(opened);
-    const { notes: limits, ...differences } =
-      today.ok && opened.ok && differsOnlyIn !== 'objectives'
-        ? againstToday(
-            { opened: today.result, figures: yield* figures(judged(today, opened)) },
-            { name: version.name, opened: opened.result, figures: own },
-            language,
-          )
-        : { ...likeToday, notes: [] };
+    const {
+      notes: limits,
+      found,
+      ...besideToday
+    } = today.ok && opened.ok && differsOnlyIn !== 'objectives'
+      ? againstToday(
+          { opened: today.result, figures: yield* figures(judged(today, opened)) },
+          { name: version.name, opened: opened.result, figures: own },
+          language,
+        )
+      : { ...likeToday, found: [], notes: [] };
     const notes =
       version === goalSetter ? [formatIn(language)(oneGoal, { name: version.name }), ...limits] : limits;
-    const { caveats: ofGoal, ...lists } =
+    const { caveats: ofGoal, differences } =
       today.ok && opened.ok
-        ? yield* underBothGoals(
-            differences,
-            [today.result, opened.result],
-            (result) => figures({ ok: true, result }),
-            language,
+        ? yield* underBothGoals(found, [today.result, opened.result], (result) =>
+            figures({ ok: true, result }),
           )
-        : { caveats: [] };
-    const caveats = [...ofGoal, ...(version.caveats ?? []).map((one) => render(one, language))];
+        : { caveats: [], differences: [] };
+    const caveats = [...ofGoal, ...(version.caveats ?? [])].map((one) => render(one, language));
     const option = {
       name: version.name,
       ...(edits && { edits }),
       ...((edits || notes.length > 0) && { notes: [...notesOf(version, language), ...notes] }),
       ...(caveats.length > 0 && { caveats }),
-      ...own,
-      ...differences,
-      ...lists,
+      ...shown(own),
+      ...besideToday,
+      ...gainsAndDrawbacks(differences, language),
       ...(differsOnlyIn && { differsOnlyIn }),
       change: null,
     };

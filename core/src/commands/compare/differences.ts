@@ -1,40 +1,26 @@
 /** Weighs the figures of an option against today's, and lists its gains and its drawbacks. */
 
-import {
-  type Arguments,
-  formatIn,
-  type Language,
-  message,
-  type Template,
-  tr,
-  trAs,
-} from '../../base/messages/message';
+import { formatIn, type Language, type Message, message, render, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
 import { maxLimitSearchMonths } from '../../model/capacity/limit/deciding';
-import { levelWord } from '../../model/results/names';
-import { statusMarks } from '../../model/results/outcome';
 import type { ComparedOption, OptionDifference } from '../../model/results/proposal/compare-result';
-import { notableShare, roomFigure, roomText } from '../../model/results/proposal/room-text';
+import { buysOnlyRepair, notableShare } from '../../model/results/proposal/room-text';
 import { componentNames, roleOf } from '../../model/sizing/components';
+import { harmSteps } from './harm';
+import { harmWords } from './harm-words';
 import type { OptionFigures } from './option';
+import { roomDifference } from './room-difference';
 
-/** Each text continues a sentence that begins with the option's name. A lens takes the short form. */
+/** Each text continues a sentence that begins with the option's name. */
 const messages = {
-  gainsLevel: tr('also survives any one {level}'),
-  gainsPair: tr('also survives any two {level}s'),
-  losesLevel: tr('no longer survives the loss of one {level}'),
-  losesPair: tr('no longer survives the loss of two {level}s'),
-  probably: trAs('difference', 'probably {difference}'),
-  except: tr('{difference} (▲ {warning})'),
-  holds: tr('holds {room} instead of {before}'),
   gainsComponent: tr('also has {component}'),
   losesComponent: tr('has no {component} left'),
-  endsShortage: { ...tr('ends the shortage of capacity'), short: tr('enough capacity') },
-  isShort: { ...tr('has too little capacity today'), short: tr('not enough capacity') },
+  endsShortage: tr('ends the shortage of capacity'),
+  isShort: tr('has too little capacity today'),
   longer: tr('lasts {months} months longer'),
   shorter: tr('lasts {months} months less'),
   forYears: tr('lasts {until}'),
-  onlyUntil: { ...tr('lasts only until {until}'), short: tr('runs short in month {month}') },
+  onlyUntil: tr('lasts only until {until}'),
   moreQps: tr('can serve {share} more QPS'),
   fewerQps: tr('can serve {share} fewer QPS'),
   write: tr('writes in {time} instead of {before}'),
@@ -43,46 +29,80 @@ const messages = {
   dearer: tr('costs {share} more'),
 };
 
+/** The words for a hint or a lens, where they differ. */
+const hints = {
+  endsShortage: tr('enough capacity'),
+  isShort: tr('not enough capacity'),
+  onlyUntil: tr('runs short in month {month}'),
+};
+
 /** Smaller differences are within the error of the estimates. */
 const least = { share: notableShare, months: 3 };
 
-interface Weighed {
-  readonly what: OptionDifference['what'];
+export interface Weighed extends Pick<OptionDifference, 'what' | 'loss'> {
   readonly isGain: boolean;
-  readonly template: Template;
-  readonly args: Arguments;
+  readonly words: Message;
+  /** The few words for a hint or a lens, if `words` are too long. */
+  readonly hint?: Message;
+  /** True if the hint's words rest on guessed zones. */
+  readonly isProbable?: boolean;
+  /** True if the hint of a difference in room names the automatic repair too. */
+  readonly namesRepair?: boolean;
+  /** True if one of the two clusters has too little capacity today. */
+  readonly isShortage?: boolean;
   /** The larger of the two figures, divided by the smaller one. */
   readonly ratio?: number;
 }
 
-/** Returns both lists. Survival comes first in each, then a shortage, then a component, and then the largest ratio. */
-export function differencesOf(
-  today: OptionFigures,
-  option: OptionFigures,
-  language: Language,
-): Pick<ComparedOption, 'gains' | 'drawbacks'> {
-  if ([today, option].some(({ problem, isPending }) => problem !== undefined || isPending))
-    return { gains: [], drawbacks: [] };
-  const lasting = lastingDifference(today, option, option.outcome.status === 'ok');
-  const hasDates =
-    [today, option].every(({ until }) => until !== '') && (today.untilMonth ?? option.untilMonth) !== null;
+/** Returns the gains and drawbacks. Survival comes first, then a shortage, then a component, and then the largest ratio. */
+export function differencesOf(today: OptionFigures, option: OptionFigures): Weighed[] {
+  if ([today, option].some(({ problem, isPending }) => problem !== undefined || isPending)) return [];
+  const survival = harmSteps(today.harms, option.harms).map((step): Weighed => {
+    const { level, count, harm, isGain } = step;
+    return { what: 'survival', isGain, loss: { level, count, harm }, ...harmWords(step, option.losses) };
+  });
   const figures = [
-    ...(lasting ? [lasting] : [hasDates ? undefined : room(today, option), throughput(today, option)]),
+    ...capacity(today, option),
     componentsOnlyIn(option, today, true),
     componentsOnlyIn(today, option, false),
     latency(today, option),
     cost(today, option),
   ];
-  const all = [
-    ...survivedOnlyBy(option, today, true),
-    ...survivedOnlyBy(today, option, false),
+  return [
+    ...survival,
     ...figures.flatMap((one) => one ?? []).sort((a, b) => (b.ratio ?? 0) - (a.ratio ?? 0)),
   ];
+}
+
+/** Returns the two lists of the JSON. */
+export function gainsAndDrawbacks(
+  differences: readonly Weighed[],
+  language: Language,
+): Pick<ComparedOption, 'gains' | 'drawbacks'> {
   const listOf = (areGains: boolean) =>
-    all.flatMap(({ what, isGain, template, args }) =>
-      isGain === areGains ? { what, text: formatIn(language)(template, args) } : [],
-    );
+    differences
+      .filter(({ isGain }) => isGain === areGains)
+      .map(({ what, words, loss }) => ({
+        what,
+        text: render(words, language),
+        ...(words.template.short && { short: formatIn(language)(words.template.short, words.args) }),
+        ...(loss && { loss }),
+      }));
   return { gains: listOf(true), drawbacks: listOf(false) };
+}
+
+/** Weighs the dates, or else the room and the QPS. */
+function capacity(today: OptionFigures, option: OptionFigures): (Weighed | undefined)[] {
+  const lasting = lastingDifference(today, option, option.outcome.status === 'ok');
+  if (lasting?.isShortage) return [lasting, roomDifference(today, option)];
+  const hasDates =
+    [today, option].every(({ until }) => until !== '') && (today.untilMonth ?? option.untilMonth) !== null;
+  // The room that only one cluster keeps for a repair must not count against it.
+  const areDatesUnfair =
+    (lasting?.isGain !== true && buysOnlyRepair(option, today)) ||
+    (lasting?.isGain !== false && buysOnlyRepair(today, option));
+  if (lasting && !areDatesUnfair) return [lasting];
+  return [hasDates && !areDatesUnfair ? undefined : roomDifference(today, option), throughput(today, option)];
 }
 
 /** Returns the components that only `one` has. */
@@ -94,57 +114,11 @@ function componentsOnlyIn(one: OptionFigures, other: OptionFigures, isGain: bool
     return {
       what: 'component',
       isGain,
-      template: isGain ? messages.gainsComponent : messages.losesComponent,
-      args: { component: componentNames[component] },
+      words: message(isGain ? messages.gainsComponent : messages.losesComponent, {
+        component: componentNames[component],
+      }),
       ratio: relatives.length > 0 ? 1 : Number.MAX_SAFE_INTEGER,
     };
-  });
-}
-
-type Loss = OptionFigures['losses'][number];
-
-/** Returns the losses that only `one` survives, the widest first. */
-function survivedOnlyBy(one: OptionFigures, other: OptionFigures, isGain: boolean): Weighed[] {
-  const inOther = ({ level, count }: Loss) =>
-    other.losses.find((loss) => loss.level === level && loss.count === count);
-  // The losses of one domain are listed from the finest level to the widest.
-  return one.losses
-    .filter((loss, index) => {
-      if (!['ok', 'warning'].includes(loss.likely ?? loss.status)) return false;
-      const same = inOther(loss);
-      // To state a location that was only guessed is no gain.
-      if (same?.likely === 'failed') return !isGain || loss.likely !== undefined;
-      if (same !== undefined) return same.status === 'failed';
-      // A cluster that lacks a level is in one domain of it, unless that level lies inside one that it may survive.
-      const isInside = one.losses
-        .slice(index + 1)
-        .some((wider) => wider.count === 1 && (inOther(wider)?.status ?? 'failed') !== 'failed');
-      return !isInside && !['store', 'machine', 'Pod'].includes(loss.level);
-    })
-    .reverse()
-    .sort((a, b) => a.count - b.count)
-    .map((loss) => ({
-      what: 'survival',
-      isGain,
-      ...survivalWords(loss, isGain ? loss : inOther(loss), isGain),
-    }));
-}
-
-/** Words a gained or lost survival. `inOption` is the option's own row, whose doubt or warning is named. */
-function survivalWords(
-  { level, count }: Loss,
-  inOption: Loss | undefined,
-  isGain: boolean,
-): Pick<Weighed, 'template' | 'args'> {
-  const [single, pair] = isGain
-    ? [messages.gainsLevel, messages.gainsPair]
-    : [messages.losesLevel, messages.losesPair];
-  const difference = message(count === 1 ? single : pair, { level: levelWord(level) });
-  if (inOption?.likely) return message(messages.probably, { difference });
-  if (inOption?.status !== 'warning') return difference;
-  return message(messages.except, {
-    difference,
-    warning: inOption.effect.replace(statusMarks.warning, '').trim(),
   });
 }
 
@@ -157,10 +131,16 @@ export function lastingDifference(today: Dated, option: Dated, isEnough: boolean
   );
   const what = 'capacity';
   // A shortage outweighs every ratio. Without growth, a cluster that is enough has no date.
-  const shortage = { what, args: {}, ratio: Number.MAX_VALUE } as const;
-  if (after === 0 && before !== 0) return { ...shortage, isGain: false, template: messages.isShort };
+  const shortage = { what, isShortage: true, ratio: Number.MAX_VALUE } as const;
+  if (after === 0 && before !== 0)
+    return { ...shortage, isGain: false, words: message(messages.isShort), hint: message(hints.isShort) };
   if (before === 0 && after !== 0 && isEnough)
-    return { ...shortage, isGain: true, template: messages.endsShortage };
+    return {
+      ...shortage,
+      isGain: true,
+      words: message(messages.endsShortage),
+      hint: message(hints.endsShortage),
+    };
   if (before === undefined || after === undefined || Math.abs(after - before) < least.months)
     return undefined;
   const isGain = after > before;
@@ -168,9 +148,12 @@ export function lastingDifference(today: Dated, option: Dated, isEnough: boolean
     today.untilMonth === null || option.untilMonth === null
       ? [messages.forYears, messages.onlyUntil]
       : [messages.longer, messages.shorter];
+  const template = isGain ? ifGain : ifDrawback;
   return {
-    ...{ what, isGain, template: isGain ? ifGain : ifDrawback },
-    args: { months: Math.abs(after - before), month: after, until: option.until },
+    what,
+    isGain,
+    words: message(template, { months: Math.abs(after - before), until: option.until }),
+    ...(template === messages.onlyUntil && { hint: message(hints.onlyUntil, { month: after }) }),
     ratio: Math.max(before, after) / Math.max(1, Math.min(before, after)),
   };
 }
@@ -185,28 +168,14 @@ function movement(before: number | null | undefined, after: number | null | unde
     : { rises: after > before, ratio, args: { share: printShare(Math.round(100 * share) / 100) } };
 }
 
-/** Weighs the most data that the nodes hold. */
-function room(today: OptionFigures, option: OptionFigures): Weighed | undefined {
-  if (!today.holds?.data || !option.holds?.data) return undefined;
-  // A cluster may hold nothing at all, which `movement` would take for an unknown figure.
-  const moved = movement(today.holds.data.mid || 1, option.holds.data.mid || 1);
-  if (moved === undefined) return undefined;
-  const unit = { family: today.byteFamily ?? 'decimal', inMysql: today.replicas !== option.replicas };
-  // The estimate of the data also moves with the compression and the Raft logs, while the space on disk stays the same.
-  const spaceRatio = (option.holds.usedBytes || 1) / (today.holds.usedBytes || 1);
-  if (!unit.inMysql && (moved.rises ? spaceRatio : 1 / spaceRatio) < 1 + least.share / 2) return undefined;
-  const args = { room: roomText(option.holds, unit), before: roomFigure(today.holds, unit) };
-  return { what: 'capacity', isGain: moved.rises, ratio: moved.ratio, template: messages.holds, args };
-}
-
 function throughput(today: OptionFigures, option: OptionFigures): Weighed | undefined {
   const moved = movement(today.mostQps, option.mostQps);
   return (
     moved && {
-      ...moved,
+      ratio: moved.ratio,
       what: 'capacity',
       isGain: moved.rises,
-      template: moved.rises ? messages.moreQps : messages.fewerQps,
+      words: message(moved.rises ? messages.moreQps : messages.fewerQps, moved.args),
     }
   );
 }
@@ -216,10 +185,10 @@ function cost(today: OptionFigures, option: OptionFigures): Weighed | undefined 
     today.currency === option.currency ? movement(today.costPerMonth, option.costPerMonth) : undefined;
   return (
     moved && {
-      ...moved,
+      ratio: moved.ratio,
       what: 'cost',
       isGain: !moved.rises,
-      template: moved.rises ? messages.dearer : messages.cheaper,
+      words: message(moved.rises ? messages.dearer : messages.cheaper, moved.args),
     }
   );
 }
@@ -231,7 +200,12 @@ function latency(today: OptionFigures, option: OptionFigures): Weighed[] {
     const moved = movement(before, after);
     const args = { time: printDuration(after), before: printDuration(before) };
     return (
-      moved && { what: 'latency', isGain: !moved.rises, ratio: moved.ratio, template: messages[kind], args }
+      moved && {
+        what: 'latency',
+        isGain: !moved.rises,
+        ratio: moved.ratio,
+        words: message(messages[kind], args),
+      }
     );
   });
   return [write ?? [], read && read.isGain !== write?.isGain ? read : []].flat();

@@ -1,23 +1,26 @@
 /** Says in a few words what an edit does to a cluster. The figures and their words are those of `compare`. */
 
 import { advisedShapes } from '../../base/facts/hardware';
-import { formatIn, type Language, tr } from '../../base/messages/message';
+import { formatIn, type Language, message, render, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { printBytes } from '../../base/units/print';
 import { quickErrorsOf } from '../../check/analyse';
+import { refusedCodes } from '../../check/errors-first';
 import { levelWord } from '../../model/results/names';
-import { statusMarks } from '../../model/results/outcome';
+import { type OutcomeStatus, statusMarks } from '../../model/results/outcome';
 import { addedCostText } from '../../model/results/proposal/added-cost';
 import type { OptionDifference } from '../../model/results/proposal/compare-result';
-import { assumesDisks } from '../../model/results/proposal/room-text';
+import { assumesDisks, buysOnlyRepair } from '../../model/results/proposal/room-text';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { proposalFor } from '../open-proposal';
-import { differencesOf } from './differences';
+import { differencesOf, type Weighed } from './differences';
+import { isFatalAlone } from './harm';
 import { underBothGoals, withGoalOf } from './one-goal';
 import { type OptionFigures, quickFiguresOf } from './option';
 
 const messages = {
   noMore: tr('holds no more data'),
+  sentence: tr('The cluster {difference}.'),
   one: tr('If one {level} fails: {effect}. Before: {before}.'),
   two: tr('If two {level}s fail: {effect}. Before: {before}.'),
   noLevel: tr('the files name no {level}'),
@@ -26,54 +29,107 @@ const messages = {
 };
 
 export interface EditEffect {
-  /** The first gain and the first drawback, such as `also survives any one zone · ▲ costs 50 % more`. */
+  /** The mark with which the label begins. */
+  readonly status: OutcomeStatus;
+  /** The main differences, such as `✓ room 237 → 395 GiB · ▲ costs 50 % more`. */
   readonly label: string;
+  /** A sentence for each difference, also for those that the label leaves out. */
+  readonly differences: readonly string[];
   /** Sentences that say why. */
   readonly reasons: readonly string[];
 }
 
 /**
  * Returns what the `edited` cluster gains and loses in survival, room for data and cost. Returns undefined if that is
- * nothing, or if it has a new error. `edited` must have no dumps. The figures of `today` are cached.
+ * nothing. A new error hides all but fatal news, and that too if the file cannot be deployed.
+ * `edited` must have no dumps. The figures of `today` are cached.
  */
 export function* editEffect(
   today: OpenedCluster,
   edited: OpenedCluster,
   language: Language,
 ): Steps<EditEffect | undefined> {
-  if (hasNewError(today, edited)) return undefined;
+  const newErrors = newErrorCodes(today, edited);
+  if (newErrors.some((code) => refusedCodes.test(code))) return undefined;
   yield;
   const proposal = proposalFor(today, edited);
   const option = proposal.ok ? proposal.result : edited;
   const before = yield* quickFiguresOf(withGoalOf(option, today), { language });
   const after = yield* quickFiguresOf(option, { language });
-  const { gains, drawbacks } = yield* underBothGoals(
-    differencesOf(before, after, language),
-    [today, option],
-    (opened) => quickFiguresOf(opened, { language }),
-    language,
+  const { differences } = yield* underBothGoals(differencesOf(before, after), [today, option], (opened) =>
+    quickFiguresOf(opened, { language }),
   );
-  const [gain, drawback] = [gains, drawbacks].map((list) => list.find(({ what }) => what !== 'component'));
-  const noMore: OptionDifference | false = drawback?.what !== 'capacity' &&
-    addsNoRoom(before, after) && { what: 'capacity', text: formatIn(language)(messages.noMore) };
-  const shown = [gain, noMore, drawback].flatMap((one) => one || []);
-  if (shown.length === 0) return undefined;
+  const isFutile = differences.every(({ what }) => what !== 'capacity') && addsNoRoom(before, after);
+  const all = [...differences, ...(isFutile ? [noMoreRoom] : [])]
+    .filter(({ what }) => what !== 'component')
+    .sort((a, b) => rankOf(a) - rankOf(b) || Number(a.isGain) - Number(b.isGain));
+  const [first] = all;
+  if (first === undefined || (newErrors.length > 0 && !isFatalNews(first))) return undefined;
+  const marked = (one: Weighed, text: string) => `${statusMarks[statusOf(one)]} ${text}`;
+  const parts = partsOf(first, all).map((one, index, shown) => {
+    const [text, previous] = [render(one.hint ?? one.words, language), shown[index - 1]];
+    return previous && statusOf(previous) === statusOf(one) ? text : marked(one, text);
+  });
   return {
-    label: shown
-      .map((one) => (one === drawback ? `${statusMarks.warning} ${one.text}` : one.text))
-      .join(' · '),
-    reasons: [...new Set(shown.map(({ what }) => what))].flatMap((what) =>
-      reasonsFor(what, before, after, language),
+    status: statusOf(first),
+    label: parts.join(' · '),
+    differences: all.map(({ words }) => formatIn(language)(messages.sentence, { difference: words })),
+    reasons: [...new Set(all.map(({ what }) => what))].flatMap((what) =>
+      what === 'survival'
+        ? changedLosses(
+            all.map(({ loss }) => loss),
+            before,
+            after,
+            language,
+          )
+        : reasonsFor(what, before, after, language),
     ),
   };
 }
 
-function hasNewError(today: OpenedCluster, edited: OpenedCluster): boolean {
+const noMoreRoom: Weighed = { what: 'capacity', isGain: false, words: message(messages.noMore) };
+
+function isFatalNews({ isGain, loss }: Weighed): boolean {
+  return !isGain && isFatalAlone(loss);
+}
+
+/** The order of a hint is: destroyed data or stopped service, a shortage today, other survival, room, repair and cost. */
+function rankOf(one: Weighed): number {
+  const { what, loss, isShortage } = one;
+  const isRepair = loss?.harm === 'no-repair';
+  return [
+    isFatalNews(one),
+    isShortage,
+    what === 'survival' && !isRepair,
+    what === 'capacity' && one !== noMoreRoom,
+    isRepair,
+    one === noMoreRoom,
+    true,
+  ].indexOf(true);
+}
+
+function statusOf(one: Weighed): OutcomeStatus {
+  if (one.isProbable) return 'unknown';
+  return one.isGain ? 'ok' : isFatalNews(one) ? 'failed' : 'warning';
+}
+
+/** Returns the first difference, the next one of another kind, and the first drawback. No gain follows fatal news. */
+function partsOf(first: Weighed, all: readonly Weighed[]): Weighed[] {
+  const second = all.find((one) =>
+    isFatalNews(first)
+      ? !one.isGain && one.what !== 'survival'
+      : rankOf(one) !== rankOf(first) && !(first.namesRepair && one.loss?.harm === 'no-repair'),
+  );
+  const drawback = all.find(({ isGain }) => !isGain);
+  return all.filter((one) => [first, second, drawback].includes(one));
+}
+
+function newErrorCodes(today: OpenedCluster, edited: OpenedCluster): string[] {
   const countIn = ({ cluster, workspace }: OpenedCluster, code: string) =>
     quickErrorsOf(cluster, workspace).filter((error) => error.code === code).length;
-  return quickErrorsOf(edited.cluster, edited.workspace).some(
-    ({ code }) => countIn(edited, code) > countIn(today, code),
-  );
+  return quickErrorsOf(edited.cluster, edited.workspace)
+    .map(({ code }) => code)
+    .filter((code) => countIn(edited, code) > countIn(today, code));
 }
 
 /** Returns true if stores were added, and the room has grown by less than a tenth of their share. */
@@ -83,7 +139,11 @@ function addsNoRoom(before: OptionFigures, after: OptionFigures): boolean {
   const addedShare = storesOf(after) / storesOf(before) - 1;
   const [was, is] = [before.holds?.data?.mid, after.holds?.data?.mid];
   return (
-    addedShare > 0 && was !== undefined && is !== undefined && is / was - 1 < Math.min(1, addedShare) / 10
+    addedShare > 0 &&
+    !buysOnlyRepair(after, before) &&
+    was !== undefined &&
+    is !== undefined &&
+    is / was - 1 < Math.min(1, addedShare) / 10
   );
 }
 
@@ -94,21 +154,26 @@ function reasonsFor(
   language: Language,
 ): string[] {
   const format = formatIn(language);
-  if (what === 'survival') return changedLosses(before, after, language);
   if (what === 'cost') return [format(messages.cost, { cost: addedCostText(before, after, language) ?? 0 })];
   const isAssumed = [before, after].some(({ holds }) => holds && assumesDisks(holds));
   const size = printBytes(advisedShapes.physical.tikv.diskBytes);
   return [after.holds?.limit ?? [], isAssumed ? format(messages.assumed, { size }) : []].flat();
 }
 
-/** Returns a sentence for each row of the comparison's table whose mark has changed. */
-function changedLosses(before: OptionFigures, after: OptionFigures, language: Language): string[] {
+/** Returns a sentence for each row of the comparison's table whose harm has changed. */
+function changedLosses(
+  changed: readonly Weighed['loss'][],
+  before: OptionFigures,
+  after: OptionFigures,
+  language: Language,
+): string[] {
   const format = formatIn(language);
   const sentences = [...after.losses, ...before.losses].flatMap(({ level: name, count }) => {
     const [was, is] = [before, after].map(({ losses }) =>
       losses.find((loss) => loss.level === name && loss.count === count),
     );
-    if (was?.status === is?.status && was?.likely === is?.likely) return [];
+    if (!changed.some((loss) => loss?.level === name && loss.count === count) || was?.effect === is?.effect)
+      return [];
     const level = levelWord(name);
     const none = format(messages.noLevel, { level });
     return format(count === 1 ? messages.one : messages.two, {

@@ -17,6 +17,7 @@ import { type Headline, headlineOf } from '../../model/results/outcome';
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { isWorse } from '../../model/results/verdict';
 import { componentNames } from '../../model/sizing/components';
+import { isFatal, isFatalAlone } from './harm';
 
 const messages = {
   lastOption: tr('The last option'),
@@ -28,6 +29,7 @@ const messages = {
   one: tr('{name} {difference}'),
   both: tr('{name} {gain}, but {drawback}'),
   noWay: tr('has no safe change plan'),
+  twoDrawbacks: tr('{name} {drawback}, and has no safe change plan'),
   nodes: tr('{name} has {nodes}'),
   counted: tr('{count} {component} instead of {before}'),
   objectives: tr('{name} differs only in its objectives'),
@@ -43,15 +45,25 @@ export function compareHeadline(today: ComparedOption, last: ComparedOption): Un
   const [template, args] = mainDifference(today, last);
   // A long path gives way to a few words. One difference or the option's own headline may have to stand alone.
   const names = [messages.lastOption, messages.it].slice(last.edits ? 1 : 0).map((name) => message(name));
-  // A ✓ keeps its gain, and any other mark keeps its drawback.
-  const alone = (statusOf(last) === 'ok' && args.gain) || args.drawback;
+  const it = message(messages.it);
+  const [gain, drawback] = [last.gains[0], last.drawbacks[0]];
+  const shortGain = { ...args, name: it, gain: gain?.short ?? gain?.text ?? '' };
+  const shortDrawback = drawback?.text === args.drawback && drawback?.short;
+  // The gain gives way before the drawback does.
+  const shorter = [
+    template === messages.both && message(template, shortGain),
+    template === messages.both &&
+      shortDrawback &&
+      message(template, { ...shortGain, drawback: shortDrawback }),
+    args.drawback && message(messages.one, { name: it, difference: args.drawback }),
+  ];
   return headlineOf(
     statusOf(last),
     message(template, { ...args, name: last.edits ? message(messages.proposal) : last.name, headline }),
     ...(template === messages.own
       ? [message(verbatim('{headline}'), { headline })]
       : names.map((name) => message(template, { ...args, name }))),
-    ...(alone ? [message(messages.one, { name: message(messages.it), difference: alone })] : []),
+    ...shorter.flatMap((one) => one || []),
   );
 }
 
@@ -68,7 +80,7 @@ export function optionVerdict(
 }
 
 function statusOf({ outcome: { status }, change, drawbacks }: ComparedOption): Headline['status'] {
-  const isRisky = change?.ok === false || drawbacks[0]?.what === 'survival';
+  const isRisky = change?.ok === false || isFatal(drawbacks[0]?.loss?.harm);
   return status === 'ok' && isRisky ? 'warning' : status;
 }
 
@@ -77,20 +89,20 @@ function mainDifference(today: ComparedOption, last: ComparedOption): readonly [
   if (today.problem !== undefined) return [messages.own, {}];
   if (last.differsOnlyIn !== undefined) return [messages[last.differsOnlyIn], {}];
   const { status } = last.outcome;
-  const losesLevel = last.survives.some(
-    (one) =>
-      one.status === 'failed' &&
-      today.survives.some(({ level, status: old }) => level === one.level && old === 'ok'),
-  );
+  const [worst] = last.drawbacks;
   // An option that cannot carry its load fails on every level. The load is then the news, and not the widest level.
   if (last.outcome.decidedBy === 'load' && last.survives.every((one) => one.status === 'failed'))
     return [messages.own, {}];
-  // A bad mark needs its reason, unless today has it too.
-  if (!losesLevel && (status === 'failed' || isWorse(status, today.outcome.status)))
+  if (worst && isFatalAlone(worst.loss)) return [messages.one, { difference: worst.text }];
+  // A bad mark needs its reason. That also stands below the table, so it gives way to a drawback, unless it is a new
+  // failure or says more of the same shortage.
+  const isNew = last.outcome.headline !== today.outcome.headline;
+  const saysMore = status === 'failed' || (status === 'warning' && worst?.what === 'capacity');
+  if ((status === 'failed' || isWorse(status, today.outcome.status)) && (!worst || (isNew && saysMore)))
     return [messages.own, {}];
   const gain = last.gains[0]?.text;
-  const drawback =
-    last.change?.ok === false && !losesLevel ? message(messages.noWay) : last.drawbacks[0]?.text;
+  const drawback = last.change?.ok === false ? message(messages.noWay) : worst?.text;
+  if (worst && last.change?.ok === false) return [messages.twoDrawbacks, { drawback: worst.text }];
   if (gain && drawback) return [messages.both, { gain, drawback }];
   const difference = gain ?? drawback;
   if (difference) return [messages.one, { difference }];

@@ -3,12 +3,12 @@
 import { phrasesOf } from '../../answers/change/difference/phrases';
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
-import { formatIn, type Language, tr } from '../../base/messages/message';
+import { type Message, message, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { parseFile } from '../../base/text/parse';
 import type { Plan } from '../../input/formats/plan/plan';
 import { readPlan } from '../../input/formats/plan/read';
-import type { ComparedOption, OptionDifference } from '../../model/results/proposal/compare-result';
+import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { planPath, withFullLevel } from '../../workspace/plans';
 import {
   differenceIn,
@@ -16,7 +16,7 @@ import {
   type Proposal,
   withCluster,
 } from '../../workspace/proposal/proposal';
-import { differencesOf } from './differences';
+import { differencesOf, type Weighed } from './differences';
 import type { OptionFigures } from './option';
 
 const onlyWithNewGoal = tr(
@@ -69,31 +69,27 @@ export function withGoalOf(model: OpenedCluster, opened: OpenedCluster): OpenedC
   });
 }
 
-type Differences = Pick<ComparedOption, 'gains' | 'drawbacks'>;
-
 /**
- * Takes the differences in capacity that vanish under today's objectives out of the lists. They come from the new goal,
+ * Takes the differences in capacity that vanish under today's objectives out of the list. They come from the new goal,
  * so each becomes a caveat that says so. `found` are the differences under the option's objectives.
  */
 export function* underBothGoals(
-  found: Differences,
+  found: readonly Weighed[],
   [today, option]: readonly [OpenedCluster, OpenedCluster],
   figuresOf: (opened: OpenedCluster) => Steps<OptionFigures>,
-  language: Language,
-): Steps<Differences & { readonly caveats: readonly string[] }> {
-  const isCapacity = ({ what }: OptionDifference) => what === 'capacity';
-  const all = [...found.gains, ...found.drawbacks];
+): Steps<{ readonly differences: readonly Weighed[]; readonly caveats: readonly Message[] }> {
+  const isCapacity = ({ what }: Weighed) => what === 'capacity';
   const old =
-    all.some(isCapacity) && hasOtherGoal(today, option)
-      ? differencesOf(yield* figuresOf(today), yield* figuresOf(withGoalOf(today, option)), language)
+    found.some(isCapacity) && hasOtherGoal(today, option)
+      ? differencesOf(yield* figuresOf(today), yield* figuresOf(withGoalOf(today, option)))
       : found;
-  const kept = (list: keyof Differences) =>
-    found[list].filter((one) => !isCapacity(one) || old[list].some(isCapacity));
-  const [gains, drawbacks] = [kept('gains'), kept('drawbacks')];
-  const caveats = all
-    .filter((one) => !gains.includes(one) && !drawbacks.includes(one))
-    .map(({ text }) => formatIn(language)(onlyWithNewGoal, { difference: text }));
-  return { gains, drawbacks, caveats };
+  const differences = found.filter(
+    (one) => !isCapacity(one) || old.some((other) => isCapacity(other) && other.isGain === one.isGain),
+  );
+  const caveats = found
+    .filter((one) => !differences.includes(one))
+    .map(({ words }) => message(onlyWithNewGoal, { difference: words }));
+  return { differences, caveats };
 }
 
 /** Returns the section in which a proposal differs, if it is today's cluster with other demands. */

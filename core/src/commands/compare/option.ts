@@ -1,7 +1,10 @@
 /** Collects the figures of one option of `compare`. It asks the other commands, and calculates nothing itself. */
 
+import { overloadToday } from '../../answers/judge/after-loss';
 import { modelsToJudge, survivalWanted } from '../../answers/judge/losses';
+import { judgingSelfRepair } from '../../answers/judge/self-repair';
 import { timingCrash } from '../../answers/simulate/crash-times';
+import { quickSizing } from '../../answers/size/quick-size';
 import { judgingEffects } from '../../answers/survive/effects';
 import { safetyQuestion } from '../../answers/survive/question';
 import { answeringSafetyWithReasons } from '../../answers/survive/survive';
@@ -15,6 +18,7 @@ import type { Interval } from '../../base/units/quantity';
 import { allErrorsOf } from '../../check/analyse';
 import { isMachineLevel, levelNamed } from '../../input/cluster/level-names';
 import { currencyOf } from '../../input/formats/plan/plan';
+import { overfullDisks } from '../../model/capacity/serving-load';
 import { voterCount } from '../../model/description/classes';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { domainOf } from '../../model/description/nodes';
@@ -29,13 +33,14 @@ import { worstLosses } from '../../present/summaries/survive';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { unreadParts } from '../../workspace/unread';
 import { capacityOf, type ProspectOptions, type Prospects, prospectsOf } from '../what-if/prospects';
+import { type Harms, lossHarmsOf } from './harm';
 
 const unreadable = tr('The files cannot be read');
 
 export type OptionFigures = Omit<
   ComparedOption,
   'name' | 'change' | 'noChange' | 'added' | 'removed' | 'gains' | 'drawbacks'
->;
+> & { readonly harms: Harms };
 
 /** The parts of the figures, from quick to slow. `figures` has all of them. */
 export type Depth = 'drawing' | 'survival' | 'figures';
@@ -43,6 +48,7 @@ export type Depth = 'drawing' | 'survival' | 'figures';
 /** What has been worked out for a cluster so far. An editor asks for one depth after the other. */
 interface Known {
   figures: OptionFigures;
+  quick?: OptionFigures;
   prospects?: Prospects;
 }
 
@@ -74,7 +80,7 @@ export function* figuresOf(
     known.figures = { ...known.figures, ...(yield* survivalFigures(described, options.language)) };
   if (depth === 'figures' && known.figures.isPending) {
     const { isPending: _, ...earlier } = known.figures;
-    known.figures = { ...earlier, ...(yield* laterFigures(opened, options)) };
+    known.figures = { ...(yield* withRepair(earlier, described)), ...(yield* laterFigures(opened, options)) };
   }
   return known.figures;
 }
@@ -82,13 +88,17 @@ export function* figuresOf(
 function* survivalFigures(
   described: Description,
   language: Language,
-): Steps<Pick<OptionFigures, 'replicas' | 'survives' | 'losses'> | undefined> {
+): Steps<Pick<OptionFigures, 'replicas' | 'survives' | 'losses' | 'harms'> | undefined> {
   const survival = yield* judgingEffects(described, language);
   if (survival === undefined) return undefined;
   const wanted = survivalWanted(described);
   const plannedLevels = wanted.unit === 'machine' ? ['machine', 'Pod'] : [levelName(wanted.value)];
   return {
     replicas: survival.replicas,
+    harms: {
+      losses: lossHarmsOf(survival),
+      isOverloaded: overloadToday(described) !== undefined || overfullDisks(described).length > 0,
+    },
     survives: survivedLevels(survival),
     losses: worstLosses(survival, language).map((loss) =>
       loss.count === 1 && plannedLevels.includes(loss.level) ? { ...loss, isPlanned: true } : loss,
@@ -96,15 +106,37 @@ function* survivalFigures(
   };
 }
 
-/** Returns only what a cluster survives, holds and costs. That is quick enough to follow each edit. */
+/** Adds how the cluster repairs itself, which the table of losses does not wait for. */
+function* withRepair(figures: OptionFigures, described: Description): Steps<OptionFigures> {
+  const repair = yield* judgingSelfRepair(described);
+  return {
+    ...figures,
+    harms: { ...figures.harms, repair },
+    ...(repair?.store && { canRepair: repair.store !== 'blocked' }),
+  };
+}
+
+/** Returns only what a cluster survives, holds and costs, and whether it is short today. That is quick enough to follow each edit. */
 export function* quickFiguresOf(opened: OpenedCluster, options: ProspectOptions): Steps<OptionFigures> {
+  const known = knownOf(opened, keyOf(options));
+  if (known.quick !== undefined) return known.quick;
+  const described = describeCluster(opened.cluster, opened.plan);
   const { isPending: _, ...survival } = yield* figuresOf(opened, options, 'survival');
   yield;
-  const { holds, byteFamily, costPerMonth, currency } = capacityOf(
-    describeCluster(opened.cluster, opened.plan),
-    options,
-  );
-  return { ...survival, holds, byteFamily, costPerMonth, currency };
+  const size = hasLoad(described) ? yield* quickSizing(described, options) : undefined;
+  const capacity = capacityOf(described, options, size);
+  const { holds, byteFamily, costPerMonth, currency } = capacity;
+  known.quick = {
+    ...(yield* withRepair(survival, described)),
+    ...{ holds, byteFamily, costPerMonth, currency },
+    ...(size && !size.unread && { outcome: size.outcome, untilMonth: capacity.untilMonth === 0 ? 0 : null }),
+  };
+  return known.quick;
+}
+
+/** Without a workload, too few nodes are a matter of survival, and not of capacity. */
+function hasLoad({ demand }: Description): boolean {
+  return demand.works.some(({ component }) => component !== 'pd' && knowsLoad(demand, component));
 }
 
 /** Returns the record behind the figures of an option. */
@@ -132,10 +164,6 @@ function* laterFigures(opened: OpenedCluster, options: ProspectOptions) {
     byteFamily,
   } = yield* optionProspects(opened, options);
   const { topic: _, ...outcome } = overall;
-  // Without a workload, too few nodes are a matter of survival, and not of capacity.
-  const hasLoad = size.needs.some(
-    ({ component }) => component !== 'pd' && knowsLoad(described.demand, component),
-  );
   const yearlyOutageMs = (yield* judgingYear(modelsToJudge(described, 'sample')))?.outageMs ?? undefined;
   const warnings = unreadParts(cluster, workspace).map((part) => render(part, language));
   return {
@@ -148,7 +176,7 @@ function* laterFigures(opened: OpenedCluster, options: ProspectOptions) {
     holds,
     byteFamily,
     ...(yearlyOutageMs !== undefined && { yearlyOutageMs }),
-    ...(hasLoad && size.unread === undefined && { untilMonth, until }),
+    ...(hasLoad(described) && size.unread === undefined && { untilMonth, until }),
     costPerMonth,
     currency,
     errors: allErrorsOf(cluster, workspace, today).length,
@@ -156,6 +184,7 @@ function* laterFigures(opened: OpenedCluster, options: ProspectOptions) {
 }
 
 const noFigures = {
+  harms: { losses: [] },
   ...{ replicas: null, machines: null, nodes: [], survives: [], losses: [], downtimeMs: null, writeMs: null },
   ...{ readMs: null, mostQps: null },
   ...{ untilMonth: null, until: '', costPerMonth: null, currency: currencyOf(undefined), errors: null },

@@ -1,7 +1,7 @@
 /** Summarises the cost and the benefit of a change in a few words, for its lens. */
 
 import { quickSizing } from '../../answers/size/quick-size';
-import { formatIn, type Language, tr } from '../../base/messages/message';
+import { type Language, message, render, tr } from '../../base/messages/message';
 import type { Steps } from '../../base/steps';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { addedCostText } from '../../model/results/proposal/added-cost';
@@ -21,10 +21,7 @@ export function* priceTag({ today, cluster, plan }: Proposal, language: Language
   const lasting = lastingDifference(before, after, after.lasting.isEnoughToday === true);
   const lastingText =
     lasting &&
-    formatIn(language)(
-      after.lasting.lacksNodes ? tooFewNodes : (lasting.template.short ?? lasting.template),
-      lasting.args,
-    );
+    render(after.lasting.lacksNodes ? message(tooFewNodes) : (lasting.hint ?? lasting.words), language);
   return [addedCostText(before, after, language) ?? [], lastingText ?? []].flat();
 }
 

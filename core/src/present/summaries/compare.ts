@@ -10,7 +10,13 @@ import { levelWord } from '../../model/results/names';
 import { statusMarks } from '../../model/results/outcome';
 import { addedCost } from '../../model/results/proposal/added-cost';
 import type { ComparedOption, CompareResult } from '../../model/results/proposal/compare-result';
-import { assumesDisks, roomText } from '../../model/results/proposal/room-text';
+import {
+  assumesDisks,
+  bothRooms,
+  buysOnlyRepair,
+  roomText,
+  withoutRepair,
+} from '../../model/results/proposal/room-text';
 import type { Component } from '../../model/results/resource';
 import { componentNames } from '../../model/sizing/components';
 import { type Cell, type Summary, type Table, toValue, type Value } from '../summary';
@@ -140,9 +146,12 @@ export function compareTable({ options }: CompareResult, language: Language): Ta
     ...row(messages.mostQps, ({ mostQps }) =>
       mostQps === null ? undefined : printNumber(Number(mostQps.toPrecision(2))),
     ),
-    ...row(messages.room, ({ holds }) => {
+    ...row(messages.room, (option) => {
+      const { holds } = option;
       if (!holds?.data) return undefined;
-      const room = roomText(holds, roomUnit);
+      const room = options.some((other) => buysOnlyRepair(option, other))
+        ? bothRooms(roomText(withoutRepair(holds), roomUnit), holds, roomUnit)
+        : roomText(holds, roomUnit);
       return assumesDisks(holds) ? format(messages.assumedDisks, { room }) : render(room, language);
     }),
     ...row(messages.until, ({ untilMonth, until }) =>

@@ -104,7 +104,7 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
  * Returns the levels, finest first. A label such as `host` is merged with the level of the machines. The level of
  * single stores is dropped if it adds nothing.
  */
-function levelsOf<Failure extends FailureEffect>({
+export function levelsOf<Failure extends FailureEffect>({
   levels,
   classes = [],
   stores,

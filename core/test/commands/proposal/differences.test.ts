@@ -2,7 +2,8 @@ import { strict as assert } from 'node:assert';
 import { message, verbatim } from '#core/base/messages/message';
 import { rendered } from '#core/base/messages/rendered';
 import { exactly } from '#core/base/units/quantity';
-import { differencesOf } from '#core/commands/compare/differences';
+import { differencesOf, gainsAndDrawbacks } from '#core/commands/compare/differences';
+import type { LossHarm } from '#core/commands/compare/harm';
 import { compareHeadline, optionVerdict } from '#core/commands/compare/headline';
 import { type OptionFigures, unreadFigures } from '#core/commands/compare/option';
 import { formatOutcome, type Headline } from '#core/model/results/outcome';
@@ -26,12 +27,33 @@ const lossesOf = (text: string): OptionFigures['losses'] =>
     ...(/[✓✕]\?$/.test(one) && { likely: one.endsWith('✓?') ? 'ok' : 'failed' }),
   }));
 
+/** Returns those losses with their harms. `✕✕` destroys data. A mark after `/` is that of the data alone. */
+function survivalOf(text: string): Pick<OptionFigures, 'losses' | 'harms'> {
+  const losses = lossesOf(text.replace(/\/[^,]+/g, ''));
+  const suffered = (mark = '?'): LossHarm['cluster'] =>
+    mark === '?'
+      ? undefined
+      : {
+          harm: mark === '✕✕' ? 'destroys-data' : mark.startsWith('✕') ? 'stops-service' : undefined,
+          isProbable: mark.endsWith('?'),
+        };
+  const harms = losses.map(({ level, count }, index) => {
+    const [whole = '', data = whole.endsWith('?') ? '?' : whole] =
+      text.split(', ')[index]?.split(' ').at(-1)?.split('/') ?? [];
+    return { level, count, cluster: suffered(whole), quorums: suffered(data) };
+  });
+  return { losses, harms: { losses: harms } };
+}
+
+const listsOf = (before: OptionFigures, after: OptionFigures) =>
+  gainsAndDrawbacks(differencesOf(before, after), 'en');
+
 const { problem: _, ...empty } = unreadFigures(message(verbatim('')), 'en');
 const today: OptionFigures = {
   ...empty,
   outcome: { status: 'ok', headline: '' },
   nodes: [{ component: 'tiflash', count: 2, byZone: {} }],
-  losses: lossesOf('machine ✓, zone ✓, 2 machine ✓'),
+  ...survivalOf('machine ✓, zone ✓, 2 machine ✓'),
   ...{ writeMs: exactly(10), costPerMonth: 1000, untilMonth: 20, until: 'in 20 months' },
 };
 
@@ -58,12 +80,31 @@ describe('the gains and drawbacks of an option', () => {
       'also survives any two machines',
     ],
     ['machine ✓, zone ✓', 'machine ✓', 'no longer survives the loss of one zone'],
+    ['machine ✓', 'machine ✓, zone ✕✕'],
+    ['zone ✕✕', 'zone ✕', 'keeps its data if one zone is lost'],
+    ['zone ✕✕', 'zone ?/✓', 'keeps its data if one zone is lost'],
+    ['machine ✕/✓', 'machine ✕✕', 'loses data for good if one machine is lost'],
+    ['machine ✕/✓', 'machine ✕', 'has data offline if one machine is lost'],
+    ['2 machine ✕', '2 machine ✕/✓', 'also survives any two stores'],
+    [
+      'machine ✓',
+      'machine ✓, zone ✓, region ✓',
+      'also survives any one region',
+      'also survives any one zone',
+    ],
+    [
+      'machine ✓, rack ✓, zone ✓, 2 machine ✕',
+      'machine ✕, rack ✕, zone ✕✕, 2 machine ✕✕',
+      'loses data for good if one zone is lost',
+      'no longer survives the loss of one machine',
+      'no longer survives the loss of one rack',
+      'loses data for good if two machines are lost',
+    ],
   ] as const)
     it(`from ${before} to ${after}`, () => {
-      const { gains, drawbacks } = differencesOf(
-        { ...today, losses: lossesOf(before) },
-        { ...today, losses: lossesOf(after) },
-        'en',
+      const { gains, drawbacks } = listsOf(
+        { ...today, ...survivalOf(before) },
+        { ...today, ...survivalOf(after) },
       );
       assert.deepEqual(
         [...gains, ...drawbacks].map(({ text }) => text),
@@ -79,17 +120,23 @@ describe('the gains and drawbacks of an option', () => {
     [{ costPerMonth: 1100, untilMonth: 23 }, '✓ B lasts 3 months longer, but costs 10 % more'],
     [{ costPerMonth: 2000, writeMs: exactly(30) }, '✓ B writes in 30 ms instead of 10 ms'],
     [{ costPerMonth: 500, nodes: [], untilMonth: 2 }, '✓ B costs 50 % less, but has no TiFlash left'],
-    [
-      { losses: lossesOf('machine ✓, zone ✓, 2 machine ✕') },
-      '▲ B no longer survives the loss of two machines',
-    ],
+    [{ ...survivalOf('machine ✓, zone ✓, 2 machine ✕') }, '▲ B no longer survives the loss of two machines'],
     [{ costPerMonth: 500 }, '▲ B costs 50 % less, but has no safe change plan', false],
+    [{ costPerMonth: 2000 }, '▲ B costs 100 % more, and has no safe change plan', false],
+    [
+      { costPerMonth: 500, ...survivalOf('machine ✓, zone ✕✕') },
+      '▲ B loses data for good if one zone is lost',
+    ],
+    [
+      { writeMs: exactly(30), ...survivalOf('machine ✓, zone ✓, region ▲') },
+      '✓ It also survives any one region, but writes in 30 ms instead of 10 ms',
+    ],
   ];
   for (const [changed, headline, ok = true] of rows)
     it(`make the headline ${headline}`, () => {
       const optionOf = (figures: OptionFigures) => ({
         ...{ ...figures, name: 'B', added: 0, removed: 0 },
-        ...differencesOf(today, figures, 'en'),
+        ...listsOf(today, figures),
         change: { ok, steps: 0, minutes: null, outcome: today.outcome },
       });
       const outcome = compareHeadline(optionOf(today), optionOf({ ...today, ...changed }));
@@ -101,14 +148,14 @@ describe('an option that no longer survives a zone', () => {
   for (const [machine, decidedBy, expected] of [
     ['✕', 'load', '✕ B: The reason'],
     ['✓', 'load', '✕ B no longer survives the loss of one zone'],
-    ['✕', 'quorums', '✕ B no longer survives the loss of one zone'],
+    ['✕', 'quorums', '✕ B no longer survives the loss of one machine'],
   ] as const)
     it(`has the headline ${expected} with machine ${machine}, decided by ${decidedBy}`, () => {
       const optionOf = (text: string, outcome: Headline): ComparedOption => {
-        const figures = { ...today, losses: lossesOf(text), outcome };
+        const figures = { ...today, ...survivalOf(text), outcome };
         return {
           ...{ ...figures, name: 'B', added: 0, removed: 0, change: null },
-          ...differencesOf(today, figures, 'en'),
+          ...listsOf(today, figures),
           survives: figures.losses.map(({ level, status }) => ({
             level,
             status: status === 'ok' ? status : 'failed',
@@ -135,7 +182,7 @@ describe('a comparison on a screen', () => {
   ])[] = [
     [{}, {}],
     [{}, { costPerMonth: 1001 }, 'Cost a month|1,000 USD|1,001 USD'],
-    [{ losses: lossesOf('machine ✓, rack ?, zone ✕') }, {}, 'One rack fails||', 'One zone fails||'],
+    [{ ...survivalOf('machine ✓, rack ?, zone ✕') }, {}, 'One rack fails||', 'One zone fails||'],
     [{ untilMonth: 0 }, {}, 'Capacity lasts until|too little today|too little today'],
     [{ yearlyOutageMs: 300_000 }, { yearlyOutageMs: 600_000 }, 'Outage in a year|5 min|10 min'],
     [{ errors: 2 }, {}, 'Errors in the files|2|2'],

@@ -10,14 +10,37 @@ import type { InputFile } from '#core/workspace/files';
 import { partOf, runs } from '../../../../tools/mocha/runs';
 
 const options = { language: 'en' } as const;
-const start = { stores: 9, labels: 'zone, host', replicas: 3, disk: 2000, price: 1, plan: '' };
+const start = {
+  stores: 9,
+  labels: 'zone, host',
+  replicas: 3,
+  disk: 2000,
+  price: 1,
+  plan: '',
+  pd: 3,
+  tidb: 3,
+  isolation: '',
+  key: 'location-labels',
+};
 type Shape = typeof start;
 
-function filesOf({ stores, labels, replicas, disk, price, plan }: Shape): InputFile[] {
-  const servers = (last: number) => [0, 1, 2].map((zone) => `{ host: 10.${zone}.0.${last} }`);
+function filesOf({
+  stores,
+  labels,
+  replicas,
+  disk,
+  price,
+  plan,
+  pd,
+  tidb,
+  isolation,
+  key,
+}: Shape): InputFile[] {
+  const servers = (last: number, count: number) =>
+    [0, 1, 2].slice(0, count).map((zone) => `{ host: 10.${zone}.0.${last} }`);
   const topology = [
-    `server_configs: { pd: { replication.location-labels: [${labels}], replication.max-replicas: ${replicas} } }`,
-    `pd_servers: [${servers(1)}]\ntidb_servers: [${servers(2)}]\ntikv_servers:`,
+    `server_configs: { pd: { replication.${key}: [${labels}], replication.isolation-level: "${isolation}", replication.max-replicas: ${replicas} } }`,
+    `pd_servers: [${servers(1, pd)}]\ntidb_servers: [${servers(2, tidb)}]\ntikv_servers:`,
     ...Array.from({ length: stores }, (_, at) => {
       const zone = labels.includes('zone') ? `zone: z${at % 3}, ` : '';
       return `  - { host: 10.${at % 3}.0.${10 + at}, config: { server.labels: { ${zone}host: h${at} } } }`;
@@ -32,10 +55,10 @@ function filesOf({ stores, labels, replicas, disk, price, plan }: Shape): InputF
   ];
 }
 
-function labelOf(before: Shape, after: Shape): string | undefined {
+function effectOf(before: Shape, after: Shape) {
   const [today, edited] = [openToday(filesOf(before), options), openToday(filesOf(after), options)];
   assert.ok(today.ok && edited.ok);
-  return toEnd(editEffect(today.result, edited.result, 'en'))?.label;
+  return toEnd(editEffect(today.result, edited.result, 'en'));
 }
 
 function compared(before: Shape, after: Shape) {
@@ -45,28 +68,51 @@ function compared(before: Shape, after: Shape) {
 }
 
 describe('the effect of an edit', () => {
-  // Two stores must hold a zone's replica at 79 %, so nine disks of 2 TB hold 3 × 2 × 2 × 0.79 = 9.48 TB.
-  for (const [edit, label] of partOf(
+  // A disk of 2 TB takes 1.58 TB. With room to repair one, 9 disks hold 8 × 1.58 = 12.64 TB, and 6 hold 7.9 TB. Three
+  // cannot repair, and hold 4.74 TB. With isolated zones, each zone keeps a disk free: 9 hold 9.48 TB, and 6 hold 4.74 TB.
+  const isolated = { isolation: 'zone' };
+  const rows: readonly (readonly [before: Partial<Shape>, edit: Partial<Shape>, label?: string])[] = [
+    [{}, { disk: 1000 }, '▲ room 12.6 → 6.3 TB'],
+    [{}, { disk: 2100 }],
+    [isolated, { stores: 10 }, '▲ holds no more data'],
+    [{}, { stores: 12 }, '✓ room 12.6 → 17.3 TB · ▲ costs 20 % more'],
+    [{}, { plan: 'formulas: { compression_ratio: 0.2 }' }],
+    [{}, { price: 0.5 }, '✓ costs 50 % less'],
+    [{}, { labels: 'host' }, '✕ no longer survives a lost zone'],
+    [{}, { plan: 'objectives: { repair: replace }' }],
+    [{}, { disk: 1000, labels: 'zone, host, a/' }],
+    [{ key: 'location-label' }, { key: 'location-labels' }, '✓ data now survives a lost zone'],
+    [{}, { replicas: 1 }, '✕ one lost machine destroys data'],
+    [{ tidb: 1 }, { replicas: 1 }, '✕ one lost machine destroys data'],
+    [{ tidb: 1 }, { replicas: 2 }, '✕ one lost machine takes data offline'],
+    [{ tidb: 1 }, { pd: 2 }, '✕ one lost machine stops PD'],
+    [{ plan: 'objectives: { survive: zone }' }, { pd: 2 }, '✕ one lost machine stops service'],
+    [{}, { pd: 2, stores: 6 }, '✕ one lost machine stops service · ▲ room 12.6 → 7.9 TB'],
+    [{ stores: 3 }, { stores: 6 }, '✓ room 4.7 → 7.9 TB · now repairs a lost store · ▲ costs 33 % more'],
+    [{ stores: 6 }, { stores: 3 }, '▲ room 7.9 → 4.7 TB · no longer repairs a lost store'],
     [
-      [{ disk: 1000 }, '▲ holds 4.7 TB on disk instead of 9.4 TB'],
-      [{ disk: 2100 }, undefined],
-      [{ stores: 10 }, 'holds no more data'],
-      [{ stores: 12 }, 'holds 14.2 TB on disk instead of 9.4 TB · ▲ costs 20 % more'],
-      [{ plan: 'formulas: { compression_ratio: 0.2 }' }, undefined],
-      [{ price: 0.5 }, 'costs 50 % less'],
-      [
-        { labels: 'host' },
-        'holds 12.6 TB on disk instead of 9.4 TB · ▲ no longer survives the loss of one zone',
-      ],
-      [{ plan: 'objectives: { repair: replace }' }, undefined],
-      [{ disk: 1000, labels: 'zone, host, a/' }, undefined],
-    ] as const,
-    2,
-  ))
-    it(`of ${JSON.stringify(edit)} is ${label ?? 'not shown'}`, () =>
-      assert.equal(labelOf(start, { ...start, ...edit }), label));
+      { ...isolated, stores: 3 },
+      { stores: 6 },
+      '✓ room 4.7 → 9.4 TB, or 4.7 TB with automatic repair · ▲ costs 33 % more',
+    ],
+    [{ ...isolated, stores: 3 }, { stores: 6, disk: 1000 }, '✓ now repairs a lost store · ▲ costs 33 % more'],
+    [{}, isolated, '✓ repairs keep one replica per zone · ▲ room 12.6 → 9.4 TB'],
+    [
+      { plan: 'workload: { sizeOnDisk: 7 TB }' },
+      { disk: 1000 },
+      '▲ not enough capacity · room 12.6 → 6.3 TB',
+    ],
+    [
+      { plan: 'workload: { sizeOnDisk: 10 TB }' },
+      { disk: 1000 },
+      '▲ not enough capacity · room 12.6 → 6.3 TB',
+    ],
+  ];
+  for (const [before, edit, label] of partOf(rows, 2))
+    it(`of ${JSON.stringify(edit)} on ${JSON.stringify(before)} is ${label ?? 'not shown'}`, () =>
+      assert.equal(effectOf({ ...start, ...before }, { ...start, ...before, ...edit })?.label, label));
 
-  it('names the first gain and the first drawback of compare', () => {
+  it('has the gains and drawbacks of compare', () => {
     const values = {
       stores: fc.integer({ min: 6, max: 13 }),
       labels: fc.constantFrom('zone, host', 'host'),
@@ -76,14 +122,15 @@ describe('the effect of an edit', () => {
       plan: fc.constantFrom('', 'objectives: { repair: replace }', 'workload: { data: 200 GB }'),
     };
     fc.assert(
-      fc.property(fc.record(values), fc.record(values, { requiredKeys: [] }), (before, edit) => {
+      fc.property(fc.record(values), fc.record(values, { requiredKeys: [] }), (drawn, edit) => {
+        const before = { ...start, ...drawn };
         const after = { ...before, ...edit };
         const { gains = [], drawbacks = [] } = compared(before, after).options[1] ?? {};
         assert.deepEqual(
-          labelOf(before, after)
-            ?.split(' · ')
-            .filter((part) => part !== 'holds no more data') ?? [],
-          [gains[0]?.text ?? [], drawbacks[0] ? `▲ ${drawbacks[0].text}` : []].flat(),
+          effectOf(before, after)
+            ?.differences.filter((one) => !one.includes('holds no more data'))
+            .sort() ?? [],
+          [...gains, ...drawbacks].map(({ text }) => `The cluster ${text}.`).sort(),
         );
       }),
       runs(40, 2),

@@ -2,6 +2,7 @@
 
 import type { InlayHint } from 'vscode-languageserver';
 import { tr, translate } from '#core/base';
+import type { EditHintData } from '../../protocol/edit-hint';
 import { committedText } from '../documents/committed-text';
 import type { OpenDocument, Reading } from '../documents/document';
 import type { LastEdit } from '../documents/last-edit';
@@ -12,6 +13,7 @@ import { hintAfter, LateHints, refreshHints } from './late-hints';
 const messages = {
   head: tr('This compares the file with its last commit (HEAD).'),
   opened: tr('This compares the file with the text that it had when you opened it.'),
+  earlier: tr('This compares the file with the text that it had before you edited this line.'),
 };
 
 /** The pause after a keystroke that lets its diagnostics go first. */
@@ -55,6 +57,10 @@ async function findHint(
   };
   const effect = await session.jobRunner.run({ job: 'editHint', params, document });
   if (!effect || document.revision !== revision) return [];
-  const basis = translate(committed === undefined ? messages.opened : messages.head, language);
-  return [hintAfter(document, line, effect.label, [...effect.reasons, basis])];
+  const { status, label, differences, reasons, isOfNewFile } = effect;
+  const basis = isOfNewFile ? messages.earlier : committed === undefined ? messages.opened : messages.head;
+  const data: EditHintData = { editStatus: status };
+  return [
+    { ...hintAfter(document, line, label, [...differences, ...reasons, translate(basis, language)]), data },
+  ];
 }

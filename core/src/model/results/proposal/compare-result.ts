@@ -18,11 +18,21 @@ export interface CompareResult {
   readonly options: readonly ComparedOption[];
 }
 
+/** What a loss does, worst first. */
+export type Harm = 'destroys-data' | 'stops-service' | 'no-repair' | 'repairs-itself';
+
 /** One way in which an option is better or worse than today. */
 export interface OptionDifference {
   readonly what: 'survival' | 'capacity' | 'latency' | 'cost' | 'component';
   /** Words that can follow the option's name, such as `costs 35 % more`. */
   readonly text: string;
+  /** The same without figures or warnings. Absent if `text` has no shorter form. */
+  readonly short?: string;
+  /**
+   * For `survival`: what the loss of `count` domains does in the worse of the two clusters. With `repairs-itself`, only
+   * the better one keeps the replicas apart during the repair.
+   */
+  readonly loss?: { readonly level: string; readonly count: 1 | 2; readonly harm: Harm };
 }
 
 export interface ComparedOption {
@@ -47,7 +57,7 @@ export interface ComparedOption {
   /** The numbers of machines that today lacks, and that only today has. */
   readonly added: number;
   readonly removed: number;
-  /** Survival comes first in both lists, then a shortage, then a component, and then the largest ratio. */
+  /** Survival comes first in both lists, the worst harm first. Then comes a shortage, then a component, and then the largest ratio. */
   readonly gains: readonly OptionDifference[];
   readonly drawbacks: readonly OptionDifference[];
   /** `byZone` leaves out the nodes whose zone no file gives. */
@@ -74,6 +84,8 @@ export interface ComparedOption {
     /** True for the loss that the plan must survive, which `downtimeMs` is about. */
     readonly isPlanned?: true;
   }[];
+  /** Whether PD can rebuild the replicas of any one lost store, given room. Absent if that loss can cost a quorum. */
+  readonly canRepair?: boolean;
   /** The longest interruption after the loss that the plan must survive. Null if it does not end, or is unknown. */
   readonly downtimeMs: Interval | null;
   /** The p99 of a write. Null without a known QPS. */

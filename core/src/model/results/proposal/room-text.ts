@@ -1,9 +1,10 @@
 /** Prints the room for data of several versions of a cluster in one measure, for `compare` and `change`. */
 
-import { type Message, message, type Wording } from '../../../base/messages/message';
+import { type Message, message, tr, type Wording } from '../../../base/messages/message';
 import { printBytesRange, printMostBytes } from '../../../base/units/print';
 import { dataMeasures } from '../../../input/formats/plan/other-sizes';
 import type { DataUnit, Holds } from '../size-result';
+import type { ComparedOption } from './compare-result';
 
 /** Smaller differences between two versions are within the error of the estimates. */
 export const notableShare = 0.1;
@@ -27,6 +28,29 @@ export function roomText(room: Room, unit: RoomUnit): Message {
   return message(dataMeasures[unit.inMysql ? 'innodbSize' : 'sizeOnDisk'].amount, {
     bytes: roomFigure(room, unit),
   });
+}
+
+const orWithRepair = tr('{room}, or {less} with automatic repair');
+
+/** Returns the room if none is kept for a repair. */
+export function withoutRepair(holds: Holds): Room {
+  return { usedBytes: holds.usedBytesWithoutRepair, innodbSize: holds.innodbSizeWithoutRepair };
+}
+
+/** Adds the room with a repair to words about the room without one: `4.7 TB, or 2.3 TB with automatic repair`. */
+export function bothRooms(room: Wording, holds: Room, unit: RoomUnit): Message {
+  return message(orWithRepair, { room, less: roomFigure(holds, unit) });
+}
+
+type Repairing = Pick<ComparedOption, 'holds' | 'canRepair'>;
+
+/** Returns true if only `one` can repair a store, and the room for that leaves it hardly more for data than `other` has. */
+export function buysOnlyRepair({ canRepair, holds }: Repairing, other: Repairing): boolean {
+  if (!canRepair || other.canRepair !== false || !holds?.data || !other.holds?.data) return false;
+  return (
+    holds.data.mid < (1 + notableShare) * other.holds.data.mid &&
+    holds.usedBytes !== holds.usedBytesWithoutRepair
+  );
 }
 
 /** Returns true if no file gives the disk of some TiKV, so that the room rests on the recommended one. */

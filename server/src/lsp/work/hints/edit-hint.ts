@@ -21,21 +21,43 @@ export interface EditHintParams extends JobParams {
 /** The effect on each cluster, by its id. */
 type Effects = ReadonlyMap<string, EditEffect | undefined>;
 
-/** The clusters of the latest baseline, and the effects of the last two texts. Each keystroke needs them again. */
-let latest:
-  | { readonly key: string; readonly clusters: readonly OpenedCluster[]; known: ReadonlyMap<string, Effects> }
-  | undefined;
+interface Baseline {
+  readonly key: string;
+  readonly clusters: readonly OpenedCluster[];
+  known: ReadonlyMap<string, Effects>;
+}
 
-/** Returns the effect of the text against its baseline. Returns null if there is none, or if the earlier text had it too. */
+/** The clusters of the latest baseline, and the effects of the last two texts. Each keystroke needs them again. */
+let latest: Baseline | undefined;
+
+/** Returns the effect of the last edit. A baseline without a cluster, as of a new file, gives way to the earlier text. */
 export function* editHint(
   _: Analysis,
-  { earlierText, text, ...sides }: EditHintParams,
-): Generator<unknown, EditEffect | null> {
-  const { path, language, others, baseline } = sides;
+  params: EditHintParams,
+): Generator<unknown, (EditEffect & { readonly isOfNewFile: boolean }) | null> {
+  const { earlierText, text, ...sides } = params;
+  const isOfNewFile = baselineOf(sides).clusters.length === 0;
+  const baseline = isOfNewFile ? { ...sides.baseline, text: earlierText } : sides.baseline;
+  const effect = yield* newEffect({ ...params, baseline });
+  return effect && { ...effect, isOfNewFile };
+}
+
+function baselineOf(sides: Omit<EditHintParams, 'earlierText' | 'text'>): Baseline {
   const key = JSON.stringify(sides);
-  if (latest?.key !== key)
-    latest = { key, clusters: clustersIn([baseline, ...others], path), known: new Map() };
-  const cache = latest;
+  if (latest?.key === key) return latest;
+  const opened = {
+    key,
+    clusters: clustersIn([sides.baseline, ...sides.others], sides.path),
+    known: new Map(),
+  };
+  if (opened.clusters.length > 0) latest = opened;
+  return opened;
+}
+
+/** Returns the effect of the text against its baseline. Returns null if there is none, or if the earlier text had it too. */
+function* newEffect({ earlierText, text, ...sides }: EditHintParams): Generator<unknown, EditEffect | null> {
+  const { path, language, others, baseline } = sides;
+  const cache = baselineOf(sides);
   // Dumps describe the baseline. If the cluster has drifted from it, even an unchanged text has an effect.
   const withoutDumps = others.filter(({ state: isDump }) => !isDump);
   function* effectsOf(ownText: string): Generator<unknown, Effects> {
@@ -55,7 +77,11 @@ export function* editHint(
     [earlierText, earlier],
     [text, now],
   ]);
-  return [...now].find(([id, effect]) => effect && effect.label !== earlier.get(id)?.label)?.[1] ?? null;
+  return (
+    [...now].find(
+      ([id, effect]) => effect && effect.differences.join() !== earlier.get(id)?.differences.join(),
+    )?.[1] ?? null
+  );
 }
 
 /** Returns the whole clusters of a document. The files are parsed anew, because a keystroke changes the worker's own trees. */

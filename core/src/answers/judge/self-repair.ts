@@ -1,0 +1,66 @@
+/** Sums up how a cluster repairs the loss of any one store or machine. */
+
+import type { Steps } from '../../base/steps';
+import { roomAfter } from '../../model/capacity/room-after';
+import type { Description } from '../../model/description/describe';
+import type { FailureLevel } from '../../model/description/failures/levels';
+import { levelName } from '../../model/results/names';
+import type { Models } from './after-loss';
+import { hitOf } from './copies/hit';
+import { nodesLost } from './damage';
+import { repairByLocations } from './healing';
+import { judgingLosses, modelsToJudge } from './losses';
+
+/** `blocked`: the rules leave no store for a replica, or a setting stops the repair. Undefined if Regions can lose their quorum. */
+type Rebuilding = 'rebuilds' | 'no-room' | 'blocked' | undefined;
+
+export interface SelfRepair {
+  readonly store: Rebuilding;
+  readonly machine: Rebuilding;
+  /** True if `isolation-level` names a label whose values only the Kubernetes Nodes know. */
+  readonly isProbable: boolean;
+  /** The widest level above the machines that has a domain for each replica, and whether a store's repair keeps it so. */
+  readonly apart?: { readonly level: string; readonly when: 'never' | 'with-room' | 'always' };
+}
+
+/** Returns the worst repair of TiKV's replicas, provided that PD is up. Yields every few milliseconds. */
+export function* judgingSelfRepair(cluster: Description): Steps<SelfRepair | undefined> {
+  const models = modelsToJudge(cluster, 'sample');
+  if (models === undefined) return undefined;
+  const [{ levels, replicas, ruleParts }] = models;
+  const machineIndex = levels.findIndex(({ isMachine }) => isMachine);
+  // The finest level is that of the machines if each has only one store.
+  const [stores, machines] = [levels.at(-1), levels[machineIndex]];
+  if (stores === undefined || machines === undefined) return undefined;
+  const { rebuilding: store, crowds } = yield* judgingRepair(models, stores);
+  const machine = machines === stores ? store : (yield* judgingRepair(models, machines)).rebuilding;
+  const level = levels.slice(0, machineIndex).find(({ domains }) => domains.length >= replicas)?.level;
+  const isProbable = cluster.openIsolation.length > 0;
+  if (level === undefined || ruleParts.length !== 1) return { store, machine, isProbable };
+  const when = ruleParts[0]?.rule.isolationLevel === level ? 'always' : crowds ? 'never' : 'with-room';
+  return { store, machine, isProbable, apart: { level: levelName(level), when } };
+}
+
+/** `crowds` is true if some repair of the level leaves the replicas of a Region closer together than they were. */
+function* judgingRepair(
+  models: Models,
+  level: FailureLevel,
+): Steps<{ readonly rebuilding: Rebuilding; readonly crowds: boolean }> {
+  const [main] = models;
+  let [isBlocked, lacksRoom, crowds] = [false, false, false];
+  for (const { domains, after } of yield* judgingLosses(models, level.domains)) {
+    const [domain] = domains;
+    if (domain.stores.length === 0) continue;
+    if (after.quorums.maxOffline > 0) return { rebuilding: undefined, crowds };
+    const failed = new Set([...main.down, ...domain.stores]);
+    const outcomes = models.map((model) => repairByLocations(model, hitOf(model.tree, failed)).outcome);
+    const cause = after.repair?.component === 'tikv' ? after.repair.cause : undefined;
+    isBlocked ||= outcomes.includes('blocked') || cause === 'repair-off';
+    lacksRoom ||= cause === 'no-room';
+    crowds ||=
+      outcomes.includes('isolation-lowered') ||
+      roomAfter(main, nodesLost(main, [domain]).lost, 'tikv')?.overflow !== undefined;
+    yield;
+  }
+  return { rebuilding: isBlocked ? 'blocked' : lacksRoom ? 'no-room' : 'rebuilds', crowds };
+}

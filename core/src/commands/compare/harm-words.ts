@@ -1,0 +1,93 @@
+/** Words a step on the scale of harm, for `compare` and for the hint of an edit. */
+
+import { roleName } from '../../base/facts/roles';
+import { type Message, message, type Template, tr, trAs, verbatim } from '../../base/messages/message';
+import { levelWord } from '../../model/results/names';
+import { statusMarks } from '../../model/results/outcome';
+import type { ComparedOption } from '../../model/results/proposal/compare-result';
+import type { HarmStep } from './harm';
+
+/** The first text follows the name of an option. The second stands alone in a hint. */
+type Texts = readonly [Template, Template];
+
+const gains = {
+  level: [tr('also survives any one {level}'), tr('now survives a lost {level}')],
+  data: [tr('keeps its data if one {level} is lost'), tr('data now survives a lost {level}')],
+  quorums: [tr('keeps its data online if one {level} is lost'), tr('data now survives a lost {level}')],
+  role: [tr('keeps {role} available if one {level} is lost'), tr('{role} now survives a lost {level}')],
+  pair: [tr('also survives any two {level}s'), tr('now survives two lost {level}s')],
+  pairData: [tr('keeps its data if two {level}s are lost'), tr('data now survives two lost {level}s')],
+  stores: [tr('also survives any two stores'), tr('now survives two lost stores')],
+  repair: [tr('also repairs a lost {level}'), tr('now repairs a lost {level}')],
+  apart: [
+    tr('keeps one replica in each {level} during a repair'),
+    tr('repairs keep one replica per {level}'),
+  ],
+} satisfies Record<string, Texts>;
+
+const losesLevel = tr('no longer survives the loss of one {level}');
+const losesRepair = tr('no longer repairs a lost {level}');
+
+const drawbacks: typeof gains = {
+  level: [losesLevel, tr('one lost {level} stops service')],
+  data: [tr('loses data for good if one {level} is lost'), tr('one lost {level} destroys data')],
+  quorums: [tr('has data offline if one {level} is lost'), tr('one lost {level} takes data offline')],
+  role: [tr('has no working {role} if one {level} is lost'), tr('one lost {level} stops {role}')],
+  pair: [tr('no longer survives the loss of two {level}s'), tr('no longer survives two {level}s')],
+  pairData: [tr('loses data for good if two {level}s are lost'), tr('two lost {level}s can lose data')],
+  stores: [
+    tr('no longer survives the loss of two TiKV {level}s'),
+    tr('no longer survives two TiKV {level}s'),
+  ],
+  repair: [losesRepair, losesRepair],
+  apart: [
+    tr('can put two replicas into one {level} during a repair'),
+    tr('repaired replicas may share a {level}'),
+  ],
+};
+
+const messages = {
+  overload: tr('one lost {level} causes overload'),
+  unnamed: tr('no longer survives a lost {level}'),
+  probably: trAs('difference', 'probably {difference}'),
+  assumed: tr('{hint} (probably)'),
+  except: { ...tr('{difference} (▲ {warning})'), short: verbatim('{difference}') },
+};
+
+/** Returns the words of a step. `losses` are the option's rows of the table, whose warning a gain names. */
+export function harmWords(
+  step: HarmStep,
+  losses: ComparedOption['losses'],
+): { readonly words: Message; readonly hint: Message; readonly isProbable?: boolean } {
+  const { level, count, part, harm, isGain, isProbable } = step;
+  const args = { level: levelWord(level), role: roleName(part === 'pd' ? part : 'tidb') };
+  const kind = kindOf(step);
+  const [text, brief] = (isGain ? gains : drawbacks)[kind];
+  const difference = message(text, args);
+  const row = losses.find((loss) => loss.level === level && loss.count === count);
+  const warning =
+    isGain &&
+    part === 'cluster' &&
+    row?.status === 'warning' &&
+    row.effect.replace(statusMarks.warning, '').trim();
+  const words = isProbable
+    ? message(messages.probably, { difference })
+    : warning
+      ? message(messages.except, { difference, warning })
+      : difference;
+  if (isGain && kind === 'level' && step.isOfData && (isProbable || harm === 'destroys-data'))
+    return { words, hint: message(gains.data[1], args) };
+  const special = step.lacksLevel ? messages.unnamed : step.isOverload && count === 1 && messages.overload;
+  const hint = message((!isGain && special) || brief, args);
+  return isProbable ? { words, hint: message(messages.assumed, { hint }), isProbable } : { words, hint };
+}
+
+function kindOf({ harm, part, count, isGain, stillStops, lacksLevel }: HarmStep): keyof typeof gains {
+  if (harm === 'no-repair') return 'repair';
+  if (harm === 'repairs-itself') return 'apart';
+  const destroys = harm === 'destroys-data' && (!isGain || stillStops || part === 'quorums');
+  if (count === 2) return destroys ? 'pairData' : part === 'cluster' ? 'pair' : 'stores';
+  if (destroys) return 'data';
+  if (part === 'cluster' || (lacksLevel && !isGain)) return 'level';
+  return part === 'quorums' ? part : 'role';
+}

@@ -1,0 +1,65 @@
+/** Weighs the room for data of two clusters, of which only one may keep room for a repair. */
+
+import { message, tr } from '../../base/messages/message';
+import { printMostBytes, printShare } from '../../base/units/print';
+import {
+  bothRooms,
+  buysOnlyRepair,
+  notableShare,
+  roomFigure,
+  roomText,
+  withoutRepair,
+} from '../../model/results/proposal/room-text';
+import type { Weighed } from './differences';
+import type { OptionFigures } from './option';
+
+const holds = tr('holds {room} instead of {before}');
+
+const messages = {
+  more: { ...holds, short: tr('holds more data') },
+  less: { ...holds, short: tr('holds less data') },
+  hint: tr('room {before} → {room}'),
+  moreShare: tr('room for {share} more data'),
+  lessShare: tr('room for {share} less data'),
+};
+
+/** Returns how the most data that the nodes hold differs, or undefined if it hardly does. */
+export function roomDifference(today: OptionFigures, option: OptionFigures): Weighed | undefined {
+  if (!today.holds?.data || !option.holds?.data) return undefined;
+  const unit = { family: today.byteFamily ?? 'decimal', inMysql: today.replicas !== option.replicas };
+  const gainsRepair = buysOnlyRepair(option, today);
+  const ignoresRepair = gainsRepair || buysOnlyRepair(today, option);
+  const [before, after] = ignoresRepair
+    ? [withoutRepair(today.holds), withoutRepair(option.holds)]
+    : [today.holds, option.holds];
+  // A cluster may hold nothing at all.
+  const spaceRatio = (after.usedBytes || 1) / (before.usedBytes || 1);
+  const dataRatio = ignoresRepair
+    ? (spaceRatio * (today.replicas ?? 1)) / (option.replicas ?? 1)
+    : (option.holds.data.mid || 1) / (today.holds.data.mid || 1);
+  const [isGain, share] = [dataRatio > 1, Math.abs(dataRatio - 1)];
+  if (share < notableShare) return undefined;
+  // The estimate of the data also moves with the compression and the Raft logs, while the space on disk stays the same.
+  if (!unit.inMysql && (isGain ? spaceRatio : 1 / spaceRatio) < 1 + notableShare / 2) return undefined;
+  const template = isGain ? messages.more : messages.less;
+  const words = message(template, { room: roomText(after, unit), before: roomFigure(before, unit) });
+  const [was = '', room = ''] = [before, after].map(({ usedBytes }) =>
+    printMostBytes(usedBytes ?? 0, unit.family),
+  );
+  // Two ranges of sizes in MySQL would not fit into a hint.
+  const hint = unit.inMysql
+    ? message(isGain ? messages.moreShare : messages.lessShare, {
+        share: printShare(Math.round(100 * share) / 100),
+      })
+    : message(messages.hint, { before: was.replace(room.slice(room.indexOf(' ')), ''), room });
+  const both = gainsRepair && bothRooms(words, option.holds, unit);
+  const namesRepair = gainsRepair && !unit.inMysql;
+  return {
+    what: 'capacity',
+    isGain,
+    ratio: Math.max(dataRatio, 1 / dataRatio),
+    words: both ? message({ ...both.template, short: template.short }, both.args) : words,
+    namesRepair,
+    hint: namesRepair ? bothRooms(hint, option.holds, unit) : hint,
+  };
+}
