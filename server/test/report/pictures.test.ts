@@ -61,7 +61,7 @@ describe('the drawing', () => {
     [
       'skips levels that no store has',
       three.replace('[zone,', '[dc, zone,').replaceAll('zone: ', 'az: '),
-      /^(?!.*Location unknown).*z1.*z2.*z3.*PD ignores/,
+      /^(?!.*Location unknown).*z1.*z2.*z3.*PD ignores these AZs/,
     ],
     [
       'gives the mean of uneven copies',

@@ -10,6 +10,11 @@ export function levelWord(level: string): string {
   return level.split('/').at(-1) ?? level;
 }
 
+/** Writes a level that is an abbreviation in capitals, if it begins the text. `Az` and `azs` would not be recognised. */
+export function withAcronym(text: string): string {
+  return text.replace(/^(?:az|i?dc)(?= |$)/, (level) => level.toUpperCase());
+}
+
 /** Returns a level's name for a sentence. Like `levelWord`, but Kubernetes's `hostname` becomes `host`. */
 export function levelName(level: string): string {
   return levelWord(level).replace(/^hostname$/, 'host');

@@ -5,6 +5,7 @@
 
 import { localized, type Message, render } from '../../base/messages/message';
 import type { Unrendered, Words } from '../../base/messages/rendered';
+import { withAcronym } from './names';
 import type { NextStep } from './next-step';
 import { shortened, width } from './width';
 
@@ -176,7 +177,7 @@ export function headlineOf(status: OutcomeStatus, ...choices: readonly Message[]
   const short = localized((language) => {
     const text = render(shortMessage(last), language);
     // An English short form may begin with a level's name in lower case, such as `zone`, so it is capitalised.
-    return language === 'en' ? text.replace(/^./, (first) => first.toUpperCase()) : text;
+    return language === 'en' ? withAcronym(text).replace(/^./, (first) => first.toUpperCase()) : text;
   });
   return { status, headline, short };
 }

@@ -5,7 +5,7 @@ import { formatIn, type Language, tr } from '../../base/messages/message';
 import { mainCopiesOf } from '../../model/capacity/places/main-copies';
 import { voterCount } from '../../model/description/classes';
 import type { Description } from '../../model/description/describe';
-import { levelWord } from '../../model/results/names';
+import { levelWord, withAcronym } from '../../model/results/names';
 import { statusMarks } from '../../model/results/outcome';
 import { instancesIn, type TopologyNode } from '../../model/results/picture/topology';
 
@@ -39,7 +39,7 @@ export function ignoredLevels(
           count > 1 && placesAnywhere && ofLevel.some(fitsAll) ? messages.together : messages.ignored;
         return [
           level,
-          `${statusMarks.warning} ${formatIn(language)(text, { level: levelWord(level), count })}`,
+          `${statusMarks.warning} ${formatIn(language)(text, { level: withAcronym(levelWord(level)), count })}`,
         ];
       }),
   );
