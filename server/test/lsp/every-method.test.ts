@@ -115,7 +115,7 @@ const methodTests: Record<string, (method: string) => Promise<void>> = {
     const document = client.open(readFileSync('samples/six-stores/topology.yaml', 'utf8'));
     const lenses = await client.ask<lsp.CodeLens[]>('textDocument/codeLens', document);
     const resolved = await Promise.all(lenses.map((lens) => client.request<lsp.CodeLens>(method, lens)));
-    assert.match(resolved.map(({ command }) => command?.title).join(), /^✕ Machine loss risks 20 % of data,/);
+    assert.match(resolved.map(({ command }) => command?.title).join(), /^✕ Machine loss takes 20 % offline,/);
   },
   async 'textDocument/codeAction'() {
     const document = client.open(misspelt);

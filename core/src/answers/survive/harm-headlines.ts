@@ -19,7 +19,7 @@ const general = {
   outage: { ...tr('Losing one {level} can stop the cluster'), short: tr('{level} loss stops service') },
   partial: {
     ...tr('Losing one {level} can take {share} of the data offline'),
-    short: tr('{level} loss risks {share} of data'),
+    short: tr('{level} loss takes {share} offline'),
   },
   loss: {
     ...tr('Losing one {level} can destroy {share} of the data'),
@@ -42,7 +42,7 @@ const named: typeof general = {
   outage: { ...tr('Losing {places} can stop the cluster'), short: tr('Losing {names} stops service') },
   partial: {
     ...tr('Losing {places} can take {share} of the data offline'),
-    short: tr('Losing {names} risks {share} of data'),
+    short: tr('Losing {names} takes {share} offline'),
   },
   loss: {
     ...tr('Losing {places} can destroy {share} of the data'),

@@ -41,7 +41,7 @@ describe('regionwise/clusters', () => {
   it('gives a closed file the verdict of its lens', async () => {
     const tree = await treeOf({ uri: 'file:///six-stores/topology.yaml' });
     assert.equal(tree?.status, 'failed');
-    assert.match(tree?.detail ?? '', /^Machine loss risks 20 % of data/);
+    assert.match(tree?.detail ?? '', /^Machine loss takes 20 % offline/);
   });
 
   it('leads to the scenarios of a cluster', async () => {
