@@ -1,7 +1,8 @@
 /** Whole verdicts against what PD's own code did to the same clusters. `measurements/README.md` has the format and the margins. */
 
-import { needsSampleOf } from '#core/answers/judge/losses';
+import { needsSampleOf, repairAfterNamedLoss } from '#core/answers/judge/losses';
 import { survivalModels } from '#core/answers/judge/model';
+import { repairingInPlace } from '#core/answers/size/saving/as-safe';
 import { judgeOf } from '#core/answers/survive/survive';
 import { groupBy } from '#core/base/collections/maps';
 import { sum } from '#core/base/collections/sum';
@@ -106,7 +107,7 @@ function* compareLoss(
 
 /** Compares every loss. It asks the judge of `survive` directly, because the command would judge all pairs of losses too. */
 function* compareLosses(recorded: Recorded, cluster: Description): Generator<Comparison> {
-  const { main, others } = survivalModels(cluster);
+  const { main, others } = survivalModels(repairingInPlace(cluster));
   const models = recorded.policies.map(
     (name) => others.find(({ dataClass }) => dataClass.names.includes(name)) ?? main,
   );
@@ -114,12 +115,27 @@ function* compareLosses(recorded: Recorded, cluster: Description): Generator<Com
     const failed = resultOf(resolveFailure(main.cluster, loss.domain)).map((domain) =>
       toFailureDomain(main.byRole, domain),
     );
-    yield* compareLoss(
-      recorded,
-      loss,
-      models.map((model) => judgeOf([model])(failed, [failed])),
-    );
+    const rows = models.map((model) => judgeOf([model])(failed, [failed]));
+    yield* compareLoss(recorded, loss, rows);
+    if (rows.some(({ breaches }) => breaches.some(({ what }) => what === 'repair')))
+      yield* compareAnywhere(cluster, loss, rows);
   }
+}
+
+/** Compares a loss that lacks room under `in-place` with the default objective, which only asks that the repair ends. */
+function* compareAnywhere(
+  cluster: Description,
+  { domain, offline, after }: Loss,
+  rows: readonly Row[],
+): Generator<Comparison> {
+  if (after === undefined || most(offline.flat()) > 0) return;
+  const repair = repairAfterNamedLoss(cluster, resultOf(resolveFailure(cluster, domain)));
+  const waitsByRule = rows.some(
+    ({ healing }) => healing.outcome === 'blocked' && healing.lacking === undefined,
+  );
+  if (least(after.missing) >= margin.few && least(after.fullest) >= lowSpace && !waitsByRule)
+    yield { kind: 'false tick: room anywhere', isWrong: !repair };
+  if (most(after.missing) === 0) yield { kind: 'false alarm: room anywhere', isWrong: repair !== undefined };
 }
 
 /** Compares today's fullest store, and simulates the loss without an outage after which a store is fullest. */

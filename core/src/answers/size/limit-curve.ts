@@ -134,7 +134,7 @@ function halfYearsAfter(last: number): number[] {
 function withUsages(counter: Counter, counts = counter.search.today): Counter & JudgedComponent {
   return {
     ...counter,
-    usages: (demand, outlook) => counter.search.usages(counts, demand, outlook),
+    usages: (demand, outlook, way) => counter.search.usages(counts, demand, outlook, way),
   };
 }
 

@@ -8,6 +8,7 @@ import { fewest } from '../../base/collections/fewest';
 import { cached, groupBy } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { sum } from '../../base/collections/sum';
+import type { RepairWay } from '../../input/formats/plan/plan';
 import { diskOf, type Fleet, processesOf } from '../../model/capacity/fleet';
 import {
   beyondLimits,
@@ -96,8 +97,10 @@ export class Search {
   }
 
   /** Returns the usages of a fleet with these counts, limited to these components. */
-  usages(counts: Counts, demand: Demand, outlook: Outlook): Shortfall[] {
-    return judgedUsages(this.fleetWith(counts), this.ownPartOf(demand), outlook).filter(this.isOwnComponent);
+  usages(counts: Counts, demand: Demand, outlook: Outlook, way?: RepairWay): Shortfall[] {
+    return judgedUsages(this.fleetWith(counts), this.ownPartOf(demand), outlook, undefined, way).filter(
+      this.isOwnComponent,
+    );
   }
 
   private readonly isOwnComponent = ({ component }: { readonly component: Component }) =>

@@ -34,7 +34,7 @@ export function* isAsSafe(today: Description, smaller: Description, horizon: num
 }
 
 /** Returns the cluster with `objectives.repair: in-place` instead of `anywhere`. */
-const repairingInPlace = remembered((described: Description): Description => {
+export const repairingInPlace = remembered((described: Description): Description => {
   const { cluster, plan } = described.source;
   if (plan === undefined || wantedRepairWay(plan) !== 'anywhere') return described;
   const repair = { value: 'in-place', origin: 'plan' } as const;

@@ -4,10 +4,12 @@
  */
 
 import { fewest } from '../../../base/collections/fewest';
+import type { RepairWay } from '../../../input/formats/plan/plan';
 import type { Component } from '../../results/resource';
 import { type Demand, knowsLoad } from '../../sizing/demand';
 import type { Outlook } from '../../sizing/work';
 import { needsNodes, type Shortfall } from '../judge';
+import { repairWayOf } from '../repair-way';
 
 /** How many months ahead to search for a limit. */
 export const maxLimitSearchMonths = 96;
@@ -19,7 +21,7 @@ export interface JudgedComponent {
    * Returns the use of each resource, with all nodes up and after each failure. Despite the type's name, the list
    * includes uses below their limits. It may also include other components.
    */
-  readonly usages: (demand: Demand, outlook: Outlook) => readonly Shortfall[];
+  readonly usages: (demand: Demand, outlook: Outlook, way?: RepairWay) => readonly Shortfall[];
 }
 
 export interface FirstReachedLimit<One extends JudgedComponent = JudgedComponent> {
@@ -48,19 +50,26 @@ export function firstReachedLimitOf<One extends JudgedComponent>(
 /** Returns the fraction of a resource that is in use after the worst failure. */
 export function highestUseOf(
   { usages }: JudgedComponent,
-  { component, resource }: Shortfall,
+  { component, resource, failure, limit }: Shortfall,
   demand: Demand,
   outlook: Outlook,
 ): number {
   // Compute only this resource and the disk space. The disk space is needed because the placement of the copies
   // depends on how full the disks are.
   const works = demand.works.filter((work) => work.resource === resource || work.resource === 'disk-space');
-  const matchingUsages = usages({ ...demand, works }, outlook).filter(
-    (usage) => usage.component === component && usage.resource === resource,
-  );
   // `scalable` counts only use that more nodes can lower. It ignores a machine that is full without any load, because
   // such a machine needs other settings.
-  return closestToLimit(matchingUsages)?.scalable ?? 0;
+  const highestUse = (way?: RepairWay) =>
+    closestToLimit(
+      usages({ ...demand, works }, outlook, way).filter(
+        (usage) => usage.component === component && usage.resource === resource,
+      ),
+    )?.scalable ?? 0;
+  const use = highestUse();
+  // With `anywhere`, the judged use is a mean. PD fills its first targets up to their limit before it uses the others.
+  const isMean =
+    resource === 'disk-space' && failure !== undefined && repairWayOf(demand.subject) === 'anywhere';
+  return isMean && use < limit ? Math.max(use, Math.min(limit, highestUse('in-place'))) : use;
 }
 
 /** Returns true if the plan says that the data or the queries grow. */

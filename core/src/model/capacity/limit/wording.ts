@@ -12,7 +12,6 @@ import type { FirstReachedLimit } from './deciding';
 
 const titles = {
   disk: tr('Fullest {name} disk'),
-  mean: tr('Mean fill of the rebuilding {name}'),
   other: tr('Use of {resource} on the busiest {name}'),
   regions: tr('Regions per {name} store'),
   afterLoss: tr('{title} after one {level} is lost'),
@@ -24,6 +23,8 @@ const sentences = {
   now: tr('{title}: {use} today, over the limit of {limit}.'),
   stopped: tr('{title}: the repair needs {use} today, but PD stops filling a disk at {full}.'),
   later: tr('{title}: {use} today, over {limit} from {month}.'),
+  filled: tr('{title}: at its limit of {limit}. Other disks take the rest.'),
+  filledUntil: tr('{title}: at its limit of {limit}. Other disks take the rest until {month}.'),
   never: tr('{title}: {use} today, with a limit of {limit}.'),
 };
 
@@ -40,10 +41,8 @@ export function toDecidingLimit(
   { subject }: Demand,
   when?: { readonly date: string | null; readonly name: Message },
 ): Unrendered<DecidingLimit> {
-  // With `anywhere`, single disks may reach PD's limit, so the figure is the mean of the stores that the rules allow.
-  const disk = failure !== undefined && repairWayOf(subject) === 'anywhere' ? 'mean' : 'disk';
   const resourceTitle = message(
-    titles[resource === 'disk-space' ? disk : resource === 'regions' ? 'regions' : 'other'],
+    titles[resource === 'disk-space' ? 'disk' : resource === 'regions' ? 'regions' : 'other'],
     {
       name: componentNames[component],
       resource: message(resourceNames[resource]),
@@ -62,7 +61,15 @@ export function toDecidingLimit(
   const lowSpaceRatio = subject.cluster.replication.lowSpaceRatio.value;
   const isRepairStopped = resource === 'disk-space' && failure !== undefined && use > lowSpaceRatio;
   const todayTemplate = isRepairStopped ? sentences.stopped : sentences.now;
-  const sentence = message(month === null ? sentences.never : month === 0 ? todayTemplate : sentences.later, {
+  const isFilled =
+    resource === 'disk-space' &&
+    failure !== undefined &&
+    use === limit &&
+    repairWayOf(subject) === 'anywhere';
+  const [never, later] = isFilled
+    ? [sentences.filled, sentences.filledUntil]
+    : [sentences.never, sentences.later];
+  const sentence = message(month === null ? never : month === 0 ? todayTemplate : later, {
     title,
     use: printShare(use),
     limit: printShare(limit),

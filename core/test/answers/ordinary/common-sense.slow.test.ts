@@ -1,0 +1,118 @@
+/** Other tests check that the commands agree. These check that the answers for small clusters point the right way. */
+import { strict as assert } from 'node:assert';
+import { holdsOf } from '#core/answers/size/holds/holds';
+import { trialSize } from '#core/answers/size/quick-size';
+import { compare, simulate } from '#core/index';
+import { partOf } from '../../../../tools/mocha/runs';
+import { size } from '../../lazy-size/library';
+import { described, filesOf, gib, nameOf, type Ordinary, ordinaryClusters, roomByHand } from './clusters';
+
+/** Adds a test for each cluster that `applies` accepts. The usual run takes one in `step`. */
+function law(
+  title: string,
+  step: number,
+  holds: (cluster: Ordinary) => void,
+  applies = (_: Ordinary) => true,
+) {
+  describe(title, () => {
+    for (const cluster of partOf(ordinaryClusters.filter(applies), step, { turn: title.length }))
+      it(nameOf(cluster), () => holds(cluster));
+  });
+}
+
+function differences(today: Ordinary, changes: Partial<Ordinary>) {
+  const answer = compare(filesOf(today), [filesOf({ ...today, ...changes })]);
+  const option = answer.ok ? answer.result.options[1] : undefined;
+  assert.ok(option);
+  return option;
+}
+
+const withData = (cluster: Ordinary, bytes: number) =>
+  filesOf(cluster, `workload: { sizeOnDisk: ${Math.round(bytes)} B, qps: 100 }`);
+
+function lacksStores(cluster: Ordinary, bytes: number): boolean {
+  const { needs } = trialSize(described(withData(cluster, bytes)), { language: 'en' });
+  return needs.some(({ component, short }) => component === 'tikv' && short !== null);
+}
+
+describe('the answers for ordinary clusters', () => {
+  law('give the room that arithmetic gives', 11, (cluster) => {
+    const [inPlace, anywhere] = roomByHand(cluster);
+    const { usedBytes, usedBytesInPlace, innodbSize } = holdsOf(described(filesOf(cluster)));
+    assert.ok(Math.abs((usedBytes ?? 0) / anywhere - 1) < 0.005, `${usedBytes}`);
+    assert.ok(Math.abs((usedBytesInPlace ?? 0) / inPlace - 1) < 0.005, `${usedBytesInPlace}`);
+    assert.ok(innodbSize && innodbSize.low > innodbSize.high / 4);
+    assert.deepEqual(
+      [0.98, 1.02].map((share) => lacksStores(cluster, share * anywhere)),
+      [false, true],
+    );
+  });
+
+  law('call larger disks a gain', 53, (cluster) => {
+    const { gains, drawbacks } = differences(cluster, { diskBytes: 2 * cluster.diskBytes });
+    assert.ok(gains.some(({ what }) => what === 'capacity'));
+    assert.deepEqual(drawbacks, []);
+  });
+
+  law(
+    'call one more store in each zone a gain',
+    37,
+    (cluster) => {
+      const { gains, drawbacks } = differences(cluster, { stores: cluster.stores + 3 });
+      assert.notDeepEqual(gains, []);
+      assert.deepEqual(drawbacks, []);
+    },
+    ({ labels }) => labels !== 'none',
+  );
+
+  law(
+    'let correct labels cost no survival, and room only in unequal zones or on small disks',
+    19,
+    (cluster) => {
+      const { drawbacks } = differences(cluster, { labels: 'zones' });
+      const mayCostRoom = cluster.stores % 3 !== 0 || cluster.diskBytes <= 25 * gib;
+      assert.deepEqual(
+        drawbacks.filter(({ what }) => what === 'survival' || (what === 'capacity' && !mayCostRoom)),
+        [],
+      );
+    },
+    ({ labels }) => labels === 'none',
+  );
+
+  law('name fewer than three replicas as the first drawback', 107, (cluster) => {
+    for (const replicas of [1, 2])
+      assert.equal(differences(cluster, { replicas }).drawbacks[0]?.what, 'survival');
+  });
+
+  law(
+    'ask for no node back if a tenth more data follows a saving',
+    19,
+    (cluster) => {
+      const [roomOfSix] = roomByHand({ ...cluster, stores: 6 });
+      const counts = [0.5, 0.95].flatMap((share) => {
+        const answer = size(withData(cluster, share * roomOfSix));
+        assert.ok(answer.ok);
+        const stores = answer.result.saving?.nodes.find(({ component }) => component === 'tikv')?.count;
+        if (stores === undefined) return [];
+        assert.equal(lacksStores({ ...cluster, stores }, 1.1 * share * roomOfSix), false);
+        assert.ok(cluster.labels === 'none' ? stores > 3 : stores >= 6 && stores % 3 === 0, `${stores}`);
+        return stores;
+      });
+      assert.notDeepEqual(counts, []);
+    },
+    ({ stores }) => stores >= 9,
+  );
+
+  law('end no repair clearly above PD’s limit', 37, (cluster) => {
+    const fail = cluster.platform === 'tiup' ? '10.0.1.11' : 'store=shop-tikv-0';
+    for (const files of [filesOf(cluster), withData(cluster, 1.1 * roomByHand(cluster)[1])]) {
+      const answer = simulate(files, { fail });
+      assert.ok(answer.ok);
+      for (const { before, after, capacityBytes } of answer.result.stores)
+        assert.ok(
+          after.usedBytes <= Math.max(before.usedBytes, 0.82 * capacityBytes),
+          `${after.usedBytes / capacityBytes}`,
+        );
+    }
+  });
+});
