@@ -6,7 +6,7 @@ import { sum } from '../../base/collections/sum';
 import { message } from '../../base/messages/message';
 import { specialUseFilter } from '../../engines/placement/filter/simple';
 import { passesFilters } from '../../engines/placement/filter/store-filter';
-import { repairWayOf } from '../../model/capacity/repair-way';
+import { repairWayOf } from '../../model/capacity/losses/repair-way';
 import { roomAfter } from '../../model/capacity/room-after';
 import { loadAfter, usagesWithAllNodes } from '../../model/capacity/serving-load';
 import { isBeyond } from '../../model/capacity/usage';

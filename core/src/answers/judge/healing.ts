@@ -21,6 +21,7 @@ import type { Shape } from './copies/shape';
 import type { Shares } from './copies/shares';
 import type { Spreads } from './copies/spread';
 import type { SurvivalModel } from './model';
+import { overflowAfter } from './repair-price';
 import { checkersRepair, type RepairProblem, repairStop } from './repair-problem';
 import { ruleWords } from './rule-text';
 import { isOnTornMachine } from './store-signatures';
@@ -44,6 +45,9 @@ const messages = {
   ),
   lowered: tr(
     'After {after}, PD rebuilds the missing replicas, each on its own machine but closer together than before: {left} × {level} are left for {replicas} replicas.',
+  ),
+  overflows: tr(
+    'After {after}, PD rebuilds the missing replicas. Their own {level} has no room for all of them, so some end up closer together than before.',
   ),
   noSpare: tr(
     'There is no spare machine. After {after}, PD rebuilds the missing replicas on machines that already have a replica of the Region, so that one more machine failure loses two replicas.',
@@ -140,9 +144,14 @@ function repairByCheckers(model: SurvivalModel, hit: Hit, repair: Repair): Repai
   if (problem !== undefined)
     return { ...problem, copies: repair.copies - (problem.outcome === 'blocked' ? 1 : 0) };
   if (isDoubtful && !isShared) return { ...repair, outcome: 'full', why: message(messages.full, args) };
-  return rulesShareMachine && isShared && outcomes.indexOf(repair.outcome) > outcomes.indexOf('same-machine')
-    ? { ...repair, outcome: 'same-machine', why: message(messages.acrossRules, args) }
-    : repair;
+  if (rulesShareMachine && isShared && outcomes.indexOf(repair.outcome) > outcomes.indexOf('same-machine'))
+    return { ...repair, outcome: 'same-machine', why: message(messages.acrossRules, args) };
+  if (repair.outcome !== 'full' || cluster.data.isAssumed) return repair;
+  const { level } =
+    overflowAfter(model, new Set([...hit.stores].flatMap((at) => model.byRole.stores[at] ?? []))) ?? {};
+  return level === undefined
+    ? repair
+    : { ...repair, outcome: 'isolation-lowered', why: message(messages.overflows, { ...args, level }) };
 }
 
 /** Returns true if a rule may have copies on the failed stores. */

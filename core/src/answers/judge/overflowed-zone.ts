@@ -9,8 +9,8 @@ import { isLowSpace } from '../../engines/placement/store/state';
 import { copyRulesOf, onlyRuleOf } from '../../model/capacity/copy-rules';
 import { imbalance } from '../../model/capacity/room-after';
 import type { Description } from '../../model/description/describe';
+import { zoneLevelOf } from '../../model/description/failures/zones';
 import { domainOf, type Node } from '../../model/description/nodes';
-import { zoneLevelOf } from '../../model/description/zones';
 import { levelName } from '../../model/results/names';
 
 const messages = {

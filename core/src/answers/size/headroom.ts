@@ -4,7 +4,7 @@ import { lazyFields } from '../../base/collections/lazy-fields';
 import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import type { RepairWay } from '../../input/formats/plan/plan';
-import { repairWayOf } from '../../model/capacity/repair-way';
+import { repairWayOf } from '../../model/capacity/losses/repair-way';
 import { componentsWithUnknownDisks } from '../../model/capacity/stated-disks';
 import type { Description } from '../../model/description/describe';
 import type { Headroom } from '../../model/results/size-result';

@@ -3,14 +3,18 @@
 import { type Message, message, tr } from '../../base/messages/message';
 import { printNumber, printShare } from '../../base/units/print';
 import { isBeyond } from '../../model/capacity/usage';
+import type { Description } from '../../model/description/describe';
 import { resourceNames } from '../../model/results/resource';
+import { type Trouble, trouble } from '../../model/results/verdict';
 import { componentNames, roleOf, scopeName } from '../../model/sizing/components';
 import type { Demand } from '../../model/sizing/demand';
 import type { Outlook } from '../../model/sizing/work';
-import type { Counter } from './count-nodes';
+import { type Counter, countersOf } from './count-nodes';
 import { maxMachines } from './search';
+import { reserveShortageOf } from './verdict/reserve-shortage';
 
 const messages = {
+  noCount: tr('No number of {name} is enough'),
   resource: tr(
     'No number of such {component} nodes is enough: with {most} machines, the limit of Regionwise, {resource} is still {use} used. Check the hardware and the workload in the plan file.',
   ),
@@ -52,4 +56,17 @@ export function outOfReach(
     resource: message(resourceNames[shortage.resource]),
     use: printShare(shortage.use),
   });
+}
+
+/** Returns the trouble if no number of some component's nodes is enough in `month`. */
+export function noCountTrouble(cluster: Description, month: number): Trouble | undefined {
+  const counter = countersOf(cluster, cluster.demand).find(
+    ({ smallest }) => !smallest({ month, end: 'mid' }).isAccepted,
+  );
+  if (counter === undefined) return undefined;
+  const reserve = counter.component === 'tikv' ? reserveShortageOf(cluster) : undefined;
+  return trouble(
+    'failed',
+    reserve?.headline ?? message(messages.noCount, { name: componentNames[counter.component] }),
+  );
 }

@@ -28,7 +28,7 @@ import {
   verdictOf,
   withCheck,
 } from '../../model/results/verdict';
-import { componentNames, roleOf, scopeName } from '../../model/sizing/components';
+import { roleOf, scopeName } from '../../model/sizing/components';
 import { listsOnlyStores } from '../../model/sizing/subject';
 import { locationAssumption, pdAssumptions, quorumAssumptions } from '../conditions/assumptions';
 import { ifBySubnet } from '../conditions/likely';
@@ -43,12 +43,12 @@ import { unlikelyEstimateOf } from './futures';
 import { namesOf } from './holds/arithmetic';
 import { memoryCheck } from './memory-check';
 import { isEnough, type Order } from './order';
+import { noCountTrouble } from './out-of-reach';
 import { diskCheck } from './verdict/disks';
 import { orderHeadlines, type Step, wholeSteps } from './verdict/order-headline';
 import { stateChecks } from './verdict/out-of-service';
 import { ownDisksQuestion } from './verdict/own-disks';
 import { holdsHeadlines, needsHeadlines } from './verdict/partial-headlines';
-import { reserveShortageOf } from './verdict/reserve-shortage';
 
 const messages = {
   guessed: { ...tr('{headline} (assumed)'), short: tr('{headline} (assumed)') },
@@ -63,7 +63,6 @@ const messages = {
     ...tr('The cluster misses {goal}, whatever its capacity'),
     short: tr('Misses {goal}'),
   },
-  noCount: tr('No number of {name} is enough'),
   noServers: tr('Cannot tell whether it is enough: the files list no TiDB'),
   empty: tr('the database starts empty (`workload.data`)'),
   hardware: {
@@ -263,19 +262,6 @@ export function sizeChecks(
     ...objectives.map((objective) => objectiveCheck(cluster, objective)),
     ...limitChecks(cluster, horizon, diskSpeedMonths(needs, horizon)),
   ];
-}
-
-/** Returns the trouble if no number of some component's nodes is enough in `month`. */
-export function noCountTrouble(cluster: Description, month: number): Trouble | undefined {
-  const counter = countersOf(cluster, cluster.demand).find(
-    ({ smallest }) => !smallest({ month, end: 'mid' }).isAccepted,
-  );
-  if (counter === undefined) return undefined;
-  const reserve = counter.component === 'tikv' ? reserveShortageOf(cluster) : undefined;
-  return trouble(
-    'failed',
-    reserve?.headline ?? message(messages.noCount, { name: componentNames[counter.component] }),
-  );
 }
 
 function largerPdTrouble(needs: readonly Order[]): Trouble | undefined {

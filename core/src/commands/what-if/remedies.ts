@@ -6,7 +6,8 @@
 import { defaultHorizon } from '../../answers/size/count-nodes';
 import { proposedOrdersOf } from '../../answers/size/needs';
 import type { Order } from '../../answers/size/order';
-import { isLackOfCapacity, isShortage, lacksCapacity, noCountTrouble } from '../../answers/size/outcome';
+import { noCountTrouble } from '../../answers/size/out-of-reach';
+import { isLackOfCapacity, isShortage, lacksCapacity } from '../../answers/size/outcome';
 import { trialSize } from '../../answers/size/quick-size';
 import { ordersOf } from '../../answers/size/verdict/accepted-orders';
 import { relievesDisk } from '../../answers/size/verdict/disks';

@@ -9,8 +9,9 @@ import type { ByteFamily } from '../../base/units/unit';
 import type { Profile } from '../../engines/formula/catalogue';
 import type { Derivation } from '../../engines/formula/derivation';
 import type { SizeKind } from '../../input/formats/plan/other-sizes';
-import type { RepairWay, UnreadValue } from '../../input/formats/plan/plan';
+import type { UnreadValue } from '../../input/formats/plan/plan';
 import type { Budget, MemoryUse } from './budget';
+import type { FillLimits } from './fill-limits';
 import type { MemoryBasis, MemorySize } from './memory-sizes';
 import type { Addition, Need } from './need';
 import type { Saving } from './proposal/saving';
@@ -348,23 +349,6 @@ export interface Holds {
   readonly qps: Interval | null;
   /** The keys of the plan that were assumed, each with its value as a plan would write it. */
   readonly assumed: readonly { readonly key: string; readonly value: number | string }[];
-}
-
-/** What a loss does, by how full TiKV's disks were. */
-export interface FillLimits {
-  readonly title: Words;
-  /** The limits of the values of `objectives.repair` that differ, the lowest first. Empty if all are equal. */
-  readonly rows: readonly {
-    readonly repair: RepairWay;
-    /** The used fraction of the fullest disk, and the used bytes of all TiKV, with all nodes up. */
-    readonly fill: number;
-    readonly usedBytes: number;
-    /** True for the limit that the plan's objective sets. */
-    readonly isPlanned: boolean;
-    readonly effect: Words;
-  }[];
-  /** A sentence on what the plan's limit is in replicas and in MySQL. */
-  readonly note: Words;
 }
 
 /** What the nodes of one component hold or serve, in words. The table of `size` and the lenses both show it. */

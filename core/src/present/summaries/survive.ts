@@ -19,7 +19,7 @@ import { stopsService } from '../../model/results/service';
 import { isWorse } from '../../model/results/verdict';
 import type { Cell, Summary, Value } from '../summary';
 import { repairCell, serviceCell } from './failure-cells';
-import { commandForSameCluster, leftColumn, type SummaryOptions, summaryOf } from './parts';
+import { commandForSameCluster, leftColumn, repairPriceNotes, type SummaryOptions, summaryOf } from './parts';
 import { surviveSections } from './survive-sections';
 import { yearlyNotes, yearlySections } from './yearly';
 
@@ -81,6 +81,7 @@ export function surviveSummary(result: SurviveResult, options: SummaryOptions): 
     ...(down === undefined || safety !== undefined || result.now !== undefined
       ? []
       : [{ text: format(messages.down, { names: abbreviatedList(down) }), status: 'warning' as const }]),
+    ...repairPriceNotes(result),
     ...(rows.length === 0 ? [{ text: result.verdict }] : []),
     ...(result.classes ?? [])
       .filter((dataClass) => dataClass.levels.length === 0)

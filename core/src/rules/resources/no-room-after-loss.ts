@@ -7,7 +7,7 @@ import { repairAfter } from '../../answers/judge/after-loss';
 import { modelsToJudge, wantedLosses } from '../../answers/judge/losses';
 import { message, tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
-import { zoneLevelOf } from '../../model/description/zones';
+import { zoneLevelOf } from '../../model/description/failures/zones';
 import { levelName, partName } from '../../model/results/names';
 import { componentNames } from '../../model/sizing/components';
 import type { Rule } from '../rule';

@@ -4,9 +4,9 @@ import { overflowedZoneOf } from '../../answers/judge/overflowed-zone';
 import { tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import { describeCluster } from '../../model/description/describe';
+import { zonesOf } from '../../model/description/failures/zones';
 import type { Node } from '../../model/description/nodes';
 import { diskReserveOf } from '../../model/description/settings/disk-reserve';
-import { zonesOf } from '../../model/description/zones';
 import { related } from '../messages';
 import type { Rule } from '../rule';
 

@@ -10,8 +10,8 @@ describe('a failure keeps its marks in a longer scenario', () => {
     ['a full store refuses writes', full, { healsMs: 600_000 }, 'quorums', 'failed'],
     ['a full store refuses writes', full, { writes: true }, 'quorums', 'failed'],
     ['isolation-level stops the repair', tooFewZones, { writes: true }, 'repair', 'warning'],
-    ['two stores at 45 % become one at 90 %', { fill: 0.45 }, { writes: true }, 'repair', 'warning'],
-    ['the store is back before the repair', { fill: 0.45 }, { healsMs: 600_000 }, 'repair', undefined],
+    ['six stores at 70 % would become five at 84 %', { fill: 0.7 }, { writes: true }, 'repair', 'warning'],
+    ['the store is back before the repair', { fill: 0.7 }, { healsMs: 600_000 }, 'repair', undefined],
   ] as const;
   for (const [name, parts, request, condition, mark] of rows)
     it(`${name}, with ${Object.keys(request)}`, () => {

@@ -43,7 +43,9 @@ describe('the room for a repair on six stores in three zones', () => {
     });
 
   it('lists the three values for an unknown objectives.repair', () => {
-    const findings = check(filled(0.3, 'repair: somehow')).files.flatMap((file) => file.findings);
+    const answer = check(filled(0.3, 'repair: somehow'));
+    assert.ok(answer.ok);
+    const findings = answer.result.files.flatMap((file) => file.findings);
     assert.ok(findings.some(({ message }) => /in-place.*anywhere.*replace/.test(message)));
   });
 

@@ -79,8 +79,14 @@ describe('TiKV stores needed', () => {
     [
       'a zone of three that PD may make up for',
       { tikv: 6, zones: 3 },
-      `objectives: { survive: zone }\n${used(0.5)}`,
+      `objectives: { survive: zone, repair: in-place }\n${used(0.5)}`,
       9,
+    ],
+    [
+      'the same, if the repair may use other zones',
+      { tikv: 6, zones: 3 },
+      `objectives: { survive: zone }\n${used(0.5)}`,
+      6,
     ],
     // 6 × 0.6 = 3.6 TB on 4 × 0.79 = 3.16: too little; with nine stores six are left.
     ['a fuller one', { tikv: 6, zones: 3 }, `objectives: { survive: zone }\n${used(0.6)}`, 9],

@@ -12,7 +12,7 @@ describe('the outcome alone, without the table of failures', () => {
     ['zone', 0.2, 'ok'],
     ['zone', 0.6, 'warning'],
     ['', 0.3, 'ok'],
-    ['', 0.6, 'warning'],
+    ['', 0.6, 'ok'],
     ['', 0.75, 'warning'],
   ];
   for (const [isolation, used, status] of rows) {

@@ -136,13 +136,13 @@ describe('the answer of size', () => {
       ['unknown', 'ok'],
     );
     assert.deepEqual(
-      sized('sizeOnDisk: 6 TB').remedies.map(({ status }) => status),
+      sized('sizeOnDisk: 9 TB').remedies.map(({ status }) => status),
       ['unknown', 'unknown', 'unknown'],
     );
   });
 
-  // After a repair, one store holds 4 TB / 3 of its usable 1.58 TB. At 60 % a year, that factor of 1.19 takes 4.4 months.
+  // After a repair, five stores hold 6.65 TB of their usable 7.9 TB. At 60 % a year, that factor of 1.19 takes 4.4 months.
   it('dates the shortage for a faster growth', () => {
-    assert.match(sized('sizeOnDisk: 4 TB, qps: 1k, growth: 40 %').ifFaster ?? '', /60 % .* month 5/);
+    assert.match(sized('sizeOnDisk: 6.65 TB, qps: 1k, growth: 40 %').ifFaster ?? '', /60 % .* month 5/);
   });
 });

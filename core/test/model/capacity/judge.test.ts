@@ -212,13 +212,13 @@ describe('the nodes to add', () => {
     [
       'go to the tier that is full',
       { tikv: [1, 1, 1], cold: [1, 1, 1], sql: tiers },
-      tables(100, 900),
+      `${tables(100, 900)}\nobjectives: { repair: in-place }`,
       '2 tikv z1 hdd, 2 tikv z2 hdd, 2 tikv z3 hdd',
     ],
     [
       'are whole machines',
       { tikv: [1, 1, 1], storesPerMachine: 2 },
-      stored('data: 2 TB'),
+      `${stored('data: 2 TB')}\nobjectives: { repair: in-place }`,
       '4 tikv z1 ssd, 4 tikv z2 ssd, 4 tikv z3 ssd',
     ],
     // 300,000 peers in a zone, on the three stores that one failure leaves.
@@ -272,7 +272,7 @@ describe('the nodes to add', () => {
   });
 
   it('are refused if no number is enough', () => {
-    const files = filesOf(six, 'workload: { data: 6 TB }').map((file) => ({
+    const files = filesOf(six, 'workload: { data: 60 TB }').map((file) => ({
       ...file,
       text: file.text.replace('disk: 1 TB', 'disk: 10 GB'),
     }));

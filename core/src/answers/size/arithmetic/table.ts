@@ -1,10 +1,12 @@
 /** Words what the table of a count and the table of a remedy have in common. */
 
 import { type Message, message, tr, type Wording } from '../../../base/messages/message';
-import { printShare } from '../../../base/units/print';
+import { printMostBytes, printShare } from '../../../base/units/print';
 import { isBeyond } from '../../../model/capacity/usage';
+import { bothRooms } from '../../../model/results/proposal/room-text';
 import { resourceNames } from '../../../model/results/resource';
 import { countedName } from '../../../model/sizing/components';
+import { dataUnitOf } from '../../../model/sizing/data-unit';
 import { dateAfter, monthName } from '../dates';
 import type { FleetUse } from './fleet-use';
 import { useSum } from './sums';
@@ -29,6 +31,7 @@ const messages = {
   busiest: tr('{name}, all up: {sum}.'),
   busiestAfter: tr('{name}, after one {lost} is lost: {sum}.'),
   split: tr('Each node takes writes in proportion to its replicas. Reads go to the leaders.'),
+  holds: tr('{count} TiKV hold {room}.'),
   jump: tr(
     '{count} TiKV keep no room for a repair, because PD has nowhere to rebuild. More stores need that room.',
   ),
@@ -94,4 +97,18 @@ export function jumpSentences({ cluster, worst, lost, count }: FleetUse, larger:
     larger.lost !== undefined &&
     count <= cluster.demand.subject.replicas;
   return isJump ? [message(messages.jump, { count })] : [];
+}
+
+/**
+ * Gives both limits of stores that hold no more than one for each replica would, because the others only buy the repair.
+ * Otherwise it is empty.
+ */
+export function repairOnlySentences({ cluster, worst, lost, count, total, allUp, use }: FleetUse): Message[] {
+  if (worst.component !== 'tikv' || worst.resource !== 'disk-space' || lost === undefined) return [];
+  if (Math.round((count * allUp) / use) > cluster.demand.subject.replicas) return [];
+  const { family } = dataUnitOf(cluster.demand);
+  const roomAt = (share: number) => (total * worst.limit) / share;
+  const withRepair = { usedBytes: roomAt(use), innodbSize: null };
+  const room = bothRooms(printMostBytes(roomAt(allUp), family), withRepair, { family, inMysql: false });
+  return [message(messages.holds, { count, room })];
 }

@@ -11,6 +11,7 @@ import { demandSum, printAmountOf, useSum } from '../arithmetic/sums';
 import {
   countedNodes,
   jumpSentences,
+  repairOnlySentences,
   tableWords,
   topicOf,
   useHeadings,
@@ -47,7 +48,11 @@ export function basisOf(
   const size = resource === 'cpu' ? each.cores : resource === 'disk-space' && each.diskBytes;
   // A screen has room for one worked example.
   const example = rows.filter((row) => useSum(row)?.isPlain === false).slice(0, 1);
-  const notes = [...useSentences(example, countedNodes), ...(todays ? jumpSentences(todays, fewer) : [])];
+  const notes = [
+    ...useSentences(example, countedNodes),
+    ...(todays ? jumpSentences(todays, fewer) : []),
+    ...(order.short ? repairOnlySentences(fewer) : []),
+  ];
   return {
     resource,
     month,

@@ -8,7 +8,7 @@ import { lacksNodes } from '../../../model/capacity/judge';
 import { withoutGuessedDisks } from '../../../model/capacity/stated-disks';
 import { absentNodes, outOfService } from '../../../model/description/absent-nodes';
 import type { Description } from '../../../model/description/describe';
-import { zonesOf } from '../../../model/description/zones';
+import { zonesOf } from '../../../model/description/failures/zones';
 import type { OutcomeStatus } from '../../../model/results/outcome';
 import type { Need, OutOfService } from '../../../model/results/size-result';
 import { type Check, trouble } from '../../../model/results/verdict';

@@ -3,7 +3,7 @@
 import { roleName } from '../../../base/facts/roles';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { printBytes, printHardwareBytes, printShare } from '../../../base/units/print';
-import { stopsWritesFirst } from '../../../model/capacity/repair-way';
+import { stopsWritesFirst } from '../../../model/capacity/losses/repair-way';
 import type { Description } from '../../../model/description/describe';
 import { corePools } from '../../../model/sizing/core-pools';
 import { raisedReserveShare, reserveSettingOf } from '../../../model/sizing/reserve';

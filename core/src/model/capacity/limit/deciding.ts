@@ -9,7 +9,7 @@ import type { Component } from '../../results/resource';
 import { type Demand, knowsLoad } from '../../sizing/demand';
 import type { Outlook } from '../../sizing/work';
 import { needsNodes, type Shortfall } from '../judge';
-import { repairWayOf } from '../repair-way';
+import { repairWayOf } from '../losses/repair-way';
 
 /** How many months ahead to search for a limit. */
 export const maxLimitSearchMonths = 96;

@@ -7,7 +7,7 @@ import { levelName } from '../../results/names';
 import { type DecidingLimit, resourceNames } from '../../results/resource';
 import { componentNames, scopeName } from '../../sizing/components';
 import type { Demand } from '../../sizing/demand';
-import { repairWayOf } from '../repair-way';
+import { repairWayOf } from '../losses/repair-way';
 import type { FirstReachedLimit } from './deciding';
 
 const titles = {

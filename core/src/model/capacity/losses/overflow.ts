@@ -13,6 +13,8 @@ export interface Overflow {
   readonly name: string | undefined;
 }
 
+const holdsTikvData = ({ process: store, held }: StoreWithCopies) => store.component === 'tikv' && held > 0;
+
 /**
  * Returns the widest domain whose stores are all too full with the copies `apart`, and hold less once they are `crowded`.
  * Both lists have the same stores in the same order. The result is undefined if the copies can stay apart.
@@ -23,7 +25,7 @@ export function overflowOf(
   isTooFull: (store: StoreWithCopies) => boolean,
 ): Overflow | undefined {
   const stores = apart.flatMap((store, index) =>
-    store.process.component === 'tikv' && store.held > 0
+    holdsTikvData(store)
       ? { store, givenAway: store.group.count * (store.held - (crowded[index]?.held ?? 0)) }
       : [],
   );

@@ -97,7 +97,7 @@ describe('the headline of size', () => {
     [plain, '', 'unknown', /^Holds 3.5 TB on disk and serves .* QPS on the recommended machines$/],
     [plain, hardware('3 TB'), 'unknown', /^Holds 7.1 TB on disk and serves .* QPS$/],
     [plain, hardware('8 TB'), 'unknown', /^Holds 18.9 TB on disk.*above the advised 4 TB$/],
-    [plain, hardware('1 GB'), 'unknown', /too small to hold data$/],
+    [plain, hardware('1 GB'), 'unknown', /lower storage.reserve-space$/],
     [plain, load('2 TB'), 'unknown', /^Each TiKV needs 1.1\d TB of disk; 64 GB of memory is recommended$/],
     [shared, load('2 TB'), 'unknown', /^Each TiKV needs 1.1\d TB of disk$/],
     [

@@ -1,9 +1,9 @@
 /** Names the zone of a store, for advice on where a new store must go. */
 
-import { remembered } from '../../base/collections/remembered';
-import { isMachineLevel, isWithinZone } from '../../input/cluster/level-names';
-import type { Description } from './describe';
-import { domainOf, type Node } from './nodes';
+import { remembered } from '../../../base/collections/remembered';
+import { isMachineLevel, isWithinZone } from '../../../input/cluster/level-names';
+import type { Description } from '../describe';
+import { domainOf, type Node } from '../nodes';
 
 /** Returns the location label that divides the stores into zones, or else into racks. Undefined if PD knows neither. */
 export const zoneLevelOf = remembered(

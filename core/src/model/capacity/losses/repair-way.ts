@@ -1,14 +1,14 @@
 /** Decides which room for a repair counts in a cluster. The counts of nodes and the marks of losses both ask here. */
 
-import { remembered } from '../../base/collections/remembered';
-import { atLeast } from '../../base/facts/versions';
-import type { Cluster } from '../../input/cluster/cluster';
-import { type RepairWay, wantedRepairWay } from '../../input/formats/plan/plan';
-import { instancesOf } from '../sizing/components';
-import { diskBytesReader } from '../sizing/disk-parts';
-import { reserveBytesOn } from '../sizing/reserve';
-import type { Subject } from '../sizing/subject';
-import { isBeyond } from './usage';
+import { remembered } from '../../../base/collections/remembered';
+import { atLeast } from '../../../base/facts/versions';
+import type { Cluster } from '../../../input/cluster/cluster';
+import { type RepairWay, wantedRepairWay } from '../../../input/formats/plan/plan';
+import { instancesOf } from '../../sizing/components';
+import { diskBytesReader } from '../../sizing/disk-parts';
+import { reserveBytesOn } from '../../sizing/reserve';
+import type { Subject } from '../../sizing/subject';
+import { isBeyond } from '../usage';
 
 /** Returns the way that is judged for `wanted`. It is `in-place` instead of `anywhere` if no repair may fill a disk. */
 export function repairWayOf({ cluster, plan }: Subject, wanted = wantedRepairWay(plan)): RepairWay {
