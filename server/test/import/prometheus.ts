@@ -25,6 +25,22 @@ function withStopped(cluster: string, isTarget: boolean): History[] {
   });
 }
 
+/** The same cluster, once PD counts the store as down. `downPeers` of its replicas are not rebuilt yet. */
+function repairing(cluster: string, downPeers: number): History[] {
+  const histories = withStopped(cluster, true);
+  const { samples = [] } = histories.find(({ metric }) => metric === 'pd_cluster_status') ?? {};
+  const gauge = (metric: string, type: string, value: number): History => ({
+    metric,
+    labels: { cluster, type, instance: '10.0.1.9:2379' },
+    samples: samples.map(([time]) => [time, value] as const),
+  });
+  return [
+    ...histories,
+    gauge('pd_cluster_status', 'store_down_count', 1),
+    gauge('pd_regions_status', 'down-peer-region-count', downPeers),
+  ];
+}
+
 const scrapedTwice = (cluster: string, label: string) =>
   ['a', 'b'].flatMap((value) => historyOf({ days: 1, labels: { cluster, [label]: value } }));
 
@@ -46,6 +62,7 @@ describe('import --prometheus', () => {
       ...scrapedTwice('replicas', 'prometheus_replica'),
       ...scrapedTwice('scrapers', 'scraper'),
       ...withStopped('down', true),
+      ...repairing('repairing', 10_510),
       ...withStopped('absent', false),
     ]);
   });
@@ -70,6 +87,11 @@ describe('import --prometheus', () => {
     return { ...result, values: Object.fromEntries(result.measured.map(({ key, value }) => [key, value])) };
   };
   const plan = () => readFileSync(join(desk.folder, 'prod/topology.plan.yaml'), 'utf8');
+
+  it('does not count the replicas of a dead store that PD has rebuilt', async () => {
+    // Two stores use 500 GB each. Half of the third's replicas are still down, which makes 1,250 GB on three stores.
+    assert.equal((await measure('repairing')).values['observed.storeUsed'], '417 GB');
+  });
 
   it('counts the Regions once before, during and after the upgrade to PD v8.5.5', async () => {
     // The three stores lead 6,000, 7,000 and 8,000 Regions.
@@ -151,6 +173,7 @@ describe('import --prometheus', () => {
         ),
         ['12000', '900', tidbCpu, tikvCpu],
       );
+      assert.equal(values['observed.storeUsed'], '500 GB');
       assert.match(warnings.filter((one) => !one.startsWith('The history')).join('\n'), warning);
     });
   }

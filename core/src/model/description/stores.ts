@@ -16,6 +16,7 @@ import type { Cluster, Instance } from '../../input/cluster/cluster';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import type { RunningStore, RunningStoreState } from '../../input/cluster/running';
 import { diskIndexesOf } from '../../input/cluster/shared-disks';
+import { staleBytesOf } from '../sizing/measured/stale-bytes';
 import type { Data } from './data';
 import { messages } from './messages';
 import type { Node } from './nodes';
@@ -152,7 +153,7 @@ export function storesOf(cluster: Cluster, inputs: StoreInputs): StoresSnapshot 
       pauseLeaderOut: isTargetOf('grant-leader', id),
       ...(running === undefined
         ? filledStoreFigures(diskPartBytes * storesOnDisk, storeFill, storesOnDisk)
-        : dumpedStoreFigures(running, diskPartBytes, inputs)),
+        : dumpedStoreFigures(running, diskPartBytes, staleBytesOf(cluster.running, running), inputs)),
     };
     return [
       {
@@ -254,12 +255,22 @@ export function filledStoreFigures(
 function dumpedStoreFigures(
   running: RunningStore,
   diskBytes: number,
+  staleBytes: number,
   { splitBytes }: StoreInputs,
 ): Partial<Store> {
   const { status, regions = 0, leaders = 0 } = running;
   const regionMib = splitBytes / mib;
   const capacity = running.capacityBytes?.value ?? diskBytes;
-  const available = running.availableBytes?.value ?? capacity;
+  // A store that comes back deletes the copies that PD has moved away, so their space counts as free.
+  const used = running.usedBytes && running.usedBytes.value - staleBytes;
+  const reported = running.availableBytes?.value;
+  // A store that has never reported to this PD leader shows 0 of 0 bytes, which does not make the plan's disk full.
+  const isUnreported = reported === 0 && running.capacityBytes === undefined;
+  const available = isUnreported
+    ? Math.max(0, capacity - (used ?? 0))
+    : reported === undefined
+      ? capacity
+      : reported + staleBytes;
   return {
     leaderCount: leaders,
     regionCount: regions,
@@ -273,7 +284,7 @@ function dumpedStoreFigures(
     capacityBytes: capacity,
     availableBytes: available,
     averageAvailableBytes: available,
-    usedBytes: running.usedBytes?.value ?? Math.max(0, capacity - available),
+    usedBytes: used ?? Math.max(0, capacity - available),
     isBusy: status.isBusy ?? false,
     sendingSnapshots: status.sendingSnapshots ?? 0,
     receivingSnapshots: status.receivingSnapshots ?? 0,

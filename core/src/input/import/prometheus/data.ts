@@ -6,6 +6,7 @@
 import { daySeconds } from '../../../base/units/factors';
 import { printBytes, printDuration } from '../../../base/units/print';
 import { dataPerByteOf, shownPerStatedByte } from '../../formats/plan/other-sizes';
+import type { Machines } from './machines';
 import { messages } from './messages';
 import { lastValue, type QuerySteps, type TimeSample } from './query';
 import { dateOf, type Survey } from './survey';
@@ -15,7 +16,7 @@ const maxSteps = 240;
 const storeSizeMetric = 'tikv_store_size_bytes';
 
 /** Measures `workload.sizeOnDisk`, `workload.growth`, `observed.regions` and `observed.storeUsed`. */
-export function* measureData(survey: Survey): QuerySteps<void> {
+export function* measureData(survey: Survey, machines?: Machines): QuerySteps<void> {
   const usedBytesQuery = survey.deduplicated(survey.select(storeSizeMetric, { type: 'used' }));
   // Since v8.5.5, PD reports the leaders of each store. Before, it reported their total without the label `store`
   // (tikv/pd, pkg/statistics/store_collection.go). Each PD is summed alone, because during an upgrade a former leader
@@ -27,7 +28,7 @@ export function* measureData(survey: Survey): QuerySteps<void> {
   const measurements = [
     ['workload.sizeOnDisk', sizeQuery, storeSizeMetric, printBytes],
     ['observed.regions', regionCountQuery, 'pd_cluster_status', String],
-    ['observed.storeUsed', `avg(${usedBytesQuery})`, storeSizeMetric, printBytes],
+    ['observed.storeUsed', meanUsedQuery(survey, usedBytesQuery, machines), storeSizeMetric, printBytes],
   ] as const;
   for (const [key, query, metric, print] of measurements) {
     const value = lastValue((yield { query, time: survey.now })[0]) ?? 0;
@@ -40,12 +41,29 @@ export function* measureData(survey: Survey): QuerySteps<void> {
   else addGrowth(survey, history);
 }
 
+/**
+ * Returns the query for the mean used space of all stores, including those that are down. The others already hold what
+ * PD has rebuilt, so only the replicas that are still down are added to their space.
+ */
+function meanUsedQuery(survey: Survey, usedBytesQuery: string, machines: Machines | undefined): string {
+  const [ofRunning, stores] = [`avg(${usedBytesQuery})`, machines?.counts.get('tikv')];
+  if (!machines?.down.size || !stores) return ofRunning;
+  const downPeers = `max(${survey.select('pd_regions_status', { type: 'down-peer-region-count' })})`;
+  // Until PD counts a store as down, it has rebuilt nothing, and it may not know all down replicas yet.
+  const isRepairing = `max(${survey.select('pd_cluster_status', { type: 'store_down_count' })}) > 0`;
+  const total = `sum(${usedBytesQuery}) * (1 + ${downPeers} / (${countQuery(survey, 'region')} > 0))`;
+  return `(${total} / ${stores} and ${isRepairing}) or ${ofRunning}`;
+}
+
+/** Returns the query for the replicas or the leaders on all running stores. */
+function countQuery(survey: Survey, type: 'region' | 'leader'): string {
+  return `sum(${survey.deduplicated(survey.select('tikv_raftstore_region_count', { type }))})`;
+}
+
 /** Returns the mean number of replicas that a Region has on TiKV, or 0 if that is unknown. */
 function* replicasOf(survey: Survey): QuerySteps<number> {
-  const countOf = (type: string) =>
-    `sum(${survey.deduplicated(survey.select('tikv_raftstore_region_count', { type }))})`;
   // The rounding hides the replicas that are just moving.
-  const query = `round(${countOf('region')} / (${countOf('leader')} > 0), 0.1)`;
+  const query = `round(${countQuery(survey, 'region')} / (${countQuery(survey, 'leader')} > 0), 0.1)`;
   return lastValue((yield { query, time: survey.now })[0]) ?? 0;
 }
 

@@ -55,7 +55,7 @@ export function* measureCluster({
   }
   yield* findReplicaLabels(survey);
   const machines = yield* measureMachines(survey);
-  yield* measureData(survey);
+  yield* measureData(survey, machines);
   yield* measureLoad(survey, machines);
   addMeasuredNodes(survey, machines);
   yield* measureMemory(survey);

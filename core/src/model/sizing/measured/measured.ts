@@ -11,6 +11,7 @@ import { componentOf } from '../components';
 import { diskBytesReader } from '../disk-parts';
 import { scaled } from '../intervals';
 import type { MeasuredOn } from './measured-on';
+import { staleBytesOf } from './stale-bytes';
 
 export interface Measurement {
   readonly value: Interval;
@@ -70,7 +71,7 @@ export function measuredTiflash(cluster: Cluster, copies: number): Measured {
   const tiflashBytes = sum(
     instances.map((instance) => {
       const store = componentOf(instance) === 'tiflash' ? running?.storeOf.get(instance) : undefined;
-      return store?.regions ? (store.usedBytes?.value ?? 0) : 0;
+      return store?.regions ? (store.usedBytes?.value ?? 0) - staleBytesOf(running, store) : 0;
     }),
   );
   return tiflashBytes > 0
@@ -100,7 +101,7 @@ function countedByPd({ instances, running }: Cluster, copies: number): Measured 
     instance.role === 'tikv' ? (running.storeOf.get(instance) ?? []) : [],
   );
   const peers = sum(stores.map((store) => store.regions ?? 0));
-  const usedBytes = sum(stores.map((store) => store.usedBytes?.value ?? 0));
+  const usedBytes = sum(stores.map((store) => (store.usedBytes?.value ?? 0) - staleBytesOf(running, store)));
   if (peers === 0 || usedBytes === 0) return {};
   const { regions, stores: allStores } = running.state;
   const listsAllRegions = regions !== undefined && regions.count > 0 && isWholeDump(regions, allStores);
