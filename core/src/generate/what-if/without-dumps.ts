@@ -4,6 +4,7 @@
  * would not change an answer.
  */
 
+import { sitesOf } from '../../answers/size/sites';
 import { groupBy } from '../../base/collections/maps';
 import { message, tr } from '../../base/messages/message';
 import { stringText } from '../../base/text/edit/render';
@@ -11,6 +12,7 @@ import { isTiKV } from '../../input/cluster/cluster';
 import { dataDirOf } from '../../input/cluster/data-dir';
 import type { PlanEntry } from '../../input/formats/plan/entries';
 import { dataPerByteOf } from '../../input/formats/plan/other-sizes';
+import { fleetOf } from '../../model/capacity/fleet';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { measuredOtherBytes } from '../../model/description/store-disks';
 import type { DescribedStore } from '../../model/description/stores';
@@ -73,7 +75,7 @@ export function withoutDumps(proposal: Proposal): Proposal | undefined {
 /** Returns the changes that give files without a dump of the stores the data and the disks of the `running` cluster. */
 export function measurementEdits(running: Description, proposal: Proposal) {
   const stated = describeCluster(proposal.cluster, proposal.plan);
-  const { entries, edits } = diskSizeChanges(pairsOf(running, stated), proposal);
+  const { entries, edits } = diskSizeChanges(pairsOf(running, stated), proposal, newDiskBytesOf(running));
   return { entries: [...amountEntries(running, stated), ...entries], edits };
 }
 
@@ -146,33 +148,49 @@ function amountEntries(running: Description, stated: Description): PlanEntry[] {
   );
 }
 
+/** Returns the disk that `size` gives a new TiKV machine of the running cluster, in bytes. */
+function newDiskBytesOf(running: Description): number | undefined {
+  const [model] = sitesOf(fleetOf(running), 'tikv')[0]?.model.machines[0] ?? [];
+  return running.stores.find(({ node }) => node === model)?.store.capacityBytes;
+}
+
 /**
- * Returns the changes that give the plan the dumped disk sizes. If every TiKV machine has one disk, and all have the
- * same size, that size is written once. Each other machine whose disks differ from the dump gets its own entry.
+ * Returns the changes that give the plan the dumped disk sizes. The size of new machines is written once, for all TiKV
+ * machines with one such disk, so that `size` orders the same machines with and without the dump. Each other machine
+ * gets its own entry where it needs one.
  */
-function diskSizeChanges(pairs: readonly StorePair[], proposalWithoutDumps: Proposal) {
+function diskSizeChanges(
+  pairs: readonly StorePair[],
+  proposalWithoutDumps: Proposal,
+  newDiskBytes: number | undefined,
+) {
+  const { cluster, plan } = proposalWithoutDumps;
   const machines = [...groupBy(pairs, ({ stated }) => stated.node.machineName).values()];
   const mismatchedMachines = machines.filter((machinePairs) => !hasSameDisks(machinePairs));
   const tikvMachines = machines.filter((machinePairs) =>
     machinePairs.some(({ dumped }) => dumped.node.role === 'tikv'),
   );
-  const smallestBytes = Math.min(...tikvMachines.flat().map(dumpedBytes));
-  const writesCommonSize =
-    tikvMachines.some((machinePairs) => mismatchedMachines.includes(machinePairs)) &&
-    tikvMachines.every(
-      (machinePairs) =>
-        firstStorePerDisk(machinePairs, 'dumped').length === 1 &&
-        isCloseTo(dumpedBytes(machinePairs[0]), smallestBytes),
-    );
+  const typicalMachines = tikvMachines.filter(
+    (machinePairs) =>
+      firstStorePerDisk(machinePairs, 'dumped').length === 1 && fitsDump(newDiskBytes, machinePairs[0]),
+  );
+  const writesCommonSize = typicalMachines.some((machinePairs) => mismatchedMachines.includes(machinePairs));
+  const otherMachines = tikvMachines.filter((machinePairs) => !typicalMachines.includes(machinePairs));
+  const otherIds = new Set(otherMachines.flat().map(({ stated }) => stated.node.id));
   const commonChanges = writePlannedSize(
     proposalWithoutDumps,
     'disk',
-    writesCommonSize ? proposalWithoutDumps.cluster.instances.filter(isTiKV) : [],
-    dumpedSize(smallestBytes),
+    cluster.instances.filter(
+      (instance) => writesCommonSize && isTiKV(instance) && !otherIds.has(instance.id),
+    ),
+    dumpedSize(Math.min(newDiskBytes ?? 0, ...typicalMachines.flat().map(dumpedBytes).filter(Boolean))),
   );
-  const remainingMachines = mismatchedMachines.filter(
-    (machinePairs) => !(writesCommonSize && tikvMachines.includes(machinePairs)),
-  );
+  const remainingMachines = machines.filter((machinePairs) => {
+    if (typicalMachines.includes(machinePairs)) return false;
+    const { id, machineName } = machinePairs[0].stated.node;
+    const losesItsSize = writesCommonSize && otherIds.has(id) && !plan?.hosts.get(machineName)?.disks.length;
+    return losesItsSize || mismatchedMachines.includes(machinePairs);
+  });
   return {
     edits: commonChanges.edits,
     entries: [
@@ -202,9 +220,14 @@ function firstStorePerDisk(pairs: readonly StorePair[], side: keyof StorePair): 
 /** Returns true if the files give these stores the same number and sizes of disks as the dump. */
 function hasSameDisks(pairs: readonly StorePair[]): boolean {
   return (
-    pairs.every((pair) => isCloseTo(pair.stated.store.capacityBytes, dumpedBytes(pair))) &&
+    pairs.every((pair) => fitsDump(pair.stated.store.capacityBytes, pair)) &&
     firstStorePerDisk(pairs, 'stated').length === firstStorePerDisk(pairs, 'dumped').length
   );
+}
+
+/** Returns true if the dump shows a disk of this size, or no size at all, as for a store that has long been down. */
+function fitsDump(bytes: number | undefined, pair: StorePair): boolean {
+  return dumpedBytes(pair) === 0 || isCloseTo(bytes, dumpedBytes(pair));
 }
 
 function dumpedBytes({ dumped }: StorePair): number {
