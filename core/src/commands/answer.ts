@@ -10,7 +10,9 @@ import { undeployedStores } from '../input/cluster/as-running';
 import type { Cluster } from '../input/cluster/cluster';
 import { filesOf } from '../input/cluster/described-in';
 import type { Plan } from '../input/formats/plan/plan';
+import { describeCluster } from '../model/description/describe';
 import type { Warned } from '../model/results/results';
+import { scaledSizeNotes } from '../model/sizing/data-unit';
 import { chooseCluster } from '../workspace/choose-cluster';
 import type { InputFile } from '../workspace/files';
 import type { OpenedCluster } from '../workspace/proposal/proposal';
@@ -75,15 +77,18 @@ export function answerFrom<T extends Warned>(
 
 /**
  * Runs `command` on a cluster that was chosen already, and adds the errors and warnings of its files to the result.
- * The caller must have checked with `unanswerable` that the cluster can be modelled.
+ * The caller must have checked with `unanswerable` that the cluster can be modelled. With `showsAmount`, the result
+ * itself explains its amount of data.
  */
 export function answerOn<T extends Warned>(
   workspace: Workspace,
   cluster: Cluster,
   language: Language,
   command: (cluster: Cluster, plan: Plan | undefined) => Result<T>,
+  { showsAmount = false } = {},
 ): Result<T> {
-  const answer = command(cluster, workspace.plans.get(cluster));
+  const plan = workspace.plans.get(cluster);
+  const answer = command(cluster, plan);
   if (!answer.ok) {
     const clusterFiles = workspace.files.filter(({ path }) => filesOf(cluster).includes(path));
     // If a file has a syntax error, report that error instead, because it is the likely cause of the problem.
@@ -98,6 +103,7 @@ export function answerOn<T extends Warned>(
       ? [message(messages.undeployed, { count: undeployedStores(proposed.deployed).length })]
       : []),
     ...unreadParts(cluster, workspace),
+    ...(showsAmount ? [] : scaledSizeNotes(describeCluster(cluster, plan).demand)),
   ];
   const warnings = remarks.map((remark) => render(remark, language));
   const result = withErrors(answer.result, cluster, workspace, language);

@@ -75,10 +75,8 @@ export function sizeWithoutRemedies(proposal: Proposal, options: SizeOptions): R
   const { workspace, cluster, plan } = proposal;
   const notes = [...(proposal.lacksDumps ? [withoutDumpsCaveat] : []), ...proposal.notes];
   const { language } = options;
-  const answer = answerOn(workspace, cluster, language, () => ({
-    ok: true,
-    result: sizeDescribed(cluster, plan, language, options),
-  }));
+  const sized = () => ({ ok: true, result: sizeDescribed(cluster, plan, language, options) }) as const;
+  const answer = answerOn(workspace, cluster, language, sized, { showsAmount: true });
   if (!answer.ok) return answer;
   const warnings = [...(answer.result.warnings ?? []), ...notes.map((note) => render(note, language))];
   const result = warnings.length > 0 ? withFields(answer.result, { warnings }) : answer.result;

@@ -23,7 +23,7 @@ import { formatOutcome } from '../../model/results/outcome';
 import { type Figure, mainFigures, type Need, type SizeResult } from '../../model/results/size-result';
 import { sources } from '../../model/sizing/assumptions';
 import { billedMonthInputs } from '../../model/sizing/billed-month';
-import { dataUnitOf } from '../../model/sizing/data-unit';
+import { dataUnitOf, scaledSizeNotes } from '../../model/sizing/data-unit';
 import type { Demand } from '../../model/sizing/demand';
 import { demandOf } from '../../model/sizing/demand';
 import { givenValue } from '../../model/sizing/given';
@@ -170,6 +170,7 @@ export function sizeCluster(described: Description, options: SizeOptions): SizeR
   const memoryBasis = memoryBasisOf(described, orders);
   const measuredNotes = [
     ...throttleNotes(described).filter((note) => note !== problem),
+    ...scaledSizeNotes(described.demand),
     ...placeholderNotes(described),
     ...compressionNotes(described),
     ...measuredNodesNotes(described, needs),

@@ -28,6 +28,7 @@ import type { ComparedOption } from '../../model/results/proposal/compare-result
 import type { FailureTable } from '../../model/results/results';
 import { serviceBreach } from '../../model/results/state';
 import { componentNames, componentOf } from '../../model/sizing/components';
+import { scaledSizeNotes } from '../../model/sizing/data-unit';
 import { knowsLoad } from '../../model/sizing/demand';
 import { worstLosses } from '../../present/summaries/survive';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
@@ -165,7 +166,9 @@ function* laterFigures(opened: OpenedCluster, options: ProspectOptions) {
   } = yield* optionProspects(opened, options);
   const { topic: _, ...outcome } = overall;
   const yearlyOutageMs = (yield* judgingYear(modelsToJudge(described, 'sample')))?.outageMs ?? undefined;
-  const warnings = unreadParts(cluster, workspace).map((part) => render(part, language));
+  const warnings = [...unreadParts(cluster, workspace), ...scaledSizeNotes(described.demand)].map((part) =>
+    render(part, language),
+  );
   return {
     outcome,
     ...(warnings.length > 0 && { warnings }),

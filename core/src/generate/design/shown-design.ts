@@ -13,6 +13,7 @@ import type { Design } from '../../model/results/design-result';
 import { type DesignResult, printLikelihood, recommendedShare } from '../../model/results/design-result';
 import type { Yearly } from '../../model/results/results';
 import { sources } from '../../model/sizing/assumptions';
+import { scaledSizeNotes } from '../../model/sizing/data-unit';
 import { givenValue } from '../../model/sizing/given';
 import { isDisaggregated } from '../../model/sizing/subject';
 import type { FoundDesign, Search } from './attempt';
@@ -53,6 +54,7 @@ export function* judgementOf(
       ...new Set(
         [
           ...doubts,
+          ...scaledSizeNotes(cluster.demand),
           ...moreMemoryAdvice(found, horizon),
           ...(design.costUnit === 'relative' ? [message(relativeCostsNote)] : []),
           ...trafficNotes(wish, found, horizon),

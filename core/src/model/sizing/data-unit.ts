@@ -1,7 +1,7 @@
 /** Prints amounts of data as the user stated them: in the same kind of size, and in the same units. */
 
-import { type Message, message } from '../../base/messages/message';
-import { byteUnitOf, printBytes } from '../../base/units/print';
+import { type Message, message, tr } from '../../base/messages/message';
+import { byteUnitOf, printBytes, printNumber } from '../../base/units/print';
 import { dataMeasures, dataPerByteOf, shownPerStatedByte } from '../../input/formats/plan/other-sizes';
 import type { DataUnit } from '../results/size-result';
 import { sources } from './assumptions';
@@ -60,4 +60,18 @@ export function dataAmount(dataBytes: number, unit: DataUnit, digits?: number): 
 /** Prints today's data in the user's unit, and names the kind of size. */
 export function statedAmount(demand: Demand): Message {
   return dataAmount(demand.subject.workload.given.get('data')?.value.mid ?? 0, dataUnitOf(demand));
+}
+
+const scaledSize = tr(
+  'The given {stated} on disk count as three replicas, so {replicas} replicas take {scaled}. To enter this cluster’s own used space, multiply it by 3/{replicas}, or give that of one store as observed.storeUsed.',
+);
+
+/** Returns a note if a stated size on disk is scaled to another number of replicas. A measurement outranks that size. */
+export function scaledSizeNotes({ subject: { cluster, plan, measured, replicas } }: Demand): Message[] {
+  const { data, dataFrom = 'data' } = plan?.workload ?? {};
+  const factor = shownPerStatedByte(dataFrom, replicas);
+  if (!data?.value.mid || factor === 1 || measured.usedBytes !== undefined) return [];
+  const print = (scale: number) =>
+    printBytes((scale * data.value.mid) / dataPerByteOf(dataFrom), familiesOf(cluster, plan).data);
+  return [message(scaledSize, { stated: print(1), scaled: print(factor), replicas: printNumber(replicas) })];
 }
