@@ -3,7 +3,7 @@
 import { type Message, message, tr, type Wording } from '../../base/messages/message';
 import { joined } from '../../base/messages/punctuation';
 import { printBytes, printShare } from '../../base/units/print';
-import { withAssumedData } from '../../model/capacity/assumed-fill';
+import { withAssumedData } from '../../model/capacity/losses/assumed-fill';
 import type { Description } from '../../model/description/describe';
 
 const messages = {

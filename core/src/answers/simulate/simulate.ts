@@ -5,7 +5,7 @@ import { rendered, type Unrendered } from '../../base/messages/rendered';
 import type { Result } from '../../base/result';
 import { mapProgress, Preview } from '../../base/steps';
 import { printDuration } from '../../base/units/print';
-import { withAssumedData } from '../../model/capacity/assumed-fill';
+import { withAssumedData } from '../../model/capacity/losses/assumed-fill';
 import type { Description } from '../../model/description/describe';
 import type { SimulateResult } from '../../model/results/results';
 import { smallerAmounts } from '../../simulator/pd/assumed-fill';

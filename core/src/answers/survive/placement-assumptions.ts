@@ -3,7 +3,7 @@
 import { type Arguments, type Message, message, type Template, tr } from '../../base/messages/message';
 import { abbreviatedList } from '../../base/messages/name-lists';
 import { printShare } from '../../base/units/print';
-import { assumedFillOf } from '../../model/capacity/assumed-fill';
+import { assumedFillOf } from '../../model/capacity/losses/assumed-fill';
 import { marginOfError } from '../judge/copies/region-sample';
 import type { RulePart } from '../judge/copies/rule-parts';
 import type { SurvivalModel } from '../judge/model';

@@ -10,7 +10,7 @@ import { RegionIndex } from '../../engines/placement/schedulers/region-index';
 import { asDeployed } from '../../input/cluster/as-running';
 import type { Cluster } from '../../input/cluster/cluster';
 import type { Plan } from '../../input/formats/plan/plan';
-import { withAssumedData } from '../../model/capacity/assumed-fill';
+import { withAssumedData } from '../../model/capacity/losses/assumed-fill';
 import { type Description, describeCluster } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import { resolveFailure } from '../../model/description/failures/failure-domain';

@@ -8,7 +8,7 @@ import { type Language, type Message, message, render, tr, translate } from '../
 import { checkEdits, type FileChange } from '../../base/text/edit/checked-edits';
 import type { ParsedFile } from '../../base/text/tree/node';
 import { naturalByteFamily, printBytes, printNumber, printShare, printValue } from '../../base/units/print';
-import { assumedFillOf } from '../../model/capacity/assumed-fill';
+import { assumedFillOf } from '../../model/capacity/losses/assumed-fill';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { guessedMachines } from '../../model/description/nodes';
 import { defaultTiflashReplicas } from '../../model/description/tiflash/spread';

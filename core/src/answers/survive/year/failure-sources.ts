@@ -2,7 +2,7 @@
 
 import { cached, groupBy } from '../../../base/collections/maps';
 import { levelNamed } from '../../../input/cluster/level-names';
-import { withAssumedData } from '../../../model/capacity/assumed-fill';
+import { withAssumedData } from '../../../model/capacity/losses/assumed-fill';
 import { asLikely } from '../../../model/description/failures/failed-domain';
 import {
   type FailureDomain,

@@ -2,7 +2,7 @@
 
 import { cached } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
-import { withAssumedData } from '../../../model/capacity/assumed-fill';
+import { withAssumedData } from '../../../model/capacity/losses/assumed-fill';
 import { serviceAfter } from '../../../model/description/failures/service';
 import type { YearlyCause } from '../../../model/results/results';
 import { stoppedPart } from '../../../model/results/service';

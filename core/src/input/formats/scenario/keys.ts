@@ -295,8 +295,9 @@ const scenarioKeys: readonly KeySpec[] = [
   {
     path: 'state.fill',
     type: { kind: 'quantity', dimension: 'share', min: '0', max: '100 %', interval: false },
-    description: tr('How full the disks are.'),
-    fallback: '60 %',
+    description: tr(
+      'How full the disks are. By default, the plan file decides. Without an amount of data there, up to 60 % is assumed.',
+    ),
     example: '60 %',
   },
   {

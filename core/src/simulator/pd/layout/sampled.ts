@@ -10,7 +10,7 @@ import type { Config } from '../../../engines/placement/model/config';
 import { blankStore, type Store } from '../../../engines/placement/model/store';
 import { regionScoreKeyOf } from '../../../engines/placement/settle/load';
 import { type Sample, type SampledClass, sampling } from '../../../engines/placement/settle/sample';
-import { assumedFillOf } from '../../../model/capacity/assumed-fill';
+import { assumedFillOf } from '../../../model/capacity/losses/assumed-fill';
 import { tikvCopies, tikvRulesKey } from '../../../model/description/classes';
 import type { Description } from '../../../model/description/describe';
 import type { DescribedStore } from '../../../model/description/stores';

@@ -13,7 +13,7 @@ import { scenarioCodes } from '../../../input/formats/scenario/read';
 import type { DoEvent, Expectation, Scenario, ScenarioEvent } from '../../../input/formats/scenario/scenario';
 import { writeMetrics } from '../../../input/formats/scenario/write-keys';
 import { schemaError } from '../../../input/formats/schema/messages';
-import { withAssumedData } from '../../../model/capacity/assumed-fill';
+import { withAssumedData } from '../../../model/capacity/losses/assumed-fill';
 import type { Description } from '../../../model/description/describe';
 import { type Layout, resolveFailure } from '../../../model/description/failures/failure-domain';
 import type { Node } from '../../../model/description/nodes';

@@ -1,16 +1,16 @@
 /** Decides how full TiKV's disks are assumed to be if no file gives the amount of data. */
 
-import { remembered } from '../../base/collections/remembered';
-import { typicalFill } from '../../base/facts/assumed-fill';
-import { isMachineLevel, isZoneLevel } from '../../input/cluster/level-names';
-import { assumedDiskBytes, dataAtFill, oneCopyAtFill, physicalSheetOf } from '../description/data';
-import type { Description } from '../description/describe';
-import { levelKeys } from '../description/failures/levels';
-import { nodesByRole } from '../description/failures/nodes-by-role';
-import { coarsenedFleet } from './coarsen';
-import { singleFailures } from './failures';
-import { diskPoolOf, fleetFor } from './fleet';
-import { proportionalCopies } from './placed-copies';
+import { remembered } from '../../../base/collections/remembered';
+import { typicalFill } from '../../../base/facts/assumed-fill';
+import { isMachineLevel, isZoneLevel } from '../../../input/cluster/level-names';
+import { assumedDiskBytes, dataAtFill, oneCopyAtFill, physicalSheetOf } from '../../description/data';
+import type { Description } from '../../description/describe';
+import { levelKeys } from '../../description/failures/levels';
+import { nodesByRole } from '../../description/failures/nodes-by-role';
+import { coarsenedFleet } from '../coarsen';
+import { singleFailures } from '../failures';
+import { diskPoolOf, fleetFor } from '../fleet';
+import { proportionalCopies } from '../placed-copies';
 
 /** The share of the limit that is assumed to be used. The rest allows for PD's uneven placement. */
 const shareOfLimit = 0.95;
