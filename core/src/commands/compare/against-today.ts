@@ -8,9 +8,10 @@ import { type Description, describeCluster } from '../../model/description/descr
 import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { widestLevel } from '../../model/sizing/round-trips';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
-import { differencesOf, type Weighed } from './differences';
+import { differencesOf } from './differences';
 import { differingKeys } from './one-goal';
 import type { OptionFigures } from './option';
+import type { Weighed } from './weighed';
 
 const messages = {
   workload: tr(

@@ -1,15 +1,16 @@
 /** Weighs the figures of an option against today's, and lists its gains and its drawbacks. */
 
-import { formatIn, type Language, type Message, message, render, tr } from '../../base/messages/message';
+import { formatIn, type Language, message, render, tr } from '../../base/messages/message';
 import { printDuration, printShare } from '../../base/units/print';
 import { maxLimitSearchMonths } from '../../model/capacity/limit/deciding';
-import type { ComparedOption, OptionDifference } from '../../model/results/proposal/compare-result';
+import type { ComparedOption } from '../../model/results/proposal/compare-result';
 import { buysOnlyRepair, notableShare } from '../../model/results/proposal/room-text';
 import { componentNames, roleOf } from '../../model/sizing/components';
 import { harmSteps } from './harm';
 import { harmWords } from './harm-words';
 import type { OptionFigures } from './option';
 import { roomDifference } from './room-difference';
+import type { Weighed } from './weighed';
 
 /** Each text continues a sentence that begins with the option's name. */
 const messages = {
@@ -38,21 +39,6 @@ const hints = {
 
 /** Smaller differences are within the error of the estimates. */
 const least = { share: notableShare, months: 3 };
-
-export interface Weighed extends Pick<OptionDifference, 'what' | 'loss'> {
-  readonly isGain: boolean;
-  readonly words: Message;
-  /** The few words for a hint or a lens, if `words` are too long. */
-  readonly hint?: Message;
-  /** True if the hint's words rest on guessed zones. */
-  readonly isProbable?: boolean;
-  /** True if the hint of a difference in room names the automatic repair too. */
-  readonly namesRepair?: boolean;
-  /** True if one of the two clusters has too little capacity today. */
-  readonly isShortage?: boolean;
-  /** The larger of the two figures, divided by the smaller one. */
-  readonly ratio?: number;
-}
 
 /** Returns the gains and drawbacks. Survival comes first, then a shortage, then a component, and then the largest ratio. */
 export function differencesOf(today: OptionFigures, option: OptionFigures): Weighed[] {

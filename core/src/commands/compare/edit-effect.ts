@@ -13,10 +13,11 @@ import type { OptionDifference } from '../../model/results/proposal/compare-resu
 import { assumesDisks, buysOnlyRepair } from '../../model/results/proposal/room-text';
 import type { OpenedCluster } from '../../workspace/proposal/proposal';
 import { proposalFor } from '../open-proposal';
-import { differencesOf, type Weighed } from './differences';
+import { differencesOf } from './differences';
 import { isFatalAlone } from './harm';
 import { underBothGoals, withGoalOf } from './one-goal';
 import { type OptionFigures, quickFiguresOf } from './option';
+import type { Weighed } from './weighed';
 
 const messages = {
   noMore: tr('holds no more data'),

@@ -16,8 +16,9 @@ import {
   type Proposal,
   withCluster,
 } from '../../workspace/proposal/proposal';
-import { differencesOf, type Weighed } from './differences';
+import { differencesOf } from './differences';
 import type { OptionFigures } from './option';
+import type { Weighed } from './weighed';
 
 const onlyWithNewGoal = tr(
   'Under the new objectives, it {difference}. Under today’s objectives, it does not.',

@@ -10,8 +10,8 @@ import {
   roomText,
   withoutRepair,
 } from '../../model/results/proposal/room-text';
-import type { Weighed } from './differences';
 import type { OptionFigures } from './option';
+import type { Weighed } from './weighed';
 
 const holds = tr('holds {room} instead of {before}');
 

@@ -46,14 +46,15 @@ describe('compare', () => {
     );
   });
 
-  it('names the loss that the last option no longer survives', () => {
+  it('names the smallest loss that the last option no longer survives', () => {
     const { outcome, options } = compared(folder('two', zoned(2, 3)));
     assert.deepEqual(
       options.map(({ survives }) => survives.find(({ level }) => level === 'zone')?.status),
       ['ok', 'failed'],
     );
     assert.equal(outcome.status, 'failed');
-    assert.match(outcome.headline, /no longer survives the loss of one zone/);
+    assert.match(outcome.headline, /no longer survives the loss of one machine/);
+    assert.equal(options[1]?.drawbacks[1]?.text, 'no longer survives the loss of one zone');
   });
 
   it('shows another cluster without a change', () => {
