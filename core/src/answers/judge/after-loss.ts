@@ -8,7 +8,7 @@ import { specialUseFilter } from '../../engines/placement/filter/simple';
 import { passesFilters } from '../../engines/placement/filter/store-filter';
 import { repairWayOf } from '../../model/capacity/losses/repair-way';
 import { roomAfter } from '../../model/capacity/room-after';
-import { loadAfter, usagesWithAllNodes } from '../../model/capacity/serving-load';
+import { loadAfter, overfullDisks, usagesWithAllNodes } from '../../model/capacity/serving-load';
 import { isBeyond } from '../../model/capacity/usage';
 import { absentNodes } from '../../model/description/absent-nodes';
 import type { Description } from '../../model/description/describe';
@@ -282,4 +282,9 @@ function isRepairStoppedByIsolation(
 /** Returns a resource that is overloaded without any further failure. `silent` are the nodes that are already down. */
 export function overloadToday(cluster: Description): Overload | undefined {
   return loadAfter(cluster, absentNodes(cluster).silent, new Set()).busy.find(({ at: use }) => use > 1);
+}
+
+/** Returns true if the nodes cannot carry the load or hold the data even without a further failure. */
+export function isOverloadedToday(cluster: Description): boolean {
+  return overloadToday(cluster) !== undefined || overfullDisks(cluster).length > 0;
 }

@@ -1,6 +1,6 @@
 /** Collects the figures of one option of `compare`. It asks the other commands, and calculates nothing itself. */
 
-import { overloadToday } from '../../answers/judge/after-loss';
+import { isOverloadedToday } from '../../answers/judge/after-loss';
 import { modelsToJudge, survivalWanted } from '../../answers/judge/losses';
 import { judgingSelfRepair } from '../../answers/judge/self-repair';
 import { timingCrash } from '../../answers/simulate/crash-times';
@@ -18,7 +18,6 @@ import type { Interval } from '../../base/units/quantity';
 import { allErrorsOf } from '../../check/analyse';
 import { isMachineLevel, levelNamed } from '../../input/cluster/level-names';
 import { currencyOf } from '../../input/formats/plan/plan';
-import { overfullDisks } from '../../model/capacity/serving-load';
 import { voterCount } from '../../model/description/classes';
 import { type Description, describeCluster } from '../../model/description/describe';
 import { domainOf } from '../../model/description/nodes';
@@ -98,7 +97,7 @@ function* survivalFigures(
     replicas: survival.replicas,
     harms: {
       losses: lossHarmsOf(survival),
-      isOverloaded: overloadToday(described) !== undefined || overfullDisks(described).length > 0,
+      isOverloaded: isOverloadedToday(described),
     },
     survives: survivedLevels(survival),
     losses: worstLosses(survival, language).map((loss) =>
