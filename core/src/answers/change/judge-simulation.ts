@@ -68,7 +68,7 @@ export function judgeSimulation(runbook: Runbook, ending: Ending): void {
   // An `apply` operation puts new placement rules in force. If there is such an operation, check whether PD can meet
   // the rules at the end, and blame the last `apply` if it cannot.
   const lastApplyIndex = operations.findLastIndex(({ operation }) => operation.what === 'apply');
-  const [unmetRule] = lastApplyIndex < 0 ? [] : ending.unmetRules;
+  const [unmetRule] = lastApplyIndex < 0 ? [] : ending.unmetRules();
   const tooSmall = lackOfRoom(runbook, ending);
   if (tooSmall !== undefined)
     runbook.refuse(

@@ -1,5 +1,6 @@
 /** Collects the results and the end state of a finished simulation. The whole answer of `simulate` is built from them. */
 
+import { once } from '../../base/collections/remembered';
 import type { Description } from '../../model/description/describe';
 import type { DescribedStore } from '../../model/description/stores';
 import { withStores } from '../../model/description/with-stores';
@@ -31,8 +32,8 @@ export interface Ending extends SimulationRun {
   readonly obstacles: readonly MissingCopyObstacle[];
   /** For each unfinished operation, the obstacles that keep PD from emptying the stores being scaled in. */
   readonly obstaclesByOperation: ReadonlyMap<Progress, readonly MissingCopyObstacle[]>;
-  /** The obstacles that keep PD from meeting the rules that an operation has put in force. */
-  readonly unmetRules: readonly MissingCopyObstacle[];
+  /** Returns the obstacles that keep PD from meeting the rules that an operation has put in force. */
+  readonly unmetRules: () => readonly MissingCopyObstacle[];
   /** The fraction of Regions that ended up with two copies on one machine. */
   readonly sameMachineShare: number;
 }
@@ -86,9 +87,11 @@ export function endingOf(run: SimulationRun, layout: Layout): Ending {
         .filter(({ endsMs }) => endsMs === undefined)
         .map((progress) => [progress, obstaclesFor(regionsOnLeavingStores(progress))]),
     ),
-    unmetRules: operations.some(({ operation }) => operation.settings !== undefined)
-      ? missingCopyObstacles(cluster, world, world.regions, maxCheckedRegions)
-      : [],
+    unmetRules: once(() =>
+      operations.some(({ operation }) => operation.settings !== undefined)
+        ? missingCopyObstacles(cluster, world, world.regions, maxCheckedRegions)
+        : [],
+    ),
     sameMachineShare: sameMachineShare(cluster, layout.regions, world.regions),
   };
 }

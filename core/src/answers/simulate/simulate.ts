@@ -107,7 +107,7 @@ export function* runningScript(
     return { ok: false, problem: message(messages.noStores) };
   const start = withAssumedData(script.start);
   const first = yield* runningOnce(startingFrom(script, start), untilMs, maxRegions);
-  if (!first.ok || !lacksRoom(first.result)) return first;
+  if (!first.ok || !start.data.isAssumed || !lacksRoom(first.result)) return first;
   for (const data of smallerAmounts(start.data)) {
     const run = runningOnce(startingFrom(script, { ...start, data }), untilMs, maxRegions);
     const ending = yield* mapProgress(run, () => undefined);
@@ -125,7 +125,7 @@ function startingFrom(script: Script, start: Description): Script {
 
 /** Returns true if full disks keep PD from repairing, from emptying a store or from meeting new rules. */
 function lacksRoom({ obstacles, obstaclesByOperation, unmetRules }: Ending): boolean {
-  return [obstacles, unmetRules, ...obstaclesByOperation.values()]
+  return [obstacles, unmetRules(), ...obstaclesByOperation.values()]
     .flat()
     .some(({ reason }) => reason === 'low-space');
 }
