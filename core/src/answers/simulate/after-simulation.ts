@@ -9,6 +9,8 @@ import type { Role } from '../../base/facts/roles';
 import type { Message } from '../../base/messages/message';
 import type { Unrendered } from '../../base/messages/rendered';
 import { keepsRepairRoom } from '../../input/formats/plan/plan';
+import { repairWayOf } from '../../model/capacity/losses/repair-way';
+import { imbalance } from '../../model/capacity/room-after';
 import { loadAfter } from '../../model/capacity/serving-load';
 import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
@@ -155,7 +157,10 @@ function measuredStateOf(ending: Ending, { unavailable, outage, load, repair }: 
     knowsFill(ending) && keepsRepairRoom(script.start.demand.subject.plan)
       ? repair?.blockedBy.find(({ reason }) => reason === 'low-space')
       : undefined;
-  const peaks = load.filter((peak) => measuresDisks || !isDiskSpace(peak));
+  // With `anywhere`, a repair may fill a disk to PD's limit. Only writes take it further.
+  const mayFillDisk = failures.some(silences) && repairWayOf(script.start.demand.subject) === 'anywhere';
+  const allowedFill = mayFillDisk ? script.start.view.config.schedule.lowSpaceRatio + imbalance : 0;
+  const peaks = load.filter((one) => !isDiskSpace(one) || (measuresDisks && one.peak > allowedFill));
   return {
     quorums: { ...allServed, offline, maxOffline: offline },
     service: serviceOf(ending, judgedOutage?.what),

@@ -11,13 +11,13 @@ import type { Derivation } from '../../engines/formula/derivation';
 import type { SizeKind } from '../../input/formats/plan/other-sizes';
 import type { UnreadValue } from '../../input/formats/plan/plan';
 import type { Budget, MemoryUse } from './budget';
-import type { FillLimits } from './fill-limits';
 import type { MemoryBasis, MemorySize } from './memory-sizes';
 import type { Addition, Need } from './need';
 import type { Saving } from './proposal/saving';
 import type { Remedy } from './remedy';
 import type { Component, DecidingLimit, Resource } from './resource';
 import type { Warned } from './results';
+import type { FillLimits } from './size/fill-limits';
 
 export interface SizeResult extends Warned {
   readonly schema: 'regionwise/size/1';

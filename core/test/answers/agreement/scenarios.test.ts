@@ -11,6 +11,7 @@ describe('a failure keeps its marks in a longer scenario', () => {
     ['a full store refuses writes', full, { writes: true }, 'quorums', 'failed'],
     ['isolation-level stops the repair', tooFewZones, { writes: true }, 'repair', 'warning'],
     ['six stores at 70 % would become five at 84 %', { fill: 0.7 }, { writes: true }, 'repair', 'warning'],
+    ['a repair ends at PD’s limit', { fill: 0.45 }, { writes: true, untilMs: 86_400_000 }, 'load', undefined],
     ['the store is back before the repair', { fill: 0.7 }, { healsMs: 600_000 }, 'repair', undefined],
   ] as const;
   for (const [name, parts, request, condition, mark] of rows)

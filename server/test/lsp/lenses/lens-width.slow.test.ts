@@ -54,7 +54,7 @@ describe('language server: a line of lenses has at most 70 columns before those 
           (line) =>
             width(
               line.replace(
-                / \| (?:Report|报告|[^|]* in MySQL|相当于 MySQL[^|]*|Memory: .*|内存：.*)(?: \| .*)?$/,
+                / \| (?:Report|报告|Keep [^|]*|[^|]*磁盘[^|]*低于[^|]*|Memory: .*|内存：.*)(?: \| .*)?$/,
                 '',
               ),
             ) > 70 || /\(none\)|See the report|详见报告/.test(line),

@@ -1,5 +1,5 @@
-import type { Words } from '../../base/messages/rendered';
-import type { RepairWay } from '../../input/formats/plan/plan';
+import type { Words } from '../../../base/messages/rendered';
+import type { RepairWay } from '../../../input/formats/plan/plan';
 
 /** What a loss does, by how full TiKV's disks were. */
 export interface FillLimits {
