@@ -2,12 +2,12 @@
 
 import { needsSampleOf, repairAfterNamedLoss } from '#core/answers/judge/losses';
 import { survivalModels } from '#core/answers/judge/model';
-import { repairingInPlace } from '#core/answers/size/saving/as-safe';
 import { judgeOf } from '#core/answers/survive/survive';
 import { groupBy } from '#core/base/collections/maps';
 import { sum } from '#core/base/collections/sum';
 import { type InputFile, simulate } from '#core/index';
 import { usesOf } from '#core/model/budgets/uses';
+import { repairingInPlace } from '#core/model/capacity/losses/repair-way';
 import { type Description, describeCluster } from '#core/model/description/describe';
 import { resolveFailure } from '#core/model/description/failures/failure-domain';
 import { toFailureDomain } from '#core/model/description/failures/levels';

@@ -20,27 +20,37 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
     await workbench.closeAll();
     await workbench.openFile('bare/mine.yaml');
     await workbench.lenses(/Serves.*QPS,\sif\seach\shas\s16\scores.*48\sGB/);
-    await workbench.lenses(/Holds\s3.5\sTB\son\sdisk.*if\seach\shas\s1.5\sTB.*in\sMySQL.*64\sGB/);
+    await workbench.lenses(/Fits\s1.8\sto\s6\sTB.*if\seach\sdisk\shas\s1.5\sTB.*below\s79\s%.*64\sGB/);
   });
 
   await tally.step('a click asks for the disk, shows its effect, and writes the plan', async () => {
     const box = page.locator('.quick-input-widget', { hasText: 'How large is the data disk' });
-    await workbench.clickUntil(page.locator('.codelens-decoration a', { hasText: 'Holds' }), box);
+    await workbench.clickUntil(page.locator('.codelens-decoration a', { hasText: 'Fits' }), box);
     await box.locator('input[type=text]').fill('3.84 TB');
-    // Each of the three stores has a whole replica: 3 × 3.84 TB × 79 %.
-    await box.getByText('Holds 9.1 TB on disk').waitFor();
+    await box.getByText(/Fits 4.\d to 15 TB/).waitFor();
     await workbench.screenshot('bare-question');
     await page.keyboard.press('Enter');
-    await workbench.lenses(/Holds\s9.1\sTB\son\sdisk/);
+    // Each of the three stores has a whole replica: 3 × 3.84 TB × 79 %.
+    await page.locator('.codelens-decoration a[title^="9.1 TB on disk are 3 replicas"]').first().waitFor();
     assert.match(readFileSync(join(folder, 'mine.plan.yaml'), 'utf8'), /disk: 3.84 TB/);
     await workbench.runCommand('Notifications: Clear All Notifications');
   });
 
-  await tally.step('the tab Capacity leads with the same figure', async () => {
+  await tally.step('a click on the size in MySQL opens the form with that measure', async () => {
     await workbench.clickUntil(
-      page.locator('.codelens-decoration a', { hasText: 'Holds' }),
-      workbench.webview().locator('.capacity [data-part=status]', { hasText: /Holds\s9.1\sTB\son\sdisk/ }),
+      page.locator('.codelens-decoration a', { hasText: 'Fits' }),
+      workbench.webview().getByRole('radio', { name: 'in MySQL', checked: true }),
     );
+    await workbench.closeAll();
+    await workbench.openFile('bare/mine.yaml');
+  });
+
+  await tally.step('the tab Capacity leads with the same figure', async () => {
+    await workbench.runCommand('Regionwise: What If…');
+    await workbench
+      .webview()
+      .locator('.capacity [data-part=status]', { hasText: /Holds\s9.1\sTB\son\sdisk/ })
+      .waitFor();
     await workbench.screenshot('bare-capacity');
   });
 

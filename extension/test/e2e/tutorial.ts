@@ -44,7 +44,7 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     if (hasSideBar) await toggleSideBar();
     await workbench.lenses(quoted('✕ Zone loss destroys data'));
     await workbench.lenses(quoted('Serves 17k to 71k QPS, if each has 16 cores'));
-    await workbench.lenses(quoted('Holds 9.4 TB on disk (up to 70.2 % full), if each has 1.5 TB'));
+    await workbench.lenses(quoted('Fits 4.9 to 16 TB of MySQL data if each disk has 1.5 TB'));
     await workbench.clickUntil(lens('Report'), verdict(/✕/));
     await workbench.screenshot('tutorial-overview');
   });
@@ -55,8 +55,14 @@ export async function tutorial(workbench: Workbench, editor: Editor, tally: Tall
     await workbench.save();
     await workbench.lenses(quoted('? Probably survives a zone'));
     await verdict(/Probably/).waitFor();
-    await workbench.lenses(quoted('Holds 7.1 TB on disk (up to 52.7 % full), if each has 1.5 TB'));
+    await workbench.lenses(quoted('Keep disks below 70 %'));
     await drawnHint(workbench, '✓ data now survives a lost zone');
+    await workbench.goTo(topology.split('\n').indexOf('tikv_servers:') + 1, 3);
+    const hover = page.locator('.monaco-hover', { hasText: /7.1\sTB.*9.4\sTB.*10.6\sTB/s });
+    await workbench.runCommand('Show or Focus Hover');
+    await hover.waitFor();
+    await workbench.screenshot('tutorial-limits');
+    await page.keyboard.press('Escape');
     assert.equal(existsSync(planPath), false);
     await workbench.clickUntil(button(/^zones by subnet/).first(), verdict(/Survives/));
     await workbench.lenses(quoted('✓ Survives any one zone'));

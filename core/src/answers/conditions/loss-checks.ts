@@ -5,13 +5,13 @@
 
 import { type Message, message, type Template, tr } from '../../base/messages/message';
 import { keepsRepairRoom } from '../../input/formats/plan/plan';
+import { overflowedZoneOf } from '../../model/capacity/losses/overflowed-zone';
 import { overfullDisks } from '../../model/capacity/serving-load';
 import type { Description } from '../../model/description/describe';
 import { factSources } from '../../model/description/facts';
 import type { Cause } from '../../model/results/breach-result';
 import { stopsService } from '../../model/results/service';
 import { type Assumption, type Check, trouble } from '../../model/results/verdict';
-import { overflowedZoneOf } from '../judge/overflowed-zone';
 import {
   loadAssumption,
   locationAssumption,

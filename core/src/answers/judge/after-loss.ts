@@ -254,9 +254,9 @@ export function repairAfter(
     if (room.state === 'fills' && way === 'in-place') return [{ cause: 'fills-disk', component }];
     // `lacksRoom` simulates PD's checkers, which is possible only with today's data.
     const asksCheckers = room.isClose && component === 'tikv' && room.hasDataOfToday;
-    return room.state === 'short' || (asksCheckers && lacksRoom(model, lost))
-      ? [{ cause: 'no-room', component }]
-      : [];
+    if (room.state === 'short' || (asksCheckers && lacksRoom(model, lost)))
+      return [{ cause: 'no-room', component }];
+    return room.isUsedUp ? [{ cause: 'fills-disk', component }] : [];
   });
   return obstacles.find(({ cause }) => cause === 'no-room') ?? obstacles[0];
 }

@@ -21,8 +21,7 @@ import type { Shape } from './copies/shape';
 import type { Shares } from './copies/shares';
 import type { Spreads } from './copies/spread';
 import type { SurvivalModel } from './model';
-import { overflowAfter } from './repair-price';
-import { checkersRepair, type RepairProblem, repairStop } from './repair-problem';
+import { checkersRepair, overflowAfter, type RepairProblem, repairStop } from './repair-problem';
 import { ruleWords } from './rule-text';
 import { isOnTornMachine } from './store-signatures';
 

@@ -8,6 +8,7 @@ import { remembered, rememberedPair } from '../../base/collections/remembered';
 import type { Message } from '../../base/messages/message';
 import { toEnd } from '../../base/steps';
 import { type SurviveLevel, unstatedSurvival } from '../../input/cluster/survive-objective';
+import { overflowedZoneOf } from '../../model/capacity/losses/overflowed-zone';
 import type { Description } from '../../model/description/describe';
 import type { FailedDomain } from '../../model/description/failures/failed-domain';
 import {
@@ -26,7 +27,6 @@ import { sharesStores } from './copies/rule-parts';
 import { failureKeyOf, hasFailureKeys } from './damage';
 import { survivalClasses } from './data-classes';
 import { type SurvivalModel, type SurvivalModels, survivalModels } from './model';
-import { overflowedZoneOf } from './overflowed-zone';
 import { repairPriceOf } from './repair-price';
 
 /** A set of equivalent single failures, and the state that each of them leaves. */

@@ -4,15 +4,12 @@
  */
 
 import { type Message, message, tr } from '../../base/messages/message';
-import type { Overflow } from '../../model/capacity/losses/overflow';
-import { roomAfter } from '../../model/capacity/room-after';
 import type { FailureDomain } from '../../model/description/failures/levels';
-import type { Node } from '../../model/description/nodes';
 import { levelName, partName } from '../../model/results/names';
 import type { Outlook } from '../../model/sizing/work';
 import { nodesLost } from './damage';
 import type { SurvivalModel } from './model';
-import { lacksRoom, repairStop } from './repair-problem';
+import { overflowAfter } from './repair-problem';
 
 const messages = {
   two: tr(
@@ -24,17 +21,6 @@ const messages = {
   store: tr('a store'),
   own: tr('its own {level}'),
 };
-
-/** Returns the full domain if PD finishes the repair of the `lost` nodes only by leaving it. */
-export function overflowAfter(
-  model: SurvivalModel,
-  lost: ReadonlySet<Node>,
-  outlook?: Outlook,
-): Overflow | undefined {
-  if (repairStop(model.cluster) || ![...lost].some(({ role }) => role === 'tikv')) return undefined;
-  const { overflow, isClose, hasDataOfToday } = roomAfter(model, lost, 'tikv', outlook) ?? {};
-  return overflow && isClose && hasDataOfToday && lacksRoom(model, lost) ? undefined : overflow;
-}
 
 /** Returns the price for the first of these losses that has one. Each loss lists the domains that fail together. */
 export function repairPriceOf(

@@ -6,9 +6,11 @@ import { cached } from '../../base/collections/maps';
 import { remembered } from '../../base/collections/remembered';
 import { type Message, message } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import type { Overflow } from '../../model/capacity/losses/overflow';
 import { roomAfter } from '../../model/capacity/room-after';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
+import type { Outlook } from '../../model/sizing/work';
 import { Refill, type RefillResult } from '../../simulator/pd/refill';
 import { sameMachineMessage } from '../../simulator/pd/same-machine';
 import { plainReasons } from '../diagnosis/messages/reasons';
@@ -107,4 +109,15 @@ function problemOf(
     lacksRoom: obstacles.some(({ reason }) => reason === 'low-space'),
     why: message(repairWords.stays, { share, why: obstacles[0]?.sentence ?? '' }),
   };
+}
+
+/** Returns the full domain if PD finishes the repair of the `lost` nodes only by leaving it. */
+export function overflowAfter(
+  model: SurvivalModel,
+  lost: ReadonlySet<Node>,
+  outlook?: Outlook,
+): Overflow | undefined {
+  if (repairStop(model.cluster) || ![...lost].some(({ role }) => role === 'tikv')) return undefined;
+  const { overflow, isClose, hasDataOfToday } = roomAfter(model, lost, 'tikv', outlook) ?? {};
+  return overflow && isClose && hasDataOfToday && lacksRoom(model, lost) ? undefined : overflow;
 }

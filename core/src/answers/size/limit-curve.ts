@@ -16,6 +16,7 @@ import {
   maxLimitSearchMonths,
 } from '../../model/capacity/limit/deciding';
 import { toDecidingLimit } from '../../model/capacity/limit/wording';
+import { repairingInPlace } from '../../model/capacity/losses/repair-way';
 import { isBeyond } from '../../model/capacity/usage';
 import type { Description } from '../../model/description/describe';
 import { fullestInService, storeDisks } from '../../model/description/store-disks';
@@ -121,7 +122,7 @@ function repairShareOf(cluster: Description, id: string): number {
   const disk = storeDisks(cluster).get(id);
   const store = cluster.demand.subject.cluster.instances.find((instance) => instance.id === id);
   if (!disk?.compressesWorse || store === undefined) return 0;
-  const repair = diskPartsReader(cluster, 0)(store).find(({ name }) => name === 'repair');
+  const repair = diskPartsReader(repairingInPlace(cluster), 0)(store).find(({ name }) => name === 'repair');
   return (repair?.bytes.mid ?? 0) / disk.sizeBytes;
 }
 

@@ -10,8 +10,8 @@ import { componentNames, roleOf, scopeName } from '../../model/sizing/components
 import type { Demand } from '../../model/sizing/demand';
 import type { Outlook } from '../../model/sizing/work';
 import { type Counter, countersOf } from './count-nodes';
+import { reserveShortageOf } from './holds/reserve-shortage';
 import { maxMachines } from './search';
-import { reserveShortageOf } from './verdict/reserve-shortage';
 
 const messages = {
   noCount: tr('No number of {name} is enough'),

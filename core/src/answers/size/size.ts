@@ -50,6 +50,7 @@ import { forecastOf, growthOf } from './growth';
 import { headroomOf } from './headroom';
 import { holdingsOf } from './holds/holdings';
 import { holdsOf } from './holds/holds';
+import { reserveShortageOf } from './holds/reserve-shortage';
 import { roomOf } from './holds/room';
 import { lastingShareOf, safeCountsOf } from './lasting';
 import { limitCurve } from './limit-curve';
@@ -71,7 +72,6 @@ import { diskOrderMessages, smallFirstDiskNotes, unknownDiskNotes } from './verd
 import { sizeLossChecks } from './verdict/losses';
 import type { Step } from './verdict/order-headline';
 import { ownDisksQuestion } from './verdict/own-disks';
-import { reserveShortageOf } from './verdict/reserve-shortage';
 import { throttleNotes } from './verdict/throttle-notes';
 import { fasterGrowthText, workloadText } from './workload-text';
 

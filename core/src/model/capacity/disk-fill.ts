@@ -46,3 +46,6 @@ export function writableShare({ subject, sheet }: Demand): number {
     ? 1
     : 1 - reserve - (sheet.value('placeholder_share')?.mid ?? placeholderShareOfReserve * reserve);
 }
+
+/** PD tolerates some imbalance, so a store can be fuller than its balanced share by this fraction of its disk. */
+export const imbalance = 0.02;

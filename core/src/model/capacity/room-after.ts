@@ -15,11 +15,11 @@ import { busyShare } from '../results/overload';
 import { componentOf } from '../sizing/components';
 import type { Demand } from '../sizing/demand';
 import type { Outlook } from '../sizing/work';
-import { writableShare } from './disk-fill';
+import { imbalance, writableShare } from './disk-fill';
 import { diskOf, foreignBytesOf, groupsWith } from './fleet';
 import { type Overflow, overflowOf } from './losses/overflow';
 import { fleetWithOtherBytes } from './other-bytes';
-import { crowdedCopies, placedCopies, proportionalCopies } from './placed-copies';
+import { crowdedCopies, placedCopies } from './placed-copies';
 import { sampledCopies, staysBelowInAnySample } from './sampled-copies';
 import type { StoreOfGroup, StoreWithCopies } from './spread';
 import { isBeyond } from './usage';
@@ -37,6 +37,8 @@ export interface RepairRoom {
   readonly state: 'ample' | 'tight' | 'fills' | 'short';
   /** True if the copies fit so narrowly that only PD's checkers can tell whether the repair ends. */
   readonly isClose: boolean;
+  /** True if the last copies fit only into the space that TiKV's placeholder files take. */
+  readonly isUsedUp?: boolean;
   /** The failure domain that cannot take all of its copies, if other domains take the rest. */
   readonly overflow?: Overflow | undefined;
   /** The used fraction of all remaining disks together, once PD has rebuilt the copies that fit. */
@@ -49,9 +51,6 @@ export interface RepairRoom {
 
 /** The fraction of a disk by which PD stops short of `low-space-ratio`, because it counts the copies in transit. */
 const stopMargin = 0.01;
-
-/** PD tolerates some imbalance, so a store can be fuller than its balanced share by this fraction of its disk. */
-export const imbalance = 0.02;
 
 /** A store counts as a target of the repair if its data grows by more than this fraction. */
 const minGain = 1e-3;
@@ -171,13 +170,18 @@ function roomWith(
   // A disk fills up, so place the copies again with `crowdedCopies`, which keeps them apart only as far as
   // `isolation-level` demands. This test omits `stopMargin`: the last copies may still fit within that margin, and
   // the node counts of the `size` command rely on that.
-  const crowded = crowdedCopies(remainingGroups, rules);
-  const crowdedFill = highestTargetFill(crowded);
+  const crowdedFill = highestTargetFill(crowdedCopies(remainingGroups, rules));
   if (isBeyond(crowdedFill, fullAt)) return { ...figures, state: 'short', isClose: false };
-  const overflow = overflowOf(proportionalCopies(remainingGroups, rules), crowded, (store) =>
-    isBeyond(fillOf(store), stopFill),
-  );
-  return { ...figures, state: 'fills', isClose: isNearLimit(crowdedFill), overflow };
+  const overflow = overflowOf(remainingGroups, rules, (store) => isBeyond(fillOf(store), stopFill));
+  return {
+    ...figures,
+    state: 'fills',
+    isClose: isNearLimit(crowdedFill),
+    isUsedUp:
+      component === 'tikv' &&
+      isBeyond(crowdedFill, lowSpaceRatio - (cluster.demand.sheet.value('placeholder_share')?.mid ?? 0)),
+    overflow,
+  };
 }
 
 /** Returns the amount of copies that each node holds. */

@@ -1,8 +1,8 @@
 /** Reports a store that a dump shows to be fuller than PD's `low-space-ratio`. */
 
-import { overflowedZoneOf } from '../../answers/judge/overflowed-zone';
 import { tr } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
+import { overflowedZoneOf } from '../../model/capacity/losses/overflowed-zone';
 import { describeCluster } from '../../model/description/describe';
 import { zonesOf } from '../../model/description/failures/zones';
 import type { Node } from '../../model/description/nodes';

@@ -21,7 +21,9 @@ describe('where PD’s repair fills a disk, size orders nodes that end it', () =
   };
   for (const [id, name] of partOf(Object.entries(rows), 3, { turn: 1 }))
     it(name, () => {
-      const answer = size(recorded.find((one) => one.id === id)?.files ?? []);
+      const answer = size(recorded.find((one) => one.id === id)?.files ?? [], {
+        set: ['objectives.repair=in-place'],
+      });
       assert.ok(answer.ok);
       // A remedy is offered only after it was tried on the files.
       assert.ok(
@@ -36,7 +38,7 @@ describe('near the limit of the disks, a warning about the repair comes with an 
   for (const isIsolated of [false, true])
     for (const gb of [768, 772, 778, 785])
       it(`${gb} GB${isIsolated ? ', with isolation-level' : ''}`, () => {
-        const plan = `workload: { data: ${gb} GB }\nformulas: { disk_per_byte: 1, raft_log: 10 GB }`;
+        const plan = `workload: { data: ${gb} GB }\nformulas: { disk_per_byte: 1, raft_log: 10 GB }\nobjectives: { repair: ${isIsolated ? 'anywhere' : 'in-place'} }`;
         const opened = openCluster(filesOf({ tikv: [2, 2, 2], isIsolated }, plan), { language: 'en' });
         assert.ok(opened.ok);
         const { outcome, needs } = quickSize(describeCluster(opened.result.cluster, opened.result.plan), {

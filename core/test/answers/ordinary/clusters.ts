@@ -43,11 +43,13 @@ export function roomByHand({ stores, labels, diskBytes }: Ordinary): [number, nu
 /** Returns the topology and its plan file, which begins with `plan`. */
 export function filesOf(cluster: Ordinary, plan = ''): InputFile[] {
   const { labels, replicas = 3, platform } = cluster;
-  const replication = JSON.stringify({
+  const replication = Object.entries({
     'max-replicas': replicas,
     ...(labels !== 'none' && { 'location-labels': ['zone', 'host'] }),
     ...(labels === 'isolated' && { 'isolation-level': 'zone' }),
-  });
+  })
+    .map(([key, value]) => `${key}${platform === 'tiup' ? ':' : ' ='} ${JSON.stringify(value)}`)
+    .join('\n      ');
   const [topology, facts] = (platform === 'tiup' ? tiup : kubernetes)(cluster, replication);
   return [
     { path: 'topology.yaml', text: topology },
@@ -74,7 +76,7 @@ function tiup({ stores, labels, diskBytes }: Ordinary, replication: string): [st
   );
   return [
     [
-      `server_configs:\n  pd:\n    replication: ${replication}`,
+      `server_configs:\n  pd:\n    replication:\n      ${replication}`,
       'pd_servers:',
       ...zones.map((zone) => `  - host: 10.0.${zone}.1`),
       'tidb_servers:',
@@ -101,7 +103,9 @@ spec:
   pd:
     replicas: 3
     requests: { storage: 20Gi }
-    config: { replication: ${replication} }
+    config: |
+      [replication]
+      ${replication}
   tikv:
     replicas: ${stores}
     requests: { storage: "${diskBytes}" }

@@ -30,11 +30,11 @@ describe('the headline of size on disks', () => {
     ['data: 2 TB', '', 'unknown: Each store needs a disk of at least 780 GB'],
     ['data: 2 TB, growth: 100 %/year', '', 'unknown: Each store needs a disk of at least 1.54 TB'],
     ['data: 20 TB', '', 'unknown: Each store needs a disk of at least 7.62 TB, more than the advised 4 TB'],
-    // PD and TiDB take room on 10.0.1.1, so the other stores of its zone hold more.
+    // PD and TiDB take room on 10.0.1.1, so the other stores of its zone hold more, also of the Raft logs.
     [
       'data: 2 TB',
       'hosts: { 10.0.1.1: { disk: 1 TB } }',
-      'unknown: 10.0.1.2:20160 needs a disk of at least 842 GB',
+      'unknown: 10.0.1.2:20160 needs a disk of at least 851 GB',
     ],
     ['data: 2 TB', disks('1 TB'), 'unknown: The data fits, but the load of TiDB and TiKV is unknown'],
     ['data: 2 TB, growth: 0, qps: 0', disks('1 TB'), 'ok: The nodes are enough for 12 months'],

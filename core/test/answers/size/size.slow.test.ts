@@ -91,7 +91,7 @@ describe('stores needed', () => {
   ];
   for (const [title, formula, expected] of partOf(rows, 2)) {
     it(title, () => {
-      const plan = `workload: { data: 20 TB }\nhardware: { tikv: { disk: 4096 GiB } }\n${plainFormulas.replace('compression_ratio: 1', formula)}`;
+      const plan = `workload: { data: 20 TB }\nobjectives: { repair: in-place }\nhardware: { tikv: { disk: 4096 GiB } }\n${plainFormulas.replace('compression_ratio: 1', formula)}`;
       // PD rebuilds a lost store within its zone, so each zone has one more than its copy of the data needs.
       assert.equal(value(sized(topology(3, 3), plan), 'tikv.count'), expected);
     });

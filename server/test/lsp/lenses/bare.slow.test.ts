@@ -34,7 +34,7 @@ describe('language server: the lenses of a cluster without a plan', () => {
   const counts = { ...usualBare.counts, tiflash: 1 };
 
   for (const [changes, title, answer, effect] of [
-    [{}, /each has 1.5 TB/, '3T', /^Holds 7.1 TB on disk \(up to 79 % full\) \| .* TB in MySQL$/],
+    [{}, /each disk has 1.5 TB/, '3T', /^Fits 3.7 to 12 TB of MySQL data \| Keep disks below 79\s%$/],
     [{}, /each has 16 cores/, '32', /^Serves .*, if each TiKV has 16 cores$/],
     [{}, /64 GB recommended/, '128G', /^Memory: 128 GiB$/],
     [{ counts }, /each disk has 2 TB/, '1 TB', /^Holds about 1.8 TB of tables$/],
@@ -57,17 +57,23 @@ describe('language server: the lenses of a cluster without a plan', () => {
     });
 
   it('shows no sizes for a file that opens with a syntax error', async () => {
-    assert.doesNotMatch((await titlesOf(open({}, { end: '  - host: [\n' }))).join(), /Holds|Serves|Memory/);
+    assert.doesNotMatch(
+      (await titlesOf(open({}, { end: '  - host: [\n' }))).join(),
+      /Fits|Holds|Serves|Memory/,
+    );
   });
 
   it('gets what a very large cluster holds from the worker', async () => {
     const uri = open({ counts: { ...counts, tikv: 210, tiflash: 0 } });
-    const isHolding = (title: string) => title.startsWith('Holds');
+    const isHolding = (title: string) => title.startsWith('Fits');
     let titles = await titlesOf(uri);
     assert.equal(titles.find(isHolding), undefined);
     while (!titles.some(isHolding)) titles = await titlesOf(uri);
     // 209 stores × 1.5 TB × 79 %.
-    assert.match(titles.find(isHolding) ?? '', /247 TB on disk/);
+    assert.match(
+      (await commandsOf(uri)).find(({ title }) => isHolding(title))?.tooltip ?? '',
+      /247 TB on disk/,
+    );
   });
 
   it('asks for larger disks as size does, in place of dozens of nodes', async () => {

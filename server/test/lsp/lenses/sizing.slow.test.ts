@@ -120,8 +120,8 @@ describe('language server: sizing', () => {
       'server_configs: Report',
       'tidb_servers: Serves 8.3k to 35k QPS, if each has 16 cores',
       'tidb_servers: Memory: 48 GB recommended',
-      'tikv_servers: Holds 3.5 TB on disk (up to 39.5 % full), if each has 1.5 TB',
-      'tikv_servers: 1.8 to 5.8 TB in MySQL',
+      'tikv_servers: Fits 1.8 to 5.9 TB of MySQL data if each disk has 1.5 TB',
+      'tikv_servers: Keep disks below 39 % for automatic repair',
       'tikv_servers: Memory: 64 GB recommended',
     ]);
   });

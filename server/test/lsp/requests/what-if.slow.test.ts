@@ -43,7 +43,7 @@ describe('language server: What if', () => {
     [{}, /^▲ Add 3 TiKV .*now.*Data before compression 2 TB.*TiKV − 6 \+.*Role Has Needs/],
     [
       { tikv: 9 },
-      /^▲ 9 TiKV would last until .*in the files is too small today.*overcommitted.*\+2,190 USD a month\..*TiKV 9 .*Fullest TiKV disk.*6 TiKV 9 TiKV/,
+      /^▲ 9 TiKV would last until .*The 6 in the files last until.*overcommitted.*\+2,190 USD a month\..*TiKV 9 .*Fullest TiKV disk.*6 TiKV 9 TiKV/,
     ],
     [
       { data: '8000000000000' },

@@ -11,7 +11,6 @@ import { fleetInService } from '../../../model/capacity/in-service';
 import { replicasOn } from '../../../model/capacity/limit/tikv-disks';
 import { overflowOf } from '../../../model/capacity/losses/overflow';
 import { stopsWritesFirst } from '../../../model/capacity/losses/repair-way';
-import { crowdedCopies, proportionalCopies } from '../../../model/capacity/placed-copies';
 import type { Description } from '../../../model/description/describe';
 import { levelName } from '../../../model/results/names';
 import type { FillLimits } from '../../../model/results/size/fill-limits';
@@ -33,7 +32,7 @@ const messages = {
 
 const effects = {
   all: tr('PD rebuilds all its replicas.'),
-  within: tr('PD rebuilds a lost {lost} in the same {level}.'),
+  within: tr('PD rebuilds a lost {lost} within the same {level}.'),
   offline: tr(
     'PD also uses other {level}s. Until you replace the {lost}, the loss of one {level} takes data offline.',
   ),
@@ -127,8 +126,8 @@ function overflowingLevel(cluster: Description, inPlace: Room, usedBytes: number
   const groups = [...new Set(inPlace.serving.map(({ group }) => group))];
   const replicaBytes = usedBytes / replicasOn(inPlace.allUp);
   return overflowOf(
-    proportionalCopies(groups, rules),
-    crowdedCopies(groups, rules),
+    groups,
+    rules,
     ({ group, process: store, held }) =>
       held * replicaBytes + foreignBytesOf(group, store) > inPlace.found.usage.limit * diskOf(group, store),
   )?.level;

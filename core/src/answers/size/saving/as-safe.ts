@@ -1,12 +1,10 @@
 /** Judges whether a smaller cluster is as safe as today's. */
 
-import { remembered } from '../../../base/collections/remembered';
 import type { Steps } from '../../../base/steps';
-import { wantedRepairWay } from '../../../input/formats/plan/plan';
 import { placedFleetOf } from '../../../model/capacity/assumed-domains';
 import { lacksNodesForLoad } from '../../../model/capacity/judge';
+import { repairingInPlace } from '../../../model/capacity/losses/repair-way';
 import type { Description } from '../../../model/description/describe';
-import { describeCluster } from '../../../model/description/describe';
 import { demandOf } from '../../../model/sizing/demand';
 import { withData } from '../../../model/sizing/scaled';
 import { unrepairedStores } from '../../judge/unrepaired-stores';
@@ -32,14 +30,6 @@ export function* isAsSafe(today: Description, smaller: Description, horizon: num
     ? keepsConditions(repairingInPlace(today), repairingInPlace(smaller), horizon)
     : keepsConditions(today, smaller, horizon);
 }
-
-/** Returns the cluster with `objectives.repair: in-place` instead of `anywhere`. */
-export const repairingInPlace = remembered((described: Description): Description => {
-  const { cluster, plan } = described.source;
-  if (plan === undefined || wantedRepairWay(plan) !== 'anywhere') return described;
-  const repair = { value: 'in-place', origin: 'plan' } as const;
-  return describeCluster(cluster, { ...plan, objectives: { ...plan.objectives, repair } });
-});
 
 function* keepsConditions(today: Description, smaller: Description, horizon: number): Steps<boolean> {
   const unrepaired = yield* unrepairedStores(smaller);

@@ -17,9 +17,9 @@ import type { SingleBudget } from '../../../model/sizing/own-budget';
 import { hasHugeStore } from '../holds/arithmetic';
 import { printMostData, printMostQps } from '../holds/holdings';
 import { assumedHeadroomOf } from '../holds/holds';
+import { reserveShortageOf } from '../holds/reserve-shortage';
 import { exhaustedText } from '../holds/wording';
 import type { Order } from '../order';
-import { reserveShortageOf } from './reserve-shortage';
 
 const holds = {
   data: { ...tr('Holds {bytes} on disk'), short: tr('Holds {bytes} on disk') },

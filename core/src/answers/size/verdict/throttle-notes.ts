@@ -2,20 +2,15 @@
 
 import { roleName } from '../../../base/facts/roles';
 import { type Message, message, tr } from '../../../base/messages/message';
-import { printBytes, printHardwareBytes, printShare } from '../../../base/units/print';
-import { stopsWritesFirst } from '../../../model/capacity/losses/repair-way';
+import { printBytes } from '../../../base/units/print';
 import type { Description } from '../../../model/description/describe';
 import { corePools } from '../../../model/sizing/core-pools';
-import { raisedReserveShare, reserveSettingOf } from '../../../model/sizing/reserve';
 import { diskThrottleOf } from '../../../model/sizing/throttled-disks';
-import { reserveShortageOf } from './reserve-shortage';
+import { reserveNotes } from '../holds/reserve-shortage';
 
 const messages = {
   cores: tr('{key} limits the cores of each {name} to {cores}.'),
   disk: tr('{key} limits TiKV’s disk to {bytes} a second.'),
-  reserve: tr(
-    'storage.reserve-space keeps {bytes} of each disk free, so TiKV refuses writes from {share} on.',
-  ),
 };
 
 export function throttleNotes(described: Description): Message[] {
@@ -37,13 +32,4 @@ export function throttleNotes(described: Description): Message[] {
       : []),
     ...reserveNotes(described),
   ];
-}
-
-/** Returns a note if TiKV's reserve stops the writes before PD's limit is reached. */
-export function reserveNotes(described: Description): Message[] {
-  const { cluster, shapes } = described.demand.subject;
-  const reserve = raisedReserveShare(cluster, shapes.tikv.diskBytes);
-  if (reserve === undefined || !stopsWritesFirst(cluster)) return [];
-  const args = { bytes: printHardwareBytes(reserveSettingOf(cluster)), share: printShare(1 - reserve) };
-  return [reserveShortageOf(described)?.cure ?? message(messages.reserve, args)];
 }

@@ -3,6 +3,9 @@
 import { groupBy } from '../../../base/collections/maps';
 import { sum } from '../../../base/collections/sum';
 import { isAssumedDomain } from '../assumed-domains';
+import type { CopyRule } from '../copy-rules';
+import type { Group } from '../fleet';
+import { crowdedCopies, proportionalCopies } from '../placed-copies';
 import type { StoreWithCopies } from '../spread';
 import { isBeyond } from '../usage';
 
@@ -16,14 +19,17 @@ export interface Overflow {
 const holdsTikvData = ({ process: store, held }: StoreWithCopies) => store.component === 'tikv' && held > 0;
 
 /**
- * Returns the widest domain whose stores are all too full with the copies `apart`, and hold less once they are `crowded`.
- * Both lists have the same stores in the same order. The result is undefined if the copies can stay apart.
+ * Returns the widest domain among `groups` whose stores are all too full while the copies are as far apart as possible,
+ * and hold less once PD gives that up. The result is undefined if the copies can stay apart.
  */
 export function overflowOf(
-  apart: readonly StoreWithCopies[],
-  crowded: readonly StoreWithCopies[],
+  groups: readonly Group[],
+  rules: readonly CopyRule[],
   isTooFull: (store: StoreWithCopies) => boolean,
 ): Overflow | undefined {
+  const apart = proportionalCopies(groups, rules);
+  if (!apart.some(isTooFull)) return undefined;
+  const crowded = crowdedCopies(groups, rules);
   const stores = apart.flatMap((store, index) =>
     holdsTikvData(store)
       ? { store, givenAway: store.group.count * (store.held - (crowded[index]?.held ?? 0)) }

@@ -4,6 +4,7 @@ import { remembered } from '../../../base/collections/remembered';
 import { atLeast } from '../../../base/facts/versions';
 import type { Cluster } from '../../../input/cluster/cluster';
 import { type RepairWay, wantedRepairWay } from '../../../input/formats/plan/plan';
+import { type Description, describeCluster } from '../../description/describe';
 import { instancesOf } from '../../sizing/components';
 import { diskBytesReader } from '../../sizing/disk-parts';
 import { reserveBytesOn } from '../../sizing/reserve';
@@ -32,3 +33,11 @@ export const stopsWritesFirst = remembered((cluster: Cluster): boolean =>
 function refusesOtherZones({ version }: Cluster): boolean {
   return atLeast(version.value, 'v5.0.0') && !atLeast(version.value, 'v5.0.3');
 }
+
+/** Returns the cluster with `objectives.repair: in-place` instead of `anywhere`. */
+export const repairingInPlace = remembered((described: Description): Description => {
+  const { cluster, plan } = described.source;
+  if (plan === undefined || wantedRepairWay(plan) !== 'anywhere') return described;
+  const repair = { value: 'in-place', origin: 'plan' } as const;
+  return describeCluster(cluster, { ...plan, objectives: { ...plan.objectives, repair } });
+});

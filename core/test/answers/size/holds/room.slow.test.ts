@@ -30,7 +30,7 @@ ${stores.map(({ host, labels }) => `  - { host: ${host}, config: { server.labels
   const hosts = Object.fromEntries(stores.map(({ host, disk }) => [host, { disk: `${disk} TB` }]));
   const files = [
     { path: 'topology.yaml', text: topology },
-    { path: 'topology.plan.yaml', text: stringify({ hosts, ...plan }) },
+    { path: 'topology.plan.yaml', text: stringify({ hosts, objectives: { repair: 'in-place' }, ...plan }) },
   ];
   const answer = size(files, { language: 'en' });
   assert.ok(answer.ok);
@@ -118,9 +118,10 @@ describe('the room on TiKV’s disks', () => {
         fc.constantFrom('[zone, host]', '[zone, rack, host]'),
         fc.constantFrom('', 'zone'),
         fc.constantFrom('host', 'zone'),
-        (zones, labels, isolation, survive) => {
+        fc.constantFrom('anywhere', 'in-place'),
+        (zones, labels, isolation, survive, repair) => {
           const withPlan = (more: object) =>
-            sized(zones, { labels, isolation, plan: { objectives: { survive }, ...more } });
+            sized(zones, { labels, isolation, plan: { objectives: { survive, repair }, ...more } });
           const { usedBytes, limit } = withPlan({}).holds;
           const lacksSpace = (factor: number) =>
             withPlan({ workload: { sizeOnDisk: `${((usedBytes ?? 0) * factor) / 1e9} GB` } }).needs.some(

@@ -1,17 +1,17 @@
 /** Tells from a dump of the stores that PD has already rebuilt the replicas of a full zone in other zones. */
 
-import { groupBy } from '../../base/collections/maps';
-import { remembered } from '../../base/collections/remembered';
-import { sum } from '../../base/collections/sum';
-import { type Message, message, tr } from '../../base/messages/message';
-import { printShare } from '../../base/units/print';
-import { isLowSpace } from '../../engines/placement/store/state';
-import { copyRulesOf, onlyRuleOf } from '../../model/capacity/copy-rules';
-import { imbalance } from '../../model/capacity/room-after';
-import type { Description } from '../../model/description/describe';
-import { zoneLevelOf } from '../../model/description/failures/zones';
-import { domainOf, type Node } from '../../model/description/nodes';
-import { levelName } from '../../model/results/names';
+import { groupBy } from '../../../base/collections/maps';
+import { remembered } from '../../../base/collections/remembered';
+import { sum } from '../../../base/collections/sum';
+import { type Message, message, tr } from '../../../base/messages/message';
+import { printShare } from '../../../base/units/print';
+import { isLowSpace } from '../../../engines/placement/store/state';
+import type { Description } from '../../description/describe';
+import { zoneLevelOf } from '../../description/failures/zones';
+import { domainOf, type Node } from '../../description/nodes';
+import { levelName } from '../../results/names';
+import { copyRulesOf, onlyRuleOf } from '../copy-rules';
+import { imbalance } from '../disk-fill';
 
 const messages = {
   headline: {

@@ -1,12 +1,13 @@
-/** Finds the disks that TiKV's own reserve fills. No number of such stores holds any data. */
+/** Says where TiKV's own reserve limits a disk, or fills it so that no number of such stores holds any data. */
 
 import { remembered } from '../../../base/collections/remembered';
 import { type Message, message, tr } from '../../../base/messages/message';
-import { printHardwareBytes } from '../../../base/units/print';
+import { printHardwareBytes, printShare } from '../../../base/units/print';
 import { volumeKindsByPod } from '../../../input/formats/operator/volume-kind';
+import { stopsWritesFirst } from '../../../model/capacity/losses/repair-way';
 import type { Description } from '../../../model/description/describe';
 import { diskReserveOf } from '../../../model/description/settings/disk-reserve';
-import { placeholderBytesOn } from '../../../model/sizing/reserve';
+import { placeholderBytesOn, raisedReserveShare, reserveSettingOf } from '../../../model/sizing/reserve';
 
 const messages = {
   headline: {
@@ -19,6 +20,9 @@ const messages = {
   },
   localCure: tr(
     'A local volume can be larger than its request, so set limits.storage to its real size. On {size}, TiKV writes nothing unless storage.reserve-space is far below {reserve}.',
+  ),
+  reserve: tr(
+    'storage.reserve-space keeps {bytes} of each disk free, so TiKV refuses writes from {share} on.',
   ),
   cure: tr(
     'TiKV refuses writes once only {reserve} are free, so it writes nothing to a disk of {size}. Use larger disks, or set storage.reserve-space to "0MB" in a test cluster.',
@@ -40,3 +44,12 @@ export const reserveShortageOf = remembered(
     return { headline: message(messages.headline, args), cure: message(messages.cure, args) };
   },
 );
+
+/** Returns a note if TiKV's reserve stops the writes before PD's limit is reached. */
+export function reserveNotes(described: Description): Message[] {
+  const { cluster, shapes } = described.demand.subject;
+  const reserve = raisedReserveShare(cluster, shapes.tikv.diskBytes);
+  if (reserve === undefined || !stopsWritesFirst(cluster)) return [];
+  const args = { bytes: printHardwareBytes(reserveSettingOf(cluster)), share: printShare(1 - reserve) };
+  return [reserveShortageOf(described)?.cure ?? message(messages.reserve, args)];
+}
