@@ -46,7 +46,9 @@ export async function bare(workbench: Workbench, editor: Editor, tally: Tally): 
   });
 
   await tally.step('the tab Capacity leads with the same figure', async () => {
-    await workbench.runCommand('Regionwise: What If…');
+    const tab = workbench.webview().getByRole('tab', { name: 'Capacity' });
+    await workbench.clickUntil(page.locator('.codelens-decoration a', { hasText: 'Report' }), tab);
+    await tab.click();
     await workbench
       .webview()
       .locator('.capacity [data-part=status]', { hasText: /Holds\s9.1\sTB\son\sdisk/ })

@@ -252,9 +252,7 @@ export function repairAfter(
     if (room === undefined) return [];
     // In the state `fills`, one disk reaches `low-space-ratio`, and the remaining copies go to other disks.
     if (room.state === 'fills' && way === 'in-place') return [{ cause: 'fills-disk', component }];
-    // `lacksRoom` simulates PD's checkers, which is possible only with today's data.
-    const asksCheckers = room.isClose && component === 'tikv' && room.hasDataOfToday;
-    if (room.state === 'short' || (asksCheckers && lacksRoom(model, lost)))
+    if (component === 'tikv' ? lacksRoom(model, lost, room) : room.state === 'short')
       return [{ cause: 'no-room', component }];
     return room.isUsedUp ? [{ cause: 'fills-disk', component }] : [];
   });

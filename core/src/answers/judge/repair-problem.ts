@@ -7,7 +7,7 @@ import { remembered } from '../../base/collections/remembered';
 import { type Message, message } from '../../base/messages/message';
 import { printShare } from '../../base/units/print';
 import type { Overflow } from '../../model/capacity/losses/overflow';
-import { roomAfter } from '../../model/capacity/room-after';
+import { type RepairRoom, roomAfter } from '../../model/capacity/room-after';
 import type { Description } from '../../model/description/describe';
 import type { Node } from '../../model/description/nodes';
 import type { Outlook } from '../../model/sizing/work';
@@ -64,12 +64,30 @@ export function checkersRepair(
     : undefined;
 }
 
-/** Simulates PD's checkers, and returns true if some Regions stay one copy short because the disks lack room. */
-export function lacksRoom({ cluster }: SurvivalModel, lost: ReadonlySet<Node>): boolean {
+/** Returns true if some Regions stay one copy short for lack of `room`. PD's checkers decide where the formulas cannot. */
+export function lacksRoom({ cluster }: SurvivalModel, lost: ReadonlySet<Node>, room: RepairRoom): boolean {
+  const { state, isClose, dependsOnOrder, growth } = room;
+  if (state === 'short') return true;
+  // A close call in a later month is left to the formulas, because the growth is no more exact than they are.
+  const asksCheckers = dependsOnOrder ? growth >= 1 : isClose && growth === 1;
   return (
+    asksCheckers &&
     canRefill(cluster) &&
-    simulateRepair(cluster, lost, new Set(cluster.classes.keys())).problem?.lacksRoom === true
+    simulateRepair(withRoomFor(cluster, growth), lost, new Set(cluster.classes.keys())).problem?.lacksRoom ===
+      true
   );
+}
+
+const grownClusters = remembered((_: Description) => new Map<number, Description>());
+
+/** Returns a cluster in which today's data has as much room as `growth` times that data will have. */
+function withRoomFor(cluster: Description, growth: number): Description {
+  if (growth === 1) return cluster;
+  return cached(grownClusters(cluster), growth, () => {
+    const { view } = cluster;
+    const schedule = { ...view.config.schedule, lowSpaceRatio: view.config.schedule.lowSpaceRatio / growth };
+    return { ...cluster, view: { ...view, config: { ...view.config, schedule } } };
+  });
 }
 
 /** Simulates the repair, and returns its result for the classes of data with these indexes. */
@@ -118,6 +136,6 @@ export function overflowAfter(
   outlook?: Outlook,
 ): Overflow | undefined {
   if (repairStop(model.cluster) || ![...lost].some(({ role }) => role === 'tikv')) return undefined;
-  const { overflow, isClose, hasDataOfToday } = roomAfter(model, lost, 'tikv', outlook) ?? {};
-  return overflow && isClose && hasDataOfToday && lacksRoom(model, lost) ? undefined : overflow;
+  const room = roomAfter(model, lost, 'tikv', outlook);
+  return room?.overflow && !lacksRoom(model, lost, room) ? room.overflow : undefined;
 }

@@ -17,6 +17,7 @@ import type { Demand } from '../sizing/demand';
 import type { Outlook } from '../sizing/work';
 import { imbalance, writableShare } from './disk-fill';
 import { diskOf, foreignBytesOf, groupsWith } from './fleet';
+import { endsInAnyOrder } from './losses/any-order';
 import { type Overflow, overflowOf } from './losses/overflow';
 import { fleetWithOtherBytes } from './other-bytes';
 import { crowdedCopies, placedCopies } from './placed-copies';
@@ -37,6 +38,8 @@ export interface RepairRoom {
   readonly state: 'ample' | 'tight' | 'fills' | 'short';
   /** True if the copies fit so narrowly that only PD's checkers can tell whether the repair ends. */
   readonly isClose: boolean;
+  /** True if the copies fit by the mean shares, but the stores differ so that some Regions may find none with room. */
+  readonly dependsOnOrder?: boolean;
   /** True if the last copies fit only into the space that TiKV's placeholder files take. */
   readonly isUsedUp?: boolean;
   /** The failure domain that cannot take all of its copies, if other domains take the rest. */
@@ -45,8 +48,8 @@ export interface RepairRoom {
   readonly meanFill: number;
   /** The used fraction of the remaining disks before the repair. */
   readonly meanFillBefore: number;
-  /** True if the outlook has as much data as today. PD's checkers can only be run on today's data. */
-  readonly hasDataOfToday: boolean;
+  /** The data of the outlook divided by today's. */
+  readonly growth: number;
 }
 
 /** The fraction of a disk by which PD stops short of `low-space-ratio`, because it counts the copies in transit. */
@@ -146,7 +149,7 @@ function roomWith(
     (sumOverStores((placedStore) => diskOf(placedStore.group, placedStore.process)) || 1);
   const meanFillBefore = Math.min(1, meanFillOf(heldBefore));
   const figures = {
-    hasDataOfToday: addedBytes === 0,
+    growth: copyBytes / copyBytesOf(cluster, component),
     meanFillBefore,
     meanFill: Math.max(
       meanFillBefore,
@@ -170,13 +173,22 @@ function roomWith(
   // A disk fills up, so place the copies again with `crowdedCopies`, which keeps them apart only as far as
   // `isolation-level` demands. This test omits `stopMargin`: the last copies may still fit within that margin, and
   // the node counts of the `size` command rely on that.
-  const crowdedFill = highestTargetFill(crowdedCopies(remainingGroups, rules));
+  const crowded = crowdedCopies(remainingGroups, rules);
+  const crowdedFill = highestTargetFill(crowded);
   if (isBeyond(crowdedFill, fullAt)) return { ...figures, state: 'short', isClose: false };
+  const freeBytes = (store: StoreWithCopies) => {
+    const limitBytes = fullAt * diskOf(store.group, store.process);
+    return {
+      before: limitBytes - bytesOn(store, heldBefore(store)),
+      after: limitBytes - bytesOn(store, store.held),
+    };
+  };
   const overflow = overflowOf(remainingGroups, rules, (store) => isBeyond(fillOf(store), stopFill));
   return {
     ...figures,
     state: 'fills',
     isClose: isNearLimit(crowdedFill),
+    dependsOnOrder: needsSample && !endsInAnyOrder(crowded, rules, freeBytes),
     isUsedUp:
       component === 'tikv' &&
       isBeyond(crowdedFill, lowSpaceRatio - (cluster.demand.sheet.value('placeholder_share')?.mid ?? 0)),

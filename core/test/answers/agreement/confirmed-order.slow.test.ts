@@ -21,9 +21,11 @@ describe('where PD’s repair fills a disk, size orders nodes that end it', () =
   };
   for (const [id, name] of partOf(Object.entries(rows), 3, { turn: 1 }))
     it(name, () => {
-      const answer = size(recorded.find((one) => one.id === id)?.files ?? [], {
-        set: ['objectives.repair=in-place'],
-      });
+      const files = (recorded.find((one) => one.id === id)?.files ?? []).map(({ path, text }) => ({
+        path,
+        text: path.endsWith('.plan.yaml') ? `${text}\nobjectives: { repair: in-place }\n` : text,
+      }));
+      const answer = size(files);
       assert.ok(answer.ok);
       // A remedy is offered only after it was tried on the files.
       assert.ok(
@@ -31,6 +33,14 @@ describe('where PD’s repair fills a disk, size orders nodes that end it', () =
         answer.result.noRemedy ?? '',
       );
     });
+
+  // In PD's runs, 7 % or more of the replicas stay missing after the loss of 10.0.3.21, although the mean fill has room.
+  it('the last free space is on stores that some Regions may not use', () => {
+    const answer = size(recorded.find(({ id }) => id === 'c065')?.files ?? []);
+    assert.ok(answer.ok);
+    assert.equal(answer.result.outcome.conditions.find(({ what }) => what === 'repair')?.status, 'warning');
+    assert.ok(answer.result.needs.some(({ component, short }) => component === 'tikv' && short));
+  });
 });
 
 describe('near the limit of the disks, a warning about the repair comes with an order', () => {

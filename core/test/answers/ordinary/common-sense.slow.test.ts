@@ -108,9 +108,11 @@ describe('the answers for ordinary clusters', () => {
     for (const files of [filesOf(cluster), withData(cluster, 1.1 * roomByHand(cluster)[1])]) {
       const answer = simulate(files, { fail });
       assert.ok(answer.ok);
-      for (const { before, after, capacityBytes } of answer.result.stores)
+      // PD balances a disk that starts above its limit, which can take another one above it too.
+      const fullest = Math.max(...answer.result.stores.map(({ before }) => before.usedBytes));
+      for (const { after, capacityBytes } of answer.result.stores)
         assert.ok(
-          after.usedBytes <= Math.max(before.usedBytes, 0.82 * capacityBytes),
+          after.usedBytes <= Math.max(fullest, 0.82 * capacityBytes),
           `${after.usedBytes / capacityBytes}`,
         );
     }
