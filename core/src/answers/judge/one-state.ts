@@ -7,7 +7,7 @@ import type { FailureDomain } from '../../model/description/failures/levels';
 import { busyShare } from '../../model/results/overload';
 import { nodesLost } from './damage';
 import { canRefill, type SurvivalModel } from './model';
-import { lacksRoom } from './repair-problem';
+import { checkersLackRoom } from './repair-problem';
 
 /** A load counts as clear of a threshold by this share of the capacity. It does not rise strictly with the lost space. */
 const loadMargin = 0.01;
@@ -43,6 +43,6 @@ export function haveOneState(
     // The checkers have the last word on a repair, and can find room where the formulas find none.
     (rooms[0]?.state !== 'short' ||
       !canRefill(model.cluster) ||
-      losses.every(({ lost }) => lacksRoom(model, lost)))
+      losses.every(({ lost }) => checkersLackRoom(model.cluster, lost)))
   );
 }

@@ -70,11 +70,14 @@ export function lacksRoom({ cluster }: SurvivalModel, lost: ReadonlySet<Node>, r
   if (state === 'short') return true;
   // A close call in a later month is left to the formulas, because the growth is no more exact than they are.
   const asksCheckers = dependsOnOrder ? growth >= 1 : isClose && growth === 1;
+  return asksCheckers && checkersLackRoom(withRoomFor(cluster, growth), lost);
+}
+
+/** Simulates PD's checkers, and returns true if some Regions stay one copy short because the disks lack room. */
+export function checkersLackRoom(cluster: Description, lost: ReadonlySet<Node>): boolean {
   return (
-    asksCheckers &&
     canRefill(cluster) &&
-    simulateRepair(withRoomFor(cluster, growth), lost, new Set(cluster.classes.keys())).problem?.lacksRoom ===
-      true
+    simulateRepair(cluster, lost, new Set(cluster.classes.keys())).problem?.lacksRoom === true
   );
 }
 
