@@ -82,7 +82,7 @@ export interface Section {
   readonly contents?: string;
   readonly text?: string;
   readonly items?: readonly ListItem[];
-  readonly table?: Table;
+  readonly table?: Table | undefined;
 }
 
 export type ListItem = Cell | (Value & { readonly items: readonly ListItem[] });

@@ -109,8 +109,12 @@ function added(before: readonly Finding[], after: readonly Finding[]): string[] 
 /** A label that names the machines stands for them: what was told of either is the measure then. */
 function loweredIn(before: readonly LevelResult[], after: readonly LevelResult[]): string[] {
   const machines = after.findLast(({ level }) => level !== 'store');
-  const asNow = ({ level }: LevelResult) =>
-    after.find((now) => now.level === level) ?? (['machine', 'store'].includes(level) ? machines : undefined);
+  // A fix may rename a label. Its level is then the new one with as many domains.
+  const renamed = (count: number) =>
+    after.find((now) => now.count === count && before.every(({ level }) => level !== now.level));
+  const asNow = ({ level, count }: LevelResult) =>
+    after.find((now) => now.level === level) ??
+    (['machine', 'store'].includes(level) ? machines : renamed(count));
   const lost = before
     .filter((level) => asNow(level) === undefined)
     .map(({ level }) => `${level} is no level`);

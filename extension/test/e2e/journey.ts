@@ -55,7 +55,7 @@ export async function journey(workbench: Workbench, editor: Editor, tally: Tally
 
   await tally.step('a lens says what the cluster survives', async () => {
     await workbench.openFile('six-stores/topology.yaml');
-    assertSome(await workbench.lenses('Machine loss'), /^✕\sMachine\sloss\srisks\s20\s%/);
+    assertSome(await workbench.lenses('Machine loss'), /^✕\sMachine\sloss\stakes\s20\s%/);
     await workbench.screenshot('lens');
   });
 

@@ -36,7 +36,10 @@ export function repairPriceOf(
     const level = levelName(overflow.level);
     return message(model.replicas <= 3 ? messages.two : messages.more, {
       lost: only && !other ? partName(only.path) : message(messages.store),
-      place: overflow.name === undefined || other ? message(messages.own, { level }) : overflow.name,
+      place:
+        overflow.name === undefined || other || model.cluster.hasUnnamedZones
+          ? message(messages.own, { level })
+          : overflow.name,
       level,
     });
   }

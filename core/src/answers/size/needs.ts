@@ -13,6 +13,8 @@ import { exactly, type Interval } from '../../base/units/quantity';
 import { isMachineLevel } from '../../input/cluster/level-names';
 import { leastDiskOf } from '../../model/budgets/disk/space';
 import { placedFleetOf } from '../../model/capacity/assumed-domains';
+import { needsNodes } from '../../model/capacity/judge';
+import { repairWayOf } from '../../model/capacity/losses/repair-way';
 import { fillsUnknownDisks } from '../../model/capacity/stated-disks';
 import type { Description } from '../../model/description/describe';
 import { levelName } from '../../model/results/names';
@@ -120,6 +122,12 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
   const allUp = failures.includes(undefined);
   const [worstFailure] = because === 'disk-space' && !allUp ? failures : [];
   const lostLevel = worstFailure === undefined ? undefined : lostLevelOf(cluster, component, worstFailure);
+  const fewerFillDisk =
+    component === 'tikv' &&
+    count.mid < present &&
+    repairWayOf(demand.subject) === 'anywhere' &&
+    isMeasured(demand, component, because) &&
+    search.usages(counts, demand, { month: horizon, end: 'mid' }, 'in-place').some(needsNodes);
   return {
     component,
     present,
@@ -139,6 +147,7 @@ function orderOf(cluster: Description, demand: Demand, counter: Counter, horizon
           },
     larger: null,
     ...(!isMeasured(demand, component, because) && { isEstimated: true }),
+    ...(fewerFillDisk && { fewerFillDisk }),
   };
 }
 

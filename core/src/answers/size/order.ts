@@ -68,8 +68,12 @@ export function shownCount({
   count: { mid },
   present,
   isEstimated,
-}: Pick<Order, 'present' | 'isEstimated'> & { readonly count: { readonly mid: number } }): number {
-  return isEstimated ? Math.max(mid, present) : mid;
+  fewerFillDisk,
+}: Pick<Order, 'present' | 'isEstimated' | 'fewerFillDisk'> & {
+  readonly count: { readonly mid: number };
+}): number {
+  // A lower count reads as advice to shrink, which must not cost the repair within a zone.
+  return isEstimated || fewerFillDisk ? Math.max(mid, present) : mid;
 }
 
 /** Returns true if the data fits with all nodes up, but the copies to rebuild after a failure do not. */

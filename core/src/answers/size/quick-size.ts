@@ -102,6 +102,7 @@ function* sizing(
         outOfService,
         costsQuorum,
         isEstimated,
+        fewerFillDisk,
         count: { mid },
       }) => ({
         component,
@@ -112,6 +113,7 @@ function* sizing(
         ...(outOfService && { outOfService }),
         ...(costsQuorum && { costsQuorum }),
         ...(isEstimated && { isEstimated }),
+        ...(fewerFillDisk && { fewerFillDisk }),
         count: { mid },
         byMonth: [{ month: horizon, count: mid }],
       }),

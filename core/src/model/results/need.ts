@@ -41,6 +41,8 @@ export interface Need {
   readonly costsQuorum?: true;
   /** True if the load that decides the count was not measured. */
   readonly isEstimated?: true;
+  /** True if `count.mid` is below `present` only because a repair may fill a disk. Screens then show the present count. */
+  readonly fewerFillDisk?: true;
   /** The arithmetic of `count.mid`. Null if redundancy, a formula or PD's uneven placement decides. */
   readonly basis: Basis | null;
   /** With this total of every component, the nodes are enough in 80 % of the futures. At least `count.mid`. */

@@ -149,6 +149,7 @@ export interface QuickSizeResult
     | 'outOfService'
     | 'costsQuorum'
     | 'isEstimated'
+    | 'fewerFillDisk'
   > & {
     readonly count: Pick<Interval, 'mid'> & Partial<Interval>;
   })[];

@@ -12,7 +12,7 @@ import { leftColumn, markedValue, rightColumn } from './parts';
 
 /** Returns the section of a need. Empty if it has no arithmetic, or if screens do not show its count. */
 export function basisSection(
-  need: Pick<Need, 'basis' | 'count' | 'present' | 'isEstimated'>,
+  need: Pick<Need, 'basis' | 'count' | 'present' | 'isEstimated' | 'fewerFillDisk'>,
   language: Language,
 ): Section[] {
   const { basis, present } = need;

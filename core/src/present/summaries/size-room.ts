@@ -10,7 +10,7 @@ import { leftColumn, rightColumn } from './parts';
 
 const messages = {
   title: tr('Keep the fullest disk below {fill}'),
-  together: tr('What a loss does depends on how full the disks were.'),
+  together: tr('These figures are for all TiKV together.'),
   fill: tr('Up to'),
   used: tr('Used in all'),
 };
@@ -52,7 +52,7 @@ export function foldedRoomSection(result: SizeResult, language: Language): Secti
       head,
       lazyFields({
         items: () => section()?.items ?? [],
-        table: () => section()?.table ?? { columns: [], rows: [] },
+        table: () => section()?.table,
       }),
     ),
   ];

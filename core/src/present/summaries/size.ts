@@ -256,7 +256,15 @@ function asksForBackups(result: SizeResult): boolean {
 function limitsOf({
   curve,
   bottleneck,
+  headroom,
 }: SizeResult): Pick<Bottleneck, 'component' | 'resource' | 'month' | 'sentence'>[] {
+  // A disk that holds nothing has no limit worth a figure.
+  if (
+    curve?.resource === 'disk-space' &&
+    headroom.data?.resource === 'disk-space' &&
+    headroom.data.most.mid === 0
+  )
+    return [];
   // The headline and the table already show a machine whose memory is short today.
   if (bottleneck?.resource === 'memory' && bottleneck.month === 0) return curve?.month === 0 ? [curve] : [];
   if (curve === null) return bottleneck === null ? [] : [bottleneck];

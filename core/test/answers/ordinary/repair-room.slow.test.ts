@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert';
 import { holdingsOf } from '#core/answers/size/holds/holdings';
 import { holdsOf } from '#core/answers/size/holds/holds';
+import { shownCount } from '#core/answers/size/order';
 import { render } from '#core/base/messages/message';
 import { check, survive, why } from '#core/index';
 import type { InputFile } from '#core/workspace/files';
@@ -40,6 +41,25 @@ describe('the room for a repair on six stores in three zones', () => {
         answer.result.repairPrice ?? '',
         hasPrice ? /two replicas in one zone.*go on filling.*in z1/ : /^$/,
       );
+    });
+
+  it('is not shown as enough to someone with nine stores, if six would repair across zones', () => {
+    const answer = size(filled(0.6, '', { ...six, stores: 9 }));
+    assert.ok(answer.ok);
+    const need = answer.result.needs.find(({ component }) => component === 'tikv');
+    assert.deepEqual([need?.count.mid, need && shownCount(need), answer.result.saving], [6, 9, null]);
+  });
+
+  // The other store of the zone gets all until it is at 79 %. Beyond that, five stores share the data of six.
+  for (const [share, fullest] of [
+    [0.35, 0.7],
+    [0.5, 0.79],
+    [0.75, 0.9],
+  ] as const)
+    it(`takes the fullest disk from ${share} to ${fullest}`, () => {
+      const answer = size(filled(share));
+      assert.ok(answer.ok);
+      assert.equal(answer.result.curve?.points[0]?.use.mid.toFixed(2), fullest.toFixed(2));
     });
 
   it('lists the three values for an unknown objectives.repair', () => {

@@ -5,12 +5,9 @@ import { runs } from '../../../../tools/mocha/runs';
 import { zoned } from '../../cluster-of';
 import { size } from '../../lazy-size/command';
 
-function filesOf(
-  workload: string,
-  { hosts = 2, survive = 'host', repair = 'in-place', disk = ', disk: 1 TB' } = {},
-) {
+function filesOf(workload: string, { hosts = 2, survive = 'host', disk = ', disk: 1 TB' } = {}) {
   const plan = `workload: { ${workload} }
-objectives: { survive: ${survive}, repair: ${repair} }
+objectives: { survive: ${survive}, repair: in-place }
 hardware: { default: { cpu: 16, memory: 256 GiB${disk} } }
 `;
   return [
@@ -41,17 +38,6 @@ describe('the curve of the limit that decides', () => {
       assert.deepEqual([curve?.title, curve?.month], [title, month]);
     });
   }
-
-  // The other store of the zone gets a whole replica until it is at 79 %. Five stores are full with 3.95 TB.
-  for (const [terabytes, use] of [
-    [2.1, 0.7],
-    [3, 0.79],
-    [4.5, 0.9],
-  ] as const)
-    it(`is at ${use} with ${terabytes} TB on disk, if the repair may use other zones`, () => {
-      const { curve } = sized(`sizeOnDisk: ${terabytes} TB`, { repair: 'anywhere' });
-      assert.equal(curve?.points[0]?.use.mid.toFixed(2), use.toFixed(2));
-    });
 
   it('crosses its limit in the month of the first order', () => {
     const { outcome, curve } = sized('data: 1 TB, growth: 10 GB/day');

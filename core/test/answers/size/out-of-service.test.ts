@@ -42,8 +42,8 @@ describe('size with nodes that are out of service', () => {
   const atRisk = 'failed: 1 TiKV is down. Losing one more machine would take 6.3 % of the data offline';
   const rows = [
     [{}, 'data: 4 TB', 'ok: The nodes are enough for today’s workload'],
-    [store, 'data: 4 TB', tooFew('1 TiKV')],
-    [leaving, 'data: 4 TB', tooFew('1 TiKV')],
+    [store, 'data: 4 TB', tooFew('1 TiKV in z1')],
+    [leaving, 'data: 4 TB', tooFew('1 TiKV in z1')],
     [store, 'data: 2 TB', atRisk],
     [leaving, 'data: 2 TB', 'ok: The nodes are enough for today’s workload'],
     [leaving, 'data: 2 TB, growth: 100 %/year', 'warning: Bring back or replace 1 TiKV in z1 by month 8'],

@@ -4,7 +4,14 @@ import { sum } from '../../../base/collections/sum';
 import { type Message, message, tr } from '../../../base/messages/message';
 import { paragraph } from '../../../base/messages/punctuation';
 import type { Unrendered } from '../../../base/messages/rendered';
-import { printBytesRange, printMostBytes, printMostShare, printNumber } from '../../../base/units/print';
+import {
+  printBytes,
+  printBytesRange,
+  printMostBytes,
+  printMostShare,
+  printNumber,
+  printShare,
+} from '../../../base/units/print';
 import { repairWays } from '../../../input/formats/plan/plan';
 import { diskOf, foreignBytesOf } from '../../../model/capacity/fleet';
 import { fleetInService } from '../../../model/capacity/in-service';
@@ -20,7 +27,7 @@ import { inMysql, type Room, roomOf } from './room';
 
 const messages = {
   title: tr('What the loss of one {lost} does depends on how full the {count} disks were'),
-  sentence: tr('{due}.'),
+  counts: tr('The limit that counts is {used} of {all}, with the fullest disk at {fill}.'),
   keep: tr('Keep disks below {fill}'),
   keepForRepair: tr('Keep disks below {fill} for automatic repair'),
   keepFullest: tr('Keep the fullest disk below {fill}'),
@@ -61,6 +68,7 @@ export function fillLimitsOf(cluster: Description, planned: Room): Unrendered<Fi
   const [lowest, deciding] = [rooms[0], rooms.at(-2)];
   if (lowest === undefined || deciding === undefined) return { title: fillAdvice(planned), rows: [], note };
   const ownRoom = rooms.findLast(({ usedBytes }) => usedBytes <= sameLimit * planned.usedBytes);
+  const { family } = dataUnitOf(cluster.demand);
   const anywhere = rooms.find(({ found }) => found.way === 'anywhere');
   return {
     title: message(messages.title, {
@@ -75,7 +83,14 @@ export function fillLimitsOf(cluster: Description, planned: Room): Unrendered<Fi
           : repairEffect(cluster, room, lowest, anywhere);
       return { repair: room.found.way, fill, usedBytes, isPlanned: room === ownRoom, effect };
     }),
-    note: paragraph([message(messages.sentence, { due: fillAdvice(planned) }), note]),
+    note: paragraph([
+      message(messages.counts, {
+        used: printMostBytes(planned.usedBytes, family),
+        all: printBytes(planned.diskBytes, family),
+        fill: printShare(planned.fill),
+      }),
+      note,
+    ]),
   };
 }
 
