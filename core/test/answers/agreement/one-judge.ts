@@ -1,6 +1,7 @@
 /** Asks `check`, `size`, `survive`, `simulate` and `why` about one cluster, and lists where their JSON disagrees. */
 
 import { strict as assert } from 'node:assert';
+import { levelOfPath } from '#core/answers/conditions/placement';
 import { render } from '#core/base/messages/message';
 import type { Result } from '#core/base/result';
 import { check } from '#core/check/check';
@@ -77,6 +78,12 @@ export function contradictions(
     const ofTable = rows
       .flatMap(({ breaches }) => breaches.filter((breach) => breach.what === what))
       .reduce<OutcomeStatus>((worst, { status }) => (isWorse(status, worst) ? status : worst), 'ok');
+    // `--fail` asks for the room to repair a zone. Without an objective, the table only shows that it is lacking.
+    const isUnasked = what === 'repair' && !judged.includes(failure) && ofTable === 'ok';
+    if (isUnasked && ofSimulate === 'warning') {
+      const required = resultOf(survive(files, { ...options, require: levelOfPath(fail) }));
+      return ofWhy === ofSimulate && statusOf(required.outcome, what) === ofSimulate ? [] : [said];
+    }
     if (ofTable !== ofSimulate)
       return [`${what}: for ${fail} the table has ${ofTable}, simulate ${ofSimulate}`];
     const agree =
