@@ -73,12 +73,10 @@ function balancedCopies(
  * Returns the copies of each store when disks are nearly full. PD then separates copies only as far as
  * `isolation-level` demands.
  */
-export function crowdedCopies(
-  groups: readonly Group[],
-  rules: readonly CopyRule[],
-): readonly StoreWithCopies[] {
-  return divideByWeight(storesIn(groups), rules, true);
-}
+export const crowdedCopies = rememberedPair(
+  (groups: readonly Group[], rules: readonly CopyRule[]): readonly StoreWithCopies[] =>
+    divideByWeight(storesIn(groups), rules, true),
+);
 
 /** Divides the copies in proportion to `diskWeight`. `isCrowded` means that disks run short, as in `crowdedCopies`. */
 function divideByWeight(
