@@ -146,6 +146,20 @@ describe('the limits of the disks', () => {
       );
     });
 
+  // The reserve and its placeholder file take 6 GiB.
+  for (const [disk, status] of [
+    [5, 'failed'],
+    [6, 'failed'],
+    [8, 'ok'],
+  ] as const)
+    it(`is ${status} for 100 MB on disks of ${disk} GiB`, () => {
+      const answer = size(
+        filesOf({ ...three, diskBytes: disk * gib }, 'workload: { sizeOnDisk: 100 MB, qps: 100 }'),
+      );
+      assert.ok(answer.ok);
+      assert.equal(answer.result.outcome.status, status);
+    });
+
   it('counts small volumes, whose Raft logs shrink as stores are added', () => {
     const answer = size(filesOf({ ...three, diskBytes: 10 * gib }, 'workload: { data: 10 GB, qps: 100 }'));
     assert.ok(answer.ok);

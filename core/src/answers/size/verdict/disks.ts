@@ -14,6 +14,7 @@ import { budgetMark, storeComponents } from '../../../model/results/budget';
 import type { Component } from '../../../model/results/size-result';
 import { type Check, type Trouble, trouble } from '../../../model/results/verdict';
 import { componentNames, instancesOf, roleOf } from '../../../model/sizing/components';
+import { reserveShortageOf } from '../holds/reserve-shortage';
 
 const messages = {
   store: tr('Each store needs a disk of at least {size}'),
@@ -90,7 +91,7 @@ export function diskCheck(
   const stated = statedShortageOf(files, plan);
   const smallDisk = stated
     ? trouble('failed', stated.text)
-    : smallDiskTrouble(cluster, horizon, orderedComponents);
+    : (smallDiskTrouble(cluster, horizon, orderedComponents) ?? reserveTrouble(cluster));
   return {
     what: 'disks',
     trouble:
@@ -99,6 +100,12 @@ export function diskCheck(
         : trouble('unknown', diskSizeMessage),
     rests: [{ sources: missingKeys(cluster, horizon) }],
   };
+}
+
+/** Reports disks that TiKV's reserve fills. The budgets leave every disk a little room, so they miss that for tiny data. */
+function reserveTrouble(cluster: Description): Trouble | undefined {
+  const shortage = cluster.demand.subject.workload.knowsData ? reserveShortageOf(cluster) : undefined;
+  return shortage && trouble('failed', shortage.headline);
 }
 
 /** Returns true if more nodes of the `ordered` components take data off a disk. Each TiDB and PD needs its space anyway. */
