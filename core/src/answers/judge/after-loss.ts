@@ -240,9 +240,9 @@ export function repairAfter(
   models: Models,
   failed: FailedDomains,
   outlook?: Outlook,
+  way = repairWayOf(models[0].cluster.demand.subject),
 ): RepairObstacle | undefined {
   const [model] = models;
-  const way = repairWayOf(model.cluster.demand.subject);
   const stopped = stoppedRepair(models, failed);
   if (stopped !== undefined || way === 'replace') return stopped;
   const { lost } = nodesLost(model, failed);

@@ -13,6 +13,7 @@ import { wasNearlyIdle } from '../../model/sizing/measured/nearly-idle';
 import { withData, withQps } from '../../model/sizing/scaled';
 import type { Subject } from '../../model/sizing/subject';
 import { unreadForCounts } from '../conditions/unread';
+import { confirmedLimit } from './holds/confirmed-limit';
 import { type FoundLimit, searchLimit } from './holds/limit-search';
 
 /**
@@ -45,19 +46,16 @@ const dataSearchOf = remembered((cluster: Description) => {
   const demandAt = (bytes: number) =>
     cached(demands, bytes, () => demandOf(withData(cluster.demand, bytes, isExact)));
   const limits = new Map<RepairWay, FoundLimit | null>();
-  return (way: RepairWay) =>
-    cached(limits, way, () =>
-      canScale
-        ? searchLimit(cluster, {
-            today,
-            start: Math.min(1e12, shapes.tikv.diskBytes || 1e12),
-            least: 1e6,
-            demandAt,
-            way,
-            counts: () => true,
-          })
-        : null,
-    );
+  const start = Math.min(1e12, shapes.tikv.diskBytes || 1e12);
+  const limitUnder = (way: RepairWay): FoundLimit | null =>
+    cached(limits, way, () => {
+      if (!canScale) return null;
+      const found = searchLimit(cluster, { today, start, least: 1e6, demandAt, way, counts: () => true });
+      return (
+        found && confirmedLimit(cluster, found, demandAt, () => limitUnder('in-place')?.limit.most.mid ?? 0)
+      );
+    });
+  return limitUnder;
 });
 
 /**

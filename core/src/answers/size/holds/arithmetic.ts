@@ -24,6 +24,7 @@ const terms = {
   room: tr('{left} × {share} (the rest is for a repair, or cannot be filled evenly)'),
   failure: tr('{left} × {share} (the rest is for a failure and other processes)'),
   otherFiles: tr('{left} × {share} (for other files and the Raft logs)'),
+  unused: tr('{left} × {share} (PD cannot fill the largest disks)'),
   otherLimit: tr('{bytes} of disk × {share} (limited by {name}’s {resource}) = {total} on disk.'),
   onDisk: tr('{left} = {total} on disk.'),
   someReplicas: tr('{left} ÷ {held} (replicas on these stores) × {count} (all replicas) = {total} on disk.'),
@@ -88,7 +89,11 @@ export function dataArithmetic(equipped: Description, room: Room, family: ByteFa
     }
     const [bytes, held] = [sum(fullest.map((one) => one.count * one.bytes)), replicasOn(fullest)];
     const all = disksOf(bytes, sum(fullest.map(({ count }) => count)));
-    const left = timesShare(all, (usedBytes * held) / copies / (bytes * usage.limit), terms.otherFiles);
+    const left = timesShare(
+      all,
+      (usedBytes * held) / copies / (bytes * usage.limit),
+      found.leavesRoomUnused ? terms.unused : terms.otherFiles,
+    );
     return Math.abs(held / copies - 1) < 0.002
       ? message(terms.onDisk, { left, total })
       : message(terms.someReplicas, { left, held: printNumber(held), count: printNumber(copies), total });

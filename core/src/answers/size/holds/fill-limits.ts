@@ -27,6 +27,7 @@ import { inMysql, type Room, roomOf } from './room';
 
 const messages = {
   title: tr('What the loss of one {lost} does depends on how full the {count} disks were'),
+  titleOfSeveral: tr('What a loss does depends on how full the {count} disks were'),
   counts: tr('The limit that counts is {used} of {all}, with the fullest disk at {fill}.'),
   keep: tr('Keep disks below {fill}'),
   keepForRepair: tr('Keep disks below {fill} for automatic repair'),
@@ -70,9 +71,10 @@ export function fillLimitsOf(cluster: Description, planned: Room): Unrendered<Fi
   const ownRoom = rooms.findLast(({ usedBytes }) => usedBytes <= sameLimit * planned.usedBytes);
   const { family } = dataUnitOf(cluster.demand);
   const anywhere = rooms.find(({ found }) => found.way === 'anywhere');
+  const lost = lostLevel(cluster, deciding);
   return {
-    title: message(messages.title, {
-      lost: lostLevel(cluster, deciding),
+    title: message(lost === lostLevel(cluster, lowest) ? messages.title : messages.titleOfSeveral, {
+      lost,
       count: sum(planned.allUp.map(({ count }) => count)),
     }),
     rows: rooms.map((room) => {

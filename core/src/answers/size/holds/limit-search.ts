@@ -46,6 +46,8 @@ export interface FoundLimit {
    * small volume does with each Region.
    */
   readonly slack: number;
+  /** True if PD's checkers lowered the limit, because they cannot fill the largest disks. */
+  readonly leavesRoomUnused?: boolean;
 }
 
 /** The uses of all resources for one value of the quantity. */

@@ -25,6 +25,9 @@ const messages = {
   domainsAfter: tr(
     'The limit is set by {names}, where {count} TiKV must hold the replicas once one {lost} is lost.',
   ),
+  unused: tr(
+    'If one {lost} is lost, the small disks fill first, and a large disk cannot take a second replica of a Region.',
+  ),
   disks: tr('The limit is set by the disks of {size}, which PD fills first.'),
   disksAfter: tr(
     'The limit is set by the disks of {size}, which PD fills first when it rebuilds a lost {lost}.',
@@ -42,6 +45,7 @@ export function limitSentence(cluster: Description, room: Room): Message {
   if (fullest.length === 0) return message(messages.resource, namesOf(found.limit));
   const isAllUp = failure === undefined;
   const args = { lost: lostLevel(cluster, room), count: countOf(fullest) };
+  if (found.leavesRoomUnused) return message(messages.unused, args);
   if (fullest.length === serving.length) {
     if (!isAllUp) return message(messages.others, args);
     return message(countOf(allUp) <= cluster.demand.subject.copies ? messages.whole : messages.even);

@@ -41,6 +41,17 @@ function assertNear(actual: number | null, expected: number, what: string): void
   assert.ok(Math.abs((actual ?? 0) / expected - 1) < 0.01, `${what} is ${actual}, not ${expected}`);
 }
 
+function assertVerdictTurns(zones: Zones, variant: Variant): void {
+  const { usedBytes, limit } = sized(zones, variant).holds;
+  const lacksSpace = (factor: number) => {
+    const workload = { sizeOnDisk: `${((usedBytes ?? 0) * factor) / 1e9} GB` };
+    return sized(zones, { ...variant, plan: { ...variant.plan, workload } }).needs.some(
+      ({ component, short, because }) => component === 'tikv' && short && because === 'disk-space',
+    );
+  };
+  assert.deepEqual([0.98, 1.02].map(lacksSpace), [false, true], `${usedBytes}: ${limit}`);
+}
+
 describe('the room on TiKV’s disks', () => {
   const same = (count: number) => Array.from({ length: count }, () => 2);
   // A disk may be filled to 79 %. The figures are the TB of disk that can be used, with and without room for a repair.
@@ -110,6 +121,25 @@ describe('the room on TiKV’s disks', () => {
       assert.ok(low > 0.5 * mid && low < 0.7 * mid && high > 1.5 * mid, `${low} ${mid} ${high}`);
     });
 
+  // After the loss of the last zone, a disk of 3.84 TB would need a replica of more than four Regions in five.
+  for (const zones of partOf(
+    [
+      [
+        [3.84, 2],
+        [3, 3.84, 1],
+        [1.92, 1, 1.5, 4],
+      ],
+      [
+        [4, 1],
+        [1.92, 1],
+        [3, 1, 3.84, 1.5, 3, 1],
+      ],
+    ],
+    2,
+  ))
+    it(`is where PD’s checkers run out of stores, for ${JSON.stringify(zones)}`, () =>
+      assertVerdictTurns(zones, { labels: '[zone, rack, host]', plan: { objectives: { survive: 'zone' } } }));
+
   it('is where the verdict on disk space turns, for drawn zones and disks', () => {
     const zone = fc.array(fc.constantFrom(1, 1.5, 1.92, 2, 3, 3.84, 4), { minLength: 1, maxLength: 6 });
     fc.assert(
@@ -119,16 +149,8 @@ describe('the room on TiKV’s disks', () => {
         fc.constantFrom('', 'zone'),
         fc.constantFrom('host', 'zone'),
         fc.constantFrom('anywhere', 'in-place'),
-        (zones, labels, isolation, survive, repair) => {
-          const withPlan = (more: object) =>
-            sized(zones, { labels, isolation, plan: { objectives: { survive, repair }, ...more } });
-          const { usedBytes, limit } = withPlan({}).holds;
-          const lacksSpace = (factor: number) =>
-            withPlan({ workload: { sizeOnDisk: `${((usedBytes ?? 0) * factor) / 1e9} GB` } }).needs.some(
-              ({ component, short, because }) => component === 'tikv' && short && because === 'disk-space',
-            );
-          assert.deepEqual([0.98, 1.02].map(lacksSpace), [false, true], `${usedBytes}: ${limit}`);
-        },
+        (zones, labels, isolation, survive, repair) =>
+          assertVerdictTurns(zones, { labels, isolation, plan: { objectives: { survive, repair } } }),
       ),
       runs(80, 1),
     );
