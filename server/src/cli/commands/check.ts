@@ -166,6 +166,7 @@ function reachesFailThreshold(
   failOn: string | undefined,
 ): boolean {
   return result.files.some(({ path, findings }) => {
+    if (findings.length === 0) return false;
     const applicableSettings = input.files.find((file) => file.path === path)?.governed ?? [];
     const thresholdFromSettings = nearestSetting(
       applicableSettings,

@@ -100,6 +100,8 @@ export class OpenDocument {
   /** The time of the last edit. Opening the document does not count as an edit. */
   editedAtMs = Number.NEGATIVE_INFINITY;
   lastEdit: LastEdit | undefined;
+  /** True for a closed file whose findings nobody reads. */
+  skipsRules = false;
   private text: TextDocument;
   private latestRevision = ++revisionCounter;
   private readingCache: CachedReading | undefined;
@@ -225,6 +227,7 @@ export class OpenDocument {
       language: 'en',
       today,
       withoutSamples,
+      ...(this.skipsRules && { withoutRules: true }),
       ...(previous === undefined ? {} : { previous }),
     });
     const reading = toReading(analysis, this.path, absentPaths);

@@ -144,12 +144,19 @@ export class Documents {
   }
 
   /** Calls `use` with a file as a document, even if the file is not open. Returns undefined if the file does not exist. */
-  async withDocument<T>(uri: string, use: (document: OpenDocument) => Promise<T>): Promise<T | undefined> {
+  async withDocument<T>(
+    uri: string,
+    use: (document: OpenDocument) => Promise<T>,
+    { needsFindings = true } = {},
+  ): Promise<T | undefined> {
     const path = this.pathOf(uri);
     const text = await this.textOf(uri);
     if (text === undefined) return undefined;
     const document = this.atPath(path) ?? new OpenDocument(uri, path, 'yaml', 0, text, 0);
-    if (!this.has(document)) this.temporaryDocuments.add(document);
+    if (!this.has(document)) {
+      document.skipsRules = !needsFindings;
+      this.temporaryDocuments.add(document);
+    }
     try {
       await this.readWhenLoaded(document);
       return await use(document);

@@ -35,8 +35,10 @@ export async function clusters(
   const { documents, settings } = session;
   // If the file is not open, fetch its editor settings first. They determine the language.
   if (documents.get(params.uri) === undefined) await settings.fetch(params.uri);
-  const answer = await documents.withDocument(params.uri, (document) =>
-    clustersOf(session, document, params, token),
+  const answer = await documents.withDocument(
+    params.uri,
+    (document) => clustersOf(session, document, params, token),
+    { needsFindings: false },
   );
   return answer ?? noClusters;
 }

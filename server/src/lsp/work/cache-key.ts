@@ -1,6 +1,9 @@
 import { remembered } from '#core/base';
 import type { Cluster, Plan } from '#core/input';
 
+/** The number of answers that a cache of the side bar keeps. With fewer than it has clusters, each showing starts anew. */
+export const keptClusters = 64;
+
 /** Returns the cache key of an answer about a cluster. Places are omitted, so an edit that only moves text keeps the key. */
 export function answerCacheKey(cluster: Cluster, plan: Plan | undefined, request: object): string {
   return `${jsonWithoutPlaces(request)} ${cachedJsonOf(cluster)} ${plan && cachedJsonOf(plan)}`;

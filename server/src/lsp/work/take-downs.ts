@@ -2,7 +2,7 @@ import { judgingTakeDowns, type TakeDown } from '#core/answers';
 import type { Analysis } from '#core/check';
 import { describeCluster, resolveFailure } from '#core/model';
 import { unanswerable, unreadParts } from '#core/workspace';
-import { answerCacheKey } from './cache-key';
+import { answerCacheKey, keptClusters } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
 import { LruCache } from './lru-cache';
 import type { VerdictJobParams } from './verdict';
@@ -14,7 +14,7 @@ export interface TakeDownsJobParams extends VerdictJobParams {
 
 type TakeDownsByNodeId = ReadonlyMap<string, TakeDown>;
 
-const takeDownCache = new LruCache<TakeDownsByNodeId>(8);
+const takeDownCache = new LruCache<TakeDownsByNodeId>(keptClusters);
 
 /** Returns whether each machine can be taken down now, by node id. Returns an empty map if a file was not fully read. */
 export function* takeDowns(

@@ -11,7 +11,7 @@ import {
   statusMarks,
 } from '#core/model';
 import { messages } from '../messages';
-import { answerCacheKey } from './cache-key';
+import { answerCacheKey, keptClusters } from './cache-key';
 import { clustersOfDocument } from './document-clusters';
 import type { JobParams } from './job-params';
 import { type LensAnswer, refusalLensAnswer } from './lens-answer';
@@ -43,7 +43,7 @@ export interface Verdict extends Omit<LensAnswer, 'markdown'> {
 
 interface OtherVerdict extends Headline, Omit<LensAnswer, 'markdown'> {}
 
-const verdictPartsCache = new LruCache<VerdictParts>(8);
+const verdictPartsCache = new LruCache<VerdictParts>(keptClusters);
 
 /**
  * Returns the overall verdict. At the default depth, `sample`, it judges a sample of Regions and runs no simulation,
